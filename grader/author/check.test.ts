@@ -161,7 +161,7 @@ describe('the author check finds', () => {
         edit(secret('score.json'), (text) =>
           text.replace(/"reference": "\w+"/, '"reference": "0000000000000000"'),
         ),
-      /is of another reference/,
+      /reference has changed since the score was recorded/,
     ],
     [
       'a score below the mark',
@@ -179,7 +179,7 @@ describe('the author check finds', () => {
     [
       'feedback without a mutant',
       () => edit(secret('feedback.txt'), (text) => `${text}\n# nobody\n\n✗ Nothing: at all\n`),
-      /feedback\.txt: holds more than the mutants/,
+      /feedback\.txt: has extra entries/,
     ],
     [
       'feedback that is no longer what a learner sees',
@@ -228,7 +228,7 @@ ${text}`,
     [
       'draws too wide',
       (good) => good.replace("'count '", "'count '.repeat(20)"),
-      /draws 1 rows, the widest of 12[0-9] columns/,
+      /draws 1 rows of up to 12[0-9] columns/,
     ],
     [
       'draws too high',
@@ -238,7 +238,7 @@ ${text}`,
     [
       'tells nothing',
       (good) => good.replace('sentences: [said]', 'sentences: []'),
-      /has no narration after the beginning/,
+      /has no narration after the start/,
     ],
     [
       'tells in fragments',
@@ -248,12 +248,12 @@ ${text}`,
     [
       'keeps something outside its run',
       (good) => `let outside = 0;\n${good}`.replace('count += by', 'count += by + outside++'),
-      /is not the same when it is played again/,
+      /behaves differently when replayed/,
     ],
     [
       'throws dice of its own',
       (good) => good.replace('random.next()', 'Math.random()'),
-      /is not the same when it is played again/,
+      /behaves differently when replayed/,
     ],
     [
       'has choices with one id',
@@ -263,7 +263,7 @@ ${text}`,
     [
       'has a choice that is too long',
       (good) => good.replace("label: 'add one'", "label: 'add one '.repeat(5)"),
-      /offers "add one add one.*say it in 33 columns/,
+      /offers "add one add one.*shorten it to 33 columns/,
     ],
     [
       'throws',
@@ -291,7 +291,7 @@ ${text}`,
   it('an exercise that names a simulation of which it is no part', async () => {
     const named = { ...copy, simulation: 'etcd/mvcc-store' };
     const [finding] = await simulationFindings(named, readCatalog(courseRoot));
-    expect(finding?.message).toContain('whose simulation does not use it');
+    expect(finding?.message).toContain('whose simulation doesn\'t use it');
   });
 
   it('nothing in an exercise that is right', async () => {
@@ -327,7 +327,7 @@ describe('a guide', () => {
 
   it('is needed only with a ★', () => {
     expect(found(undefined, false)).toEqual([]);
-    expect(found()).toEqual([expect.stringContaining('each ★ exercise needs one')]);
+    expect(found()).toEqual([expect.stringContaining('every ★ exercise needs one')]);
     expect(found(whole)).toEqual([]);
     expect(found(whole.replaceAll('\n', '\r\n'))).toEqual([]);
   });
@@ -344,6 +344,6 @@ describe('a guide', () => {
     const link = (tag: string) =>
       `${whole}[put](https://github.com/etcd-io/etcd/blob/${tag}/mvcc/kvstore.go#L10-L42)\n`;
     expect(found(link('v3.4.23'))).toEqual([]);
-    expect(found(link('main'))).toEqual([expect.stringContaining('link it at v3.4.23')]);
+    expect(found(link('main'))).toEqual([expect.stringContaining('link to v3.4.23')]);
   });
 });

@@ -19,7 +19,7 @@ it('records no score while the reference itself fails: every mutant would seem t
     const reference = join(answerKey, 'reference.ts');
     writeFileSync(reference, readFileSync(reference, 'utf8').replace('Math.floor(', 'Math.ceil('));
     await expect(mutateExercise({ ...real, answerKey }, () => {})).rejects.toThrow(
-      /reference\.ts: does not pass/,
+      /reference\.ts: doesn't pass/,
     );
     expect(existsSync(join(answerKey, 'score.json'))).toBe(false);
   } finally {

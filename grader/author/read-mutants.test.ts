@@ -22,12 +22,12 @@ it('reads mutants from TypeScript', async () => {
 });
 
 it.each([
-  ['0.name', [{ ...good, name: 'Counts Twice' }], 'lower-case words'],
+  ['0.name', [{ ...good, name: 'Counts Twice' }], 'lowercase words'],
   ['0.find', [{ ...good, find: '' }], 'find'],
-  ['0.equivalent', [{ ...good, equivalent: 'same' }], 'a reason that convinces'],
+  ['0.equivalent', [{ ...good, equivalent: 'same' }], 'a convincing reason'],
   ['0.because', [{ ...good, because: 'x' }], 'never'],
   ['"counts-twice".fails', [{ ...good, fails: [] }], 'name the test that must fail'],
-  ['"counts-twice"', [good, good], 'give each mutant its own name'],
+  ['"counts-twice"', [good, good], 'give each mutant a unique name'],
 ])('a wrong %s is named with the fix', async (field, mutants, fix) => {
   await expect(writeAndRead(mutants)).rejects.toMatchObject({ name: 'AuthorError', field });
   await expect(writeAndRead(mutants)).rejects.toThrow(fix);

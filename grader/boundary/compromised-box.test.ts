@@ -100,14 +100,14 @@ describe('a box in the hands of its code', () => {
       `send({ ready: 1 }); send(polite(receive())); serve(() => ${frame});`,
     );
     expect(record).toMatchObject({ status: 'failed', points: 0 });
-    expect(messages(record)).toContain('Your code gave something that cannot be read');
+    expect(messages(record)).toContain('Your code returned a value that the grader can\'t read');
   });
 
   it('that announces more than a frame may hold is not believed', async () => {
     const record = await gradeWithProgram(
       'send({ ready: 1 }); receive(); raw(Buffer.alloc(10), 0x7fffffff); for (;;);',
     );
-    expect(messages(record)).toContain('a frame of 2147483647 bytes is more than');
+    expect(messages(record)).toContain('a frame of 2147483647 bytes exceeds the limit of');
   });
 
   it('cannot reach the trusted side through what it was given', async () => {
@@ -127,7 +127,7 @@ describe('a box in the hands of its code', () => {
         return { value: ['\\0', 1], printed: JSON.stringify(found) };
       });`;
     const record = await gradeWithProgram(reach);
-    expect(messages(record)).toContain('nothing callable was announced');
+    expect(messages(record)).toContain('no function is registered');
     expect(record.tests.map(({ output }) => output).join('')).toBe('');
     expect(record.points).toBe(0);
   });

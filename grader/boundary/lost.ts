@@ -36,7 +36,7 @@ export function asSentence({ message }: Error): string {
 }
 
 const messages = {
-  'timed-out': 'your code timed out: it has an infinite loop or does far too much work',
+  'timed-out': 'your code timed out because of an infinite loop or far too much work',
   ended: 'your code terminated its own process',
   memory: 'your code crashed, most likely because it ran out of memory',
   starved: 'this machine is too busy to grade your code; save again when the load has dropped',

@@ -42,7 +42,7 @@ it.each([
   if (Number.parseInt(process.versions.node, 10) >= since) return expect(status).toBe('passed');
   expect(status).toBe('not-gradable');
   expect(problem?.message).toContain(
-    `needs Node ${since}, but it was graded on Node ${process.versions.node}`,
+    `requires Node ${since}, but it was graded on Node ${process.versions.node}`,
   );
 });
 

@@ -124,7 +124,7 @@ describe('a grading', () => {
     const record = await grade(referenceWith("visit(text)).join('')", "visit(text)).join('-')"));
     const name = 'what is asked each time need not be shown';
     expect(record.tests.find((test) => test.name === name)?.did).toEqual([
-      'mapJoin(["a", "b"], function without a name) -> "a-b"',
+      'mapJoin(["a", "b"], function (anonymous)) -> "a-b"',
     ]);
   });
 
@@ -266,7 +266,7 @@ describe('a file that runs no test', () => {
     const record = await grade(
       `import { readFileSync } from 'node:fs'; readFileSync('/etc/passwd');`,
     );
-    expect(record.problem!.message).toContain('only course/kit and files of your own');
+    expect(record.problem!.message).toContain('only import course/kit and your own files');
   });
 
   it('is a failure when it is asynchronous, and says so', async () => {
@@ -324,7 +324,7 @@ describe('code that does not come back', () => {
     );
     const ended = record.tests.filter(({ status }) => status !== 'not-run');
     expect(ended.map(({ message }) => message)).toEqual(
-      Array(3).fill('Your code ended its own process (exit code 3).'),
+      Array(3).fill('Your code terminated its own process (exit code 3).'),
     );
     expect(record).toMatchObject({ status: 'failed', points: 0, boxesEnded: 3 });
   });

@@ -23,8 +23,8 @@ it.each([
 });
 
 it.each([
-  'Your file remembers something from an earlier call.',
-  '`pick` changed its argument `nodes`: it changed the order of the list.',
+  'Your file remembers state from an earlier call.',
+  '`pick` changed its argument `nodes`: it reordered the array.',
   '`store.range` threw a plain `Error`, but here it must throw an `EtcdError`.',
 ])('no rule is blamed beside: %s', (cause) => {
   const parts = splitFailure(failing('works (rule 2)', `${cause}\nRule 2: a case.`), rules);
@@ -43,7 +43,7 @@ it('a rule that says what the differing field is comes first, also if the test n
   const differences = [{ at: '[2].size', expected: '1', received: '2' }];
   const test = { ...failing('works (rule 1)', ''), differences };
   expect(splitFailure(test, all).nearest.map(({ number }) => number)).toEqual([2, 1]);
-  expect(failureText(test)).toContain('size in item 3 of the array\');
+  expect(failureText(test)).toContain('size in item 3 of the array');
 });
 
 it('quotes only the rule that the remark blames, even if another one names the field', () => {

@@ -13,26 +13,26 @@ describe('the rollout’s simulation', () => {
       1,
       ...['break', /ProgressDeadlineExceeded/],
       'undo',
-      /The Deployment has what it wants/,
+      /The Deployment has converged/,
     );
     expect(told).toContain('1 Pod of v2 starts and crashes.');
     expect(told).toContain(
-      'The Deployment controller waits: 7 ordered, at most 7; 5 available, at least 5.',
+      'The Deployment controller waits: 7 requested, at most 7; 5 available, at least 5.',
     );
     expect(told).toContain(
-      'The Deployment controller gives ReplicaSet v1 revision 3, because its template is the current one.',
+      'The Deployment controller renumbers ReplicaSet v1 as revision 3, because it has the current template.',
     );
     expect(told.slice(-2)).toContain(
-      'The Deployment has what it wants: 6 Pods of v1, all available.',
+      'The Deployment has converged: 6 Pods of v1, all available.',
     );
-    expect(told).not.toContainEqual(expect.stringMatching(/too many/));
+    expect(told).not.toContainEqual(expect.stringMatching(/Too many/));
   });
 
   it('a single Pod that ends is spoken of as one', async () => {
     const played = await stage.open(rollout);
     await played.begin(1, [{ do: 'choose', id: 'release' }, ...steps(1)]);
     const undone = sentencesOf(await played.give([{ do: 'choose', id: 'undo' }, ...steps(4)]));
-    expect(undone).toContain('ReplicaSet v2 ends 1 Pod, which was not available.');
+    expect(undone).toContain('ReplicaSet v2 deletes 1 Pod, which was not available.');
   });
 
   it('paused in the middle it is scaled, and rolled only when it goes on', async () => {
@@ -42,7 +42,7 @@ describe('the rollout’s simulation', () => {
     const paused = sentencesOf(await played.give(steps(6)));
     expect(paused).not.toContainEqual(expect.stringMatching(/scales ReplicaSet/));
     const resumed = sentencesOf(await played.give([{ do: 'choose', id: 'resume' }, ...steps(30)]));
-    expect(resumed).toContain('The Deployment has what it wants: 9 Pods of v2, all available.');
+    expect(resumed).toContain('The Deployment has converged: 9 Pods of v2, all available.');
   });
 
   it('goes with the learner’s controller as with the reference, and says when one orders too much', async () => {
@@ -59,11 +59,11 @@ describe('the rollout’s simulation', () => {
       await stage.open(rollout, { [rollout]: generous }),
       1,
       'release',
-      /too many/,
+      /Too many/,
     );
     expect(told).toContainEqual(
       expect.stringMatching(
-        /^These are too many Pods\. \d+ are ordered, but at most 7 are allowed\.$/,
+        /^Too many Pods: \d+ are requested, but at most 7 are allowed\.$/,
       ),
     );
   });
@@ -75,23 +75,23 @@ describe('the simulation of owners', () => {
     told.filter((each) => pattern.test(each));
 
   it('in the background the owner goes first, in the foreground it goes last', async () => {
-    const rest = /nothing changes any more/;
+    const rest = /has nothing more to do/;
     const background = await play(await stage.open(owners), 1, 'background', rest);
     expect(findAll(background, /^It (deletes|removes)/)).toEqual([
       'It deletes shop-set.',
       'It removes the reference to shop from prices.',
-      'It deletes pod-a, which needs some time to stop.',
-      'It deletes pod-b, which needs some time to stop.',
+      'It deletes pod-a, which takes a while to stop.',
+      'It deletes pod-b, which takes a while to stop.',
     ]);
     const foreground = await play(await stage.open(owners), 1, 'foreground', rest);
     expect(findAll(foreground, / so (shop|shop-set) is gone/)).toEqual([
-      'It removes the finalizer foregroundDeletion from shop-set, so shop-set is gone.',
-      'It removes the finalizer foregroundDeletion from shop, so shop is gone.',
+      'It removes the foregroundDeletion finalizer from shop-set, so shop-set is gone.',
+      'It removes the foregroundDeletion finalizer from shop, so shop is gone.',
     ]);
   });
 
   it('a new owner with the old name saves nothing', async () => {
-    const rest = /nothing changes any more/;
+    const rest = /has nothing more to do/;
     const told = await play(await stage.open(owners), 1, ...['background', 'again', rest]);
     expect(told).toContain('It deletes shop-set.');
   });
@@ -161,7 +161,7 @@ describe('the simulation of the volume controller', () => {
     expect(told.at(-1)).toBe('You create claim-3, which wants 8Gi.');
     const rest = sentencesOf(await played.give(steps(10)));
     expect(rest).toContain(
-      'Controller 2 writes into claim-1 that its volume is disk-3. Then it crashes.',
+      'Controller 2 records in claim-1 that its volume is disk-3. Then it crashes.',
     );
     expect(rest).toContainEqual(expect.stringMatching(/disk-1 that it belongs to claim-2/));
     expect(rest.at(-1)).toMatch('no free volume is large enough');

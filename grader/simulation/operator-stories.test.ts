@@ -11,7 +11,7 @@ describe('the operator’s simulation', () => {
   it('a deleted Website waits for an operator that is down', async () => {
     const played = await stage.open(id);
     const down = sentencesOf(await played.begin(1, deleteWhileDown));
-    expect(down).toContain('You delete the Website. A finalizer holds it.');
+    expect(down).toContain('You delete the Website. A finalizer keeps it around.');
     const back = sentencesOf(await played.give([choose('power'), ...steps(2)]));
     expect(back).toContain('The operator changes ConfigMap kube-public/websites (keys: none).');
     expect(back).toContain(

@@ -118,7 +118,7 @@ describe('the simulation of a packet', () => {
       await playSpoilt('port.port}`;\n  if', 'port.port + 1}`;\n  if', /is sent to/),
     ).toContain('The packet is sent to 10.96.0.7:80. No web Pod has that address.');
     expect(await playSpoilt('-j DNAT --to-destination', '-j DNAT --to')).toEqual([
-      expect.stringMatching(/cannot use what your code returned \(IptablesError: line \d+: /),
+      expect.stringMatching(/can't use what your code returned \(IptablesError: line \d+: /),
       expect.stringMatching(/^The last call was/),
     ]);
   });

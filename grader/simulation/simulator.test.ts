@@ -55,7 +55,7 @@ describe('a simulation with the reference', () => {
     expect(first!.sentences[0]).toContain('revision 1');
     const moments = await played.give([...steps(3), choose('put-web')]);
     expect(moments).toHaveLength(4);
-    expect(moments.at(-1)!.sentences[0]).toMatch(/^You put web=\S+ This makes revision \d+/);
+    expect(moments.at(-1)!.sentences[0]).toMatch(/^You put web=\S+ That creates revision \d+/);
     expect(text(moments.at(-1)!)).toContain('web=');
   });
 
@@ -77,7 +77,7 @@ describe('a simulation with the reference', () => {
     const played = await open();
     await played.begin(1);
     const [unknown] = await played.give([choose('fly')]);
-    expect(unknown!.sentences).toEqual(['There is nothing called fly to choose now.']);
+    expect(unknown!.sentences).toEqual(['There\'s no choice named fly right now.']);
     const [, refused] = await played.give([choose('compact-newest'), choose('compact-newest')]);
     expect(refused!.sentences[0]).toMatch(/^Not available right now: compact at 1, the newest\. /);
   });
@@ -103,11 +103,11 @@ describe('a simulation with the learner’s file', () => {
   });
 
   it.each([
-    ['loops without end', 'for (;;);', /your code did not finish in time/],
+    ['loops without end', 'for (;;);', /your code timed out/],
     [
       'waits without end',
       'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);',
-      /did not finish in time/,
+      /timed out/,
     ],
     ['ends its process', 'process.exit(0);', /your code terminated its own process/],
     [
@@ -134,7 +134,7 @@ describe('a simulation with the learner’s file', () => {
     );
     const [only] = await played.begin(1);
     expect(only).toMatchObject({ failed: true });
-    expect(only!.over).toContain('it cannot use what your code returned');
+    expect(only!.over).toContain('it can\'t use what your code returned');
   });
 
   it('shows nothing of a file that would steer the terminal', async () => {
@@ -169,7 +169,7 @@ describe('a simulation with the learner’s file', () => {
   });
 
   it.each([
-    ['is missing', null, /is not there/],
+    ['is missing', null, /is missing/],
     ['is no TypeScript', 'class {', /etcd\/mvcc-store\.ts:1:\d+/],
   ])('is not begun when the file %s', async (_, code, said) => {
     const opening =

@@ -13,7 +13,7 @@ describe('the StatefulSet’s simulation', () => {
     const away = sentencesOf(await played.give([choose('cut'), choose('delete-1'), ...steps(9)]));
     expect(away).not.toContainEqual(expect.stringMatching(/creates db-1/));
     const back = sentencesOf(await played.give([choose('join'), ...steps(2)]));
-    expect(back).toContain('The controller creates db-1 with the image v1.');
+    expect(back).toContain('The controller creates db-1 with image v1.');
     expect(back).toContain('db-1 is ready. It finds 12 rows on its disk.');
   });
 

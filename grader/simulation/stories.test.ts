@@ -16,13 +16,13 @@ describe('the store’s simulation', () => {
     const connect = { do: 'choose', id: 'connect-1' } as const;
     const compact = { do: 'choose', id: 'compact-newest' } as const;
     const told = sentencesOf(await played.give([cut, put, put, connect]));
-    expect(told.filter((sentence) => /^Watcher 1 is told of revision/.test(sentence))).toHaveLength(
+    expect(told.filter((sentence) => /^Watcher 1 receives revision/.test(sentence))).toHaveLength(
       2,
     );
     const refused = sentencesOf(await played.give([cut, put, compact, connect]));
     expect(refused).toContainEqual(
       expect.stringMatching(
-        /^Watcher 1 is refused: "etcdserver: mvcc: required revision has been compacted"/,
+        /^Watcher 1 gets an error: "etcdserver: mvcc: required revision has been compacted"/,
       ),
     );
   });
@@ -39,7 +39,7 @@ describe('the store’s simulation', () => {
         const rows = picture.map((line) => line.map(({ text }) => text).join(''));
         const named = rows.flatMap((row) => /^ watcher (\d) .*\d/.exec(row)?.[1] ?? []);
         expect(named).toEqual(['1', '2', '3'].slice(0, Math.max(2, named.length)));
-        const told = sentences.flatMap((each) => /told of revision (\d+)/.exec(each)?.[1] ?? []);
+        const told = sentences.flatMap((each) => /receives revision (\d+)/.exec(each)?.[1] ?? []);
         expect(told).toEqual(told.toSorted((one, other) => Number(one) - Number(other)));
       }
     }
@@ -51,10 +51,10 @@ describe('the store’s simulation', () => {
       await played.begin(seed, steps(5));
       const away = await played.give([{ do: 'choose', id: 'cut-2' }, ...steps(40)]);
       expect(sentencesOf(away)).not.toContainEqual(
-        expect.stringMatching(/^Watcher 2 is (conn|told)/),
+        expect.stringMatching(/^Watcher 2 (reconn|receives)/),
       );
       const back = sentencesOf(await played.give([{ do: 'choose', id: 'connect-2' }]));
-      expect(back[1]).toMatch(/^Watcher 2 is told of revision/);
+      expect(back[1]).toMatch(/^Watcher 2 receives revision/);
     }
   });
 });
@@ -65,22 +65,22 @@ describe('the Raft simulation', () => {
     const told = await play(
       played,
       2,
-      /Node 3 .* leads in term 1/,
+      /Node 3 .* becomes the leader of term 1/,
       /A majority has .*entry/,
       ...['cut-3', 'propose-3', 'propose-3'],
-      /leads in term [2-9]/,
+      /becomes the leader of term [2-9]/,
       'join-3',
-      /Node 3 deletes entry/,
+      /Node 3 discards entry/,
     );
     expect(told).toContainEqual(
       expect.stringMatching(
-        /^Node 3, leader of term 1, hears of term \d+ and does not lead any more\.$/,
+        /^Node 3, the leader of term 1, sees term \d+ and steps down\.$/,
       ),
     );
-    expect(told.at(-1)).not.toContain('is broken');
-    const lost = told.find((sentence) => /^Node 3 deletes entry/.test(sentence));
+    expect(told.at(-1)).not.toContain('is violated');
+    const lost = told.find((sentence) => /^Node 3 discards entry/.test(sentence));
     expect(lost).toMatch(/never committed\.$/);
-    expect(told).toContain('From now on, no node crashes by chance. You decide what happens.');
+    expect(told).toContain('From now on, nodes no longer crash at random. You decide what happens.');
   });
 
   it('tells who does not run, and that a node has an entry before it learns that it is committed', async () => {
@@ -103,7 +103,7 @@ describe('the Raft simulation', () => {
         const has = sentences.findLastIndex((each) => /^Node \d matches node/.test(each));
         if (learns >= 0) expect(has).toBeLessThan(learns);
         for (const each of sentences)
-          expect(each).not.toMatch(/^\d+ messages (do not|to nodes .*the node does)/);
+          expect(each).not.toMatch(/^\d+ messages (don't|to nodes .*the node does)/);
       }
     }
   });
@@ -126,7 +126,7 @@ describe('the Raft simulation', () => {
     const told: string[] = [];
     for (const seed of seeds) told.push(...sentencesOf(await played.begin(seed, inputs)));
     expect(told).toContainEqual(
-      expect.stringMatching(/^One vote is broken: node \d votes for node/),
+      expect.stringMatching(/^One vote is violated: node \d votes for node/),
     );
   });
 
@@ -140,19 +140,19 @@ describe('the scheduler’s simulation', () => {
   const resources = () => stage.open('scheduler/taints-tolerations');
 
   it('a Pod that all nodes refuse goes aside, and comes back when its refusal may be gone', async () => {
-    const told = await play(await resources(), 1, ...cordonAll, /waits aside/);
-    expect(told).toContain('Node a is refused by cordon: node(s) were unschedulable.');
+    const told = await play(await resources(), 1, ...cordonAll, /is set aside/);
+    expect(told).toContain('Node a is rejected by cordon: node(s) were unschedulable.');
     const moments = await stage.simulator.give([{ do: 'choose', id: 'label-a' }]);
-    expect(sentencesOf(moments)).not.toContainEqual(expect.stringMatching(/back to the queue/));
+    expect(sentencesOf(moments)).not.toContainEqual(expect.stringMatching(/requeued/));
     const after = await stage.simulator.give([{ do: 'choose', id: 'cordon-a' }]);
-    expect(sentencesOf(after)).toContainEqual(expect.stringMatching(/back to the queue/));
+    expect(sentencesOf(after)).toContainEqual(expect.stringMatching(/requeued/));
   });
 
   it('the reader’s weight counts in the next total', async () => {
     const told = await play(await resources(), 1, 'more-room', /passes/);
-    expect(told).toContainEqual(expect.stringMatching(/room \d+ times 2, together/));
+    expect(told).toContainEqual(expect.stringMatching(/room \d+ times 2, for a total of/));
     const less = await stage.simulator.give([{ do: 'choose', id: 'less-room' }]);
-    expect(sentencesOf(less)).toEqual(['The points of room now count 1 time.']);
+    expect(sentencesOf(less)).toEqual(['Points for room now count 1 time.']);
   });
 });
 
@@ -162,7 +162,7 @@ describe('the simulation of requests', () => {
     const moments = await played.begin(1, steps(40));
     const told = sentencesOf(moments).join(' ');
     const [, pod] = /Pod (\w) must wait/.exec(told)!;
-    expect(told).toMatch(new RegExp(`Pod ${pod} must wait.*free again.*Pod ${pod} goes to`));
+    expect(told).toMatch(new RegExp(`Pod ${pod} must wait.*frees up room.*Pod ${pod} goes to`));
     expect(JSON.stringify(moments)).not.toMatch(/taint|affinity|cordon|zone/i);
     const loads = moments.flatMap(({ cluster }) => cluster!.nodes.map(({ load }) => load!));
     expect(loads.filter(({ used, capacity }) => used > capacity)).toEqual([]);
@@ -178,7 +178,7 @@ describe('the apiserver’s simulation', () => {
   const containing = (text: string) => expect.stringContaining(text);
 
   it('a wrong token is 401; none is a user whom a role lets in', async () => {
-    const refused = /^Refused at/;
+    const refused = /^Rejected at/;
     const wrong = await playRegistry(
       'token',
       'token',
@@ -186,7 +186,7 @@ describe('the apiserver’s simulation', () => {
       'token',
       refused,
       'role',
-      /^The answer/,
+      /^The response/,
     );
     expect(wrong.filter((sentence) => refused.test(sentence))).toEqual([
       containing('at authentication: 401 Unauthorized.'),
@@ -194,26 +194,26 @@ describe('the apiserver’s simulation', () => {
         'at authorization: 403 Forbidden: deployments.apps is forbidden: User "system:anon',
       ),
     ]);
-    expect(wrong.at(-1)).toMatch(/^The answer is 201 Created: web at version 2/);
+    expect(wrong.at(-1)).toMatch(/^The response is 201 Created: web at version 2/);
   });
 
   it('too many replicas for the policy are 403 from admission, too few are 422 from validation', async () => {
-    const refused = / Refused at /;
+    const refused = / Rejected at /;
     const many = await playRegistry(...Array(3).fill('replicas'), refused);
     expect(many).toContainEqual(
-      containing('Refused at admission: 403 Forbidden: admission webhook'),
+      containing('Rejected at admission: 403 Forbidden: admission webhook'),
     );
     const few = await play(stage.simulator, 1, 'replicas', 'replicas', refused);
     expect(few).toContainEqual(
       containing('422 Invalid: Deployment.apps "web" is invalid: spec.replicas: Invalid value: -1'),
     );
-    expect(few.at(-1)).toBe('Nothing was written, so no watcher is told anything.');
+    expect(few.at(-1)).toBe('Nothing was written, so no watcher gets an event.');
   });
 
   it('a race is lost by who names a version, and won by who names none', async () => {
     const race = ['verb', 'version', 'tier', 'rival'];
-    const lost = await playRegistry(/^Watcher 2/, ...race, /Refused at reading: 409 Conflict/);
-    expect(lost).toContainEqual(containing('Just now another apiserver sets the status of web'));
+    const lost = await playRegistry(/^Watcher 2/, ...race, /Rejected at reading: 409 Conflict/);
+    expect(lost).toContainEqual(containing('Just then, another apiserver sets the status of web'));
     const won = await play(
       stage.simulator,
       1,
@@ -221,21 +221,21 @@ describe('the apiserver’s simulation', () => {
       'verb',
       'tier',
       'rival',
-      /^The answer/,
+      /^The response/,
     );
     expect(won.filter((sentence) => sentence.startsWith('Reading'))).toEqual([
       'Reading: web is stored at version 2.',
       'Reading: web is stored at version 3.',
     ]);
-    expect(won.at(-1)).toMatch(/^The answer is 200 OK: web at version 4/);
+    expect(won.at(-1)).toMatch(/^The response is 200 OK: web at version 4/);
   });
 
   it('a label that changes is an object that leaves, to who watches by that label', async () => {
     const left = await playRegistry(/^Watcher 2/, 'verb', 'tier', /^Watcher 2/);
     expect(left.slice(-2)).toEqual([
-      'Watcher 1, of all Deployments, is told MODIFIED web at version 3.',
+      'Watcher 1 (all Deployments) receives MODIFIED web at version 3.',
       containing(
-        'Watcher 2, of tier=front, is told DELETED web at version 3. For this watcher, web is gone',
+        'Watcher 2 (tier=front) receives DELETED web at version 3. To this watcher, web is gone',
       ),
     ]);
   });

@@ -23,7 +23,7 @@ describe('the first moment of the warm-up', () => {
   it('shows what the untouched function does, and why', async () => {
     const first = await begin(stub());
     expect(first.sentences[0]).toBe(
-      'All 6 Pods run on node-1, because your code always takes the first node.',
+      'All 6 Pods run on node-1, because your code always picks the first node.',
     );
     expect(drawn(first)).toEqual([
       ' node-1   ■ ■ ■ ■ ■ ■    6 Pods, overloaded',
@@ -37,7 +37,7 @@ describe('the first moment of the warm-up', () => {
       chooseNode('return nodes.toSorted((a, b) => a.pods - b.pods)[0].name;'),
     );
     expect(first.sentences[0]).toBe(
-      '2 Pods went to node-3, which is not ready, so they do not start.',
+      '2 Pods went to node-3, which isn\'t ready, so they can\'t start.',
     );
     expect(drawn(first)[2]).toBe(' node-3   ✗ ✗            not ready, 2 Pods cannot run');
   });
@@ -48,11 +48,11 @@ describe('the first moment of the warm-up', () => {
   });
 
   it.each([
-    ['return nodes.find((node) => node.ready).name;', 'always takes the first ready node'],
-    ["return 'node-9';", 'gave "node-9", which is not the name of a node'],
-    ['', 'gave undefined, which is not the name of a node'],
-    ['return nodes[0];', 'gave an object, which is not the name of a node'],
-    ['return null;', 'gave null, although node-1 is ready'],
+    ['return nodes.find((node) => node.ready).name;', 'always picks the first ready node'],
+    ["return 'node-9';", 'returned "node-9", which isn\'t a node name'],
+    ['', 'returned undefined, which isn\'t a node name'],
+    ['return nodes[0];', 'returned an object, which isn\'t a node name'],
+    ['return null;', 'returned null even though node-1 is ready'],
     ['return nodes.best.name;', 'threw TypeError: Cannot read properties of undefined'],
   ])('says what is wrong with a function that does this: %s', async (body, why) => {
     const { sentences, over } = await begin(chooseNode(body));
@@ -66,7 +66,7 @@ it('Pods of a node that stops are replaced, and the function chooses where', asy
   await played.begin(1);
   const moments = await played.give([{ do: 'choose', id: 'node-1' }, ...steps(1)]);
   expect(sentencesOf(moments)).toEqual([
-    'node-1 is not ready any more.',
+    'node-1 is no longer ready.',
     'Its 3 Pods stop.',
     'New Pods replace those on node-1.',
     'All 3 Pods run on node-2.',

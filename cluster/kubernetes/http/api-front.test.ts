@@ -302,7 +302,7 @@ describe('the apiserver over HTTP', () => {
     });
 
     it.each<[string, string, Partial<typeof right>, string]>([
-      ['GET', pods, { parseRequestInfo: always('watch') }, 'the verb "watch", which cannot be'],
+      ['GET', pods, { parseRequestInfo: always('watch') }, 'the verb "watch", which can\'t be'],
       ['DELETE', `${pods}/one`, { parseRequestInfo: always('get') }, 'the verb "get", which'],
       ['GET', `${pods}?limit=1`, { parseRequestInfo: always('get') }, 'the verb "get", which'],
       ['GET', pods, { parseRequestInfo: () => undefined as never }, 'undefined'],

@@ -18,7 +18,7 @@ describe('nonsense is noticed when it is written', () => {
     const after = { metadata: { name: 'web', uid: 'a' } };
     expect(newChecks().find([{ ...write, after, revision: Number.NaN }])).toEqual({
       component: 'apiserver',
-      error: expect.stringContaining('without name, uid or resourceVersion'),
+      error: expect.stringContaining('without a name, uid or resourceVersion'),
       request: 'create pods default/web',
     });
   });

@@ -48,7 +48,7 @@ it('screens and reports take each cause for one, and so blame no rule', async ()
   }
 });
 
-const remembers = /^Your file remembers something from an earlier call\./;
+const remembers = /^Your file remembers state from an earlier call\./;
 const sharedHistory: Mistake = ['#history: KeyValue[] = [];', '#history = all;', 'const all = [];'];
 const sharedErrors: Mistake = [
   'const errors: FieldError[] = [];',
@@ -115,7 +115,7 @@ describe('a changed argument is told in words, without differences', () => {
   it.each<[string, string, Mistake]>([
     [
       'controllers/replicaset',
-      '`podsToDelete` changed its argument `pods`: it changed the order of the list.',
+      '`podsToDelete` changed its argument `pods`: it reordered the array.',
       ['pods.toSorted(first)', 'pods.sort(first)'],
     ],
     [
@@ -125,7 +125,7 @@ describe('a changed argument is told in words, without differences', () => {
     ],
     [
       'scheduler/preemption',
-      '`selectVictims` changed its argument `nodeInfo`: it changed the order of `nodeInfo.pods`.',
+      '`selectVictims` changed its argument `nodeInfo`: it reordered `nodeInfo.pods`.',
       ['const lower = nodeInfo.pods.', 'const lower = nodeInfo.pods.sort(byImportance).'],
     ],
   ])('%s', async (id, sentence, mistake) => {
@@ -149,7 +149,7 @@ describe('a changed argument is told in words, without differences', () => {
       'const [best] = ready.toSorted((a, b) => a.pods - b.pods);',
       'const at = nodes.indexOf(ready.toSorted((a, b) => a.pods - b.pods)[0]);\nconst best = nodes.reverse()[at];',
     ]);
-    expect(test.message).toMatch(/^`chooseNode` changed its argument `nodes`.* can be why/);
+    expect(test.message).toMatch(/^`chooseNode` changed its argument `nodes`.* may be why/);
     expect(test.expected).not.toBeNull();
   });
 });
@@ -159,7 +159,7 @@ describe('another error than the brief asks for names the class', () => {
   it.each<[string, RegExp, Mistake]>([
     [
       'etcd/mvcc-store',
-      /^`range` threw a plain `Error` \(FutureRev\), .* an `EtcdError` with the code FutureRev\./,
+      /^`range` threw a plain `Error` \(FutureRev\), .* an `EtcdError` with code FutureRev\./,
       [futureRev, "throw new Error('FutureRev')"],
     ],
     [
@@ -174,12 +174,12 @@ describe('another error than the brief asks for names the class', () => {
     ],
     [
       'etcd/lease',
-      /^`grant` threw a `RangeError` .* `EtcdError` with the code LeaseExist/,
+      /^`grant` threw a `RangeError` .* `EtcdError` with code LeaseExist/,
       ["new EtcdError('LeaseExist')", "new RangeError('taken')"],
     ],
     [
       'apiserver/registry',
-      /^`\w+` threw a plain `Error` .* `ApiError` with the code 404/,
+      /^`\w+` threw a plain `Error` .* `ApiError` with code 404/,
       ['throw notFound(resource, name)', "throw new Error('not found')"],
     ],
     [
@@ -189,7 +189,7 @@ describe('another error than the brief asks for names the class', () => {
     ],
     [
       'apiserver/authentication',
-      /threw a `CredentialError` .* an `ApiError` with the code 401/,
+      /threw a `CredentialError` .* an `ApiError` with code 401/,
       ['if (!anonymous) throw unauthorized()', "if (!anonymous) throw new CredentialError('no')"],
     ],
     [

@@ -45,7 +45,7 @@ describe('the graded file', () => {
 
   it.each([
     ['\nawait 1;', 2, '`await` only works inside an async function'],
-    ['const a = 1;\nexport = a;', 2, 'write `export` before each function or class'],
+    ['const a = 1;\nexport = a;', 2, 'put `export` before each function or class'],
   ])('that an editor accepts and the tests cannot use says so: %j', async (text, line, said) => {
     write('etcd/store.ts', text);
     expect(await problemOf('etcd/store.ts')).toMatchObject({
@@ -65,7 +65,7 @@ describe('the graded file', () => {
       file: 'etcd/parts/index.ts',
     });
     expect(await submission.module('etcd/store.ts', './data.json')).toEqual({
-      refused: expect.stringContaining('write the data into one'),
+      refused: expect.stringContaining('put the data in one'),
     });
   });
 
@@ -95,7 +95,7 @@ describe('the graded file', () => {
     write('etcd/store.ts', Buffer.alloc(70_000, 0x20));
     expect(await problemOf('etcd/store.ts')).toMatchObject({
       kind: 'unreadable',
-      message: 'etcd/store.ts has 70000 bytes, more than 65536',
+      message: 'etcd/store.ts is 70000 bytes; the limit is 65536',
     });
   });
 
@@ -128,7 +128,7 @@ describe('the graded file', () => {
   });
 
   it('is needed together with its folder', () => {
-    expect(() => new Submission(join(root, 'none'), 'a.ts')).toThrow(/there is no folder/);
+    expect(() => new Submission(join(root, 'none'), 'a.ts')).toThrow(/the directory .* doesn't exist/);
   });
 });
 

@@ -80,7 +80,7 @@ it('no test runs once those have failed whose failure is waited for', async () =
 
 it('a suite that cannot be collected says why', async () => {
   await expect(run(`describe('empty', () => {});`)).rejects.toThrow(
-    'the suite failed to load: there is no test in empty',
+    'the suite failed to load: there are no tests in empty',
   );
 });
 

@@ -33,5 +33,5 @@ it('a part whose plan makes no sense changes nothing in the cluster', () => {
       },
     );
   expect(ask({})).toThrow("planUpgrade didn't return arrays");
-  expect(ask({ created: [], changed: [], deleted: [pod] })).toThrow('must create or change each');
+  expect(ask({ created: [], changed: [], deleted: [pod] })).toThrow('must create or update every');
 });

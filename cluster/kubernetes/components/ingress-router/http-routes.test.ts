@@ -130,10 +130,10 @@ const backend = { name: 'new', port: 80 };
 
 it.each([
   ["that Service doesn't exist", [{ ...backend, name: 'gone' }]],
-  ['does not have the port', [{ ...backend, port: 81 }]],
-  ['does not have the port', [{ name: 'new' }]],
-  ['kind Bucket, not a Service', [{ ...backend, kind: 'Bucket' }]],
-  ['kind Service.example.com, not a Service', [{ ...backend, group: 'example.com' }]],
+  ['doesn\'t have the port', [{ ...backend, port: 81 }]],
+  ['doesn\'t have the port', [{ name: 'new' }]],
+  ['kind Bucket, not Service', [{ ...backend, kind: 'Bucket' }]],
+  ['kind Service.example.com, not Service', [{ ...backend, group: 'example.com' }]],
   ['other/new is in another namespace', [{ ...backend, namespace: 'other' }]],
   ['no backend', [{ ...backend, weight: 0 }]],
   ['no backend', []],

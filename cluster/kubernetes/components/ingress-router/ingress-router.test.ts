@@ -79,7 +79,7 @@ it('a client learns which object is wrong', () => {
   test.you.create('ingresses', shop('web', { number: 81 }));
   expect(ask('shop.example')).toEqual({
     status: 503,
-    message: `${sends}/web, but this Service does not have the port that the Ingress names.`,
+    message: `${sends}/web, but that Service doesn't have the port that the Ingress specifies.`,
   });
 });
 

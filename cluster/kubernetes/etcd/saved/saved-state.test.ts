@@ -136,7 +136,7 @@ describe('damage', () => {
     disk.log = [first, second.slice(0, 9), third];
     expect(start).toThrow(`line 2 of etcd's log is damaged: "{\\"index\\"`);
     disk.log = [first, third, second];
-    expect(start).toThrow("line 3 of etcd's log is entry 4, but entry 5 stands before it");
+    expect(start).toThrow("line 3 of etcd's log is entry 4, but it follows entry 5");
     disk.log = [];
     disk.snapshot = disk.snapshot.slice(0, 1);
     expect(start).toThrow("etcd's snapshot has 1 lines instead of 2");

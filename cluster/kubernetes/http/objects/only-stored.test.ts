@@ -103,8 +103,8 @@ it.each([
 });
 
 it.each([
-  [{ runAsUser: 1000, runAsGroup: 3000 }, /runAsGroup 3000, so .* do not show fsGroup 2000/],
-  [{}, /no runAsUser other than root/],
+  [{ runAsUser: 1000, runAsGroup: 3000 }, /runAsGroup 3000, so .* won't show fsGroup 2000/],
+  [{}, /no non-root runAsUser/],
   [{ runAsUser: 1000 }, /^$/],
   [{ runAsGroup: 2000 }, /^$/],
 ])('fsGroup beside %o is warned of if it would be a second group', (user, warning) => {

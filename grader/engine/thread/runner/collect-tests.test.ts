@@ -32,11 +32,11 @@ it('a group may be defined by an async function', async () => {
 
 describe('a suite is refused', () => {
   const refused: readonly (readonly [string, () => void, string])[] = [
-    ['without a test', () => {}, 'there is no test in it'],
+    ['without a test', () => {}, 'there are no tests in it'],
     [
       'with an empty group',
       () => suite.describe('a', () => suite.describe('b', () => {})),
-      'there is no test in a > b',
+      'there are no tests in a > b',
     ],
     [
       'that asks for a test context or fixtures',

@@ -4,10 +4,10 @@ import { refuseUnknown } from './refusal.ts';
 
 it.each([
   ['it.only', 'a suite may not use it.only: every test counts, so remove it'],
-  ['describe.concurrent', 'a suite may not use describe.concurrent: tests run one after the other'],
+  ['describe.concurrent', 'a suite may not use describe.concurrent: tests run one at a time'],
   ['it.fails', 'a suite may not use it.fails: use toThrow on the call that should throw'],
-  ['it.extend', 'a suite may not use it.extend: make what a test needs in beforeEach'],
-  ['vi.fn', 'a suite may not use vi: write a function or an object of your own'],
+  ['it.extend', 'a suite may not use it.extend: set up fixtures in beforeEach'],
+  ['vi.fn', 'a suite may not use vi: write a plain function or object'],
   ['expect.soft', 'a suite may not use expect.soft: a test stops at its first failure'],
   ['bench', 'a suite may not use bench: write it with describe, it, hooks and expect'],
 ])('what is not there is refused by name: %s', (used, message) => {
