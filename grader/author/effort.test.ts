@@ -53,7 +53,7 @@ it('finds nothing wrong with an exercise of honest size', () => {
 
 it('says which minutes would be honest', () => {
   const [finding] = effortFindings(made({ lines: 40, rules: 10, minutes: 60 }));
-  expect(String(finding)).toMatch(/minutes.* is 60, but .* make 35.*write 35/s);
+  expect(String(finding)).toMatch(/minutes.* is 60, but the estimate .* is 35.*set it to 35/s);
 });
 
 it('asks to split what is too much for one sitting', () => {

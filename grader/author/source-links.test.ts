@@ -16,9 +16,9 @@ it.each([
 });
 
 it.each([
-  ['brief.md', 'See `lease/lessor.go`.', 'names lease/lessor.go without a link'],
-  ['stub.ts', '/** Settled by: ip_vs_rr.c. */', 'names ip_vs_rr.c without a link'],
-  ['brief.md', `[mvcc/lessor.go](${link('v3.4.23')})`, 'names mvcc/lessor.go without a link'],
+  ['brief.md', 'See `lease/lessor.go`.', 'mentions lease/lessor.go without a link'],
+  ['stub.ts', '/** Settled by: ip_vs_rr.c. */', 'mentions ip_vs_rr.c without a link'],
+  ['brief.md', `[mvcc/lessor.go](${link('v3.4.23')})`, 'mentions mvcc/lessor.go without a link'],
   ['brief.md', link('main'), 'link to v3.4.23'],
   ['brief.md', `etcd 3.4: ${link('v3.5.0')}`, 'link to v3.4.23'],
   ['brief.md', link('v1.0.0', 'a/b'), 'add the tag of a/b'],

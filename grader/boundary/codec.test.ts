@@ -82,11 +82,11 @@ describe('a value that crosses the boundary', () => {
   it('must not contain itself, nest too deeply or have too many parts', () => {
     const cyclic: unknown[] = [];
     cyclic.push(cyclic);
-    expect(() => roundTrip(cyclic)).toThrow(/contains itself/);
+    expect(() => roundTrip(cyclic)).toThrow(/is circular/);
     let deep: unknown = 0;
     for (let i = 0; i <= caps.depth; i++) deep = [deep];
     expect(() => roundTrip(deep)).toThrow(WireError);
-    expect(() => roundTrip(new Array(caps.nodes + 1).fill(0))).toThrow(/more than 400000 parts/);
+    expect(() => roundTrip(new Array(caps.nodes + 1).fill(0))).toThrow(/more than 400000 elements/);
     expect(() => roundTrip(10n ** 5000n)).toThrow(/digits/);
   });
 

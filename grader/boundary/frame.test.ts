@@ -55,7 +55,7 @@ describe('frames', () => {
 
   it('above the cap are neither sent nor read', () => {
     expect(() => pipe().send('x'.repeat(caps.frameBytes + 1))).toThrow(WireError);
-    expect(() => pipe(header(caps.frameBytes + 1)).receive()).toThrow(/more than/);
+    expect(() => pipe(header(caps.frameBytes + 1)).receive()).toThrow(/exceeds the limit/);
     expect(() => pipe(header(0xffffffff)).receive()).toThrow(WireError);
   });
 

@@ -108,13 +108,13 @@ describe('the simulation of nodes', () => {
     );
     expectInOrder(
       told,
-      /for 50 s from n1 and n2/,
-      /sets Ready of n1 and n2 to Unknown/,
+      /from n1 and n2 for 50 s/,
+      /sets Ready to Unknown on n1 and n2/,
       /^n1 gets the taint unreachable:NoExecute/,
-      /^web-\d can stay on n1 for 30 s more/,
+      /^web-\d can stay on n1 for another 30 s/,
       /^n2 has to wait/,
       /^n2 gets the taint unreachable:NoExecute/,
-      /^db-\d can stay on n2 for 300 s more/,
+      /^db-\d can stay on n2 for another 300 s/,
       /^web-\d is evicted from n1/,
       /^db-\d is evicted from n2/,
     );

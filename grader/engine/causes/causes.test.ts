@@ -164,7 +164,7 @@ describe('another error than the brief asks for names the class', () => {
     ],
     [
       'etcd/mvcc-store',
-      /^`range` threw the text "FutureRev", .* `EtcdError`/,
+      /^`range` threw the string "FutureRev", .* `EtcdError`/,
       [futureRev, "throw 'FutureRev'"],
     ],
     [
