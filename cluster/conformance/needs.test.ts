@@ -16,7 +16,7 @@ it('a computer with bubblewrap tries all checks, also without dig, wget and curl
 it('a check that needs a program says how to install it', () => {
   const reasons = listNotTried({ hasWalls: true, hasProgram: (name) => name !== 'ip' });
   expect([...reasons.values()]).toEqual([
-    expect.stringMatching(/program ip\. .* install iproute2/),
+    expect.stringMatching(/the ip command\. .* install iproute2/),
   ]);
 });
 

@@ -79,7 +79,7 @@ describe('a simulation with the reference', () => {
     const [unknown] = await played.give([choose('fly')]);
     expect(unknown!.sentences).toEqual(['There\'s no choice named fly right now.']);
     const [, refused] = await played.give([choose('compact-newest'), choose('compact-newest')]);
-    expect(refused!.sentences[0]).toMatch(/^Not available right now: compact at 1, the newest\. /);
+    expect(refused!.sentences[0]).toMatch(/^Not available right now: compact at 1, the latest\. /);
   });
 });
 

@@ -111,7 +111,7 @@ it('without its image a container waits longer and longer, and its status says w
   const node = new Node({ image: 'wbe' });
   expect(node.pass(2)).toEqual([
     'Pulling: Pulling image "wbe"',
-    'Failed: Failed to pull image "wbe": there are web',
+    'Failed: Failed to pull image "wbe": available images: web',
     'Failed: Error: ErrImagePull',
   ]);
   expect(node.state).toBe('ErrImagePull');
@@ -121,7 +121,7 @@ it('without its image a container waits longer and longer, and its status says w
   ]);
   expect(node.pod.status!.containerStatuses![0]!.state!.waiting).toEqual({
     reason: 'ImagePullBackOff',
-    message: 'Back-off pulling image "wbe": ErrImagePull: there are web',
+    message: 'Back-off pulling image "wbe": ErrImagePull: available images: web',
   });
   const states = Array.from({ length: 55 }, () => node.pass(1) && node.state);
   expect([...new Set(states)]).toEqual(['ImagePullBackOff', 'ErrImagePull']);

@@ -127,7 +127,7 @@ describe.skipIf(!kubectl)('kubectl', () => {
   it('explains a field, what its type is, and its fields', async () => {
     const told = await run('explain pod.spec.containers');
     expect(told).toContain('FIELD: containers <[]Container>');
-    expect(told).toContain('All start at the same time');
+    expect(told).toContain('They all start at the same time');
     expect(told).toMatch(/name\s+<string> -required-\s+The name of the container/);
   });
 
