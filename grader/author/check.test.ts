@@ -130,12 +130,12 @@ describe('the author check finds', () => {
     [
       'a reference that fails',
       () => edit(secret('reference.ts'), (text) => text.replace('Math.floor(', 'Math.ceil(')),
-      /reference\.ts: does not/,
+      /reference\.ts: doesn't/,
     ],
     [
       'an accepted solution that fails',
       () => writeFileSync(secret('accepted/stub.ts'), readFileSync(open('stub.ts'))),
-      /accepted\/stub\.ts: does not pass/,
+      /accepted\/stub\.ts: doesn't pass/,
     ],
     [
       'an open exercise with too few designs',
@@ -166,7 +166,7 @@ describe('the author check finds', () => {
     [
       'a score below the mark',
       () => edit(secret('score.json'), (text) => text.replace(/"score": [\d.]+/, '"score": 94.9')),
-      /is 94\.9 %, below 95 %/,
+      /is 94\.9%, below 95%/,
     ],
   ])('%s', async (_, spoil, said) => {
     spoil();
@@ -268,7 +268,7 @@ ${text}`,
     [
       'throws',
       (good) => good.replace('count += ', "if (count > 3) throw new Error('too many'); count += "),
-      /breaks: Error: too many/,
+      /throws: Error: too many/,
     ],
     [
       'uses what is not there',
@@ -291,7 +291,7 @@ ${text}`,
   it('an exercise that names a simulation of which it is no part', async () => {
     const named = { ...copy, simulation: 'etcd/mvcc-store' };
     const [finding] = await simulationFindings(named, readCatalog(courseRoot));
-    expect(finding?.message).toContain('whose simulation doesn\'t use it');
+    expect(finding?.message).toContain("whose simulation doesn't use it");
   });
 
   it('nothing in an exercise that is right', async () => {

@@ -100,7 +100,7 @@ describe('a box in the hands of its code', () => {
       `send({ ready: 1 }); send(polite(receive())); serve(() => ${frame});`,
     );
     expect(record).toMatchObject({ status: 'failed', points: 0 });
-    expect(messages(record)).toContain('Your code returned a value that the grader can\'t read');
+    expect(messages(record)).toContain("Your code returned a value that the grader can't read");
   });
 
   it('that announces more than a frame may hold is not believed', async () => {

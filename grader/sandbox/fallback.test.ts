@@ -82,7 +82,7 @@ describe.runIf(process.platform === 'linux')('where bubblewrap is there but cann
   it.each([
     ['fails', 'exit 1', 'it exited with 1'],
     ['dies', 'kill -9 $$', 'it exited with SIGKILL'],
-    ['is forbidden', forbidden, 'isn\'t allowed to create namespaces'],
+    ['is forbidden', forbidden, "isn't allowed to create namespaces"],
   ])('because it %s, grading at home falls back', async (_, script, why) => {
     machineWith(standard, script);
     expect(await gradeReference('auto')).toMatchObject({

@@ -22,9 +22,7 @@ describe('the rollout’s simulation', () => {
     expect(told).toContain(
       'The Deployment controller renumbers ReplicaSet v1 as revision 3, because it has the current template.',
     );
-    expect(told.slice(-2)).toContain(
-      'The Deployment has converged: 6 Pods of v1, all available.',
-    );
+    expect(told.slice(-2)).toContain('The Deployment has converged: 6 Pods of v1, all available.');
     expect(told).not.toContainEqual(expect.stringMatching(/Too many/));
   });
 
@@ -62,9 +60,7 @@ describe('the rollout’s simulation', () => {
       /Too many/,
     );
     expect(told).toContainEqual(
-      expect.stringMatching(
-        /^Too many Pods: \d+ are requested, but at most 7 are allowed\.$/,
-      ),
+      expect.stringMatching(/^Too many Pods: \d+ are requested, but at most 7 are allowed\.$/),
     );
   });
 });

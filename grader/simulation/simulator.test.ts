@@ -77,7 +77,7 @@ describe('a simulation with the reference', () => {
     const played = await open();
     await played.begin(1);
     const [unknown] = await played.give([choose('fly')]);
-    expect(unknown!.sentences).toEqual(['There\'s no choice named fly right now.']);
+    expect(unknown!.sentences).toEqual(["There's no choice named fly right now."]);
     const [, refused] = await played.give([choose('compact-newest'), choose('compact-newest')]);
     expect(refused!.sentences[0]).toMatch(/^Not available right now: compact at 1, the latest\. /);
   });
@@ -134,7 +134,7 @@ describe('a simulation with the learner’s file', () => {
     );
     const [only] = await played.begin(1);
     expect(only).toMatchObject({ failed: true });
-    expect(only!.over).toContain('it can\'t use what your code returned');
+    expect(only!.over).toContain("it can't use what your code returned");
   });
 
   it('shows nothing of a file that would steer the terminal', async () => {

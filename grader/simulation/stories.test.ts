@@ -73,14 +73,14 @@ describe('the Raft simulation', () => {
       /Node 3 discards entry/,
     );
     expect(told).toContainEqual(
-      expect.stringMatching(
-        /^Node 3, the leader of term 1, sees term \d+ and steps down\.$/,
-      ),
+      expect.stringMatching(/^Node 3, the leader of term 1, sees term \d+ and steps down\.$/),
     );
     expect(told.at(-1)).not.toContain('is violated');
     const lost = told.find((sentence) => /^Node 3 discards entry/.test(sentence));
     expect(lost).toMatch(/never committed\.$/);
-    expect(told).toContain('From now on, nodes no longer crash at random. You decide what happens.');
+    expect(told).toContain(
+      'From now on, nodes no longer crash at random. You decide what happens.',
+    );
   });
 
   it('tells who does not run, and that a node has an entry before it learns that it is committed', async () => {

@@ -37,7 +37,7 @@ describe('the first moment of the warm-up', () => {
       chooseNode('return nodes.toSorted((a, b) => a.pods - b.pods)[0].name;'),
     );
     expect(first.sentences[0]).toBe(
-      '2 Pods went to node-3, which isn\'t ready, so they can\'t start.',
+      "2 Pods went to node-3, which isn't ready, so they can't start.",
     );
     expect(drawn(first)[2]).toBe(' node-3   ✗ ✗            not ready, 2 Pods cannot run');
   });
@@ -50,8 +50,8 @@ describe('the first moment of the warm-up', () => {
   it.each([
     ['return nodes.find((node) => node.ready).name;', 'always picks the first ready node'],
     ["return 'node-9';", 'returned "node-9", which isn\'t a node name'],
-    ['', 'returned undefined, which isn\'t a node name'],
-    ['return nodes[0];', 'returned an object, which isn\'t a node name'],
+    ['', "returned undefined, which isn't a node name"],
+    ['return nodes[0];', "returned an object, which isn't a node name"],
     ['return null;', 'returned null even though node-1 is ready'],
     ['return nodes.best.name;', 'threw TypeError: Cannot read properties of undefined'],
   ])('says what is wrong with a function that does this: %s', async (body, why) => {

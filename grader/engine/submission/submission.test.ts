@@ -128,7 +128,9 @@ describe('the graded file', () => {
   });
 
   it('is needed together with its folder', () => {
-    expect(() => new Submission(join(root, 'none'), 'a.ts')).toThrow(/the directory .* doesn't exist/);
+    expect(() => new Submission(join(root, 'none'), 'a.ts')).toThrow(
+      /the directory .* doesn't exist/,
+    );
   });
 });
 

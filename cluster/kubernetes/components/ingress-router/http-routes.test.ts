@@ -130,8 +130,8 @@ const backend = { name: 'new', port: 80 };
 
 it.each([
   ["that Service doesn't exist", [{ ...backend, name: 'gone' }]],
-  ['doesn\'t have the port', [{ ...backend, port: 81 }]],
-  ['doesn\'t have the port', [{ name: 'new' }]],
+  ["doesn't have the port", [{ ...backend, port: 81 }]],
+  ["doesn't have the port", [{ name: 'new' }]],
   ['kind Bucket, not Service', [{ ...backend, kind: 'Bucket' }]],
   ['kind Service.example.com, not Service', [{ ...backend, group: 'example.com' }]],
   ['other/new is in another namespace', [{ ...backend, namespace: 'other' }]],
