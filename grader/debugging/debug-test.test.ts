@@ -14,8 +14,9 @@ import { DevtoolsClient } from './testing/devtools-client.ts';
 const exercise = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;
 const reference = readFileSync(join(exercise.answerKey, 'reference.ts'), 'utf8');
 const plainTest =
-  'Revisions and versions > an empty store is at revision 1, and each put makes the next revision (rule 1)';
-const randomTest = 'Reading the changes > any calls give what a full copy of every revision gives';
+  'Revisions and versions > starts at revision 1, and creates the next revision on each put (rule 1)';
+const randomTest =
+  'Reading the changes > matches a model that copies every revision, for random calls';
 const urlRegex = 'mvcc-store\\.ts$';
 const root = mkdtempSync(join(tmpdir(), 'course-debug-'));
 const path = join(root, exercise.file);

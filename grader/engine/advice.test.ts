@@ -19,7 +19,7 @@ async function gradeFile(id: string, file: string) {
 
 it.each([
   ['garbage-collector', 'one-decision-with-early-returns', /still has an entry for each.*rule 4/],
-  ['garbage-collector', 'from-the-hints', /looks at all objects.*rule 5/],
+  ['garbage-collector', 'from-the-hints', /scans every object.*rule 5/],
   ['informer-workqueue', 'times-and-places', /still has an entry for each.*rule 12/],
 ])(
   'a released solution of %s, %s, keeps its points and is told its fault',
@@ -36,7 +36,7 @@ it('a released flow control that starves a long queue passes with advice', async
   const file = 'accepted/shuffle-sharding-and-fair-queuing.ts';
   const { record } = await gradeFile('apiserver/flow-control', file);
   expect([record.status, record.points]).toEqual(['passed', 100]);
-  expect(listAdvice(record)).toEqual([expect.stringMatching(/Rule 9: crawler was busy/)]);
+  expect(listAdvice(record)).toEqual([expect.stringMatching(/Rule 9: crawler was always busy/)]);
 });
 
 it.each(['garbage-collector', 'informer-workqueue'])(
