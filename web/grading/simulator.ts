@@ -103,9 +103,7 @@ export class Simulator implements Pick<InThread, keyof InThread> {
   private giveUp(): Moment[] {
     this.worker?.stop();
     if (this.cast.own.length === 0) throw new SimulationBroke('the simulation never finishes');
-    this.last = endOf(this.last, [
-      `The simulation ends here: ${new BoxLost('timed-out').message}.`,
-    ]);
+    this.last = endOf(this.last, [`The simulation stopped: ${new BoxLost('timed-out').message}.`]);
     return [this.last];
   }
 }
