@@ -7,7 +7,7 @@ all kinds:
     kind: help
   - why: The course warns of what it stores and does not act on.
     kind: warnings
-    ours: ^this cluster (does not act on|stores \w+ objects)
+    ours: ^this cluster (ignores|doesn't support the provisioner|stores \w+ objects)
   - why: The real program warns of what comes in 1.33, even when it emulates 1.32.
     kind: warnings
     real: deprecated in v1\.33
@@ -153,7 +153,7 @@ expressions:
     real: token recognition error
   - why: A rule that the course cannot evaluate gives a warning.
     kind: warnings
-    ours: ^this cluster does not check the rule
+    ours: ^this cluster doesn't enforce the rule
   - why: Go writes `<`, `>` and `&` in a rule as `\u003c` and the like. The course shows them as they are.
     subject: ^definition-rules$
     kind: message

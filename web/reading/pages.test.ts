@@ -78,7 +78,7 @@ it('a lesson links to the lessons that it names, and a goal to the installation'
   expect(pageOf('course/the-whole')).toContain(
     '<a href="/lessons/addons/overview/"><code>addons/overview</code></a>',
   );
-  expect(pageOf('etcd/revisions')).toMatch(/In a goal, .*href="\/\.\/#install"/);
+  expect(pageOf('etcd/revisions')).toMatch(/Goals let you use .*href="\/\.\/#install"/);
 });
 
 it('Next follows the short way from a lesson on it, and else the whole course', () => {
