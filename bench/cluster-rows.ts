@@ -15,7 +15,7 @@ const podCount = 10;
 const lists = 1000;
 
 /**
- * The living cluster: how fast it answers, starts a Pod, and starts itself. The goal of a real one is a Pod in five seconds:
+ * The live cluster: how fast it answers, starts a Pod, and starts itself. The goal of a real one is a Pod in five seconds:
  * kubernetes/community, sig-scalability/slos/pod_startup_latency.md.
  */
 export async function* clusterRows(): AsyncGenerator<Row> {

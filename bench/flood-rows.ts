@@ -28,7 +28,7 @@ const figures = {
 
 type Figures = Record<keyof typeof figures, number>;
 
-/** A flood against the living cluster: with the reference of flow control, and with a first-come queue in its place. */
+/** A flood against the live cluster: with the reference of flow control, and with a first-come queue in its place. */
 export async function floodRows(): Promise<Row[]> {
   const [ours, theirs] = [await measure([]), await measure([part])];
   return Object.entries(figures).map(([key, [name, unit]]) => ({

@@ -12,7 +12,7 @@ export const rowGroups = {
   saves: 'the slowest save and its first failure, beside the save of the median exercise',
   list: 'course list, beside node that does nothing',
   terminal: 'the terminal UI: its first picture, a key, doing nothing',
-  cluster: 'the living cluster: its start, a Pod, lists of Pods',
+  cluster: 'the live cluster: its start, a Pod, lists of Pods',
   flood: 'quiet clients and leases in a flood of lists, beside a first-come queue',
   install: 'size and number of packages of a production install',
 } as const;

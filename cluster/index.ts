@@ -1,4 +1,4 @@
-// The only door of the living cluster: everything that `bin` may use. What is heavy is loaded when it is first called.
+// The only door of the live cluster: everything that `bin` may use. What is heavy is loaded when it is first called.
 import type { Scene } from '#scene';
 import type { Exercise } from '../exercises/catalog.ts';
 import type { AuthorError } from '../exercises/checked.ts';
@@ -190,7 +190,7 @@ export async function joinCluster(request: JoinRequest): Promise<JoinProblem | u
   return (await import('./join/join.ts')).join(request);
 }
 
-/** Plays a scene in a living cluster. Gives its end, or rejects with what has stopped it. */
+/** Plays a scene in a live cluster. Gives its end, or rejects with what has stopped it. */
 export async function playLive(
   scene: Scene,
   place: LivePlace,
@@ -214,7 +214,7 @@ export async function checkSceneOf(exercise: Exercise): Promise<AuthorError[]> {
   return (await import('./scenes/check-scene.ts')).checkSceneOf(exercise);
 }
 
-/** The same for the finale, which must show each exercise of the short way that is a part of the cluster. */
+/** The same for the finale, which must show each exercise of the core path that is a part of the cluster. */
 export async function checkFinale(catalog: readonly Exercise[]): Promise<AuthorError[]> {
   return (await import('./scenes/check-scene.ts')).checkFinale(catalog);
 }

@@ -12,7 +12,7 @@ export interface Exercise extends ExerciseFacts {
   readonly file: string;
   /** Id of the exercise in whose simulation this one can be played: its own, or the one that exercise.json names; null for none. */
   readonly simulation: string | null;
-  /** Whether a scene shows its file at work in the living cluster. */
+  /** Whether a scene shows its file at work in the live cluster. */
   readonly hasScene: boolean;
 }
 
@@ -27,9 +27,9 @@ export const publicFiles = {
   stub: 'stub.ts',
   /** Optional. */
   simulation: 'simulation.ts',
-  /** Each exercise of the short way has one. */
+  /** Each exercise of the core path has one. */
   scene: 'scene.ts',
-  /** Each exercise of the short way has one, and others can. */
+  /** Each exercise of the core path has one, and others can. */
   guide: 'guide.md',
 } as const;
 

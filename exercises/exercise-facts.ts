@@ -24,9 +24,9 @@ const ExerciseFactsSchema = v.strictObject({
   order: wholeNumber,
   difficulty: v.picklist(['easy', 'medium', 'hard']),
   minutes: wholeNumber,
-  /** Does it belong to the short way, which leads to a small cluster that works? Its lesson does then, too. */
+  /** Does it belong to the core path, which leads to a small cluster that works? Its lesson does then, too. */
   heart: v.optional(v.boolean(), false),
-  /** Place on the short way, smaller first. Absent: behind all that have one, in the order of the whole course. */
+  /** Place on the core path, smaller first. Absent: behind all that have one, in the order of the whole course. */
   heartOrder: v.optional(wholeNumber),
   /** Title of the milestone on the core path that ends with this exercise. */
   milestone: v.optional(v.pipe(v.string(), v.minLength(1))),

@@ -1,4 +1,4 @@
-// The entry point for a program that runs learners' code in a box of its own, as the living cluster does.
+// The entry point for a program that runs learners' code in a box of its own, as the live cluster does.
 // It is apart from index.ts, which each command loads.
 
 export type { ModuleAnswer, Question } from './boundary/protocol.ts';

@@ -11,7 +11,7 @@ import {
 } from '../content/outline.ts';
 import type { Progress } from '../learner/progress/progress-state.ts';
 
-/** The ends that a learner can reach: of the short way, and of the whole course. */
+/** The ends that a learner can reach: of the core path, and of the whole course. */
 export type End = 'short-way' | 'course';
 
 /** What a learner has built. */

@@ -115,7 +115,7 @@ function lessonFindings(catalog: readonly Exercise[]): Finding[] {
   }
 }
 
-/** The short way has an order of its own, and leaves out texts. */
+/** The core path has an order of its own, and leaves out texts. */
 function findEarlyOnEachWay(lessons: readonly Lesson[], catalog: readonly Exercise[]): Finding[] {
   const glossary = readGlossary(courseRoot);
   const outline = buildOutline(lessons, catalog);

@@ -10,7 +10,7 @@ To pause at a line, add \`debugger;\` there and run this command again.
 `;
 }
 
-/** The same for a living cluster. */
+/** The same for a live cluster. */
 export function clusterDebuggerText(port: number): string {
   return `You can attach a debugger to 127.0.0.1:${port} at any time:
   VS Code    choose "Attach to my cluster" under Run and Debug

@@ -1,4 +1,4 @@
-// What `doctor` finds out about the living cluster.
+// What `doctor` finds out about the live cluster.
 import { readFileSync } from 'node:fs';
 import { examinePods } from '../../cluster/index.ts';
 import type { DoctorFinding } from './doctor-finding.ts';

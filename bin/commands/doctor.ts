@@ -130,7 +130,7 @@ async function tryGrading(): Promise<ResultRecord> {
   }
 }
 
-/** Type errors, the living cluster and classes need one. */
+/** Type errors, the live cluster and classes need one. */
 function temporaryFolder(): DoctorFinding {
   const name = 'temporary files';
   try {

@@ -6,7 +6,7 @@ import { passAll, stars } from '../tui/fixture/passes.ts';
 import { begunProgress } from '../tui/fixture/ports.ts';
 import { outlineText } from './outline-text.ts';
 
-it('the short list has only the short way, and says how to see the rest', () => {
+it('the short list has only the core path, and says how to see the rest', () => {
   const text = outlineText(fixtureOutline, begunProgress, false, plainPaint);
   expect(text).toContain('etcd/watch');
   expect(text).not.toContain('etcd/lease');

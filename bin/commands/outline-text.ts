@@ -22,7 +22,7 @@ import { words } from '../plan/wording.ts';
 import { cutLine } from '../text/fill.ts';
 import { plainText, span } from '../text/line.ts';
 
-/** The whole course by components, or only the short way in its own order: what is done, what is next, how long the rest takes. */
+/** The whole course by components, or only the core path in its own order: what is done, what is next, how long the rest takes. */
 export function outlineText(
   outline: Outline,
   progress: Progress,

@@ -20,7 +20,7 @@ export interface OwnParts {
   readonly root: string | null;
 }
 
-/** The living cluster has the same parts as the story. */
+/** The live cluster has the same parts as the story. */
 export const theCluster = { id: storyId, called: 'the cluster' };
 
 /** The exercises that were named or, without any, those that have passed. Throws UsageError. */

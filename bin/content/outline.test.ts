@@ -122,7 +122,7 @@ describe('what is next', () => {
   });
 });
 
-describe('the short way', () => {
+describe('the core path', () => {
   const heart = { ...exercise('proxy/rules', 'proxy/rules', 300), heart: true };
   const course = buildOutline(lessons, [heart, ...exercises.slice(1)]);
   const next = (progress: Progress) => describeItem(nextItem(course, progress));
@@ -181,13 +181,13 @@ describe('the real course', async () => {
   const finish = (progress: Progress, { kind, id }: OutlineItem): Progress =>
     setCurrent((kind === 'lesson' ? markRead : pass)(progress, id), { kind, id });
 
-  /** What "Next" offers, one after the other, until it leaves the short way. */
+  /** What "Next" offers, one after the other, until it leaves the core path. */
   function followNext(progress: Progress): OutlineItem[] {
     const item = nextItem(real, progress);
     return item?.heart ? [item, ...followNext(finish(progress, item))] : [];
   }
 
-  it('follows one Pod on the short way, from the outside in', () => {
+  it('follows one Pod on the core path, from the outside in', () => {
     const offered = followNext(noProgress).filter(({ kind }) => kind === 'exercise');
     expect(offered.map(({ id }) => id)).toEqual([
       'start/warm-up',
@@ -215,7 +215,7 @@ describe('the real course', async () => {
     },
   );
 
-  it('has a short way of about ten hours, as the README says', () => {
+  it('has a core path of about ten hours, as the README says', () => {
     const heart = itemsOf(real).filter((item) => item.heart);
     const minutes = heart.map((item) =>
       item.kind === 'lesson' ? item.lesson.minutes : item.exercise.minutes,

@@ -40,7 +40,7 @@ export type OutlineItem = LessonItem | ExerciseItem;
 export interface LessonItem {
   readonly kind: 'lesson';
   readonly id: string;
-  /** Is it on the short way? It is if one of its exercises is. */
+  /** Is it on the core path? It is if one of its exercises is. */
   readonly heart: boolean;
   readonly lesson: LessonHead;
 }
@@ -48,7 +48,7 @@ export interface LessonItem {
 export interface ExerciseItem {
   readonly kind: 'exercise';
   readonly id: string;
-  /** Is it on the short way? */
+  /** Is it on the core path? */
   readonly heart: boolean;
   readonly exercise: Exercise;
 }
@@ -108,7 +108,7 @@ export function shortWay(outline: Outline): OutlineItem[] {
   return items.sort((a, b) => placeOf(a) - placeOf(b));
 }
 
-/** Every item in the order in which the course offers them: an assignment, then the short way, then the rest. */
+/** Every item in the order in which the course offers them: an assignment, then the core path, then the rest. */
 export function wayThrough(outline: Outline): OutlineItem[] {
   return [...new Set([...assignedWay(outline), ...shortWay(outline), ...itemsOf(outline)])];
 }
@@ -168,7 +168,7 @@ export function isDone(item: OutlineItem, progress: Progress): boolean {
  * What to do next. What is left of an assignment comes before all else, from the current item on.
  *
  * Otherwise, something that was begun comes first: the current item or, after a lesson, its exercise. Then comes the
- * short way, then the rest, each from the current item on and from its start again behind its end. Undefined when all is done.
+ * core path, then the rest, each from the current item on and from its start again behind its end. Undefined when all is done.
  *
  * The current item is what the learner last worked on: a lesson that was read to its end, or an exercise whose file was edited
  * or graded. Something that was only opened, for example from the search, does not become current.

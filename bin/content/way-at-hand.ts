@@ -16,14 +16,14 @@ import {
 
 type ItemName = Pick<OutlineItem, 'kind' | 'id'>;
 
-/** A learner is on the short way until its last exercise passes, unless the current item is off it. */
+/** A learner is on the core path until its last exercise passes, unless the current item is off it. */
 export function isOnShortWay(outline: Outline, progress: Progress): boolean {
   const items = itemsOf(outline);
   if (items.some((item) => !item.heart && isSame(item, progress.current))) return false;
   return items.some((item) => item.heart && item.kind === 'exercise' && !isDone(item, progress));
 }
 
-/** Do the map and the list show the whole course, and not only an assignment or the short way? */
+/** Do the map and the list show the whole course, and not only an assignment or the core path? */
 export function showsAll(outline: Outline, progress: Progress): boolean {
   return progress.showsAll === true || !hasOwnWay(outline, progress);
 }
@@ -33,7 +33,7 @@ export function hasOwnWay(outline: Outline, progress: Progress): boolean {
   return assignedWay(outline).length > 0 || isOnShortWay(outline, progress);
 }
 
-/** How far the learner is on the short way, or in the whole course. The warm-up takes time, but builds nothing. */
+/** How far the learner is on the core path, or in the whole course. The warm-up takes time, but builds nothing. */
 export function countWay(outline: Outline, progress: Progress, isShort: boolean) {
   const items = isShort ? shortWay(outline) : itemsOf(outline);
   const parts = items.filter(

@@ -1,6 +1,6 @@
 /** Where `course debug` waits for a debugger, as node's own programs do. */
 export const exercisePort = 9229;
-/** Where a living cluster does. */
+/** Where a live cluster does. */
 export const clusterPort = 9230;
 
 const common = {

@@ -68,7 +68,7 @@ async function turn(name: string): Promise<void> {
   await expect.poll(() => session.current().says).toContain(`Language: ${name}.`);
 }
 
-it('sets each text of the short way within the screen, with the blocks that a position in the original counts', async () => {
+it('sets each text of the core path within the screen, with the blocks that a position in the original counts', async () => {
   const items = itemsOf(desk.course.outline).filter(({ heart }) => heart);
   const listPages = () =>
     items.map((item) => {

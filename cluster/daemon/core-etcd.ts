@@ -4,7 +4,7 @@ import type { Answer } from '../kubernetes/live/exchange.ts';
 import type { EtcdCalls } from '../servers/etcd/etcd-calls.ts';
 import type { LivingCore } from '../supervisor/living-core.ts';
 
-/** The etcd of a living cluster, for its door. */
+/** The etcd of a live cluster, for its door. */
 export function coreEtcd(core: LivingCore): EtcdCalls {
   return {
     call: async (etcd) => readAnswer(await core.ask({ etcd })),

@@ -12,7 +12,7 @@ it('a scene that shows calls of the learner’s file has no finding', async () =
   expect(await checkSceneOf(exercise)).toEqual([]);
 });
 
-it('only an exercise of the short way must have a scene', async () => {
+it('only an exercise of the core path must have a scene', async () => {
   const [finding] = await checkSceneOf({ ...exercise, hasScene: false });
   expect(finding?.message).toContain('is missing');
   expect(await checkSceneOf({ ...exercise, hasScene: false, heart: false })).toEqual([]);

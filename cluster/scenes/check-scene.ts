@@ -10,7 +10,7 @@ import { rehearseScene } from './rehearse-scene.ts';
 /** Fewer calls tell no story, and more do not fit on the screen. */
 const [fewestCalls, mostCalls] = [3, 8];
 
-/** What is wrong with the scene of an exercise. One of the short way must have a scene. */
+/** What is wrong with the scene of an exercise. One of the core path must have a scene. */
 export async function checkSceneOf({ id, dir, heart, hasScene }: Exercise): Promise<AuthorError[]> {
   const path = join(dir, publicFiles.scene);
   if (hasScene) return checkScene(await loadScene(id), path, [id]);

@@ -39,7 +39,7 @@ const stations = [
   { name: 'proxy', call: 'iptablesRules', gets: 'a ready Pod', did: 'routes traffic to it' },
 ] as const;
 
-/** One Pod travels through all eight parts of the short way. */
+/** One Pod travels through all eight parts of the core path. */
 export const scene: Scene = {
   listens: {
     'controllers/replicaset': ['ReplicaSetController.sync'],

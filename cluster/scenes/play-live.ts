@@ -13,13 +13,13 @@ import { type SceneEnd, tellMismatch } from './scene-event.ts';
 const pauseMs = 100;
 const visitMs = 3000;
 
-/** The living cluster of the workspace `root`. */
+/** The live cluster of the workspace `root`. */
 export interface LivePlace {
   readonly root: string;
   readonly cluster: RunningCluster;
 }
 
-/** Plays a scene in a living cluster, with the files that the workspace has now. They must have passed. */
+/** Plays a scene in a live cluster, with the files that the workspace has now. They must have passed. */
 export async function playLive(
   scene: Scene,
   { root, cluster }: LivePlace,

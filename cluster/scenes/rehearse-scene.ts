@@ -45,7 +45,7 @@ export async function playUnfinished(
   }
 }
 
-/** The same with files that have passed, where no living cluster can run. */
+/** The same with files that have passed, where no live cluster can run. */
 export function playPassed(
   scene: Scene,
   root: string,

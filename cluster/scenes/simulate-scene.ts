@@ -22,7 +22,7 @@ export interface Production extends Pick<Prompted, 'standIns' | 'isUnwritten' | 
   open(isReference: boolean): Promise<Theater>;
   /** The same without a cluster. Given this, a scene that has `alone` plays only that. */
   openAlone?(isReference: boolean): Promise<Theater['call']>;
-  /** The files have passed, and there is no living cluster. The scene ends as it would there. */
+  /** The files have passed, and there is no live cluster. The scene ends as it would there. */
   readonly hasPassed?: boolean;
   /** Where a stack leads in the learner's own lines. */
   place(stack: string): { readonly file: string; readonly line: number } | null;

@@ -54,7 +54,7 @@ function sectionList({ sections, language }: Here, words: Words): Markup {
 }
 
 /**
- * The neighbors on the short way if the lesson is on it, else in the whole course. Where the next thing is an exercise, a
+ * The neighbors on the core path if the lesson is on it, else in the whole course. Where the next thing is an exercise, a
  * reader on a phone also gets the next lesson.
  */
 export function neighborsMarkup(item: OutlineItem, { outline, words }: Course, link: Link): Markup {

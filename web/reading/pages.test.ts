@@ -81,7 +81,7 @@ it('a lesson links to the lessons that it names, and a goal to the installation'
   expect(pageOf('etcd/revisions')).toMatch(/Goals let you use .*href="\/\.\/#install"/);
 });
 
-it('Next follows the short way from a lesson on it, and else the whole course', () => {
+it('Next follows the core path from a lesson on it, and else the whole course', () => {
   const neighbors = (id: string) =>
     capture(pageOf(id), /class="(?:next|previous|later)" href="\/([^"]*)"/g);
   expect(neighbors('etcd/revisions')).toEqual([

@@ -48,7 +48,7 @@ export interface ExerciseProgress {
   readonly brief?: Position;
 }
 
-/** How a goal on the living cluster stands. */
+/** How a goal on the live cluster stands. */
 export interface GoalProgress {
   /** Absent until it was reached for the first time. */
   readonly reachedAt?: number;
@@ -237,7 +237,7 @@ export function setPlace(progress: Progress, place: Place): Progress {
   return { ...progress, place };
 }
 
-/** The learner chose between the whole course and the short way on the map. */
+/** The learner chose between the whole course and the core path on the map. */
 export function setShowsAll(progress: Progress, showsAll: boolean): Progress {
   return { ...progress, showsAll };
 }

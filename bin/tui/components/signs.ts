@@ -39,7 +39,7 @@ export const legend: Line = Object.entries(standings).flatMap(([word, { sign, lo
   span(` ${standingLabel(word as Standing)}`, 'muted'),
 ]);
 
-/** Marks what is on the short way. */
+/** Marks what is on the core path. */
 export const heartSign: Sign = {
   sign: '★',
   look: 'accent',

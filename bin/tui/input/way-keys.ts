@@ -68,7 +68,7 @@ export function playKey<State>(
   };
 }
 
-/** `]` leads to the next lesson or exercise, on the short way first. Before that, it shows what a pass completed, and after the warm-up the map. */
+/** `]` leads to the next lesson or exercise, on the core path first. Before that, it shows what a pass completed, and after the warm-up the map. */
 export function nextStepKey<State extends ItemName>(
   leave: Leave<State> = leaveAtOnce,
 ): Key<State, StepFacts> {

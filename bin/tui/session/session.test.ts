@@ -74,7 +74,7 @@ it('from home over the lesson to the exercise and back with Esc', () => {
   expect(front()).toBe('home');
 });
 
-it('] and [ walk along the short way', () => {
+it('] and [ walk along the core path', () => {
   const { press, front } = open(at('lesson', 'etcd/revisions'));
   press(']');
   expect(front()).toBe('exercise etcd/mvcc-store');
@@ -86,7 +86,7 @@ it('] and [ walk along the short way', () => {
   expect(front()).toBe('lesson course/the-whole-picture');
 });
 
-it('the rest follows the short way, in the order of the course', () => {
+it('the rest follows the core path, in the order of the course', () => {
   const { press, front } = open(at('exercise', 'proxy/service-proxy'));
   press(']');
   expect(front()).toBe('lesson etcd/what-etcd-is-for');

@@ -68,7 +68,7 @@ export type Interference =
   /** `node-1` is the kubelet of that node. */
   | { readonly do: 'stop-component' | 'start-component'; readonly component: string };
 
-/** What the world tells a living cluster at once. */
+/** What the world tells a live cluster at once. */
 export interface Input {
   /** Milliseconds since 1970. */
   readonly now: number;
@@ -140,7 +140,7 @@ export interface Fault {
   readonly request?: string;
 }
 
-/** What a living cluster tells the world. */
+/** What a live cluster tells the world. */
 export interface Output {
   /** Entries of etcd's log that are to be on disk before any of the answers is given. */
   readonly log: readonly string[];

@@ -34,7 +34,7 @@ import { tellHealth } from './tell-health.ts';
 import { findAsked, tellRequest } from './tell-request.ts';
 import { WaitingRoom } from './waiting-room.ts';
 
-/** With what a living cluster begins, or goes on. */
+/** With what a live cluster begins, or goes on. */
 export interface Beginning {
   /** Milliseconds since 1970. */
   readonly now: number;

@@ -14,7 +14,7 @@ import type { ClusterAddresses } from './addresses.ts';
 /** For the scheduler. A Pod is a process or two, so a usual computer carries so many. */
 const capacity = { cpu: '4', memory: '8Gi', 'ephemeral-storage': '40Gi', pods: '40' };
 
-/** What a node of a living cluster is given. */
+/** What a node of a live cluster is given. */
 export interface LiveNodeSettings {
   readonly parts: ClusterParts;
   readonly cluster: Cluster;

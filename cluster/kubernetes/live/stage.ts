@@ -24,7 +24,7 @@ export interface Stage {
   goOn(): Answer;
 }
 
-/** Makes a living cluster of its parts, to be driven from outside of its process. Those of `own` are the learner's. */
+/** Makes a live cluster of its parts, to be driven from outside of its process. Those of `own` are the learner's. */
 export function makeStage(
   parts: ClusterParts,
   loaders: Loaders,

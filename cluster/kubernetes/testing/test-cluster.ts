@@ -14,7 +14,7 @@ const people = {
   guest: { name: 'guest', groups: [] },
 };
 
-/** With it, etcd keeps its keys in regions, as that of a living cluster does. */
+/** With it, etcd keeps its keys in regions, as that of a live cluster does. */
 const nothingSaved: SavedLines = { snapshot: [], log: [] };
 
 /** A whole cluster with one node, on a clock that is moved by hand. */

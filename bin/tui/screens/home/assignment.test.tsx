@@ -36,7 +36,7 @@ it('the map offers hand-in when all exercises pass', async () => {
   expect(await stage.picture()).toContain('To submit it: npx course hand-in');
 });
 
-it('long after the deadline, the map has the short way again', async () => {
+it('long after the deadline, the map has the core path again', async () => {
   stage = await playWith('apiserver/registry', '2027-03-01');
   expect(await stage.picture()).toMatch(/The core path.*Assignment was due/s);
 });

@@ -21,7 +21,7 @@ export interface HomeFacts extends MoveFacts, SearchFacts, GoOnFacts {
   readonly outermost: boolean;
   /** Is the whole course shown? */
   readonly all: boolean;
-  /** Does an assignment take the place of the short way? */
+  /** Does an assignment take the place of the core path? */
   readonly assigned?: boolean;
   /** Has the learner reached the end of a way? */
   readonly hasEnd: boolean;

@@ -133,7 +133,7 @@ function marksOf(entry: Entry, { world, all }: Rows): Line {
   ];
 }
 
-/** The short way has no heading for each part of the cluster, so its exercises name theirs. */
+/** The core path has no heading for each part of the cluster, so its exercises name theirs. */
 function partOf(entry: Entry, { all, width }: Rows): Line {
   const name =
     !all && width >= roomyWidth && entry.kind === 'exercise' && partNames[entry.exercise.component];

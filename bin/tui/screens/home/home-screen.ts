@@ -44,7 +44,7 @@ function homeFacts(state: HomeState, world: World): HomeFacts {
   };
 }
 
-/** On the short way or in an assignment, the progress has the learner's choice. So the map can grow by itself when the way is left or finished. */
+/** On the core path or in an assignment, the progress has the learner's choice. So the map can grow by itself when the way is left or finished. */
 function followProgress(state: HomeState, _: object, world: World): HomeState {
   const isKept = state.all === world.progress.showsAll && hasOwnWay(world.outline, world.progress);
   return showSelection(isKept ? { ...state, all: null } : state, world);

@@ -39,7 +39,7 @@ const goalsFrom = rememberLast((goals: readonly Goal[], at: number) =>
   goals.slice(0, at + goalsOnMap).slice(-goalsOnMap),
 );
 
-/** The assignment or the short way in its own order, or each component and then the goals. */
+/** The assignment or the core path in its own order, or each component and then the goals. */
 export function sectionsOf(
   { outline, goals }: Pick<World, 'outline' | 'goals'>,
   all: boolean,

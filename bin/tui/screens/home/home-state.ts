@@ -13,10 +13,10 @@ import {
 /** Which lesson, exercise or goal. */
 type EntryName = ItemName | { readonly kind: 'goal'; readonly id: string };
 
-/** The map of the cluster, and the list of the short way or of everything. */
+/** The map of the cluster, and the list of the core path or of everything. */
 export interface HomeState {
   readonly kind: 'home';
-  /** Was everything chosen, or the short way? Null where the progress decides. */
+  /** Was everything chosen, or the core path? Null where the progress decides. */
   readonly all: boolean | null;
   readonly selected: EntryName | null;
   /** First line of the list that is visible. */

@@ -38,7 +38,7 @@ export function sceneAtHome(
     .find((exercise) => exercise?.hasScene && hasPassed(progress, exercise.id));
 }
 
-/** From the short way to everything, or back. The choice is kept. */
+/** From the core path to everything, or back. The choice is kept. */
 export function switchList(state: HomeState, world: World): Outcome<HomeState> {
   const all = !isAllShown(state, world);
   return {

@@ -67,7 +67,7 @@ it('before the first step every part of the cluster is a dotted outline', async 
   expectGolden(folder, 'new-120x40', await stage.picture());
 });
 
-it('without anything left on the short way, only the rest has a time', async () => {
+it('without anything left on the core path, only the rest has a time', async () => {
   const progress = itemsOf(fixtureOutline)
     .filter(({ heart }) => heart)
     .reduce(
@@ -79,7 +79,7 @@ it('without anything left on the short way, only the rest has a time', async () 
     );
   stage = play({ progress }, small);
   expect(await stage.picture()).toMatch(/full course .* 5 of 24 built {2}about \d+ h left/);
-  // Through the last scene and the end of the short way.
+  // Through the last scene and the end of the core path.
   stage.press('c', 'enter', 'enter');
   expect(await stage.picture()).toContain('What etcd is for');
 });

@@ -19,7 +19,7 @@ afterEach(() => stage.end());
 
 const offTheWay = 'What etcd is for';
 
-it('at first the map has only the short way, in its own order, and each row names its kind', async () => {
+it('at first the map has only the core path, in its own order, and each row names its kind', async () => {
   stage = play({ progress: begunProgress }, { columns: 160, rows: 40 });
   const rows = [...(await stage.picture()).matchAll(/[○◐●] (lesson|exercise) +(.+?) {2}/g)];
   expect(rows.map(([, kind, title]) => [kind, title])).toEqual(
@@ -27,7 +27,7 @@ it('at first the map has only the short way, in its own order, and each row name
   );
 });
 
-it('a shows everything, also at the next start, and the bar still counts the short way', async () => {
+it('a shows everything, also at the next start, and the bar still counts the core path', async () => {
   stage = play({ progress: begunProgress }, small);
   stage.press('a');
   expectGolden(import.meta.dirname, 'all-80x24', await stage.picture());
@@ -42,7 +42,7 @@ it('a shows everything, also at the next start, and the bar still counts the sho
   expect(await stage.picture()).toContain('▸ ○ lesson    Watching');
 });
 
-it('a learner who works off the short way sees and counts everything, and can choose the short way', async () => {
+it('a learner who works off the core path sees and counts everything, and can choose the core path', async () => {
   stage = play({ progress: markLessonRead(begunProgress, 'etcd/leases', 0) }, large);
   expect(await stage.picture()).toContain(offTheWay);
   expect(await stage.picture()).toMatch(/full course .* 3 of 24 built/);

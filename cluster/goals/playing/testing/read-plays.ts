@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What a player types on a living cluster, and how the check must judge it. */
+/** What a player types on a live cluster, and how the check must judge it. */
 export interface ShellPlay {
   readonly title: string;
   readonly reaches: boolean;

@@ -10,7 +10,7 @@ import { isImageName } from './is-image-name.ts';
 const parts = await loadReferences();
 const pods = '/api/v1/namespaces/default/pods';
 
-/** A living cluster of one node, which keeps what a daemon keeps. */
+/** A live cluster of one node, which keeps what a daemon keeps. */
 class OneNode {
   books: Record<string, string> = {};
   readonly #log: string[] = [];
