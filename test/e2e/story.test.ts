@@ -50,9 +50,9 @@ describe('a mistake in one of the learner’s files is blamed on that file', () 
       const { code, out, err } = course(folder, ['story', '--bisect', '--with', ...parts]);
       putRight(id);
       expect(code).toBe(1);
-      expect(err).toContain(`Your ${id} breaks the story.`);
-      expect(err.match(/breaks the story\./g)).toHaveLength(1);
-      expect(err).not.toContain('--bisect finds it');
+      expect(err).toContain(`Your ${id} breaks the story:`);
+      expect(err.match(/breaks the story:/g)).toHaveLength(1);
+      expect(err).not.toContain('Add --bisect to find it');
       expect(out).not.toMatch(/\b1 Pods\b/);
     });
 });

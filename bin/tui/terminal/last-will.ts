@@ -16,7 +16,7 @@ case $(stty -a <&3) in *-isig*) stty brkint icrnl ixon echo icanon iexten isig <
 printf '\\033[?25h\\033[0m\\033[?1049l\\n%s\\n' "$1"`;
 
 const words =
-  'The course was killed, but your work is safe. Run npx course launch to pick up where you left off.';
+  'The course was killed, but your work is safe.\nRun npx course launch to pick up where you left off.';
 
 /** A last will: made when the terminal is taken, torn up when it is given back. */
 export class LastWill {

@@ -98,9 +98,9 @@ describe.runIf(hasTmux() && (isHere || canImitate())).each(isHere ? [here] : com
 
     step('launch opens the warm-up, and each save gets its verdict', async (first) => {
       const ended = start(first, 'npx course launch');
-      await first.waitFor('Enter create it');
+      await first.waitFor('Enter create');
       first.send('Enter');
-      await first.waitFor('A node for each Pod');
+      await first.waitFor('Schedule your first Pod');
       save(answer.replace('node.ready', 'node.isReady'));
       await first.waitFor(/received +null/);
       // TypeScript's program needs /proc on Linux.
@@ -117,7 +117,7 @@ describe.runIf(hasTmux() && (isHere || canImitate())).each(isHere ? [here] : com
       first.send('[');
       await first.waitFor('w watch');
       first.send('w');
-      await first.waitFor(/Your own cluster runs your code.*answers +\S*node-/s);
+      await first.waitFor(/Your cluster is running your code.*and returns +\S*node-/s);
       await first.waitFor('placed six real Pods');
       first.send('q');
       expect(await first.waitFor(ended)).toContain('ended with 0');
@@ -129,8 +129,8 @@ describe.runIf(hasTmux() && (isHere || canImitate())).each(isHere ? [here] : com
       const { findings } = JSON.parse(readFileSync(join(computer!.folder, 'report.json'), 'utf8'));
       expect(findings).not.toContainEqual(expect.objectContaining({ state: 'bad' }));
       const told = JSON.stringify(findings);
-      expect(told).toContain(`in the box \\"${kind.sandbox ?? ''}`);
-      expect(told).toContain('a Pod started and answered');
+      expect(told).toContain(`ms in the \\"${kind.sandbox ?? ''}`);
+      expect(told).toContain('a Pod started and responded');
     });
 
     step('a debugger stops at a breakpoint', async (first) => {
@@ -156,7 +156,7 @@ describe.runIf(hasTmux() && (isHere || canImitate())).each(isHere ? [here] : com
         if (!line.endsWith('cluster shell')) await type(second, line);
         else {
           start(second, line);
-          await second.waitFor('leaves this shell');
+          await second.waitFor('to leave this shell');
         }
       }
       await type(second, 'kubectl rollout status deployment web --timeout=50s');
@@ -180,7 +180,7 @@ describe.runIf(hasTmux() && (isHere || canImitate())).each(isHere ? [here] : com
       const task = await first.waitFor('Press Enter for a hint');
       const third = computer!.openTerminal();
       start(third, /cd .*cluster shell/.exec(task)![0]);
-      await third.waitFor('leaves this shell');
+      await third.waitFor('to leave this shell');
       await type(third, 'kubectl -n bakery set image deployment/bakery shop=web:1');
       expect(await first.waitFor(ended)).toContain('ended with 0');
     });

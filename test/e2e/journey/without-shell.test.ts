@@ -51,7 +51,7 @@ function save(text: string): void {
 
 it('launch makes the workspace, plays the warm-up, and grades a save', async () => {
   const { said, press, ended } = start(['launch'], ['--import', asTerminal]);
-  await expect.poll(said).toContain('Enter create it');
+  await expect.poll(said).toContain('Enter create');
   press('\r');
   await expect.poll(said).toContain('node-1 is overloaded');
   save(answer);
@@ -69,7 +69,7 @@ it('a failure has its line', async () => {
 
 it('a debugger stops in the file', async () => {
   const { said, ended } = start(['debug', warmUp, '--port', '0']);
-  const waiting = /Waiting for a debugger at 127\.0\.0\.1:(\d+)/;
+  const waiting = /Waiting for a debugger on 127\.0\.0\.1:(\d+)/;
   await expect.poll(said).toMatch(waiting);
   const client = await DevtoolsClient.connect(Number(waiting.exec(said())![1]));
   await client.release();
@@ -90,5 +90,5 @@ it.runIf(isWindows)('an endless loop is ended', async () => {
 
 it.runIf(isWindows)('the cluster and the sandbox say that they need WSL', async () => {
   await expectCourse(['cluster', 'up'], 2, 'the cluster needs WSL');
-  await expectCourse(['doctor'], 0, 'the sandbox needs WSL');
+  await expectCourse(['doctor'], 0, 'the sandbox requires WSL');
 });

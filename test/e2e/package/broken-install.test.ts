@@ -65,7 +65,7 @@ describe.each([
   ])('%s names the cause and the remedy', (...args) => {
     const { said } = course(...args);
     expect(said).toContain(remedy);
-    expect(said).not.toContain('bug of the course');
+    expect(said).not.toContain('bug in the course');
     expect(said).toMatch(cause);
   });
 

@@ -52,7 +52,7 @@ it('run_autograder grades a single uploaded file by the time that Gradescope not
     late: { percentPerDay: 20 },
   });
   expect(score).toBe(8);
-  expect(output).toContain('Handed in 14.4 hours late: 20 % of the points are taken off.');
+  expect(output).toContain('Submitted 14.4 hours late: a 20% penalty applies.');
   const shares = (tests as { score: number; max_score: number }[]).map(
     (test) => test.score / test.max_score,
   );
@@ -79,5 +79,5 @@ it("run_autograder counts lateness from the learner's own deadline", () => {
 it('run_autograder gives 0 with the reason where no file was uploaded', () => {
   const { score, output } = runAutograder({ exercises: { [exercise.id]: 10 } });
   expect(score).toBe(0);
-  expect(output).toContain('Nothing was handed in for this exercise.');
+  expect(output).toContain('Nothing was submitted for this exercise.');
 });

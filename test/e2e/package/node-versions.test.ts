@@ -57,7 +57,7 @@ describe.runIf(canInstall).each(versions)('on Node %s', nightly, (version) => {
     if (!hasTmux()) return;
     const terminal = openTerminal(80, 24, folder, `'${node}' '${program}' launch`);
     try {
-      await terminal.waitFor(/1 of \d+ built|A node for each Pod/);
+      await terminal.waitFor(/1 of \d+ done|Schedule your first Pod/);
       terminal.send('q');
       await terminal.waitFor('ended with 0');
     } finally {
@@ -74,7 +74,9 @@ describe.runIf(canInstall)('on Node 18', () => {
       const { status, stderr } = spawnSync(join(bin, 'node'), [program, command], {
         encoding: 'utf8',
       });
-      expect(stderr).toContain('The course needs Node 20.19 or newer, and this is Node 18.');
+      expect(stderr).toContain(
+        "The course requires Node 20.19 or newer, but you're running Node 18.",
+      );
       expect(stderr).toContain('nvm install');
       expect(status).toBe(2);
     }

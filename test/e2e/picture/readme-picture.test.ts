@@ -35,15 +35,15 @@ it.runIf(hasTmux())('the README shows the screen as it is (RECORD=1 draws it ane
   const launch = `EDITOR=vi '${process.execPath}' '${program}' launch`;
   const terminal = openTerminal(80, 25, folder, launch);
   try {
-    await terminal.waitFor('Enter create it');
+    await terminal.waitFor('Enter create');
     terminal.send('Enter');
-    await terminal.waitFor('A node for each Pod');
+    await terminal.waitFor('Schedule your first Pod');
     terminal.send('Escape');
-    await terminal.waitFor(/0 of \d+ built/);
+    await terminal.waitFor(/0 of \d+ done/);
     terminal.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
     await terminal.waitFor('55 minutes');
     writeHalfOfTheStore(join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts'));
-    await terminal.waitFor('deleting what does not exist');
+    await terminal.waitFor('creates no revision when');
     const path = join(root, 'docs', 'screen.svg');
     const draw = () =>
       drawSvg(

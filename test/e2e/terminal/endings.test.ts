@@ -64,14 +64,14 @@ async function bundleProgram(file: string): Promise<string> {
 async function openLesson(command = launch): Promise<string> {
   await terminal.waitFor('shell>');
   terminal.send(command, 'Enter');
-  await terminal.waitFor(/0 of \d+ built/);
+  await terminal.waitFor(/0 of \d+ done/);
   terminal.send('Enter');
-  await terminal.waitFor('Three copies, day and night');
+  await terminal.waitFor('Three copies, around the clock');
   terminal.send('Space', 'j');
   await expect.poll(readProgress).toContain('"position"');
   await expect.poll(readProgress).not.toMatch(/"block": 0,\s*"line": 0/);
   // Only now, because a picture arrives in pieces. The place is kept after all of them are written.
-  return terminal.waitFor(/^(?![\s\S]*Three copies, day and night)/);
+  return terminal.waitFor(/^(?![\s\S]*Three copies, around the clock)/);
 }
 
 const readProgress = () =>
@@ -120,7 +120,7 @@ describe.runIf(hasTmux())('the terminal is left usable, and the next launch resu
   it('after kill -9', async () => {
     const place = await openLesson();
     for (const pid of terminal.children()) process.kill(pid, 'SIGKILL');
-    await terminal.waitFor('The course was killed.');
+    await terminal.waitFor('The course was killed, but your work is safe.');
     await expectUsableShell('after');
     await expectReturnTo(place);
   });
@@ -140,7 +140,7 @@ describe.runIf(hasTmux())('the terminal is left usable, and the next launch resu
     terminal.send('fg', 'Enter');
     await terminal.waitFor(bodyOf(place));
     terminal.send('Escape');
-    await terminal.waitFor(/0 of \d+ built/);
+    await terminal.waitFor(/0 of \d+ done/);
     expect(terminal.modes()).toEqual({ secondScreen: true, cursor: false, mouse: true });
   });
 
@@ -180,7 +180,7 @@ describe.runIf(hasTmux())('the terminal is left usable, and the next launch resu
     terminal.send('clear; fg', 'Enter');
     await terminal.waitFor(/^(?![\s\S]*Stopped)[\s\S]*Your answer/);
     terminal.send('z', 'Enter');
-    await terminal.waitFor('"z" is not one of the choices');
+    await terminal.waitFor(`"z" isn't one of the choices`);
   });
 
   it('after a crash inside a screen, which says where the log is', async () => {
@@ -190,7 +190,7 @@ describe.runIf(hasTmux())('the terminal is left usable, and the next launch resu
     await terminal.waitFor('c continue');
     terminal.send('Enter');
     const screen = await terminal.waitFor('ended with 70');
-    expect(screen).toContain('The screen broke: ');
+    expect(screen).toContain('The UI crashed: ');
     expect(screen).toContain('/home/ada/my-cluster/.course/log.txt');
     await expectUsableShell('after');
   });
@@ -212,7 +212,7 @@ describe.runIf(hasTmux())('nothing disturbs the picture', () => {
   it('not DEV=true, which people set for other programs', async () => {
     await terminal.waitFor('shell>');
     terminal.send(`DEV=true ${launch}`, 'Enter');
-    await terminal.waitFor(/0 of \d+ built/);
+    await terminal.waitFor(/0 of \d+ done/);
     terminal.send('q');
     await expectUsableShell('after');
   });
@@ -242,7 +242,7 @@ describe.runIf(hasTmux())('nothing disturbs the picture', () => {
     chmodSync(editor, 0o755);
     await terminal.waitFor('shell>');
     terminal.send(`EDITOR='${editor}' ${launch}`, 'Enter');
-    await terminal.waitFor(/0 of \d+ built/);
+    await terminal.waitFor(/0 of \d+ done/);
     terminal.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
     await terminal.waitFor('Verdict');
     terminal.send('e');
@@ -260,14 +260,14 @@ describe.runIf(hasTmux())('the mouse', () => {
   it('opens a row and scrolls, and a paste is no key', async () => {
     await terminal.waitFor('shell>');
     terminal.send(launch, 'Enter');
-    const home = await terminal.waitFor(/0 of \d+ built[\s\S]*q quit/);
+    const home = await terminal.waitFor(/0 of \d+ done[\s\S]*q quit/);
     const row = home.split('\n').findIndex((text) => /▸ . lesson/.test(text)) + 1;
     terminal.send('-l', `\u001b[<0;20;${row}M\u001b[<0;20;${row}m`);
-    await terminal.waitFor('Three copies, day and night');
+    await terminal.waitFor('Three copies, around the clock');
     terminal.send('-l', '\u001b[<65;20;9M'.repeat(8));
-    await terminal.waitFor(/^(?![\s\S]*Three copies, day and night)/);
+    await terminal.waitFor(/^(?![\s\S]*Three copies, around the clock)/);
     terminal.send('-l', '\u001b[200~quit\u001b[201~');
-    await terminal.waitFor('The paste was ignored');
+    await terminal.waitFor('Paste ignored');
   });
 
   it('stays with the terminal if COURSE_MOUSE is 0', async () => {

@@ -29,12 +29,12 @@ describe.runIf(hasTmux())('a simulation in a real terminal', () => {
     screen.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
     await screen.waitFor('100 of 100');
     screen.send('p');
-    await screen.waitFor('with your own');
+    await screen.waitFor('with your code');
     screen.send('Space', 'Space');
     await screen.waitFor(/moment 2\b/);
     screen.send('Left', 'Enter', 'Enter');
-    await screen.waitFor('You cut watcher 1 off');
-    expect(screen.screen()).not.toContain('What you can do');
+    await screen.waitFor('You disconnect watcher 1');
+    expect(screen.screen()).not.toContain('Choices');
     screen.send('r');
     const fourOrLater = /moment ([4-9]|\d{2,})\b/;
     await screen.waitFor(fourOrLater);

@@ -24,12 +24,14 @@ describe.runIf(hasTmux())('with a screen reader', () => {
   it('a key is answered with what is new, below what was said before, on the first screen', async () => {
     await goHomeAtFirstStart(terminal);
     terminal.send('j');
-    await terminal.waitFor('Selected: lesson, open: From one command');
+    await terminal.waitFor('Selected: lesson, to do: Cluster architecture');
     terminal.send('j');
-    await terminal.waitFor('Selected: lesson, open: Requests');
+    await terminal.waitFor('Selected: lesson, to do: Resource requests and limits');
     terminal.send('j');
-    const heard = await terminal.waitFor('Selected: exercise, open: Is there room');
-    expect(heard.match(/0 of \d+ built {2}/g)).toHaveLength(1);
+    const heard = await terminal.waitFor(
+      'Selected: exercise, to do: Resource requests and node fit',
+    );
+    expect(heard.match(/0 of \d+ done {2}/g)).toHaveLength(1);
     expect(heard.match(/etcd: \d+ of \d+ exercises passed\./g)).toHaveLength(1);
     expect(terminal.modes()).toMatchObject({ secondScreen: false, mouse: false });
     expect(heard).not.toMatch(/[│╭╰┃▸]/);

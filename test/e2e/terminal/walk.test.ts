@@ -34,28 +34,28 @@ describe.runIf(hasTmux()).each([
 
   it('a learner creates the workspace, reads, answers, fails, passes, leaves and comes back to the same place', async () => {
     let screen = open();
-    await screen.waitFor('Enter create it');
+    await screen.waitFor('Enter create');
     screen.send('Enter');
-    await screen.waitFor('A node for each Pod');
+    await screen.waitFor('Schedule your first Pod');
     copyFileSync(join(warmUp, 'reference.ts'), join(folder, 'my-cluster', 'start', 'warm-up.ts'));
     await screen.waitFor(/100 of 100|✓ .*passed/i);
     screen.send(']');
     await screen.waitFor('This is the map of your cluster');
     screen.send(']');
-    await screen.waitFor('Three copies, day and night');
+    await screen.waitFor('Three copies, around the clock');
     screen.send('Tab');
     await screen.waitFor('Question 1 of');
     screen.send('1');
     await screen.waitFor(/[✓✗] 1\./);
     screen.send('Escape', 'Escape');
-    await screen.waitFor(/0 of \d+ built/);
+    await screen.waitFor(/1 of \d+ done/);
     screen.send('/', 'etcd/mvcc-store', 'Enter', 'Enter');
     await screen.waitFor(/55 minutes/);
 
     const file = join(folder, 'my-cluster', 'etcd', 'mvcc-store.ts');
     const reference = readFileSync(join(key, 'reference.ts'), 'utf8');
     writeFileSync(file, reference.replace('#revision = 1;', '#revision = 0;'));
-    await screen.waitFor('an empty store is at revision 1');
+    await screen.waitFor('starts at revision 1');
     copyFileSync(join(key, 'reference.ts'), file);
     await screen.waitFor(/✓ Passed/);
     screen.send('q');
@@ -65,20 +65,20 @@ describe.runIf(hasTmux()).each([
 
     screen = open();
     // What is done is done: the next item opens.
-    await screen.waitFor('Watch: every change, once');
+    await screen.waitFor('Watch: every change, exactly once');
     screen.send('Escape');
-    await screen.waitFor(/1 of \d+ built/);
+    await screen.waitFor(/● exercise +The MVCC store .*100 of 100/);
     screen.send('q');
     await screen.waitFor('ended with 0');
   });
 
   it('a resize at any moment is drawn anew, and a tiny terminal says what it needs', async () => {
     const screen = open();
-    await screen.waitFor('Enter create it');
+    await screen.waitFor('Enter create');
     screen.resize(40, 10);
-    await screen.waitFor('enlarge');
+    await screen.waitFor('Resize it');
     screen.resize(columns, rows);
-    await screen.waitFor('Enter create it');
+    await screen.waitFor('Enter create');
     screen.send('q');
     await screen.waitFor('ended with 0');
   });

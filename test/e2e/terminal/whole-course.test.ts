@@ -38,21 +38,21 @@ describe.runIf(hasTmux())('the whole course in one sitting', () => {
   it('every exercise passes, every part is shown once it is complete, and the last screen comes last', async () => {
     await goHomeAtFirstStart(terminal);
     for (const [index, exercise] of catalog.entries()) {
-      await terminal.waitFor(/my-cluster .* \d+ of \d+ built/);
+      await terminal.waitFor(/my-cluster .* \d+ of \d+ (done|built)/);
       await passes(exercise);
-      if (index === catalog.length - 1) await terminal.waitFor('] shows it.');
-      if (terminal.screen().includes('is complete. ] shows it.')) {
-        const isEnd = /(The short way|Your cluster) is complete/.test(terminal.screen());
+      if (index === catalog.length - 1) await terminal.waitFor('Press ] for a summary.');
+      if (terminal.screen().includes('is complete. Press ] for a summary.')) {
+        const isEnd = /(The core path|Your cluster) is complete/.test(terminal.screen());
         terminal.send(']');
         if (isEnd) {
-          await terminal.waitFor('r again');
+          await terminal.waitFor('r replay');
           terminal.send('Enter');
         }
         await terminal.waitFor(/is complete\n/);
       }
       if (index === catalog.length - 1) break;
       terminal.send('Escape');
-      const after = await terminal.waitFor(/\d+ of \d+ built {2}|x exercise/);
+      const after = await terminal.waitFor(/\d+ of \d+ (done|built) {2}|x exercise/);
       if (!after.includes('my-cluster  ')) terminal.send('Escape');
     }
     expect(terminal.screen()).toContain('Your cluster is complete');
