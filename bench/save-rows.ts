@@ -33,7 +33,7 @@ export async function saveRows(
       // A watch would go on after a grading that could not be done, and that would be quick.
       runToEnd(process.execPath, grade);
       const line = [process.execPath, ...grade, '--watch'];
-      const command = new WatchingCommand(group, 'Ctrl+C ends', line);
+      const command = new WatchingCommand(group, 'Ctrl+C to stop', line);
       await command.settle();
       return await measure(command, join(workspace, exercise.file), exercise);
     } finally {

@@ -22,7 +22,7 @@ export async function warmRows(course: string, folder: string, exercise: Exercis
     const grade = ['grade', exercise.id, '--sandbox', 'required', '--workspace', workspace];
     // A watch would go on after a grading that could not be done, and that would be quick.
     runToEnd(process.execPath, [course, ...grade]);
-    const ours = new WatchingCommand(ourGroup, 'Ctrl+C ends', [
+    const ours = new WatchingCommand(ourGroup, 'Ctrl+C to stop', [
       process.execPath,
       course,
       ...grade,

@@ -29,7 +29,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 it('the file with the mistake is named, with the request that showed it', async () => {
   await writeMistake('etcd/mvcc-store', 'shows-what-was-deleted');
   const { code, out } = blame('etcd/mvcc-store', 'etcd/watch');
-  expect(out).toContain('Your etcd/mvcc-store is to blame.');
+  expect(out).toContain('The problem is in your etcd/mvcc-store.');
   expect(out).toContain('etcdctl get /tour/ --prefix');
   expect(out).toContain('npx course grade etcd/mvcc-store\n');
   expect(code).toBe(1);
@@ -38,15 +38,15 @@ it('the file with the mistake is named, with the request that showed it', async 
 it('a file that cannot even be read is to blame, too', () => {
   write('etcd/lease', 'export class Lessor {');
   const { code, out } = blame('etcd/watch', 'etcd/lease');
-  expect(out).toContain('Your etcd/lease is to blame.');
+  expect(out).toContain('The problem is in your etcd/lease.');
   expect(out).toContain('etcd/lease.ts:1:');
   expect(code).toBe(1);
 });
 
 it('when nothing is found, it says what was tried, and not that all is right', () => {
   const { code, out } = blame('etcd/watch');
-  expect(out).toContain('No mistake was found in your etcd/watch. There can still be one');
-  expect(out).toContain('  A watch of etcd sends each change once, in order.\n');
+  expect(out).toContain('No bugs found in your etcd/watch, though there may be one');
+  expect(out).toContain('  An etcd watch delivers each change once, in order.\n');
   expect(code).toBe(0);
 });
 
@@ -54,7 +54,7 @@ it('the file that lets a refusal through is to blame, and not the one that refus
   write('etcd/mvcc-store', referenceText(exercise('etcd/mvcc-store')));
   await writeMistake('etcd/watch', 'ends-nobody-at-the-compacted-revision-itself');
   const { code, out } = blame('etcd/mvcc-store', 'etcd/watch');
-  expect(out).toContain('Your etcd/watch is to blame.');
+  expect(out).toContain('The problem is in your etcd/watch.');
   expect(out).toMatch(/Your code threw {2}EtcdError: .*\n +in etcd\/watch\.ts, line \d+\n/);
   expect(code).toBe(1);
 });
@@ -62,7 +62,7 @@ it('the file that lets a refusal through is to blame, and not the one that refus
 it('a mistake that no client sees in a minute is found by the tests of the exercise', async () => {
   await writeMistake('etcd/watch', 'cuts-revisions-to-32-bits');
   const { code, out } = blame('etcd/mvcc-store', 'etcd/watch');
-  expect(out).toContain('Your etcd/watch does not pass the tests of its exercise');
+  expect(out).toContain('Your etcd/watch fails its tests');
   expect(out).toContain('npx course grade etcd/watch\n');
   expect(code).toBe(1);
 });

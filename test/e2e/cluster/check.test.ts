@@ -16,7 +16,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 it('a cluster of references does right what an area asks for', () => {
   const { code, out } = course(folder, ['cluster', 'check', '--only', 'architecture']);
-  expect(out).toBe(`Your cluster does what 1 of 1 official conformance tests of Kubernetes ask for.
+  expect(out).toBe(`Your cluster behaves as 1 of 1 official Kubernetes conformance tests require.
 
   sig-architecture    1 of 1
 `);
@@ -29,12 +29,12 @@ it('the file with a mistake is named, with what it does wrong', async () => {
   writeFileSync(join(folder, 'my-cluster', exercise.file), applyMutant(exercise, mutant));
   const words = ['cluster', 'check', '--with', exercise.id, '--only', 'instrumentation'];
   const { code, out } = course(folder, words);
-  expect(out).toContain('Your etcd/mvcc-store is to blame.');
+  expect(out).toContain('The problem is in your etcd/mvcc-store.');
   expect(code).toBe(1);
 });
 
 it('an area that does not exist is told with those that do', () => {
   const { code, err } = course(folder, ['cluster', 'check', '--only', 'nodes']);
-  expect(err).toContain('There is no area "nodes".\nChoose one of these: api-machinery, apps, ');
+  expect(err).toContain('Unknown area "nodes".\nChoose one of these: api-machinery, apps, ');
   expect(code).toBe(2);
 });

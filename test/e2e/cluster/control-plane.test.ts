@@ -19,7 +19,9 @@ const patiently = { timeout: 60_000 };
 function expectOnlyDeadEnd(): void {
   const left = readdirSync(throwaway.root, { recursive: true }).sort();
   expect(left).toEqual(['.course', '.course/cluster', '.course/cluster/kubeconfig']);
-  expect(readFileSync(throwaway.kubeconfig, 'utf8')).toMatch(/server: "127.0.0.1:0\/ .* is gone/);
+  expect(readFileSync(throwaway.kubeconfig, 'utf8')).toMatch(
+    /server: "127.0.0.1:0\/ .* no longer exists/,
+  );
 }
 
 beforeAll(() => {
@@ -61,7 +63,7 @@ it('a planted mistake is in no status, and goes when its part starts again', asy
   const { out, err } = cluster('status');
   expect(err).toContain('throwaway cluster');
   expect(out).toContain('none yet');
-  expect(out).not.toContain('What went wrong');
+  expect(out).not.toContain('Errors:');
   expect(cluster('goal bell-tower --check').out).toContain('2 of 3 bells');
   cluster('stop replicaset-controller');
   cluster('start replicaset-controller');

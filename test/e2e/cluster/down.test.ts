@@ -18,14 +18,16 @@ it('the commands that are shown reach the cluster that was named', () => {
   const inFolder = (...args: string[]) =>
     course(folder, ['cluster', ...args, '--workspace', 'asia']).out;
   course(folder, ['init', 'asia']);
-  expect(inFolder('up')).toContain('`npx course cluster down --workspace asia` stops it');
-  expect(inFolder('down')).toContain('`npx course cluster up --workspace asia` brings it back');
+  expect(inFolder('up')).toContain(
+    'To stop it and keep its objects, run `npx course cluster down --workspace asia`',
+  );
+  expect(inFolder('down')).toContain('`npx course cluster up --workspace asia` to bring it back');
 });
 
 it('a cluster keeps its nodes until it is deleted', () => {
   expect(cluster('up', '--nodes', '1')).toMatchObject({ code: 0, err: '' });
   cluster('down');
   expect(cluster('up', '--nodes', '2').err).toContain('keeps its 1 node.');
-  expect(cluster('down', '--delete').out).toContain('Your cluster is deleted');
+  expect(cluster('down', '--delete').out).toContain('Deleted your cluster');
   expect(cluster('up', '--nodes', '2')).toMatchObject({ code: 0, err: '' });
 });

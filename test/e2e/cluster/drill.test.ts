@@ -41,7 +41,7 @@ afterAll(() => {
 
 it('a goal that is skipped names its lesson, and leaves the cluster', () => {
   const { status, stdout } = type('skip\n', ...drillOf('bakery'));
-  expect(stdout).toMatch(/Result: 0 of 1 goal.*bakery +skipped.*To read: npx course read /s);
+  expect(stdout).toMatch(/Result: 0 of 1 goal.*bakery +skipped.*Review: npx course read /s);
   expect(status).toBe(1);
   const { out } = course(cwd, ['cluster', 'get', 'namespaces']);
   expect(out).toContain('kube-system');
@@ -73,7 +73,7 @@ it.runIf(kubectl && hasTmux() && !lacking.includes('bubblewrap'))(
     const command = [process.execPath, ...words(...drillOf('bank'))].map((word) => `'${word}'`);
     const terminal = openTerminal(80, 24, cwd, command.join(' '));
     onTestFinished(() => terminal.close());
-    await terminal.waitFor(/○ All other Pods.*hint, skip or stop/s);
+    await terminal.waitFor(/○ Block traffic to all other Pods.*hint, skip or stop/s);
     const policy = JSON.stringify({
       apiVersion: 'networking.k8s.io/v1',
       kind: 'NetworkPolicy',
@@ -81,7 +81,7 @@ it.runIf(kubectl && hasTmux() && !lacking.includes('bubblewrap'))(
       spec: { podSelector: {} },
     });
     type(`echo '${policy}' | "${kubectl}" -n bank create -f -\n`, 'shell');
-    const screen = await terminal.waitFor(/✓ All other Pods.*hint, skip or stop/s);
+    const screen = await terminal.waitFor(/✓ Block traffic to all other Pods.*hint, skip or stop/s);
     expect(screen).toContain('Goal 1 of 1');
     expect(screen.match(/Not yet/g)).toHaveLength(1);
     terminal.send('stop', 'Enter');

@@ -33,7 +33,7 @@ afterAll(async () => {
 it('without a cluster, no goal is set up, and a start that fails is told', async () => {
   const game = newGame(() => Promise.reject(new Error('no room')));
   expect([await game.open(harbor), await game.open(castle)]).toEqual([undefined, undefined]);
-  await expect(game.setUp(harbor)).rejects.toThrow('cannot play this goal now: no room');
+  await expect(game.setUp(harbor)).rejects.toThrow("can't run on your cluster right now: no room");
   expect(await game.close()).toEqual([]);
 });
 
@@ -41,9 +41,9 @@ it('a set-up starts the cluster, and quitting tells that both stay', async () =>
   const game = newGame();
   await game.setUp(harbor);
   expect(await game.close()).toEqual([
-    'The goal "harbor" stays set up.',
+    'The goal "harbor" is still set up.',
     removeAdvice,
-    expect.stringContaining('Your cluster keeps running'),
+    expect.stringContaining('Your cluster is still running'),
   ]);
 });
 

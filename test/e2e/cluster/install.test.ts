@@ -16,11 +16,11 @@ afterAll(() => {
 });
 
 it('a chart is installed, upgraded and removed', () => {
-  expect(cluster('install', 'hello').err).toContain('Your cluster does not run.');
+  expect(cluster('install', 'hello').err).toContain("Your cluster isn't running.");
   expect(cluster('up', '--nodes', '1').code).toBe(0);
   const tags = ['--set', 'image=web:2', '--set-string', 'replicas=0'];
   expect(cluster('install', 'hello', ...tags, '--dry-run').out).toContain('image: web:2');
-  expect(cluster('install', 'hello').out).toContain('The release "hello" is installed.');
+  expect(cluster('install', 'hello').out).toContain('The release "hello" was installed.');
   expect(cluster('install', 'hello').out).toContain('upgraded to revision 2');
   expect(cluster('install', 'hello', '--set', 'x')).toMatchObject({
     code: 2,
@@ -37,7 +37,7 @@ it('people see what became of each object, and the notes of the chart', () => {
   const release = { name: 'web', manifest: '', notes: 'Visit it.', outcomes };
   expect(installedText({ ...release, revision: 2 })).toBe(
     [
-      'The release "web" is upgraded to revision 2.',
+      'The release "web" was upgraded to revision 2.',
       '',
       '  created    Service web',
       '  unchanged  Deployment web',

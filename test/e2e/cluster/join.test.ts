@@ -80,7 +80,7 @@ async function startJoin(): Promise<void> {
 async function saveAndWait(text: string): Promise<void> {
   said = '';
   save(text);
-  await hear('The scheduler now uses your saved scheduler/scheduling-cycle.ts.');
+  await hear('The scheduler is now using the scheduler/scheduling-cycle.ts you saved.');
 }
 
 async function createCluster(): Promise<void> {
@@ -157,7 +157,7 @@ describe.skipIf(missing)('cluster join', () => {
       );
     await expect.poll(places, slowly).toEqual(new Set(['node-a', 'node-b']));
     await expect
-      .poll(() => said.match(/^web-\d+ goes to node-[ab]: 2 nodes fit/gm))
+      .poll(() => said.match(/^web-\d+ scheduled on node-[ab]: 2 nodes fit/gm))
       .toHaveLength(50);
     expect(said).not.toContain('usual');
   });
@@ -169,32 +169,32 @@ describe.skipIf(missing)('cluster join', () => {
     await createPod('gated', { schedulingGates: [{ name: 'later' }] });
     await createPod('stray', {}, 'other');
     await createPod('huge', { containers: asking('5') });
-    await hear('huge finds no node: 0/3 nodes are available: 3 Insufficient cpu.');
-    await hear('disk finds no node: this scheduler cannot check persistent volumes');
-    await hear('gated waits until');
+    await hear('huge is unschedulable: 0/3 nodes are available: 3 Insufficient cpu.');
+    await hear("disk is unschedulable: this scheduler can't check persistent volumes");
+    await hear('gated is waiting for its schedulingGates');
     expect(said).not.toMatch(tooWide);
-    await hear('other/stray is left alone');
+    await hear('other/stray was skipped');
     const events = 'namespaces/course/events?fieldSelector=involvedObject.name=huge';
     const reasons = async () =>
       (await send('GET', events)).items.map(({ reason }: Event) => reason);
     await expect.poll(reasons).toEqual(['FailedScheduling']);
     expect((await readPod('huge')).status?.conditions).toMatchObject([{ reason: 'Unschedulable' }]);
     await send('PATCH', 'namespaces/course/pods/gated', { spec: { schedulingGates: null } });
-    await hear('gated goes to');
+    await hear('gated scheduled on');
   });
 
   it('waits longer each time for an apiserver that is away, and then goes on', async () => {
     await real.pause();
-    await hear('Next try in 1 s.');
-    await hear('Next try in 2 s.');
+    await hear('Retrying in 1 s.');
+    await hear('Retrying in 2 s.');
     server = await real.resume();
     await createPod('after-restart');
-    await hear('after-restart goes to');
+    await hear('after-restart scheduled on');
   });
 
   it('keeps the earlier file if a saved one does not pass', async () => {
     save(referenceText(cycle).replace('Math.max(...scores', 'Math.min(...scores'));
-    await hear('Your saved scheduler/scheduling-cycle.ts is not used');
+    await hear("The scheduler isn't using the scheduler/scheduling-cycle.ts you saved");
   });
 
   it('takes up a saved file, whose other calls change nothing', async () => {
@@ -229,8 +229,8 @@ describe.skipIf(missing)('cluster join', () => {
     ];
     const before = await readAll();
     await createPod('wild');
-    await hear('wild goes to');
-    expect(said.match(/^The fence refuses/gm)).toHaveLength(calls.length);
+    await hear('wild scheduled on');
+    expect(said.match(/^Request blocked/gm)).toHaveLength(calls.length);
     expect(await readAll()).toEqual(before);
   });
 
@@ -242,9 +242,9 @@ describe.skipIf(missing)('cluster join', () => {
     await createPod('trap');
     await hear('oh no (scheduler/scheduling-cycle.ts, line ');
     await send('PATCH', 'namespaces/course/pods/trap', { metadata: { labels: { loops: 'yes' } } });
-    await hear('endless loop');
-    await hear("the course's files replace: scheduling-cycle");
-    await hear('trap goes to');
+    await hear('infinite loop');
+    await hear('reference solutions for these files until you save them again: scheduling-cycle');
+    await hear('trap scheduled on');
   });
 
   it('ends at Ctrl+C, and has made no cluster and no other folder', async () => {
@@ -259,6 +259,6 @@ describe.skipIf(missing)('cluster join', () => {
     const closed = once(joined, 'close');
     await send('PATCH', 'namespaces/course', { metadata: { labels: { 'course/join': null } } });
     expect(await closed).toEqual([2, null]);
-    expect(said).toContain('does not have the label course/join=allowed');
+    expect(said).toContain("doesn't have the label course/join=allowed");
   });
 });

@@ -86,7 +86,7 @@ describe.skipIf(!client || !manager)('the real apiserver on accepted solutions',
   it('refuses a stranger, and a second start', async () => {
     expect(await askAsStranger()).toBe(401);
     const second = course(folder, ['cluster', 'real-apiserver']);
-    expect(second).toMatchObject({ code: 2, err: expect.stringContaining('already runs') });
+    expect(second).toMatchObject({ code: 2, err: expect.stringContaining('is already running') });
   });
 
   it('answers from its cache at a revision that a write of another kind has made', () => {

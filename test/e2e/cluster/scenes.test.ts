@@ -111,7 +111,7 @@ it('the log of the cluster has the work of each of these parts', async () => {
 });
 
 it('Ctrl+C cleans up, and the next scene cleans up after one that was killed', async () => {
-  expect(await interrupt('SIGINT')).toContain('You have stopped the scene.');
+  expect(await interrupt('SIGINT')).toContain('You stopped the scene.');
   expect(await listLeftovers()).toEqual([]);
   await interrupt('SIGKILL');
   expect(await listLeftovers()).toHaveLength(1);

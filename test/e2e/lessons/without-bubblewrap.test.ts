@@ -50,7 +50,7 @@ describe.skipIf(!hasTools)('without bubblewrap', () => {
   it('doctor starts a Pod, and has a command for Ubuntu', async () => {
     await see(
       'npx course doctor',
-      '- pods a Pod started and answered. Pods are not confined…',
+      "- pods a Pod started and responded. Pods aren't isolated…",
       'To do: … sudo …',
     );
   });
@@ -58,11 +58,11 @@ describe.skipIf(!hasTools)('without bubblewrap', () => {
   it('kubectl warns of what is not confined, and of what is not at its place', async () => {
     await see(
       'kubectl run own --image=busybox -- sleep 600',
-      'Warning: the commands of container "own" are not confined…',
+      `Warning: commands in container "own" aren't sandboxed…`,
     );
     await see(
       'kubectl exec deployment/web -- echo hello',
-      'Warning: this command is not confined…',
+      "Warning: this command isn't sandboxed…",
       'hello',
     );
     const container = {
@@ -75,7 +75,7 @@ describe.skipIf(!hasTools)('without bubblewrap', () => {
     await see(
       `kubectl run files --image=nginx --overrides='${JSON.stringify({ spec })}'`,
       'Warning: …/data at $POD_FILES/data',
-      'Warning: …does not act on spec.containers.workingDir',
+      'Warning: …ignores spec.containers.workingDir',
     );
     await see(
       'kubectl run plain --image=http-echo -- -text=hi 2>&1 | head -1',

@@ -106,7 +106,7 @@ describe.skipIf(!kubectl || !enforcesNetworkPolicies())(
       await workspace.down();
       rmSync(new ClusterFolder(workspace.root).policyMark);
       expect(await workspace.up()).toContainEqual(
-        expect.stringMatching(/now cut traffic: default\/policy-0\./),
+        expect.stringMatching(/may block traffic: default\/policy-0\./),
       );
       await cluster.expect({ 'plain resolve web': 'works', 'plain connect web 80': 'hangs' });
       await workspace.down();
