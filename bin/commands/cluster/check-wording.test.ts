@@ -8,7 +8,7 @@ it('tests that this computer cannot try are told apart, and are no fault of the 
   ] as const;
   const area = { name: 'sig-node', passed: 3, all: 3, failed: [], leftOut };
   expect(checkText(checkReport([area], [], undefined), [])).toBe(
-    `Your cluster behaves as 3 of 3 official Kubernetes conformance tests require.
+    `Your cluster passes 3 of 3 checks based on the Kubernetes conformance tests.
 
   sig-node    3 of 3
 

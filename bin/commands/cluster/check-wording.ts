@@ -35,7 +35,7 @@ export function checkText(report: CheckReport, catalog: readonly Exercise[]): st
     return `  ${area.name.padEnd(width)}  ${String(area.passed).padStart(3)} of ${area.all}`;
   });
   return [
-    `Your cluster behaves as ${passed} of ${all} official Kubernetes conformance tests require.`,
+    `Your cluster passes ${passed} of ${all} checks based on the Kubernetes conformance tests.`,
     '',
     ...table,
     '',

@@ -16,7 +16,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 it('a cluster of references does right what an area asks for', () => {
   const { code, out } = course(folder, ['cluster', 'check', '--only', 'architecture']);
-  expect(out).toBe(`Your cluster behaves as 1 of 1 official Kubernetes conformance tests require.
+  expect(out).toBe(`Your cluster passes 1 of 1 checks based on the Kubernetes conformance tests.
 
   sig-architecture    1 of 1
 `);
