@@ -104,7 +104,7 @@ describe.skipIf(!browser)('marking by keys', () => {
     expect(await readText('nav [aria-current]')).toMatch(/no grade\s+could not be graded/);
     expect(await readText('.cause')).toContain("The upload couldn't be read");
     await press('p');
-    await shows('This is not TypeScript yet');
+    await shows('has a syntax error');
     expect(await readText('nav [aria-current]')).toContain('no tests ran');
     expect(await readText('aside ol')).toContain('set the points to 3: Close');
   });

@@ -25,26 +25,26 @@ inBrowsers((stage) => {
 
   it('a slip is underlined beside the failure, explained, and told in the verdict', async () => {
     const visitor = await open('slip');
-    await visitor.waitFor('Types are on');
+    await visitor.waitFor('Type checking is on');
     const loaded = [...stage.host.loaded.keys()].map((name) => name.replace(/^assets\/\w+\//, ''));
     expect(loaded.join()).toMatch(/suites\/start\/warm-up.*,types\.js/);
     await visitor.writeBeforeReturn('nodes[0].pod.x;');
     await expectText(visitor, '.cm-typeError').toBe('pod');
     await expectText(visitor, '.cm-lintRange-error').toContain('nodes[0].pod.x;');
-    await visitor.waitFor(/Type error in line \d+/);
+    await visitor.waitFor(/Type error on line \d+/);
     await visitor.tab.point(...(await locate(visitor, '.cm-typeError', 'pod')));
     await expectText(visitor, '.cm-tooltip').toContain("Did you mean 'pods'?");
     await visitor.tab.point(1, 1);
     await expectText(visitor, '.cm-tooltip').toBe('');
     await visitor.tab.point(...(await locate(visitor, '.cm-line span', 'chooseNode')));
-    await expectText(visitor, '.cm-description').toMatch(/^function chooseNode.*Chooses the node/);
+    await expectText(visitor, '.cm-description').toMatch(/^function chooseNode.*Picks the node/);
     expect(await visitor.listBarriers()).toEqual([]);
   });
 
   it('completion takes only the keys that are meant for it, and no key takes a sign', async () => {
     const visitor = await open('keys');
     const list = '.cm-completionLabel';
-    await visitor.waitFor('Types are on');
+    await visitor.waitFor('Type checking is on');
     await visitor.typeBeforeReturn('nodes[0].');
     await expectText(visitor, list).toBe('namepodsready');
     await type(visitor, 'r', 'Tab', ...';nodes[0].po');
@@ -72,7 +72,7 @@ inBrowsers((stage) => {
       const isOfTypes = (text: string) => text.startsWith(start) && text.includes('/library');
       stage.host.edit = (content) => (isOfTypes(`${content}`) ? '<p>Gone' : content);
       const visitor = await open(file);
-      await visitor.waitFor('Types are off');
+      await visitor.waitFor('Type checking is off');
       await visitor.writeBeforeReturn(answer);
       await visitor.waitFor('100 of 100');
     });

@@ -23,10 +23,10 @@ inBrowsers((stage) => {
     await countRunning(visitor).toBe('0 0 5');
     await visitor.click('.cm-line', 'const index');
     for (const key of ['End', ...'null.x']) await visitor.tab.press(key);
-    await visitor.waitFor('Your function stops');
+    await visitor.waitFor('Your function failed');
     expect(await visitor.listBarriers()).toEqual([]);
     await visitor.click('#start');
-    await visitor.waitFor('A node for each Pod');
+    await visitor.waitFor('Schedule your first Pod');
   });
 
   it('a deleted Pod and the Pods of a node that is off come back', nightly, async () => {
@@ -35,7 +35,7 @@ inBrowsers((stage) => {
     await visitor.click('button', 'the first');
     await countRunning(visitor).toBe('6 0 0');
     await visitor.click('.running button');
-    await visitor.waitFor('So it creates 1');
+    await visitor.waitFor('so it creates 1');
     await visitor.click('[role=switch]');
     await visitor.waitFor('marks node-1 as not ready');
     await countRunning(visitor).toBe('0 6 0');
@@ -44,8 +44,8 @@ inBrowsers((stage) => {
 
   it('says so if the cluster does not start', async () => {
     stage.host.edit = (content) =>
-      content.includes('Nobody knows it yet') ? 'throw new Error()' : content;
-    await (await stage.visit('broken')).waitFor('The cluster cannot run');
+      content.includes('Nothing has noticed yet') ? 'throw new Error()' : content;
+    await (await stage.visit('broken')).waitFor('The cluster failed to start');
   });
 
   it.runIf(stage.name === 'Chromium')('is still for those who ask, and fits a phone', async () => {
@@ -54,7 +54,7 @@ inBrowsers((stage) => {
     await tab.prefer!({ 'prefers-reduced-motion': 'reduce', 'prefers-color-scheme': 'dark' });
     await tab.resize(390, 844);
     await tab.goTo(stage.host.addressOf('still'));
-    await visitor.waitFor('All is calm');
+    await visitor.waitFor('All is well');
     await tab.read('void (Element.prototype.animate = () => (window.hasMoved = true))');
     await visitor.click('button', '+');
     await visitor.waitFor(/5 replicas.*The kubelet/s);

@@ -54,7 +54,7 @@ inBrowsers((stage) => {
     await expect.poll(() => existsSync(zip) && statSync(zip).size > 0).toBe(true);
     const course = join(home, 'empty', 'my-course');
     unpack(zip, course);
-    expect(await type(course, start)).toContain('✓ A node for each Pod');
+    expect(await type(course, start)).toContain('✓ Schedule your first Pod');
   });
 
   it.runIf(stage.name === 'Chromium')(

@@ -55,7 +55,7 @@ inBrowsers((stage) => {
 
     const workspace = await download(second);
     const steps = runNode(join(workspace, '..'), join(root, 'dist/course.js'), 'launch');
-    expect(steps).toContain('✓ A node for each Pod');
+    expect(steps).toContain('✓ Schedule your first Pod');
     const grading = runNode(workspace, join(root, 'dist/course.js'), 'grade', 'start/warm-up');
     expect(grading).toMatch(passed);
     expect(runNode(workspace, '.course/run.mjs', 'list')).toContain('start/warm-up');
@@ -85,14 +85,14 @@ inBrowsers((stage) => {
     await tab.press('u');
     await waitForText('.cm-lintRange-error').toContain('null.x;');
     // The type error completes the verdict, and would take the last line.
-    await visitor.waitFor('Type error in line');
+    await visitor.waitFor('Type error on line');
     await tab.press('D');
     await visitor.waitFor('This key needs the installed course');
   });
 
   it('no screen of the warm-up offers what the page lacks', async () => {
     const visitor = await visit('texts');
-    const lacking = /\/my-cluster|npx|use your own|K cluster|real Pods/;
+    const lacking = /\/my-cluster|npx|use any editor|K cluster|real Pods/;
     const expectTrue = async (text: string | RegExp) => {
       await visitor.waitFor(text);
       expect(await visitor.readText()).not.toMatch(lacking);
@@ -100,7 +100,7 @@ inBrowsers((stage) => {
     await visitor.openWarmUp();
     await expectTrue('6 Pods, overloaded');
     await visitor.tab.press('Tab');
-    await expectTrue('e goes to the editor');
+    await expectTrue('Press e to edit and Esc to come back');
     await visitor.writeBeforeReturn(answer);
     await expectTrue('Your function works');
   });
@@ -151,7 +151,7 @@ inBrowsers((stage) => {
       await visitor.reload();
       await visitor.waitFor('The page crashed');
       await visitor.waitFor('null.x;=');
-      expect(await visitor.readText()).not.toContain('no test ran');
+      expect(await visitor.readText()).not.toContain('no tests ran');
     }
     await visitor.writeBeforeReturn('null.y;//');
     await visitor.waitFor(/│ +null\.y;/);
@@ -165,11 +165,11 @@ inBrowsers((stage) => {
     await visitor.openWarmUp();
     await visitor.writeBeforeReturn(answer);
     await visitor.waitFor(passed);
-    stage.host.edit = (content) => `${content}`.replace('for a new Pod, and gives', 'and gives');
+    stage.host.edit = (content) => `${content}`.replace('for a new Pod and returns', 'and returns');
     await visitor.reload();
-    await visitor.waitFor('A newer stub was added');
+    await visitor.waitFor('A newer stub was merged');
     const text = readWarmUp(await download(visitor));
-    expect(text).toContain('Chooses the node and gives');
+    expect(text).toContain('Picks the node and returns');
     expect(text).toContain(answer);
   });
 
@@ -192,7 +192,7 @@ inBrowsers((stage) => {
     const script = `<script>${refuse('IDBFactory.prototype.open', 'SecurityError')}</script>`;
     stage.host.edit = (content) => `${content}`.replace(/^<!doctype html>/i, `$&${script}`);
     const visitor = await visit('forbidden');
-    await visitor.waitFor('does not let the page store it');
+    await visitor.waitFor('blocks storage for this page');
     await visitor.openWarmUp();
     await visitor.writeBeforeReturn(answer);
     await visitor.waitFor(passed);

@@ -21,13 +21,13 @@ inBrowsers((stage) => {
   inChromium(
     "the browser's language leads to the same place, until the link changes it",
     async () => {
-      const place = `${lesson}#forgetting-the-past`;
+      const place = `${lesson}#compaction`;
       const visitor = await arrive('follows', 'fr,zh-CN,en', place);
       await visitor.waitFor('共 4 题，答对 0 题');
       await expectAddress(visitor, 'follows', `zh-CN/${place}`);
       expect(await visitor.listBarriers()).toEqual([]);
       await visitor.click('a', 'English');
-      await visitor.waitFor('0 of 4 right');
+      await visitor.waitFor('0 of 4 correct');
       await expectAddress(visitor, 'follows', place);
       await visitor.click('a', 'Search');
       await visitor.waitFor('Search the lessons');
@@ -42,7 +42,7 @@ inBrowsers((stage) => {
     await visitor.waitFor('答对 0 题');
     await visitor.tab.speak!('en');
     await visitor.tab.goTo(stage.host.addressOf('detects') + lesson);
-    await visitor.waitFor('0 of 4 right');
+    await visitor.waitFor('0 of 4 correct');
   });
 
   inChromium("the search marks an exercise's title as English", async () => {
@@ -67,7 +67,7 @@ inBrowsers((stage) => {
     await visitor.waitFor('答对 0 题');
     await visitor.click('[data-question=three-revisions] .right summary');
     await visitor.click('a', 'English');
-    await visitor.waitFor('1 of 4 right');
+    await visitor.waitFor('1 of 4 correct');
     await visitor.click('a', 'Workbench');
     await visitor.openWarmUp();
     await visitor.writeBeforeReturn('/* mine */');

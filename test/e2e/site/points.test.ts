@@ -236,9 +236,9 @@ for (const [kind, options, ids] of [
 
     it('ends a simulation in which the file throws or loops', async () => {
       const thrown = await playInBoth(warmUp.id, warmUpWith("} throw new Error('no'); {"));
-      expect(thrown.at(-1)!.sentences.at(-1)).toBe(`It arose in ${warmUp.file}, line 2.`);
+      expect(thrown.at(-1)!.sentences.at(-1)).toBe(`This happened in ${warmUp.file}, line 2.`);
       const looped = await play(warmUp.id, warmUpWith('for (;;);'));
-      expect(looped.at(-1)!.sentences.join()).toContain('did not finish in time');
+      expect(looped.at(-1)!.sentences.join()).toContain('your code timed out');
     });
   });
 }

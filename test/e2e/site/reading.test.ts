@@ -23,7 +23,7 @@ const waitUntilTaken = (visitor: Visitor) =>
   waitUntil(visitor, "!Object.keys(localStorage).some((key) => key.includes(' note '))");
 
 inBrowsers((stage) => {
-  async function openLesson(path: string, score = '0 of 4 right'): Promise<Visitor> {
+  async function openLesson(path: string, score = '0 of 4 correct'): Promise<Visitor> {
     const visitor = await stage.visit(path, lesson);
     await visitor.waitFor(score);
     return visitor;
@@ -37,13 +37,15 @@ inBrowsers((stage) => {
       await visitor.tab.resize(390, 800);
       await visitor.reload();
       await visitor.click('.term', 'revision');
-      await visitor.waitFor('The number that etcd gives to a change');
-      expect(await visitor.readText()).not.toMatch(/of 4 right|Not that one|is the modRevision of/);
+      await visitor.waitFor('The number that etcd assigns to a change');
+      expect(await visitor.readText()).not.toMatch(
+        /of 4 correct|Not quite|is its key's modRevision/,
+      );
       await visitor.click('h1');
       await visitor.click(`${first} summary`, '5');
-      await visitor.waitFor('Not that one. The deletion of b found nothing');
+      await visitor.waitFor('Not quite. There was no b to delete');
       await visitor.click('.more h2');
-      await visitor.waitFor('is the modRevision of its key');
+      await visitor.waitFor("is its key's modRevision");
       await visitor.click('.opens-side');
       await visitor.click('.side a', 'Watch: every change');
       await waitUntil(visitor, "document.title.startsWith('Watch: every change')");
@@ -61,12 +63,12 @@ inBrowsers((stage) => {
   it('what tabs answer and read counts in the workbench, and its pass shows on the pages', async () => {
     const one = await openLesson('both');
     await one.click(`${first} summary`, '5');
-    await one.waitFor('Not that one. The deletion of b found nothing');
-    expect(await one.readText()).not.toContain('The store begins at 1');
+    await one.waitFor('Not quite. There was no b to delete');
+    expect(await one.readText()).not.toContain('The store starts at 1');
     const two = await openLesson('both');
     await two.click(`${first} summary`, '4');
-    await two.waitFor('The second put counts, too');
-    await one.waitFor('1 of 4 right');
+    await two.waitFor('The second put counts too');
+    await one.waitFor('1 of 4 correct');
 
     const bench = await stage.visit('both', 'workbench.html');
     await bench.openWarmUp();
@@ -76,11 +78,11 @@ inBrowsers((stage) => {
     );
     await bench.waitFor(/100 of 100|✓ .*passed/i);
 
-    const three = await openLesson('both', '1 of 4 right');
+    const three = await openLesson('both', '1 of 4 correct');
     await waitForTick(three, 'start/warm-up');
     await three.tab.read(`document.querySelector('${second} .right summary').focus()`);
     await three.tab.press('Enter');
-    await three.waitFor('2 of 4 right');
+    await three.waitFor('2 of 4 correct');
     await three.tab.read("document.querySelector('.more').scrollIntoView()");
     await waitForTick(three, 'etcd/revisions');
     await waitUntilTaken(three);
@@ -116,7 +118,7 @@ inBrowsers((stage) => {
         write.oncomplete = () => resolve(null);
       };
     })`);
-    await waitForTick(await openLesson('released', '1 of 4 right'), 'etcd/revisions');
+    await waitForTick(await openLesson('released', '1 of 4 correct'), 'etcd/revisions');
   });
 
   it('without a storage, the quiz works and the page says that nothing is kept', async () => {
@@ -126,8 +128,8 @@ inBrowsers((stage) => {
         : content;
     const visitor = await openLesson('forbidden');
     await visitor.click(`${first} summary`, '4');
-    await visitor.waitFor('1 of 4 right');
-    await visitor.waitFor('does not let the page store your progress');
+    await visitor.waitFor('1 of 4 correct');
+    await visitor.waitFor('doesn’t allow the page to save your progress');
   });
 
   it('the search has an address, and opens a section below More', async () => {
@@ -136,11 +138,11 @@ inBrowsers((stage) => {
     await visitor.click('input');
     await visitor.tab.press('End');
     for (const key of ' zq') await visitor.tab.press(key);
-    await visitor.waitFor('No paragraph has all words of “defrag zq”');
+    await visitor.waitFor('No paragraph contains every word of “defrag zq”');
     expect(await visitor.tab.read('location.search')).toBe('?q=defrag+zq');
     await visitor.reload();
-    await visitor.click('.results a', 'Compaction does not make the file smaller');
-    await visitor.waitFor('After a compaction, etcd can use the free space');
+    await visitor.click('.results a', "Compaction doesn't shrink the file");
+    await visitor.waitFor('After a compaction, etcd can reuse the freed space');
   });
 
   it('the search finds and marks a query in full-width characters', async () => {

@@ -21,7 +21,7 @@ function waitForPods({ tab }: Visitor, count: number): Promise<void> {
 }
 
 async function skipToEnd(visitor: Visitor): Promise<void> {
-  await visitor.waitFor('The scene plays …');
+  await visitor.waitFor('Playing …');
   await visitor.tab.press('G');
 }
 
@@ -64,7 +64,7 @@ inBrowsers((stage) => {
 
   it('a scene plays beside the terminal, before the pass and after it', async () => {
     const visitor = await watchWarmUp('scene');
-    await visitor.waitFor('The scene wanted each Pod on the ready node');
+    await visitor.waitFor('The scene expected each Pod on the ready node');
     expect(await visitor.listBarriers()).toEqual([]);
 
     await visitor.click('#cluster button', 'Edit your file');
@@ -72,10 +72,10 @@ inBrowsers((stage) => {
     await visitor.waitFor('Your code runs on a simulated cluster');
     await visitor.tab.press('F2');
     await skipToEnd(visitor);
-    await visitor.waitFor('Your function has placed six Pods');
+    await visitor.waitFor('Your function placed six Pods');
     await waitForPods(visitor, 6);
     expect(await visitor.readText()).not.toContain('K cluster');
-    await visitor.clickInTerminal('r again');
+    await visitor.clickInTerminal('r replay');
     await waitForPods(visitor, 0);
 
     await visitor.clickInTerminal('Esc back');
@@ -85,7 +85,7 @@ inBrowsers((stage) => {
   });
 
   it(
-    'an exercise of the short way passes, plays its scene, and shows its guide',
+    'an exercise of the core path passes, plays its scene, and shows its guide',
     nightly,
     async () => {
       const exercise = readCatalog(courseRoot).find(({ id }) => id === 'controllers/replicaset')!;
@@ -104,33 +104,33 @@ inBrowsers((stage) => {
       await visitor.waitFor('Your code runs on a simulated cluster');
       await waitForPods(visitor, 3);
       await visitor.clickInTerminal('Esc back');
-      await visitor.clickInTerminal('shows the real code');
+      await visitor.clickInTerminal('see the real code');
       await visitor.waitFor('Upstream names');
     },
   );
 
-  it('the short way ends with its scene, and then with its page', nightly, async () => {
+  it('the core path ends with its scene, and then with its page', nightly, async () => {
     const visitor = await stage.visit('finale', 'workbench.html');
     await storeWorkspace(visitor, finishShortWay());
     await visitor.waitFor('? keys');
     await visitor.tab.read("void (location.hash = 'finale')");
     await skipToEnd(visitor);
-    await visitor.waitFor('One Pod has passed through eight parts');
+    await visitor.waitFor('One Pod just passed through eight');
     await waitForPods(visitor, 1);
-    await visitor.clickInTerminal('Enter go');
+    await visitor.clickInTerminal('Enter done');
     await visitor.waitFor('s save');
   });
 
   it.each([
-    ['null.x;', /has thrown in line \d+ of start\/warm-up.ts: TypeError/],
-    ['for (;;);', /The loop in line \d+ of start\/warm-up.ts does not end/],
-    ['const f = (n) => n ? f(n - 1) + f(n - 1) : 1; f(99);', /does not end, probably/],
+    ['null.x;', /threw an error on line \d+ of start\/warm-up.ts: TypeError/],
+    ['for (;;);', /The loop on line \d+ of start\/warm-up.ts never ends/],
+    ['const f = (n) => n ? f(n - 1) + f(n - 1) : 1; f(99);', /never finishes, probably/],
   ])('a scene with %s ends, and the page lives', nightly, async (code, text) => {
     const visitor = await watchWarmUp(`stops-${code.length}`);
     await visitor.click('#cluster button', 'Edit your file');
     await visitor.writeBeforeReturn(code);
     await visitor.tab.press('F2');
-    await visitor.waitFor('is being prepared');
+    await visitor.waitFor('Preparing the scene. This takes');
     await skipToEnd(visitor);
     await visitor.waitFor(new RegExp(text.source.replaceAll(' ', '\\s+')));
   });

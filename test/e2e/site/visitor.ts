@@ -86,7 +86,7 @@ export class Visitor {
 
   /** From the first screen to the verdict on the stub. */
   async openWarmUp(): Promise<void> {
-    await this.waitFor('A node for each Pod');
+    await this.waitFor('Schedule your first Pod');
     await this.waitFor('6 Pods, overloaded');
   }
 

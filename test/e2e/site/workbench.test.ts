@@ -18,23 +18,23 @@ inBrowsers((stage) => {
   it('a pass takes no key from the editor, is told, and Next leads on', async () => {
     const visitor = await visit('pass', '#start/warm-up');
     await visitor.openWarmUp();
-    await poll(visitor, textOf('#screen-text')).toMatch(/Do not change the list.*6 Pods/);
+    await poll(visitor, textOf('#screen-text')).toMatch(/Don't modify the array.*6 Pods/);
     await visitor.writeBeforeReturn('null.x;');
-    await poll(visitor, textOf('[role=status]#verdict')).toMatch(/0 of 100.*failure, in line 12/);
+    await poll(visitor, textOf('[role=status]#verdict')).toMatch(/0 of 100.*failure on line 12/);
     await visitor.typeBeforeReturn(answer);
     await poll(visitor, textOf('#verdict')).toMatch('Passed: 100 of 100');
-    await visitor.waitFor(/Keys go into your file.*Esc, then: .*\] next/s);
-    expect(await visitor.readText()).not.toMatch(/with \]|Press w|(?<!then) s shows/);
+    await visitor.waitFor(/The editor has the keyboard.*Esc, then: .*\] next/s);
+    expect(await visitor.readText()).not.toMatch(/press \]|Press w|(?<!then) s,? to see/);
     expect(await visitor.tab.read('document.activeElement.className')).toMatch('cm-content');
     expect(await visitor.listBarriers()).toEqual([]);
 
     await visitor.clickInTerminal('solution  ');
-    await visitor.waitFor('The solution');
+    await visitor.waitFor('Reference solution');
     await visitor.tab.read(`navigation.addEventListener('navigate', (event) => {
       window.asked = event.destination.url;
       event.preventDefault();
     }, { once: true })`);
-    await visitor.click('#next', 'Next: From one command to three running Pods');
+    await visitor.click('#next', 'Next: Cluster architecture: from one command to three Pods');
     await poll(visitor, 'window.asked').toMatch(/\/pass\/lessons\/course\/the-whole\/$/);
     await visitor.click('nav a', 'Contents');
     await poll(visitor, 'location.hash').toBe('#contents');
@@ -45,10 +45,10 @@ inBrowsers((stage) => {
   it('the address follows the screen, and the screen follows the address', async () => {
     const visitor = await visit('address', '#etcd/mvc-store');
     const { tab } = visitor;
-    await visitor.waitFor('The course has nothing at #etcd/mvc-store.');
+    await visitor.waitFor('There is nothing at #etcd/mvc-store.');
     await visitor.click('#lost a', '#etcd/mvcc-store');
     await poll(visitor, textOf('#file-name')).toBe('etcd/mvcc-store.ts');
-    expect(await visitor.readText()).not.toContain('has nothing at');
+    expect(await visitor.readText()).not.toContain('is nothing at');
     await visitor.clickInTerminal('Verdict');
     await visitor.waitFor('[Verdict]');
     await tab.press('p');
@@ -80,7 +80,7 @@ inBrowsers((stage) => {
     stage.host.edit = (content) => content;
     const visitor = await visit('stored', '');
     await poll(visitor, 'location.hash').toBe('#lesson/scheduler/resources');
-    await poll(visitor, textOf('#screen-text')).toMatch(/Question 1 of .*Right\..*Question 2/);
+    await poll(visitor, textOf('#screen-text')).toMatch(/Question 1 of .*Correct\..*Question 2/);
     await poll(visitor, "document.querySelector('#lesson-page:not([hidden])').pathname").toBe(
       '/stored/lessons/scheduler/resources/',
     );
@@ -92,12 +92,12 @@ inBrowsers((stage) => {
     stage.host.edit = (content) => (content.includes('xterm-256color') ? 'let let' : content);
     const visitor = await visit('broken', '');
     await visitor.waitFor(/could not run its script.*SyntaxError.*read the lessons/s);
-    expect(await visitor.readText()).not.toContain('The course loads');
+    expect(await visitor.readText()).not.toContain('Loading the course');
   });
 
   it('a script that is gone is named', nightly, async () => {
     stage.host.edit = (content) => `${content}`.replace('/workbench.js"', '/gone.js"');
-    await (await visit('gone', '')).waitFor(/a file did not load.*gone\.js/);
+    await (await visit('gone', '')).waitFor(/a file failed to load.*gone\.js/);
     expect(stage.host.strays.splice(0)).toEqual([expect.stringContaining('gone.js')]);
   });
 
@@ -108,18 +108,18 @@ inBrowsers((stage) => {
       const visitor = await visit('mouse', '#map');
       const send = (event: string) =>
         visitor.tab.read(`document.querySelector('.xterm textarea').dispatchEvent(${event})`);
-      await visitor.clickInTerminal('Requests, and');
-      await visitor.waitFor(/Requests, and whether there is room +\d+ %/);
+      await visitor.clickInTerminal('requests and limits');
+      await visitor.waitFor(/Resource requests and limits +\d+%/);
       const before = await visitor.tab.read(textOf('.xterm-rows'));
       await send(
         `new WheelEvent('wheel', { deltaY: 120, clientX: 200, clientY: 200, bubbles: true })`,
       );
       await poll(visitor, textOf('.xterm-rows')).not.toBe(before);
       await send(`Object.assign(new Event('paste'), { clipboardData: { getData: () => 'q' } })`);
-      await visitor.waitFor('The paste was ignored');
+      await visitor.waitFor('Paste ignored');
       await visitor.tab.press('Tab');
-      await visitor.clickInTerminal('1. The Pods on the node');
-      await visitor.waitFor('✓ Right.');
+      await visitor.clickInTerminal("1. The node's Pods");
+      await visitor.waitFor('✓ Correct.');
     },
   );
 
