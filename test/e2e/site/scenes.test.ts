@@ -90,6 +90,7 @@ inBrowsers((stage) => {
     async () => {
       const exercise = readCatalog(courseRoot).find(({ id }) => id === 'controllers/replicaset')!;
       const visitor = await stage.visit('heart');
+      await visitor.waitFor('6 replicas');
       await visitor.click(`a[data-id="${exercise.id}"]`);
       await visitor.click('.cm-line', 'import');
       await visitor.tab.press('a', 'Control');
