@@ -365,7 +365,7 @@ describe('bad input', () => {
   it('a deleted stub is a failed grading that says how to get it back', async () => {
     begin();
     rmSync(join(workspace, store.file));
-    await expectFailure(1, /is not there[\s\S]*npx course reset/, 'grade', store.id);
+    await expectFailure(1, /is missing[\s\S]*npx course reset/, 'grade', store.id);
     expect((await here('reset', store.id, '--yes')).code).toBe(0);
     expect(existsSync(join(workspace, store.file))).toBe(true);
   });
@@ -384,12 +384,7 @@ describe('bad input', () => {
       path,
       `${readFileSync(path, 'utf8')}\nconst wrong: number = 'text';\nvoid wrong;\n`,
     );
-    await expectFailure(
-      0,
-      /passed[\s\S]*type checker has a remark[\s\S]*TS2322/,
-      'grade',
-      store.id,
-    );
+    await expectFailure(0, /passed[\s\S]*Found 1 type error[\s\S]*TS2322/, 'grade', store.id);
   });
 
   // Each has as much time as the slowest right answer.
@@ -399,13 +394,13 @@ describe('bad input', () => {
     const given = "if (key === '') throw new EtcdError('EmptyKey');";
     expect(reference).toContain(given);
     write(reference.replaceAll(given, "if (key === '') for (;;);"));
-    await expectFailure(1, /did not finish in time/, 'grade', store.id);
+    await expectFailure(1, /timed out\. Check for an infinite loop/, 'grade', store.id);
   });
 
   it('an endless loop while loading runs out of time as well', async () => {
     begin();
     write('for (;;) {}\n');
-    await expectFailure(1, /does not finish loading/, 'grade', store.id);
+    await expectFailure(1, /timed out while loading/, 'grade', store.id);
   });
 
   it('a terminal that cannot be written to or a folder that is a file is named', async () => {

@@ -17,7 +17,7 @@ front:
   heading: Learn how Kubernetes works by building it
   promise: Write the scheduler, the controllers, the kubelet, the apiserver and etcd in TypeScript, one small step at a time. Then watch your code run a cluster.
   start: Start
-  startNote: Runs in your browser. No account needed.
+  startNote: In your browser. No sign-up.
   read: Read
   aboutRead: Each short lesson explains one idea behind Kubernetes. <a href="{first}">Read the first one</a>.
   write: Write

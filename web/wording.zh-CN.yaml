@@ -1,4 +1,4 @@
-# translated by a model from wording.en.yaml c0531115d622
+# translated by a model from wording.en.yaml 8eb087be8197
 frame:
   name: 动手写一个小型 Kubernetes
   fonts: '"PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", "Source Han Sans SC", sans-serif'

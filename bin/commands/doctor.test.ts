@@ -40,7 +40,7 @@ describe.runIf(process.platform === 'linux')('names what stops a grading:', () =
     const { grading, sandbox } = findings(pathWith(name, 'not allowed here'));
     expect(grading).toMatchObject({
       state: 'bad',
-      found: `${name}, with which graded code is locked in, fails here: ${name}: not allowed here`,
+      found: `${name}, which is used to sandbox graded code, failed: ${name}: not allowed here`,
       advice: expect.stringContaining('sudo apt-get install --reinstall util-linux'),
     });
     expect(sandbox).toBeUndefined();
@@ -55,7 +55,7 @@ describe.runIf(process.platform === 'linux')('names what stops a grading:', () =
       encoding: 'utf8',
       stdio: ['ignore', 'pipe', 'ignore'],
     });
-    expect(out).toMatch(/✗ grading +No further program can be started here/);
+    expect(out).toMatch(/✗ grading +Can't start another process/);
     expect(out).toContain('ulimit -u');
   });
 
@@ -101,5 +101,5 @@ it.runIf(onPath('bwrap'))('a weaker box comes with the reason that bubblewrap ga
   expect(grading!.state).toBe('good');
   expect(sandbox).toMatchObject({ state: 'note', found: expect.stringContaining(said) });
   const inside = findings(pathWith('bwrap', 'execvp node: No such file or directory')).sandbox!;
-  expect(inside.found).toContain('node does not start in bubblewrap here');
+  expect(inside.found).toContain('Node failed to start inside bubblewrap');
 });

@@ -64,7 +64,7 @@ it('plays with the learner’s own file, and says where it fails', async () => {
   const stub = await run('mvcc-store', '--with', 'mvcc-store');
   expect(stub.code).toBe(1);
   expect(stub.out).toContain('your code threw NotImplemented');
-  expect(stub.out).toMatch(/It arose in etcd\/mvcc-store\.ts, line \d+\./);
+  expect(stub.out).toMatch(/This happened in etcd\/mvcc-store\.ts, line \d+\./);
   copyFileSync(join(store.answerKey, 'reference.ts'), mine());
   const right = await run('mvcc-store', '--with', 'etcd/mvcc-store');
   expect(right.code).toBe(0);
@@ -102,7 +102,7 @@ it('says what to mend in a file that is no TypeScript', async () => {
   writeFileSync(mine(), `${readFileSync(mine(), 'utf8')}\nclass {`);
   const { code, err } = await run('mvcc-store', '--with', 'mvcc-store');
   expect(code).toBe(1);
-  expect(err).toMatch(/etcd\/mvcc-store\.ts cannot be played: .*npx course grade/s);
+  expect(err).toMatch(/etcd\/mvcc-store\.ts can't be run: .*npx course grade/s);
 });
 
 it.each([

@@ -12,7 +12,7 @@ it('a name gives its declaration, and the way to the types that it names', async
 });
 
 it('an exercise gives what its stub imports, also for programs', async () => {
-  expect((await types('registry')).out).toMatch(/^ {2}RegistryWatch +A watch of a registry/m);
+  expect((await types('registry')).out).toMatch(/^ {2}RegistryWatch +A registry watch/m);
   const { exercise, imports } = JSON.parse((await types('etcd/watch', '--json')).out);
   expect(exercise).toBe('etcd/watch');
   expect(imports).toContainEqual(expect.objectContaining({ name: 'fromKey', kind: 'const' }));

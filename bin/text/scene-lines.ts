@@ -25,7 +25,7 @@ export function sceneLines(event: SceneEvent, columns: number): Line[] {
       const label = (text: string) => line(`  ${text}`.padEnd(who.length + 12), 'muted');
       const helped = Array.isArray(stoodIn) ? ` (with the reference's ${stoodIn.join(', ')})` : '';
       return [
-        ...hang(label(`${who} receives`), line(event.asked)),
+        ...hang(label(`${who} runs`), line(event.asked)),
         ...hang(label('and returns'), [
           span(event.answered, 'accent', 'strong'),
           span(helped, 'muted'),

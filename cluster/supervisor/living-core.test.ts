@@ -90,7 +90,7 @@ it('a part that was stopped stays stopped in the next core', async () => {
   await core.interfere({ do: 'stop-component', component: 'scheduler' });
   await core.exchangeParts([]);
   const { body } = await ask('GET', '/api/v1/componentstatuses/scheduler');
-  expect(body).toContain('does not run');
+  expect(body).toContain('is not running');
 });
 
 it('a streamed list goes on in the next core with what is new, and with nothing twice', async () => {

@@ -268,6 +268,6 @@ export const unfinishedFiles: readonly UnfinishedFile[] = [
     ],
     ['gives-every-endpoint-the-same-dice', /25% to .* 42% to/],
     ['sends-to-the-port-of-the-service', /100% to port 18080/],
-    ['always-drops', /refuse at once/],
+    ['always-drops', /reject connections immediately/],
   ]),
 ];

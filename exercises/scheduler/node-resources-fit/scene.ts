@@ -73,7 +73,7 @@ async function showScores(stage: Stage, nodes: Nodes, name: string): Promise<voi
     ({ name: called, args: [pod, infos], result }: Call<[Pod, NodeInfo[]], number[]>) => {
       if (called !== 'scoreLeastAllocated' || pod.metadata?.name !== name) return undefined;
       return {
-        asked: `how good each node is for ${name}`,
+        asked: `scoreLeastAllocated(${name}, nodes)`,
         answered: infos.map(({ node }, at) => `${node.metadata?.name}: ${result?.[at]}`).join(', '),
         meaning: 'The scheduler picks a node with the highest score.',
       };
@@ -257,8 +257,8 @@ class Nodes {
       const fits = result.code === 'Success';
       if (!isOurs || (place && !fits)) return undefined;
       return {
-        asked: `whether ${name} (${cpus(cpu)}) fits on ${asked}`,
-        answered: fits ? 'yes' : `no: ${result.reasons?.map(String).join(', ')}`,
+        asked: `filterResources(${name}: ${cpus(cpu)}, ${asked})`,
+        answered: fits ? 'Success' : `${result.code}: ${result.reasons?.map(String).join(', ')}`,
         meaning: place
           ? `${name} goes to ${place}.`
           : `No node can take ${name}, so it stays Pending.`,

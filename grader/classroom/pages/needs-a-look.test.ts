@@ -48,7 +48,7 @@ it('names who has no points because the tests could not run, until points are gi
   expect(await list()).toEqual([
     'ben: The file has a syntax error (warm-up.ts, line 2): Unexpected end of file.',
     'cleo: The file fails to load (warm-up.ts, line 1): Error: <b>.',
-    'dan: The file exports no chooseNode.',
+    'dan: The file exports no member named chooseNode.',
   ]);
   expect(await readPage()).toMatch(/id="look".*>cleo<.*line 1\): Error: &lt;b&gt;.*id="notes"/s);
   await course.override({ learner: 'ben', exercise, points: 0, reason: 'Seen' });

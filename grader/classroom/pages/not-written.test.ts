@@ -56,7 +56,7 @@ it("a learner's feedback tells what is not written yet from what is wrong; the p
   const next = '1 test waits for code that you have not written yet. Next to write: step 2: drain.';
   const [ada, bob] = [feedbackPage(feedback('ada')), feedbackPage(feedback('bob'))];
   expect(ada).toContain('<h2>○ Watch</h2>');
-  expect(ada).toContain('etcd/watch: not all written yet, score 6 of 10');
+  expect(ada).toContain('etcd/watch: in progress, score 6 of 10');
   expect(ada).toContain('<span class="quiet">○</span> B');
   expect(ada).toContain(`<p>${next}</p>`);
   expect(ada).not.toContain('✗');
@@ -64,7 +64,7 @@ it("a learner's feedback tells what is not written yet from what is wrong; the p
   expect(bob).toContain('etcd/watch: not passed, score 6 of 10');
   expect(bob.match(/<summary>[^<]*/g)).toEqual(['<summary>B: two']);
   expect(bob).toContain(`<p>${next}</p>`);
-  expect(feedbackMarkdown(feedback('ada'))).toMatch(/○ \*\*not all written yet\*\*/);
+  expect(feedbackMarkdown(feedback('ada'))).toMatch(/○ \*\*in progress\*\*/);
   expect(feedbackMarkdown(feedback('ada'))).not.toContain('✗');
 });
 
@@ -86,7 +86,7 @@ it("the class's page counts both apart, for each test and each learner", () => {
     onlyWaiting: new Set(['ada']),
   });
   expect(html).toContain('Not implemented</button>');
-  expect(html.match(/aria-label="not all written yet">○</g)).toHaveLength(1);
+  expect(html.match(/aria-label="in progress">○</g)).toHaveLength(1);
   expect(html.match(/aria-label="not passed">✗</g)).toHaveLength(1);
 });
 

@@ -34,7 +34,7 @@ if (!canTry)
 
 // `procMount: Unmasked` in kubernetes.yaml, `systempaths=unconfined` in compose.yaml.
 it.runIf(canTry).each([
-  { proc: 'whole', hides: false, box: 'in the box "bubblewrap"' },
+  { proc: 'whole', hides: false, box: 'in the "bubblewrap" sandbox' },
   { proc: 'partly hidden', hides: true, box: "Can't mount proc" },
 ])('where /proc is $proc, doctor says: $box', ({ hides, box }) => {
   expect(runAsInContainer(hides, [...course, 'doctor']).stdout).toContain(box);

@@ -38,10 +38,10 @@ describe('an old record, which says nothing of its groups', () => {
   });
 
   it('keeps what it earned: all of a group or nothing, by the points of then', () => {
-    const old = record('controllers/node-lifecycle', { Monitor: '++', Rate: '+-' });
-    expect(listGroupPoints(old, { Rate: 99 })).toEqual([
+    const old = record('controllers/node-lifecycle', { Monitor: '++', 'Rate limiting': '+-' });
+    expect(listGroupPoints(old, { 'Rate limiting': 99 })).toEqual([
       { group: 'Monitor', earned: 20, worth: 20 },
-      { group: 'Rate', earned: 0, worth: 14 },
+      { group: 'Rate limiting', earned: 0, worth: 14 },
     ]);
   });
 

@@ -46,8 +46,8 @@ it('the caption changes below the picture, and r plays it again', async () => {
   stage = play(passedAt(store));
   stage.press('w');
   expect(await pictureAfter(0)).toContain('/shop/price=3');
-  expect(await pictureAfter(0)).not.toContain('receives');
-  expect(await pictureAfter(1)).toMatch(/price=4[\s\S]*receives/);
+  expect(await pictureAfter(0)).not.toContain('code runs');
+  expect(await pictureAfter(1)).toMatch(/price=4[\s\S]*code runs/);
   expect(await pictureAfter(2)).toMatch(/price=4[\s\S]*Your store keeps the past./);
   stage.press('r');
   expect(await pictureAfter(0)).toContain('/shop/price=3');
@@ -68,7 +68,7 @@ it('people can pause, step back and forth, and see the commands', async () => {
   stage.press('space');
   expect(await pictureAfter(3)).toContain('Paused at step 1 of 4');
   stage.press('right', 'right', 'left');
-  expect(await pictureAfter(3)).toContain('receives');
+  expect(await pictureAfter(3)).toContain('code runs');
   stage.press('space');
   expect(await pictureAfter(2)).toContain('Your store keeps the past.');
   stage.press('c');
@@ -169,7 +169,7 @@ it('a picture beside the screens follows the scene, and the screen does not draw
   stage.press('l');
   const text = await stage.picture();
   expect(show).toHaveBeenLastCalledWith(call!.picture);
-  expect(text).toContain('Your code receives');
+  expect(text).toContain('Your code runs');
   expect(text).not.toContain('node-1');
   stage.press('esc');
   await stage.picture();

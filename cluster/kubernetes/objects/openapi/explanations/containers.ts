@@ -70,7 +70,7 @@ export const containerExplanations = {
     initialDelaySeconds:
       'How long to wait after the container starts before running the first probe.',
     periodSeconds: 'The number of seconds between probes. Defaults to 10.',
-    timeoutSeconds: 'The number of seconds after which the probe times out. Defaults to 1.',
+    timeoutSeconds: 'How many seconds one attempt may take. Defaults to 1.',
     successThreshold: 'How many consecutive successes are needed after a failure. Defaults to 1.',
     failureThreshold:
       'How many consecutive failures it takes for the probe to fail. Defaults to 3.',
