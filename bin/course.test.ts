@@ -384,7 +384,12 @@ describe('bad input', () => {
       path,
       `${readFileSync(path, 'utf8')}\nconst wrong: number = 'text';\nvoid wrong;\n`,
     );
-    await expectFailure(0, /passed[\s\S]*Found 1 type error[\s\S]*TS2322/, 'grade', store.id);
+    await expectFailure(
+      0,
+      /Exercise complete[\s\S]*Found 1 type error[\s\S]*TS2322/,
+      'grade',
+      store.id,
+    );
   });
 
   // Each has as much time as the slowest right answer.

@@ -103,7 +103,7 @@ describe('the Raft simulation', () => {
         const has = sentences.findLastIndex((each) => /^Node \d matches node/.test(each));
         if (learns >= 0) expect(has).toBeLessThan(learns);
         for (const each of sentences)
-          expect(each).not.toMatch(/^\d+ messages (don't|to nodes .*the node does)/);
+          expect(each).not.toMatch(/^\d+ messages (don't|to nodes .*the node is)/);
       }
     }
   });

@@ -53,7 +53,7 @@ const feedback = (id: string) => {
 };
 
 it("a learner's feedback tells what is not written yet from what is wrong; the points are the same", () => {
-  const next = '1 test waits for code that you have not written yet. Next to write: step 2: drain.';
+  const next = '1 test needs code that you haven&#39;t written yet. Next: step 2: drain.';
   const [ada, bob] = [feedbackPage(feedback('ada')), feedbackPage(feedback('bob'))];
   expect(ada).toContain('<h2>○ Watch</h2>');
   expect(ada).toContain('etcd/watch: in progress, score 6 of 10');

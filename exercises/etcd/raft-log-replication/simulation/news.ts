@@ -39,7 +39,7 @@ function lostSentences(events: readonly TracedEvent[]): string[] {
     const to = `${nodes.length === 1 ? 'node' : 'nodes'} ${listNames(nodes)}`;
     return lost.length === 1
       ? `${upperFirst(nameOf(lost[0]!))} to ${to} doesn't arrive: ${why}.`
-      : `${lost.length} messages to ${to} don't arrive: ${nodes.length > 1 ? why.replace('the node does', 'the nodes do') : why}.`;
+      : `${lost.length} messages to ${to} don't arrive: ${nodes.length > 1 ? why.replace('the node is', 'the nodes are') : why}.`;
   });
 }
 
