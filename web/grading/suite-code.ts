@@ -18,6 +18,6 @@ const needs: Readonly<Record<string, string>> = {
 export async function suiteCode(id: string): Promise<SiteSuite> {
   const suite = await fetchBuilt<SuiteCode>(`suites/${id}.json`);
   if (!needs[id]) return suite;
-  const refusal = `The tests of this exercise use ${needs[id]}, which need the installed course. Download your workspace, and go on there.`;
+  const refusal = `The tests of this exercise use ${needs[id]}, which need the installed course. Download your workspace and continue there.`;
   return { ...suite, refusal };
 }

@@ -3,8 +3,8 @@ import type { PicturePort, ShownCluster } from '../../bin/tui/ports.ts';
 import { markup } from '../../grader/report/markup.ts';
 import { PictureView } from '../picture/picture-view.ts';
 
-const content = markup`<p class="bar"><span>A simulated cluster. Its machines are made up.</span><button type="button">Edit your file</button></p>
-<p class="coming" role="status">Your browser computes the scene …</p>
+const content = markup`<p class="bar"><span>This cluster and its machines are simulated.</span><button type="button">Edit your file</button></p>
+<p class="coming" role="status">Running the scene in your browser …</p>
 <div class="drawing" tabindex="0" role="group" aria-label="Picture of the cluster"><div></div></div>`;
 
 /** Shows the cluster of a scene or a simulation over the pane beside the terminal. It makes room while the editor has the focus. */

@@ -18,7 +18,7 @@ export async function* playScene(
   yield checking(exercises);
   const failing = await findFailing(root, exercises, signal);
   if (failing && exercises.length > 1) {
-    const text = `The scene needs your file ${failing.file}, but this file does not pass as it is now. Open the exercise "${failing.title}" to see what fails.`;
+    const text = `The scene needs your file ${failing.file}, which doesn't pass at the moment. Open the exercise "${failing.title}" to see what fails.`;
     yield { kind: 'end', ok: false, text };
     return;
   }
