@@ -27,7 +27,9 @@ export async function checkSuites(
 function reasonOf(error: Error & { errors?: readonly BuildMistake[] }): string {
   const [mistake] = error.errors ?? [];
   if (!mistake)
-    return error.message.split('\n')[0]!.replace(/^(?:Error: )?(?:the suite failed to load: )?/, '');
+    return error.message
+      .split('\n')[0]!
+      .replace(/^(?:Error: )?(?:the suite failed to load: )?/, '');
   const { text, location } = mistake;
   return location ? `line ${location.line}: ${text}` : text;
 }
