@@ -88,7 +88,7 @@ const programs = await build({
     'suite-thread': 'grader/engine/thread/main.ts',
     'play-thread': 'grader/simulation/play-thread.ts',
     'cluster-program': 'cluster/daemon/main.ts',
-    'lane-process': 'grader/classroom/grading/lane-process.ts',
+    'lane-process': 'classroom/grading/lane-process.ts',
     'build-content': 'scripts/build-content.ts',
   },
   format: 'esm',
@@ -121,7 +121,7 @@ const bundles = await Promise.all([
   }),
   build({
     ...shared,
-    entryPoints: { 'marking-page': 'grader/classroom/marking/page/main.ts' },
+    entryPoints: { 'marking-page': 'classroom/marking/page/main.ts' },
     platform: 'browser',
     target: 'es2022',
     format: 'iife',

@@ -1,33 +1,34 @@
 // The only door of the grader: everything that `bin` may use. What is heavy is loaded when it is first called.
-import type { Exercise } from '../exercises/catalog.ts';
-import type { Answers } from './classroom/assignment/answers.ts';
-import type { Assignment } from './classroom/assignment/assignment.ts';
-import type { RosterLearner } from './classroom/assignment/roster-learner.ts';
-import type { RosterFile } from './classroom/assignment/roster-sheet.ts';
-import type { Run, RunRequest } from './classroom/set-up/run.ts';
 
+import type { Answers } from '../classroom/assignment/answers.ts';
+import type { Assignment } from '../classroom/assignment/assignment.ts';
+import type { RosterLearner } from '../classroom/assignment/roster-learner.ts';
+import type { RosterFile } from '../classroom/assignment/roster-sheet.ts';
+import type { Run, RunRequest } from '../classroom/setup/run.ts';
+import type { Exercise } from '../exercises/catalog.ts';
+
+export { ClassInputError } from '../classroom/assignment/class-input-error.ts';
+export { tellMoment } from '../classroom/assignment/tell-moment.ts';
+export type { CourseClass } from '../classroom/class.ts';
+export type { Findings } from '../classroom/discovery/findings.ts';
+export type { Preview } from '../classroom/discovery/preview.ts';
+export { archiveFormats, type ExportFormat, exportFormats } from '../classroom/export/formats.ts';
+export type { GradeChange } from '../classroom/gradebook/changes.ts';
+export type { Gradebook } from '../classroom/gradebook/gradebook.ts';
+export type { Penalties, Penalty } from '../classroom/gradebook/penalties.ts';
+export { roundPoints, scalePoints } from '../classroom/gradebook/points.ts';
+export { handInNote, longestSignature, writeSignature } from '../classroom/intake/signature.ts';
+export { readGivenBytes } from '../classroom/setup/files.ts';
+export type { ClassProgress } from '../classroom/store/job-queue.ts';
+export type { ClassStatus } from '../classroom/store/postgres/class-status.ts';
+export { decodeFile, isXlsx } from '../classroom/tables/encoding.ts';
+export type { TermRequest } from '../classroom/term/course-term.ts';
+export { termFormats } from '../classroom/term/formats.ts';
+export { groupBy } from '../platform/group-by.ts';
 export type { Finding } from './author/check.ts';
 export { scoreMark } from './author/score-mark.ts';
 export { sourceFindings } from './author/source-links.ts';
 export { tellMissingPackage } from './broken-install.ts';
-export type { Findings } from './classroom/arrivals/findings.ts';
-export type { Preview } from './classroom/arrivals/preview.ts';
-export { ClassInputError } from './classroom/assignment/class-input-error.ts';
-export { tellMoment } from './classroom/assignment/tell-moment.ts';
-export type { CourseClass } from './classroom/class.ts';
-export { archiveFormats, type ExportFormat, exportFormats } from './classroom/export/formats.ts';
-export type { GradeChange } from './classroom/gradebook/changes.ts';
-export type { Gradebook } from './classroom/gradebook/gradebook.ts';
-export type { Penalties, Penalty } from './classroom/gradebook/penalties.ts';
-export { roundPoints, scalePoints } from './classroom/gradebook/points.ts';
-export { groupBy } from './classroom/group-by.ts';
-export { handInNote, longestSignature, writeSignature } from './classroom/intake/signature.ts';
-export { readGivenBytes } from './classroom/set-up/files.ts';
-export type { ClassProgress } from './classroom/store/job-queue.ts';
-export type { ClassStatus } from './classroom/store/postgres/class-status.ts';
-export { decodeFile, isXlsx } from './classroom/tables/encoding.ts';
-export type { TermRequest } from './classroom/term/course-term.ts';
-export { termFormats } from './classroom/term/formats.ts';
 export { courseRoot } from './course-root.ts';
 export { courseVersion } from './course-version.ts';
 export type { DebugPort } from './debugging/debug-port.ts';
@@ -149,40 +150,40 @@ export const mutateAccepted = lazy(
 
 /** Shows a class in a browser of this computer, to be marked. Port 0 is any. */
 export const openMarking = lazy(
-  async () => (await import('./classroom/marking/marking-server.ts')).MarkingServer.open,
+  async () => (await import('../classroom/marking/marking-server.ts')).MarkingServer.open,
 );
 
 /** Opens a copy of a graded class in which a regrade can be tried. Throws ClassInputError where there is none. */
 export const tryClass = lazy(
-  async () => (await import('./classroom/class.ts')).CourseClass.preview,
+  async () => (await import('../classroom/class.ts')).CourseClass.preview,
 );
 
 /** Begins a class in an output folder, or goes on with the one that is there. */
 export const beginClass = lazy(
-  async () => (await import('./classroom/class.ts')).CourseClass.begin,
+  async () => (await import('../classroom/class.ts')).CourseClass.begin,
 );
 
 /** Opens a class that was graded before. Throws ClassInputError where there is none. */
-export const openClass = lazy(async () => (await import('./classroom/class.ts')).CourseClass.open);
+export const openClass = lazy(async () => (await import('../classroom/class.ts')).CourseClass.open);
 
 /** What a run of `class grade` works with: what it was told, and else what the class remembers. Throws ClassInputError. */
 export async function prepareRun(request: RunRequest, catalog: readonly Exercise[]): Promise<Run> {
-  return (await import('./classroom/set-up/run.ts')).Run.prepare(request, catalog, readRoster);
+  return (await import('../classroom/setup/run.ts')).Run.prepare(request, catalog, readRoster);
 }
 
 /** One gradebook of several classes' output folders. Throws ClassInputError. */
 export const sumUpTerm = lazy(
-  async () => (await import('./classroom/term/course-term.ts')).sumUpTerm,
+  async () => (await import('../classroom/term/course-term.ts')).sumUpTerm,
 );
 
 /** Grades what the classes of a database need, until nothing is left. Throws ClassInputError. */
 export const workOnClasses = lazy(
-  async () => (await import('./classroom/workers/work-on-classes.ts')).workOnClasses,
+  async () => (await import('../classroom/workers/work-on-classes.ts')).workOnClasses,
 );
 
 /** The classes that a database holds. Throws ClassInputError. */
 export const openClassDatabase = lazy(
-  async () => (await import('./classroom/store/postgres/class-database.ts')).ClassDatabase.open,
+  async () => (await import('../classroom/store/postgres/class-database.ts')).ClassDatabase.open,
 );
 
 /** Reads an assignment.json; null for the whole course. Throws ClassInputError. */
@@ -190,7 +191,7 @@ export async function readAssignment(
   file: { readonly text: string; readonly path: string } | null,
   catalog: readonly Exercise[],
 ): Promise<Assignment> {
-  const { parseAssignment, wholeCourse } = await import('./classroom/assignment/assignment.ts');
+  const { parseAssignment, wholeCourse } = await import('../classroom/assignment/assignment.ts');
   return file ? parseAssignment(file.text, file.path, catalog) : wholeCourse(catalog);
 }
 
@@ -199,7 +200,7 @@ export async function copyForLearners(
   { text, path }: { readonly text: string; readonly path: string },
   catalog: readonly Exercise[],
 ): Promise<string> {
-  const { copyForLearners: copy } = await import('./classroom/assignment/learners-copy.ts');
+  const { copyForLearners: copy } = await import('../classroom/assignment/learners-copy.ts');
   return copy(text, path, catalog);
 }
 
@@ -209,8 +210,8 @@ export async function readRoster(
   { timeZone, title, clockZone, dueMs }: Assignment,
   answers?: Answers,
 ): Promise<RosterLearner[]> {
-  const { parseRoster } = await import('./classroom/assignment/roster.ts');
-  const { findRosterSheet } = await import('./classroom/assignment/roster-sheet.ts');
+  const { parseRoster } = await import('../classroom/assignment/roster.ts');
+  const { findRosterSheet } = await import('../classroom/assignment/roster-sheet.ts');
   const { text, path, sheets, prose, annotations } = await findRosterSheet(file);
   const setting = { answers, dueMs, sheets, prose, annotations };
   return parseRoster(text, path, timeZone, title, clockZone, setting);

@@ -6,9 +6,9 @@ import { gunzipSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
 import { lineToEdit } from '../bin/learner/definition-line.ts';
 import { parseProgress } from '../bin/learner/progress/progress-format.ts';
+import { CourseClass } from '../classroom/class.ts';
 import { readCatalog } from '../exercises/catalog.ts';
 import { renamedGroups } from '../exercises/renamed-groups.ts';
-import { CourseClass } from '../grader/classroom/class.ts';
 import { courseRoot, openGrader } from '../grader/index.ts';
 import { parseResultRecord } from '../grader/verdict/record.ts';
 import { listGroupPoints } from '../grader/verdict/rules/group-points.ts';
@@ -82,7 +82,7 @@ describe('Who goes first', () => it('passes', () => expect(isActive({})).toBe(tr
 
 it("reads a teacher's stored marks under the current title", async () => {
   const out = createFolder();
-  const database = join(courseRoot, 'grader/classroom/store/testing/class-of-december.db.gz');
+  const database = join(courseRoot, 'classroom/store/testing/class-of-december.db.gz');
   writeFileSync(join(out, 'class.db'), gunzipSync(readFileSync(database)));
   const course = await CourseClass.open(out, catalog);
   const { byHand } = course.store.book;

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { buildFingerprints } from '../../classroom/similarity/fingerprint.ts';
 import {
   publicFiles,
   readCatalog,
@@ -7,7 +8,6 @@ import {
   secretFiles,
 } from '../../exercises/catalog.ts';
 import { writeBuilt } from '../bundle/built-file.ts';
-import { buildFingerprints } from '../classroom/similar/fingerprint.ts';
 import { courseRoot } from '../course-root.ts';
 import { buildDeclaredTypes } from '../engine/declared/declared-types.ts';
 import { compiledSuitePath, compileSuite } from '../engine/suite/suite-code.ts';

@@ -4,12 +4,12 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
-import { seededRandom } from '../../../exercises/kit/random.ts';
 import {
   findPostgres,
   TestPostgres,
-} from '../../../grader/classroom/store/postgres/testing/start-postgres.ts';
+} from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
+import { seededRandom } from '../../../exercises/kit/random.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { applyMutant, mutantsOf } from '../../../grader/engine/testing/exercises.ts';
 import { openGrader, type ResultRecord, sandboxReport } from '../../../grader/index.ts';

@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
-import { builtFile } from '../../../grader/bundle/built-file.ts';
 import {
   type DownloadShape,
   type Person,
   shapes,
-} from '../../../grader/classroom/testing/made-downloads.ts';
+} from '../../../classroom/testing/made-downloads.ts';
+import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { sandboxReport } from '../../../grader/index.ts';
 

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { TestPostgres } from '../../../classroom/store/postgres/testing/start-postgres.ts';
 import { type Random, seededRandom } from '../../../exercises/kit/random.ts';
-import type { TestPostgres } from '../../../grader/classroom/store/postgres/testing/start-postgres.ts';
 import { type Ended, killOneOf, startCourse, waitForEnd } from './course-process.ts';
 
 /** What happens to a class while it is graded. */

@@ -1,9 +1,6 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Exercise } from '../../../exercises/catalog.ts';
-import { publicFiles, secretFiles } from '../../../exercises/catalog.ts';
-import { type Random, seededRandom } from '../../../exercises/kit/random.ts';
 import {
   type Files,
   git,
@@ -11,7 +8,10 @@ import {
   writeFiles,
   writeTarGz,
   writeZip,
-} from '../../../grader/classroom/testing/made-archives.ts';
+} from '../../../classroom/testing/made-archives.ts';
+import type { Exercise } from '../../../exercises/catalog.ts';
+import { publicFiles, secretFiles } from '../../../exercises/catalog.ts';
+import { type Random, seededRandom } from '../../../exercises/kit/random.ts';
 
 /** What is planted for one learner: the text of each exercise's file, and how their entry ends up. */
 export interface Planted {

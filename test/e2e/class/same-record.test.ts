@@ -4,10 +4,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { ClassStore } from '../../../classroom/store/class-store.ts';
+import { openFileStore } from '../../../classroom/store/file-store.ts';
 import { type Exercise, publicFiles, readCatalog } from '../../../exercises/catalog.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
-import type { ClassStore } from '../../../grader/classroom/store/class-store.ts';
-import { openFileStore } from '../../../grader/classroom/store/file-store.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { applyMutant, mutantsOf, referenceText } from '../../../grader/engine/testing/exercises.ts';
 import { type ResultRecord, sandboxReport } from '../../../grader/index.ts';

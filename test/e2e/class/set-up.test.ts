@@ -13,11 +13,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { courseHere } from '../../../bin/testing/course-here.ts';
-import {
-  writeFiles,
-  writeTarGz,
-  writeZip,
-} from '../../../grader/classroom/testing/made-archives.ts';
+import { writeFiles, writeTarGz, writeZip } from '../../../classroom/testing/made-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 
 const right = readFileSync(
@@ -160,7 +156,7 @@ describe('a graded week', () => {
 });
 
 it('a class of an older version is not graded again without its roster and assignment', async () => {
-  const old = join(courseRoot, 'grader/classroom/store/testing/class-of-december.db.gz');
+  const old = join(courseRoot, 'classroom/store/testing/class-of-december.db.gz');
   mkdirSync(at('results'));
   writeFileSync(at('results/class.db'), gunzipSync(readFileSync(old)));
   const before = await totals();

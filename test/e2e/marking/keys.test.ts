@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { courseHere } from '../../../bin/testing/course-here.ts';
+import { CourseClass } from '../../../classroom/class.ts';
+import { MarkingServer } from '../../../classroom/marking/marking-server.ts';
+import { writeFiles } from '../../../classroom/testing/made-archives.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
-import { CourseClass } from '../../../grader/classroom/class.ts';
-import { MarkingServer } from '../../../grader/classroom/marking/marking-server.ts';
-import { writeFiles } from '../../../grader/classroom/testing/made-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { BrowserPage, findBrowser } from './browser.ts';
 

@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { courseHere } from '../../../bin/testing/course-here.ts';
-import { readCatalog } from '../../../exercises/catalog.ts';
-import { CourseClass } from '../../../grader/classroom/class.ts';
-import { MarkingServer } from '../../../grader/classroom/marking/marking-server.ts';
+import { CourseClass } from '../../../classroom/class.ts';
+import { MarkingServer } from '../../../classroom/marking/marking-server.ts';
 import {
   findPostgres,
   TestPostgres,
-} from '../../../grader/classroom/store/postgres/testing/start-postgres.ts';
+} from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { BrowserPage, findBrowser } from './browser.ts';
 

@@ -26,7 +26,7 @@ function runAutograder(assignment: object) {
   });
   const { PATH, HOME } = process.env;
   execFileSync(
-    join(import.meta.dirname, '../../../grader/classroom/pipelines/gradescope/run_autograder'),
+    join(import.meta.dirname, '../../../classroom/pipelines/gradescope/run_autograder'),
     {
       env: {
         HOME,

@@ -1,14 +1,11 @@
 import { afterAll, beforeAll, describe } from 'vitest';
-import { ClassDatabase } from '../../../grader/classroom/store/postgres/class-database.ts';
-import { Connection } from '../../../grader/classroom/store/postgres/connection.ts';
+import { ClassDatabase } from '../../../classroom/store/postgres/class-database.ts';
+import { Connection } from '../../../classroom/store/postgres/connection.ts';
 import {
   findPostgres,
   TestPostgres,
-} from '../../../grader/classroom/store/postgres/testing/start-postgres.ts';
-import {
-  type TestedClass,
-  testClassStore,
-} from '../../../grader/classroom/store/testing/store-tests.ts';
+} from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import { type TestedClass, testClassStore } from '../../../classroom/store/testing/store-tests.ts';
 
 const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres)

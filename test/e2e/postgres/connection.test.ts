@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { makeCertificates } from '../../../cluster/servers/certificates/certificates.ts';
-import { hidePassword } from '../../../grader/classroom/store/postgres/address.ts';
-import { Connection } from '../../../grader/classroom/store/postgres/connection.ts';
+import { hidePassword } from '../../../classroom/store/postgres/address.ts';
+import { Connection } from '../../../classroom/store/postgres/connection.ts';
 import {
   findPostgres,
   TestPostgres,
-} from '../../../grader/classroom/store/postgres/testing/start-postgres.ts';
+} from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import { makeCertificates } from '../../../cluster/servers/certificates/certificates.ts';
 
 const hasPostgres = findPostgres() !== undefined;
 if (!hasPostgres) console.warn('SKIPPED: connections, because PostgreSQL is not installed');

@@ -1,12 +1,12 @@
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Database } from '../../../grader/classroom/store/database.ts';
-import { ClassDatabase } from '../../../grader/classroom/store/postgres/class-database.ts';
-import { Connection } from '../../../grader/classroom/store/postgres/connection.ts';
+import type { Database } from '../../../classroom/store/database.ts';
+import { ClassDatabase } from '../../../classroom/store/postgres/class-database.ts';
+import { Connection } from '../../../classroom/store/postgres/connection.ts';
 import {
   findPostgres,
   TestPostgres,
-} from '../../../grader/classroom/store/postgres/testing/start-postgres.ts';
+} from '../../../classroom/store/postgres/testing/start-postgres.ts';
 import { madeRecord } from '../../../grader/verdict/testing/made-record.ts';
 
 const hasPostgres = findPostgres() !== undefined;

@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { seededRandom } from '../../../exercises/kit/random.ts';
-import type { ClassStore } from '../../../grader/classroom/store/class-store.ts';
-import type { NewJob } from '../../../grader/classroom/store/job-queue.ts';
-import { ClassDatabase } from '../../../grader/classroom/store/postgres/class-database.ts';
-import { Connection } from '../../../grader/classroom/store/postgres/connection.ts';
+import type { ClassStore } from '../../../classroom/store/class-store.ts';
+import type { NewJob } from '../../../classroom/store/job-queue.ts';
+import { ClassDatabase } from '../../../classroom/store/postgres/class-database.ts';
+import { Connection } from '../../../classroom/store/postgres/connection.ts';
 import {
   findPostgres,
   TestPostgres,
-} from '../../../grader/classroom/store/postgres/testing/start-postgres.ts';
-import type { StoredLearner, StoredWork } from '../../../grader/classroom/store/read-rows.ts';
+} from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import type { StoredLearner, StoredWork } from '../../../classroom/store/read-rows.ts';
+import { seededRandom } from '../../../exercises/kit/random.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { madeRecord } from '../../../grader/verdict/testing/made-record.ts';
 

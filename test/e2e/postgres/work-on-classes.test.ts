@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ClassDatabase } from '../../../grader/classroom/store/postgres/class-database.ts';
+import { ClassDatabase } from '../../../classroom/store/postgres/class-database.ts';
 import {
   findPostgres,
   TestPostgres,
-} from '../../../grader/classroom/store/postgres/testing/start-postgres.ts';
-import { workOnClasses } from '../../../grader/classroom/workers/work-on-classes.ts';
+} from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import { workOnClasses } from '../../../classroom/workers/work-on-classes.ts';
 import { courseVersion } from '../../../grader/course-version.ts';
 
 const hasPostgres = findPostgres() !== undefined;

@@ -12,7 +12,7 @@ import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
 
-const folder = join(import.meta.dirname, '../../../grader/classroom/pipelines/workers');
+const folder = join(import.meta.dirname, '../../../classroom/pipelines/workers');
 const read = (name: string) => readFileSync(join(folder, name), 'utf8');
 const manifest = read('kubernetes.yaml');
 const [secret, job] = parseAllDocuments(manifest).map((each) => each.toJS());

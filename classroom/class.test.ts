@@ -1,0 +1,39 @@
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { readCatalog } from '../exercises/catalog.ts';
+import { courseRoot } from '../grader/course-root.ts';
+import { madeRecord } from '../grader/verdict/testing/made-record.ts';
+import { parseAssignment } from './assignment/assignment.ts';
+import { CourseClass } from './class.ts';
+import { writeFiles } from './testing/made-archives.ts';
+
+const catalog = readCatalog(courseRoot);
+const assignment = (points: number) =>
+  parseAssignment(JSON.stringify({ exercises: { 'etcd/watch': points } }), 'a.json', catalog);
+
+let root: string;
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'class '));
+  mkdirSync(join(root, 'in'));
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+it('grades that a stopped first run left open did not change when they come', async () => {
+  writeFiles(join(root, 'in', 'ada'), { 'etcd/watch.ts': '1' });
+  const course = await CourseClass.begin(join(root, 'out'), catalog);
+  const { queue } = course.store;
+
+  await course.enroll(join(root, 'in'), assignment(10), null);
+  // Here it is stopped, and the same command runs again.
+  await course.enroll(join(root, 'in'), assignment(10), null);
+  await queue.begin(() => false);
+  for (const { id } of await queue.claim('me', 1000))
+    await queue.record(id, 'me', { record: madeRecord() });
+  expect(await course.takeChanges()).toBeNull();
+
+  await course.enroll(join(root, 'in'), assignment(20), null);
+  expect(await course.takeChanges()).toMatchObject([{ learner: 'ada' }]);
+  await course.close();
+});

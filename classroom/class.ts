@@ -1,0 +1,310 @@
+import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Exercise } from '../exercises/catalog.ts';
+import { courseVersion } from '../grader/course-version.ts';
+import type { SandboxDemand } from '../grader/sandbox/box-supply.ts';
+import { type ChosenAttempt, chooseAttempt } from './adjustments/choose-attempt.ts';
+import { commentLine, type GivenComment } from './adjustments/comment-line.ts';
+import { commentOverall, type GivenOverallComment } from './adjustments/comment-overall.ts';
+import { type Excusal, excuseLearner, listExcused } from './adjustments/excuse-learner.ts';
+import { extendLearner, type GivenExtension, tellDeadline } from './adjustments/extend-learner.ts';
+import { findRow } from './adjustments/find-named.ts';
+import { type HistoryEntry, readHistory } from './adjustments/history.ts';
+import { type GivenPoints, setPoints } from './adjustments/set-points.ts';
+import type { Answers } from './assignment/answers.ts';
+import type { Assignment } from './assignment/assignment.ts';
+import { checkSuites } from './assignment/check-suites.ts';
+import { ClassInputError } from './assignment/class-input-error.ts';
+import { isAnother } from './assignment/is-another.ts';
+import type { RosterLearner } from './assignment/roster-learner.ts';
+import type { ClassPages } from './class-pages.ts';
+import type { GroupMeaning } from './discovery/arrival.ts';
+import { type Enrolled, enroll, type Found } from './enroll.ts';
+import type { ExportOptions } from './export/export.ts';
+import type { Exported } from './export/exported.ts';
+import type { ExportFormat } from './export/formats.ts';
+import { writeKnownNames } from './export/lms-table/known-names.ts';
+import { type GradeChange, listChangedJobs, listChanges } from './gradebook/changes.ts';
+import type { Gradebook } from './gradebook/gradebook.ts';
+import type { GradingRules } from './gradebook/grading-rules.ts';
+import type { JobFacts } from './gradebook/job-change.ts';
+import { fetchTree } from './grading/fetch-tree.ts';
+import { followProgress } from './grading/follow-progress.ts';
+import { gradeJobs } from './grading/grade-jobs.ts';
+import { isOwnerAlive } from './grading/owner.ts';
+import { packTree } from './intake/pack-tree.ts';
+import { OpenedClass } from './opened-class.ts';
+import type { SetUp } from './setup/set-up.ts';
+import { takeFingerprints } from './similarity/copies.ts';
+import type { Compare } from './similarity/likeness.ts';
+import type { Similarities } from './similarity/similar.ts';
+import type { ClassStore } from './store/class-store.ts';
+import type { ClassProgress } from './store/job-queue.ts';
+import { hasClass, openStore, openStoreCopy, type StoreOptions } from './store/open-store.ts';
+import type { ClassDemand } from './workers/refusal.ts';
+
+/** How a class is graded. */
+export interface GradeClassOptions {
+  readonly lanes: number;
+  readonly sandbox: SandboxDemand;
+  readonly progress?: (progress: ClassProgress) => void;
+  readonly signal?: AbortSignal;
+}
+
+/** What a run of `class grade` adds to enrolling. */
+export interface EnrollOptions {
+  /** The class remembers it. */
+  readonly setUp?: SetUp;
+  /** Sees what was read, and throws to refuse it. */
+  readonly check?: (found: Found) => Promise<void>;
+}
+
+/** A class that can be graded, changed by hand and shown. */
+export class CourseClass extends OpenedClass {
+  /** Opens a class's output folder, or begins one. */
+  static async begin(
+    out: string,
+    catalog: readonly Exercise[],
+    options?: StoreOptions,
+  ): Promise<CourseClass> {
+    return CourseClass.read(out, await openStore(out, options), catalog);
+  }
+
+  /**
+   * Opens a copy of a class in which a regrade can be tried: its grades count for nothing until `class grade` runs without
+   * preview. Throws ClassInputError where there is no class.
+   */
+  static async preview(
+    out: string,
+    catalog: readonly Exercise[],
+    options?: StoreOptions,
+  ): Promise<CourseClass> {
+    requireClass(out);
+    return CourseClass.read(out, await openStoreCopy(out, options), catalog);
+  }
+
+  /** Opens a class that was graded before. Throws ClassInputError where there is none. */
+  static async open(
+    out: string,
+    catalog: readonly Exercise[],
+    options?: StoreOptions,
+  ): Promise<CourseClass> {
+    requireClass(out);
+    const course = await CourseClass.begin(out, catalog, options);
+    if (course.known) return course;
+    // Its first run was refused.
+    await course.close();
+    throw noClass(out);
+  }
+
+  private static async read(
+    out: string,
+    store: ClassStore,
+    catalog: readonly Exercise[],
+  ): Promise<CourseClass> {
+    const rules = await store.book.fact('rules');
+    return new CourseClass(out, store, catalog, rules ? JSON.parse(rules) : null);
+  }
+
+  /**
+   * Takes in what learners handed in; nothing is graded yet. `known` are paths in the folder that are no learner's. The class
+   * remembers what `groups` says. Input that is refused changes nothing.
+   */
+  async enroll(
+    dir: string,
+    assignment: Assignment,
+    roster: readonly RosterLearner[] | null,
+    known: readonly string[] = [],
+    groups?: GroupMeaning,
+    answers?: Answers,
+    { setUp, check }: EnrollOptions = {},
+  ): Promise<Enrolled> {
+    await checkSuites(assignment, this.catalog);
+    const { book } = this.store;
+    this.clearUnfinished();
+    const accept = async (found: Found) => {
+      await check?.(found);
+      const excused = listExcused(assignment, found.learners, roster);
+      await this.rememberGrades();
+      this.known = rulesOf({ ...assignment, excused });
+      await book.setFact('rules', JSON.stringify(this.known));
+      await book.setFact('names', writeKnownNames(roster ?? []));
+      if (groups) await book.setFact('groups', groups);
+      if (setUp) await book.setFact('set-up', JSON.stringify(setUp));
+    };
+    const { catalog, trees } = this;
+    const enrolled = await enroll(this.store, {
+      ...{ dir, known, roster, answers, assignment, catalog, trees, accept },
+      groups: groups ?? (await this.groupMeaning()),
+      timeZone: assignment.clockZone,
+    });
+    await this.shareSubmissions();
+    await takeFingerprints(this);
+    return enrolled;
+  }
+
+  /** Whether the class has another assignment than this one, whose grades `enroll` would replace. */
+  hasAnother(assignment: Assignment): boolean {
+    return this.known !== null && isAnother(this.known, assignment);
+  }
+
+  /** Grades what is not graded yet, and again what could not be for our own trouble. */
+  async grade({ exercises }: Assignment, options: GradeClassOptions): Promise<ClassProgress> {
+    const { queue, book, submissions } = this.store;
+    if (submissions) await this.tellDemand(options.sandbox);
+    // Of a process on another computer only its lease tells, and a container can have our name.
+    await queue.begin(submissions ? () => true : isOwnerAlive);
+    let { all, done } = await book.progress();
+    options.progress?.({ all, done });
+    const stop = submissions && followProgress(book, options.progress ?? (() => {}), 'teacher');
+    await gradeJobs({
+      queue,
+      exercises: new Map(exercises.map(({ exercise }) => [exercise.id, exercise])),
+      trees: this.trees,
+      lanes: options.lanes,
+      sandbox: options.sandbox,
+      fetchTree: submissions && ((tree) => fetchTree(submissions, this.trees, tree)),
+      staysFor: submissions && (() => book.hasOpen()),
+      // Counted here: to ask the store after each try would cost more with each learner.
+      settled: (_, how) => {
+        if (how === 'done' || how === 'aside') done += 1;
+        if (!submissions) options.progress?.({ all, done });
+      },
+      signal: options.signal,
+    }).finally(stop);
+    return book.progress();
+  }
+
+  /** Whose grade is another than before this run, and why; null when there were none before. The next run begins a new list. */
+  async takeChanges(): Promise<GradeChange[] | null> {
+    const { book } = this.store;
+    const before: Gradebook | null = JSON.parse((await book.fact('grades before')) || 'null');
+    const changes = before && (await this.compareWith(before));
+    await book.setFact('grades before', '');
+    return changes;
+  }
+
+  /** Sets points by hand, or takes that back; gives the learner's id. Throws ClassInputError for unknown names and for more points than there are. */
+  override(given: GivenPoints): Promise<string> {
+    return setPoints(this, given);
+  }
+
+  /** Excuses a learner, or takes that back; gives their id. Throws ClassInputError for an unknown name. */
+  excuse(given: Excusal): Promise<string> {
+    return excuseLearner(this, given);
+  }
+
+  /** Gives a learner more time, or takes that back; gives their id and deadline. Throws ClassInputError. */
+  async extend(given: GivenExtension): Promise<{ id: string; deadline: string | null }> {
+    const id = await extendLearner(this, given);
+    return { id, deadline: tellDeadline(await findRow(this, id), this.rules()) };
+  }
+
+  /** Says which attempt of a learner counts; gives their id. Throws ClassInputError for one that is not there. */
+  chooseAttempt(given: ChosenAttempt): Promise<string> {
+    return chooseAttempt(this, given);
+  }
+
+  /** Comments all that a learner handed in; gives their id. Throws ClassInputError for an unknown name. */
+  commentOverall(given: GivenOverallComment): Promise<string> {
+    return commentOverall(this, given);
+  }
+
+  /** Who changed grades by hand, and when; of one learner or of all. Throws ClassInputError for an unknown name. */
+  async history(learner?: string): Promise<HistoryEntry[]> {
+    return readHistory(this, learner && (await findRow(this, learner)).learner.id);
+  }
+
+  /** Comments a line of a learner's file; gives that line. Throws ClassInputError where there is none. */
+  comment(given: GivenComment): Promise<string> {
+    return commentLine(this, given);
+  }
+
+  /** Writes the class's page and every learner's feedback; gives the page's path. */
+  async report(madeMs?: number): Promise<string> {
+    return new (await import('./class-pages.ts')).ClassPages(this).update(madeMs);
+  }
+
+  /** To be called before changes: `update` of the answer then writes only the pages that they concern. */
+  async followPages(): Promise<ClassPages> {
+    return (await import('./class-pages.ts')).ClassPages.follow(this);
+  }
+
+  /** The class in a form for elsewhere. Throws ClassInputError for what the form needs and was not given. */
+  async exportAs(format: ExportFormat, options: ExportOptions): Promise<Exported> {
+    return (await import('./export/export.ts')).exportClass(this, format, options);
+  }
+
+  /** Compares submissions, writes a page with the passages. Throws ClassInputError where the package for it is missing. */
+  async similar(least: number, compare?: Compare): Promise<Similarities & { page: string }> {
+    const { similarities } = await import('./similarity/similar.ts');
+    const { dolosCompare } = await import('./similarity/dolos.ts');
+    const { similarPage } = await import('./pages/similar-page.ts');
+    const found = await similarities(this, compare ?? (await dolosCompare()), least);
+    const page = this.write('similar.html', similarPage(this.rules().title, found, least));
+    return { ...found, page };
+  }
+
+  private async groupMeaning(): Promise<GroupMeaning | undefined> {
+    return ((await this.store.book.fact('groups')) as GroupMeaning | null) ?? undefined;
+  }
+
+  private async compareWith(before: Gradebook): Promise<GradeChange[]> {
+    const now = await this.gradebook();
+    const facts = new Map<string, JobFacts>();
+    for (const job of listChangedJobs(before, now))
+      facts.set(job, await this.store.book.factsOf(job));
+    return listChanges(before, now, (job) => facts.get(job)!);
+  }
+
+  /**
+   * Kept until a run is finished: one that was stopped in the middle is compared with the grades before it began. Before the
+   * first run there are none, which is kept as null.
+   */
+  private async rememberGrades(): Promise<void> {
+    const { book } = this.store;
+    if (await book.fact('grades before')) return;
+    const before = this.known && (await this.gradebook());
+    await book.setFact('grades before', JSON.stringify(before));
+  }
+
+  /** Other computers look at it before they take part. */
+  private async tellDemand(sandbox: SandboxDemand): Promise<void> {
+    const demand: ClassDemand = { course: courseVersion, sandbox };
+    await this.store.book.setFact('demand', JSON.stringify(demand));
+  }
+
+  /** Other computers get what they grade from the store. */
+  private async shareSubmissions(): Promise<void> {
+    const { submissions, book } = this.store;
+    if (!submissions) return;
+    for (const tree of await submissions.listMissing(await book.openTrees()))
+      await submissions.put(tree, packTree(join(this.trees, tree)));
+  }
+
+  /** What an interrupted intake left. */
+  private clearUnfinished(): void {
+    if (!existsSync(this.trees)) return;
+    for (const name of readdirSync(this.trees))
+      if (name.startsWith('.new-'))
+        rmSync(join(this.trees, name), { recursive: true, force: true });
+  }
+}
+
+function requireClass(out: string): void {
+  if (!hasClass(out)) throw noClass(out);
+}
+
+function noClass(out: string): ClassInputError {
+  return new ClassInputError(
+    `${out} doesn't contain a graded class yet.`,
+    `Grade one first: npx course class grade DIR --out ${out}`,
+  );
+}
+
+function rulesOf({ exercises, ...rules }: Assignment): GradingRules {
+  const columns = exercises.map(({ exercise, points }) => {
+    return { id: exercise.id, title: exercise.title, points };
+  });
+  return { ...rules, exercises: columns };
+}

@@ -1,0 +1,370 @@
+import { execFileSync } from 'node:child_process';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { readCatalog } from '../../exercises/catalog.ts';
+import { courseRoot } from '../../grader/course-root.ts';
+import { parseAssignment } from '../assignment/assignment.ts';
+import { CourseClass } from '../class.ts';
+import { stubOf } from '../intake/find-work/stubs.ts';
+import { type Files, git, writeFiles, writeTarGz, writeZip } from '../testing/made-archives.ts';
+
+const catalog = readCatalog(courseRoot);
+const rules = {
+  exercises: { 'start/warm-up': 10, 'etcd/lease': 10 },
+  due: '2020-11-10T23:59:00Z',
+  late: { percentPerDay: 10 },
+};
+const file = 'start/warm-up.ts';
+/** Noon on a day of November. Each day after the 10th costs 10%. */
+const day = (date: number) => new Date(Date.UTC(2020, 10, date, 12));
+
+let root: string;
+let dir: string;
+let repo: string;
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'commit times '));
+  dir = join(root, 'in');
+  repo = join(root, 'repo');
+  mkdirSync(dir);
+  mkdirSync(repo);
+  run(1, 'init', '--initial-branch=main');
+  commit(1, { '.gitignore': 'node_modules' });
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+function run(date: number, ...args: string[]): void {
+  git(repo, day(date).toISOString(), ...args);
+}
+
+function commit(date: number, files: Files = {}): void {
+  writeFiles(repo, files);
+  run(date, 'add', '--all');
+  run(date, 'commit', '--message=work');
+}
+
+function clone(to = 'ada', ...options: string[]): void {
+  run(1, 'clone', ...options, `file://${repo}`, join(dir, to));
+}
+
+function edit(date: number, path: string): void {
+  writeFiles(dir, { [path]: 'edited;' });
+  utimesSync(join(dir, path), day(date), day(date));
+}
+
+function readAll(folder: string, prefix: string): Record<string, Buffer> {
+  const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name));
+  return Object.fromEntries(
+    paths.map((path) => [prefix + relative(folder, path), readFileSync(path)]),
+  );
+}
+
+async function enroll() {
+  const course = await CourseClass.begin(join(root, 'out'), catalog);
+  try {
+    await course.enroll(dir, parseAssignment(JSON.stringify(rules), 'a.json', catalog), null);
+    const { rows, questions } = await course.gradebook();
+    const { status, percentOff, time, held = false } = rows[0]!.cells[0]!;
+    return { status, percentOff, ...time, held, questions: questions.map(({ text }) => text) };
+  } finally {
+    await course.close();
+  }
+}
+
+const committedOn = (date: number) => ({
+  ms: day(date).getTime(),
+  source: 'commit',
+  percentOff: Math.max(0, date - 10) * 10,
+  questions: [],
+});
+
+const zip = (files: Record<string, Buffer>) => writeZip(join(dir, 'ada.zip'), files, {}, day(19));
+const forms: Record<string, () => unknown> = {
+  'a clone': () => clone(),
+  'a clone without a checkout': () => clone('ada', '--no-checkout'),
+  'a partial clone': () => {
+    run(1, 'config', 'uploadpack.allowFilter', 'true');
+    clone('ada', '--filter=blob:none');
+  },
+  'a clone beside other files': () => {
+    clone('ada/work/course');
+    writeFiles(dir, { 'ada/README.md': 'Hello' });
+  },
+  'a bare repository': () => clone('ada.git', '--bare'),
+  'a bundle': () => run(1, 'bundle', 'create', join(dir, 'ada.bundle'), 'main'),
+  'a zipped working copy': () => zip(readAll(repo, 'course/')),
+  'a zipped working copy with packed objects': () => {
+    run(1, 'gc', '--aggressive');
+    return zip(readAll(repo, ''));
+  },
+  'a zipped bare repository': () => {
+    run(1, 'clone', '--bare', repo, join(root, 'bare'));
+    return zip({ ...readAll(join(root, 'bare'), 'course.git/'), 'README.md': Buffer.from('Hi') });
+  },
+  'a zipped bundle': () => {
+    run(1, 'bundle', 'create', join(root, 'work.bundle'), 'main');
+    return zip({ 'work.bundle': readFileSync(join(root, 'work.bundle')) });
+  },
+  'a working copy in a tar archive': () =>
+    writeTarGz(join(dir, 'ada.tar.gz'), readAll(repo, './'), [], day(19)),
+};
+
+it.each(Object.keys(forms))('%s is as late as the last change to a graded file', async (form) => {
+  commit(8, { [file]: 'draft;' });
+  commit(12, { [file]: 'solved;' });
+  commit(15, { 'README.md': 'Hello', 'etcd/watch.ts': 'nextWeek;' });
+  await forms[form]!();
+  expect(await enroll()).toMatchObject({
+    ...committedOn(12),
+    detail: expect.stringMatching(/^commit \w{7}, which changed .*start\/warm-up\.ts$/),
+  });
+});
+
+describe('work that was committed on time stays on time', () => {
+  beforeEach(() => commit(9, { [file]: 'solved;' }));
+  const stub = stubOf(catalog.find(({ id }) => id === 'etcd/lease')!).text;
+
+  it.each<[string, () => void]>([
+    [
+      'the workspace moves into a subfolder',
+      () => {
+        mkdirSync(join(repo, 'course'));
+        run(15, 'mv', 'start', 'course/start');
+        commit(15);
+      },
+    ],
+    [
+      'a late change is reverted',
+      () => {
+        commit(14, { [file]: 'changed;' });
+        run(15, 'revert', '--no-edit', 'HEAD');
+      },
+    ],
+    ["another exercise's stub is added", () => commit(15, { 'etcd/lease.ts': stub })],
+  ])('when %s', async (_, change) => {
+    change();
+    clone();
+    expect(await enroll()).toMatchObject(committedOn(9));
+  });
+
+  it.each(['--no-ff', '--squash'])('when its branch is merged late with %s', async (how) => {
+    run(10, 'switch', '--create', 'solution');
+    commit(10, { [file]: 'improved;' });
+    run(14, 'switch', 'main');
+    commit(14, { 'README.md': 'Hello' });
+    run(15, 'merge', how, '--no-commit', 'solution');
+    commit(15);
+    clone();
+    expect(await enroll()).toMatchObject(committedOn(10));
+  });
+
+  it('when a file that is not graded has uncommitted changes', async () => {
+    clone();
+    edit(15, 'ada/etcd/watch.ts');
+    expect(await enroll()).toMatchObject(committedOn(9));
+  });
+
+  it('when the checkout has Windows line endings', async () => {
+    commit(10, { [file]: 'one;\ntwo;\n' });
+    commit(15, { 'README.md': 'Hello' });
+    clone('ada', '--config=core.autocrlf=true');
+    expect(await enroll()).toMatchObject(committedOn(10));
+  });
+
+  it('when another branch is damaged', async () => {
+    commit(15, { 'README.md': 'Hello' });
+    clone();
+    writeFiles(dir, { 'ada/.git/refs/heads/lost': `${'1'.repeat(40)}\n` });
+    expect(await enroll()).toMatchObject(committedOn(9));
+  });
+});
+
+it('the last change to any exercise of the assignment counts', async () => {
+  commit(9, { [file]: 'solved;' });
+  commit(13, { 'etcd/lease.ts': 'solved too;' });
+  commit(15, { 'README.md': 'Hello' });
+  clone();
+  expect(await enroll()).toMatchObject({
+    ...committedOn(13),
+    detail: expect.stringContaining('etcd/lease.ts'),
+  });
+});
+
+it('files that are imported at run time count, and other imports do not', async () => {
+  commit(9, {
+    [file]: "import { a } from './a.js';\nimport type { T } from './types';\n// import './old';",
+    'start/a.ts': "export * from '../shared';",
+  });
+  commit(12, { 'shared/index.ts': 'export const a = 1;' });
+  commit(15, { 'start/types.ts': 'export type T = 1;', 'start/old.ts': 'old;' });
+  clone();
+  expect(await enroll()).toMatchObject({
+    ...committedOn(12),
+    detail: expect.stringContaining('shared/index.ts'),
+  });
+});
+
+it('an imported file counts even if it exports the same names as the exercise', async () => {
+  commit(9, { [file]: "export { chooseNode } from './impl.js';" });
+  commit(12, { 'start/impl.ts': 'export function chooseNode() {}' });
+  clone();
+  expect(await enroll()).toMatchObject(committedOn(12));
+});
+
+it('a change that is made in a merge commit counts', async () => {
+  run(9, 'switch', '--create', 'solution');
+  commit(9, { [file]: 'solved;' });
+  run(9, 'switch', 'main');
+  run(13, 'merge', '--no-ff', '--no-commit', 'solution');
+  commit(13, { [file]: 'improved;' });
+  clone();
+  expect(await enroll()).toMatchObject(committedOn(13));
+});
+
+it('an amended commit counts from when it was amended, and says so', async () => {
+  commit(9, { [file]: 'solved;' });
+  writeFiles(repo, { [file]: 'improved;' });
+  run(13, 'commit', '--all', '--amend', '--no-edit');
+  clone();
+  expect(await enroll()).toMatchObject({
+    ...committedOn(13),
+    detail: expect.stringContaining('authored 2020-11-09'),
+  });
+});
+
+it('an archive in a repository has the time of its own commit', async () => {
+  await writeZip(join(repo, 'hand-in.zip'), { [file]: 'solved;' }, {}, day(2));
+  commit(12);
+  commit(15, { 'README.md': 'Hello' });
+  clone();
+  expect(await enroll()).toMatchObject(committedOn(12));
+});
+
+describe('a graded file with uncommitted changes', () => {
+  it('has no known time in a folder, which may be a copy', async () => {
+    commit(9, { [file]: 'solved;' });
+    clone();
+    edit(15, `ada/${file}`);
+    expect(await enroll()).toMatchObject({ ms: null, percentOff: 0 });
+  });
+
+  it('is at least as late as its last commit', async () => {
+    commit(12, { [file]: 'solved;' });
+    clone();
+    edit(15, `ada/${file}`);
+    expect(await enroll()).toMatchObject(committedOn(12));
+  });
+
+  it('has its own time in an archive', async () => {
+    commit(9, { [file]: 'solved;' });
+    await zip({ ...readAll(repo, ''), [file]: Buffer.from('edited;') });
+    expect(await enroll()).toMatchObject({ source: 'archive', percentOff: 90 });
+  });
+});
+
+describe('an incomplete history', () => {
+  const asked = { held: true, questions: [expect.stringMatching(/shallow, damaged or too long/)] };
+  beforeEach(() => {
+    commit(9, { [file]: 'solved;' });
+    commit(10, { 'README.md': 'Hello' });
+    commit(15, { 'README.md': 'Hello again' });
+  });
+
+  it('holds the grade of a shallow clone until the history is fetched', async () => {
+    clone('ada', '--depth=1');
+    expect(await enroll()).toMatchObject(asked);
+    git(join(dir, 'ada'), '', 'fetch', '--unshallow');
+    expect(await enroll()).toMatchObject({ ...committedOn(9), held: false });
+  });
+
+  it('holds the grade of a bundle that was made from a shallow clone', async () => {
+    clone('../shallow', '--depth=1');
+    git(join(root, 'shallow'), '', 'bundle', 'create', join(dir, 'ada.bundle'), 'main');
+    expect(await enroll()).toMatchObject(asked);
+  });
+
+  it('is enough if it reaches back to the deadline', async () => {
+    clone('ada', '--depth=2');
+    expect(await enroll()).toMatchObject(committedOn(10));
+  });
+
+  it('is enough if it holds the late change', async () => {
+    commit(16, { [file]: 'improved;' });
+    clone('ada', '--depth=2');
+    expect(await enroll()).toMatchObject(committedOn(16));
+  });
+
+  it.each(['HEAD~1', 'HEAD~2^{tree}'])('holds the grade if the object %s is lost', async (name) => {
+    const id = execFileSync('git', ['-C', repo, 'rev-parse', name], { encoding: 'utf8' }).trim();
+    rmSync(join(repo, '.git/objects', id.slice(0, 2), id.slice(2)));
+    await zip(readAll(repo, ''));
+    expect(await enroll()).toMatchObject(asked);
+  });
+
+  it('holds the grade if the change lies behind thousands of commits', async () => {
+    const empty = `commit refs/heads/main\ncommitter a <a@example.org> ${day(16).getTime() / 1000} +0000\ndata 0\n`;
+    const input = `${empty}from refs/heads/main^0\n${empty.repeat(2500)}`;
+    execFileSync('git', ['-C', repo, 'fast-import', '--quiet'], { input });
+    clone();
+    expect(await enroll()).toMatchObject(asked);
+  });
+});
+
+it('a tree with a billion paths in the history is no obstacle', async () => {
+  commit(9, { [file]: 'solved;' });
+  const write = (input: string, ...args: string[]) =>
+    execFileSync('git', ['-C', repo, ...args], { input, encoding: 'utf8' }).trim();
+  let tree = write('', 'rev-parse', 'HEAD^{tree}');
+  for (let level = 0; level < 9; level += 1)
+    tree = write(
+      [...'0123456789'].map((name) => `040000 tree ${tree}\t${name}\n`).join(''),
+      'mktree',
+    );
+  const person = `a <a@example.org> ${day(14).getTime() / 1000} +0000`;
+  const bomb = `tree ${tree}\nparent ${write('', 'rev-parse', 'HEAD')}\nauthor ${person}\ncommitter ${person}\n\n`;
+  run(14, 'reset', '--soft', write(bomb, 'hash-object', '-w', '-t', 'commit', '--stdin'));
+  const id = write('', 'write-tree');
+  const after = bomb
+    .replace(tree, id)
+    .replace(/parent \w+/, `parent ${write('', 'rev-parse', 'HEAD')}`);
+  run(14, 'reset', '--soft', write(after, 'hash-object', '-w', '-t', 'commit', '--stdin'));
+  await zip(readAll(repo, ''));
+  expect(await enroll()).toMatchObject(committedOn(9));
+});
+
+it('a zipped bare repository beside other work is not taken for nothing', async () => {
+  commit(9, { [file]: 'solved;' });
+  await zip({ ...readAll(join(repo, '.git'), 'course.git/'), 'lease.ts': Buffer.from('solved;') });
+  expect(await enroll()).toMatchObject({ status: 'not-gradable' });
+});
+
+it("a zipped repository's configuration and paths have no effect", async () => {
+  commit(9, { [file]: 'solved;' });
+  const mark = join(root, 'ran');
+  const config = `[core]\n\tpager = touch '${mark}'\n\tfsmonitor = touch '${mark}'\n`;
+  await writeTarGz(
+    join(dir, 'ada.tar.gz'),
+    {
+      ...readAll(repo, ''),
+      '.git/config': config,
+      '.git/objects/info/alternates': root,
+      [`.git/objects/../../${relative(tmpdir(), mark)}`]: 'x',
+      '.git/refs/heads/main/below': 'x',
+    },
+    [],
+    day(19),
+  );
+  expect(await enroll()).toMatchObject(committedOn(9));
+  expect(existsSync(mark)).toBe(false);
+});

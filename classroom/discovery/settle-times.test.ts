@@ -1,0 +1,128 @@
+import { mkdirSync, mkdtempSync, rmSync, utimesSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { readCatalog } from '../../exercises/catalog.ts';
+import { courseRoot } from '../../grader/course-root.ts';
+import { parseAssignment } from '../assignment/assignment.ts';
+import { parseRoster } from '../assignment/roster.ts';
+import { CourseClass } from '../class.ts';
+import { makeRepository, writeFiles, writeZip } from '../testing/made-archives.ts';
+
+const catalog = readCatalog(courseRoot);
+const due = '2026-11-29T23:59:00+01:00';
+const rules = { exercises: { 'etcd/lease': 10 }, due, late: { percentPerDay: 10 } };
+
+let root: string;
+let dir: string;
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'times '));
+  dir = join(root, 'in');
+  mkdirSync(dir);
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+/** Takes the class in; gives the percent that each learner loses, and what people are told. */
+async function enroll(...roster: string[]) {
+  const assignment = parseAssignment(JSON.stringify(rules), 'a.json', catalog);
+  const course = await CourseClass.begin(join(root, 'out'), catalog);
+  try {
+    const { notes } = await course.enroll(
+      dir,
+      assignment,
+      roster.length > 0 ? parseRoster(roster.join('\n'), 'roster.csv') : null,
+    );
+    const { rows } = await course.gradebook();
+    const { remarks } = await course.exportAs('csv', {});
+    return { lost: rows.map(({ percentOff }) => percentOff), notes, remarks };
+  } finally {
+    await course.close();
+  }
+}
+
+function setTime(path: string, moment: string): void {
+  utimesSync(join(dir, path), new Date(moment), new Date(moment));
+}
+
+it('a day of copying costs nobody points, and everybody is told', async () => {
+  writeFiles(dir, { 'ann/lease.ts': '1', 'ben/lease.ts': '2' });
+  setTime('ann/lease.ts', '2026-11-28T10:00:00Z');
+  setTime('ben/lease.ts', '2026-12-05T10:00:00Z');
+  const { lost, notes, remarks } = await enroll();
+  expect(lost).toEqual([0, 0]);
+  expect(notes).toEqual([
+    expect.stringMatching(/Submission time unknown.*: ben\. Enter.*"submitted"/),
+  ]);
+  expect(remarks.filter((remark) => notes.includes(remark))).toEqual(notes);
+});
+
+it('what the roster, a platform or an archive tells costs points; an archive alone is named', async () => {
+  writeFiles(dir, {
+    'ann/lease.ts': '1',
+    '7-8 - Ben Muster - Nov 30, 2026 1201 AM/lease.ts': '2',
+    '9-8 - Cy Doe - Nov 29, 2026 1158 PM/lease.ts': '3',
+  });
+  await writeZip(join(dir, 'dan.zip'), { 'lease.ts': '4' }, {}, new Date('2026-12-01T10:00:00Z'));
+  const roster = [
+    'id,name,submitted',
+    'ann,,2026-12-01T10:00:00Z',
+    'b,Ben Muster,',
+    'c,Cy Doe,',
+    'dan,,',
+  ];
+  const { lost, notes } = await enroll(...roster);
+  expect(lost).toEqual([20, 10, 0, 20]);
+  expect(notes).toEqual([expect.stringMatching(/^Late based only on file times.*: dan\./)]);
+});
+
+it("a time that is removed from the roster isn't kept", async () => {
+  writeFiles(dir, { 'ann/lease.ts': '1' });
+  await writeZip(join(dir, 'ben.zip'), { 'lease.ts': '2' }, {}, new Date('2026-12-01T10:00:00Z'));
+  setTime('ben.zip', '2026-12-02T10:00:00Z');
+  expect((await enroll('id,submitted', 'ann,', 'ben,2026-11-28T10:00:00Z')).lost).toEqual([0, 0]);
+  expect((await enroll('id,submitted', 'ann,', 'ben,')).lost).toEqual([0, 20]);
+});
+
+describe('in a class of a version that took the times of all files for those of submissions', () => {
+  /** Sets the times that the class has kept of its learners. */
+  async function keepTimes(times: Readonly<Record<string, string>>): Promise<void> {
+    const course = await CourseClass.open(join(root, 'out'), catalog);
+    const { book } = course.store;
+    const timeOf = (learner: string) => Date.parse(times[learner]!);
+    await book.enroll(
+      (await book.learners()).map((learner) => ({ ...learner, submittedMs: timeOf(learner.id) })),
+      (await book.works()).map((work) => ({ ...work, submittedMs: timeOf(work.learner) })),
+    );
+    await course.close();
+  }
+
+  beforeEach(async () => {
+    writeFiles(dir, { 'ann/lease.ts': '1', 'ben/lease.ts': '2' });
+    await enroll();
+    for (const name of ['ann', 'ben']) setTime(`${name}/lease.ts`, '2026-12-20T10:00:00Z');
+  });
+
+  it('the times stay when the folder is copied, as long as the work is the same', async () => {
+    await keepTimes({ ann: '2026-11-28T10:00:00Z', ben: '2026-12-01T10:00:00Z' });
+    expect(await enroll()).toMatchObject({
+      lost: [0, 20],
+      notes: [expect.stringMatching(/^Late based only on file times.*: ben\./)],
+    });
+    writeFiles(dir, { 'ben/lease.ts': '3' });
+    expect((await enroll()).lost).toEqual([0, 0]);
+  });
+
+  it("a kept time doesn't outrank the commit of the graded files", async () => {
+    makeRepository(join(dir, 'ben'), {}, '2026-11-28T10:00:00Z');
+    await keepTimes({ ann: '2026-11-28T10:00:00Z', ben: '2026-12-01T10:00:00Z' });
+    expect((await enroll()).lost).toEqual([0, 0]);
+  });
+
+  it('a day of copying costs nobody points any more', async () => {
+    await keepTimes({ ann: '2026-12-20T10:00:00Z', ben: '2026-12-20T10:00:00Z' });
+    expect(await enroll()).toMatchObject({
+      lost: [0, 0],
+      notes: [expect.stringMatching(/ann, ben/)],
+    });
+  });
+});

@@ -1,0 +1,65 @@
+import { parse } from 'csv-parse/sync';
+import { expect, it } from 'vitest';
+import { gradebookCsv } from './gradebook-csv.ts';
+import { gradebookJson } from './gradebook-json.ts';
+import { moodleImport } from './lms-table/moodle.ts';
+import { madeGrades } from './lms-table/testing/made-grades.ts';
+
+const grades = madeGrades([
+  { id: 'ada', name: 'Ada, "L."', percent: 75 },
+  { id: 'bob', name: '=HYPERLINK("http://x")', percent: 100 },
+  { id: 'eve', name: 'Eve\u001b[2J', percent: null },
+]);
+
+it('CSV reads back as what it was made from; what has no grade is empty', () => {
+  const read = (text: unknown) => {
+    const [header, ...lines] = parse(text as string) as [string[], ...string[][]];
+    const total = header.indexOf('total');
+    return lines.map((line) => [
+      line[0],
+      line[1],
+      line[total],
+      ...line.slice(total + 2, total + 4),
+    ]);
+  };
+  const { data, complete, remarks } = gradebookCsv(grades);
+  expect(read(data)).toEqual([
+    ['ada', 'Ada, "L."', '7.5', '7.5', 'failed'],
+    ['bob', `'=HYPERLINK("http://x")`, '10', '10', 'passed'],
+    ['eve', 'Eve\\u001b[2J', '', '', 'not-gradable'],
+  ]);
+  expect({ complete, remarks }).toEqual({
+    complete: false,
+    remarks: [expect.stringContaining('eve')],
+  });
+  expect(read(gradebookCsv(grades, true).data)[2]).toEqual([
+    'eve',
+    'Eve\\u001b[2J',
+    '0',
+    '0',
+    'not-gradable',
+  ]);
+});
+
+it('the comment on the whole is in the exports, as text', () => {
+  const comment = '=1+1\n<b>Good</b>';
+  const told = { ...grades, rows: [{ ...grades.rows[0]!, comment }] };
+  const [row] = parse<{ comment: string }>(gradebookCsv(told).data as string, { columns: true });
+  expect(row!.comment).toBe(`'${comment}`);
+  expect(JSON.parse(gradebookJson(told).data as string).learners[0].comment).toBe(comment);
+  expect(moodleImport(told).data).toContain(
+    'teacher’s comments: =1+1 <br>&lt;b&gt;Good&lt;/b&gt; <br>Watch',
+  );
+});
+
+it('JSON says what could not be graded and what is known', () => {
+  const { data, complete, remarks } = gradebookJson(grades);
+  const { learners, of } = JSON.parse(data as string);
+  expect(of).toBe(10);
+  expect(learners.map((one: { total: number }) => one.total)).toEqual([7.5, 10, null]);
+  expect(learners[2].exercises[0]).toMatchObject({ status: 'not-gradable', points: null });
+  expect({ complete, remarks }).toEqual({
+    complete: true,
+    remarks: [expect.stringMatching(/eve/)],
+  });
+});

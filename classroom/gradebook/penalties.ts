@@ -1,0 +1,212 @@
+import { countNoun, listNames } from '../../exercises/words.ts';
+import { groupBy } from '../../platform/group-by.ts';
+import { dueFor } from '../assignment/late.ts';
+import { tellMoment } from '../assignment/tell-moment.ts';
+import { type Cell, isDecided, takesPenalty } from './cell.ts';
+import type { SubmissionTime } from './evidence.ts';
+import { type Gradebook, type GradebookRow, hasGrade } from './gradebook.ts';
+import type { GradingRules } from './grading-rules.ts';
+import { sumPoints } from './points.ts';
+import type { StoppedWork } from './stopped.ts';
+
+/** Why a learner lost points, or has no grade. */
+export interface Penalty {
+  readonly learner: GradebookRow['learner'];
+  /** A few words that learners with the same cause share. */
+  readonly reason: string;
+  /** The evidence for this learner; empty where the reason says it all. */
+  readonly detail: string;
+}
+
+/** What one late submission cost. A learner who submitted exercises at different times can have several. */
+export interface LatePenalty extends Penalty {
+  readonly lost: number;
+  /** Such as `2 of 10 points (20%)`. */
+  readonly cost: string;
+  readonly deadline: string;
+}
+
+/** Everybody whose grade is lower than their tests alone would make it, is zero, or is missing. */
+export interface Penalties {
+  /** The largest loss first. */
+  readonly late: readonly LatePenalty[];
+  readonly zero: readonly Penalty[];
+  readonly ungraded: readonly Penalty[];
+}
+
+/** Lists a class's penalties. `stopped` explains the files whose tests couldn't run. */
+export function listPenalties(grades: Gradebook, stopped: readonly StoppedWork[]): Penalties {
+  const { rows, rules, of } = grades;
+  const stoppedBy = groupBy(stopped, ({ learner }) => learner.id);
+  return {
+    late: rows.flatMap((row) => listLate(row, rules)).sort((a, b) => b.lost - a.lost),
+    zero: rows
+      .filter((row) => hasGrade(row) && row.total === 0 && of > 0)
+      .map((row) => explainZero(row, rules, stoppedBy.get(row.learner.id) ?? [])),
+    ungraded: rows.filter((row) => !hasGrade(row)).map((row) => explainUngraded(row, grades)),
+  };
+}
+
+/** A time with its source: `22 Dec 2026, 15:00 CET (the roster)`. */
+export function formatSubmissionTime({ ms, detail }: SubmissionTime, rules: GradingRules): string {
+  const moment = ms === null ? 'an unknown time' : tellMoment(ms, rules);
+  return detail ? `${moment} (${detail})` : moment;
+}
+
+/** A learner's own deadline, and the source of their extension. */
+export function formatDeadline(row: GradebookRow, rules: GradingRules): string {
+  const dueMs = dueFor(rules.dueMs, row.learner.extension, rules.timeZone);
+  if (dueMs === null) return 'none';
+  const moment = tellMoment(dueMs, rules);
+  if (dueMs === rules.dueMs) return moment;
+  return `${moment} (extended${row.extendedBy ? ` by ${row.extendedBy}` : ''})`;
+}
+
+const lateReasons: Readonly<Record<NonNullable<SubmissionTime['source']>, string>> = {
+  teacher: 'Based on a time that you supplied',
+  platform: "Based on the platform's timestamp",
+  mark: 'Based on a late mark (minimum penalty)',
+  commit: 'Based on a commit time',
+  archive: 'Based on file times in an archive',
+  files: 'Based on file times',
+};
+
+function listLate(row: GradebookRow, rules: GradingRules): LatePenalty[] {
+  if (row.excused) return [];
+  const submitted = row.cells
+    .filter(({ attempt }) => attempt !== null)
+    .map((cell) => ({ ...cell, ...cell.outscored }));
+  const cut = submitted.filter((cell) => lostToLateness(cell) > 0);
+  return [...groupBy(cut, ({ attempt }) => attempt).values()].map((cells) => {
+    const { time = { ms: null }, lateMs, percentOff, outscored } = cells[0]!;
+    const lost = sumPoints(cells.map(lostToLateness));
+    const scope = submitted.some((cell) => cell.percentOff !== percentOff || !takesPenalty(cell))
+      ? ` in ${listNames(cells.map(({ exercise }) => exercise))}`
+      : '';
+    return {
+      learner: row.learner,
+      reason: time.source ? lateReasons[time.source] : 'Based on a time with no recorded source',
+      detail: describeLateness(time, lateMs, rules),
+      lost,
+      cost: `${lost} of ${sumPoints(cells.map(pointsInTime))} points (${percentOff}%${outscored ? ', so an earlier attempt counts' : ''})${scope}`,
+      deadline: formatDeadline(row, rules),
+    };
+  });
+}
+
+function describeLateness(
+  { ms, detail }: SubmissionTime,
+  lateMs: number,
+  rules: GradingRules,
+): string {
+  if (ms === null) return `No time is known, only ${detail ?? 'a late mark'}`;
+  const source = detail ? `from ${detail}` : 'source not recorded (grade again to see it)';
+  return `${tellMoment(ms, rules)}, ${formatDelay(lateMs)} late, ${source}`;
+}
+
+function formatDelay(ms: number): string {
+  const minutes = Math.ceil(ms / 60_000);
+  const parts = {
+    d: Math.floor(minutes / 1440),
+    h: Math.floor(minutes / 60) % 24,
+    min: minutes % 60,
+  };
+  return Object.entries(parts)
+    .flatMap(([unit, count]) => (count > 0 ? `${count} ${unit}` : []))
+    .join(' ');
+}
+
+function pointsInTime({ override, earned }: Cell): number {
+  return override?.points ?? earned;
+}
+
+function lostToLateness(cell: Cell): number {
+  return isDecided(cell) ? pointsInTime(cell) - cell.points : 0;
+}
+
+type Cause = readonly [reason: string, detail?: string];
+
+function explainZero(
+  row: GradebookRow,
+  rules: GradingRules,
+  stopped: readonly StoppedWork[],
+): Penalty {
+  const explain = (cell: Cell): Cause => {
+    const best = { ...cell, ...cell.outscored };
+    const { override, groups, time = { ms: null }, lateMs } = best;
+    if (lostToLateness(best) > 0) {
+      const days = rules.late?.closesAfterDays;
+      const closing = days === undefined ? '' : `, closed ${countNoun(days, 'day')} later`;
+      const evidence = `${describeLateness(time, lateMs, rules)}; due ${formatDeadline(row, rules)}${closing}`;
+      return ['Too late to earn points', evidence];
+    }
+    if (override) return ['Set manually', override.reason];
+    if (groups.length > 0) return ['Set manually', groups[0]!.reason];
+    if (cell.status === 'not-submitted') return ['Nothing submitted'];
+    if (cell.isStub) return ['Unchanged stub'];
+    const cause = stopped.find(({ exercise }) => exercise === cell.exercise)?.cause;
+    if (cause) return ["The tests couldn't run", cause];
+    if (cell.count) return [cell.count === 'steps' ? 'No step is complete' : 'No exercise passes'];
+    return ['No scoring test passes'];
+  };
+  // Missing exercises explain a zero only if all are missing.
+  const counting = row.cells.filter(({ of }) => of > 0);
+  const present = counting.filter(
+    ({ status, override, groups }) => status !== 'not-submitted' || override || groups.length > 0,
+  );
+  return combineCauses(row, present.length > 0 ? present : counting, explain);
+}
+
+function explainUngraded(row: GradebookRow, { questions }: Gradebook): Penalty {
+  const { learner, excusedBy, excuse } = row;
+  if (row.excused)
+    return {
+      learner,
+      reason: `Excused by ${excusedBy ?? 'the roster or an answer'}`,
+      detail: excuse ?? '',
+    };
+  const explain = ({ held, open, status, aside }: Cell): Cause => {
+    if (held) {
+      const own = questions.filter(({ learners }) => learners.includes(learner.id));
+      // A question's first sentence says what it is about.
+      return [
+        'Waiting for your answer',
+        own.map(({ text }) => text.split(/(?<=[.?]) (?=\p{Lu})|\n/u)[0]).join(' '),
+      ];
+    }
+    if (open) return ["Nothing found, but an entry that isn't in the roster may be theirs"];
+    if (status === 'waiting') return ['Not graded yet'];
+    const problem = learner.problem ?? aside;
+    const sentence = problem && `${problem[0]!.toUpperCase()}${problem.slice(1)}.`;
+    return ['Could not be graded', sentence ?? learner.remarks.join(' ')];
+  };
+  return combineCauses(
+    row,
+    row.cells.filter((cell) => !isDecided(cell)),
+    explain,
+  );
+}
+
+/** Exercises are named unless one cause explains the whole assignment. */
+function combineCauses(
+  row: GradebookRow,
+  cells: readonly Cell[],
+  explain: (cell: Cell) => Cause,
+): Penalty {
+  const { learner } = row;
+  const groups = [...groupBy(cells, (cell) => explain(cell).join('\n')).values()];
+  const [reason, detail = ''] = explain(cells[0]!);
+  if (groups.length === 1 && cells.length === row.cells.length) return { learner, reason, detail };
+  const isMixed = cells.some((cell) => explain(cell)[0] !== reason);
+  const parts = groups.map((group) => {
+    const [own, evidence] = explain(group[0]!);
+    const names =
+      group.length > maxNamedExercises
+        ? `${group.length} exercises`
+        : listNames(group.map(({ exercise }) => exercise));
+    return [names, isMixed && own, evidence].filter(Boolean).join(': ');
+  });
+  return { learner, reason: isMixed ? 'Several reasons' : reason, detail: parts.join('; ') };
+}
+
+const maxNamedExercises = 3;

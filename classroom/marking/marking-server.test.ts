@@ -1,0 +1,140 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { request } from 'node:http';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { readCatalog } from '../../exercises/catalog.ts';
+import { courseRoot } from '../../grader/course-root.ts';
+import { CourseClass } from '../class.ts';
+import { MarkingServer } from './marking-server.ts';
+import { viewWork } from './marking-view.ts';
+
+const database = join(import.meta.dirname, '../store/testing/class-of-december.db.gz');
+const out = mkdtempSync(join(tmpdir(), 'marking '));
+const exercise = 'scheduler/taints-tolerations';
+let course: CourseClass;
+let marking: MarkingServer;
+
+beforeAll(async () => {
+  writeFileSync(join(out, 'class.db'), gunzipSync(readFileSync(database)));
+  course = await CourseClass.open(out, readCatalog(courseRoot));
+  marking = await MarkingServer.open(course, 0);
+});
+afterAll(async () => {
+  await marking.close();
+  await course.close();
+  rmSync(out, { recursive: true });
+});
+
+const key = () => marking.address.split('#')[1]!;
+
+/** Asks as a program can, with any headers. */
+function ask(
+  path: string,
+  headers: Record<string, string>,
+  mark?: object | string,
+): Promise<{ status: number; body: string }> {
+  const { port } = new URL(marking.address);
+  const method = mark ? 'POST' : 'GET';
+  return new Promise((resolve, reject) => {
+    const asking = request({ port, host: '127.0.0.1', path, headers, method }, async (response) => {
+      let body = '';
+      for await (const part of response) body += part;
+      resolve({ status: response.statusCode!, body });
+    });
+    asking.on('error', reject).end(typeof mark === 'object' ? JSON.stringify(mark) : mark);
+  });
+}
+
+it('gives nothing of the class to who does not know the key, or comes by another name', async () => {
+  const page = await ask('/', {});
+  expect(page.status).toBe(200);
+  for (const text of ['ada', 'Ada', key()]) expect(page.body).not.toContain(`"${text}`);
+  for (const headers of [{}, { 'x-course-key': 'x' }, { 'x-course-key': `${key()}x` }])
+    expect(await ask('/class', headers as Record<string, string>)).toMatchObject({ status: 403 });
+  const led = { 'x-course-key': key(), host: 'evil.example' };
+  expect(await ask('/class', led)).toMatchObject({ status: 403 });
+  expect(await ask('/class', { 'x-course-key': key() })).toMatchObject({ status: 200 });
+});
+
+it('keeps points of which the other person knew, and refuses those of which not', async () => {
+  const mark = { do: 'points', learner: 'ada', exercise, group: null, points: 9, reason: 'r' };
+  const send = (was: number | null, points = 9) =>
+    ask('/mark', { 'x-course-key': key() }, { ...mark, was, points });
+  expect(await send(null)).toMatchObject({ status: 200 });
+  const late = await send(null, 3);
+  expect(late.status).toBe(409);
+  expect(JSON.parse(late.body)).toMatchObject({ override: { points: 9 } });
+  expect(await send(9, 3)).toMatchObject({ status: 200 });
+  const { overrides } = { overrides: await course.store.book.byHand.overrides() };
+  expect(overrides.map(({ points }) => points).slice(-2)).toEqual([9, 3]);
+});
+
+it('keeps the rest of a comment whose beginning has no answer yet', async () => {
+  // The database of an older class came without the files that were handed in.
+  vi.spyOn(course, 'readHandedIn').mockResolvedValue('let taints;\n');
+  const mark = { do: 'comment', learner: 'ada', exercise, line: 1, was: null };
+  const send = async (more: object) =>
+    (await ask('/mark', { 'x-course-key': key() }, { ...mark, ...more })).status;
+  expect(await send({ text: 'Half' })).toBe(200);
+  expect(await send({ text: 'Half a sentence', sent: 'Half' })).toBe(200);
+  expect(await send({ text: 'Of somebody else', sent: 'Half' })).toBe(409);
+});
+
+it('says what is wrong with a decision', async () => {
+  const headers = { 'x-course-key': key() };
+  const nobody = {
+    do: 'excuse',
+    learner: 'nobody',
+    exercise,
+    excused: true,
+    reason: '',
+    was: false,
+  };
+  const answer = await ask('/mark', headers, nobody);
+  expect([answer.status, answer.body]).toEqual([400, expect.stringContaining('no student')]);
+  expect(await ask('/mark', headers, { do: 'delete' })).toMatchObject({ status: 400 });
+});
+
+it('refuses what another page sends, also with the key', async () => {
+  const { origin } = new URL(marking.address);
+  const from = async (origin: string) =>
+    (await ask('/class', { 'x-course-key': key(), origin })).status;
+  for (const other of ['https://other.example', 'null', 'http://127.0.0.1:1', `${origin}.example`])
+    expect(await from(other), other).toBe(403);
+  expect(await from(origin)).toBe(200);
+});
+
+it('answers what it cannot read with 400, and goes on', async () => {
+  for (const body of ['{"do":', 'null', '[]', ' '])
+    expect(await ask('/mark', { 'x-course-key': key() }, body), body).toMatchObject({
+      status: 400,
+    });
+  expect(await ask('//', {})).toMatchObject({ status: 400 });
+});
+
+it('tells why work has no grade', async () => {
+  const work = await viewWork(course, 'cleo', exercise);
+  expect(work).toMatchObject({ isDecided: false, status: 'could not be graded' });
+  expect(work.causes).toEqual([expect.stringMatching(/^The upload couldn't be read: \w/)]);
+});
+
+it('calls a learner marked when all their work is, and no longer after a new upload', async () => {
+  const readRow = async () => (await course.gradebook()).rows.find((r) => r.learner.id === 'ada')!;
+  const send = async (exercise: string, was: string) => {
+    const mark = { do: 'marked', learner: 'ada', exercise, marked: true, was };
+    return (await ask('/mark', { 'x-course-key': key() }, mark)).status;
+  };
+  expect(await send(exercise, 'an earlier upload')).toBe(409);
+  for (const { exercise, status } of (await readRow()).cells) {
+    if (status === 'not-submitted') continue;
+    expect((await readRow()).marked).toBeUndefined();
+    expect(await send(exercise, (await viewWork(course, 'ada', exercise)).upload)).toBe(200);
+  }
+  expect((await readRow()).marked).toBe(true);
+  const { book } = course.store;
+  const learners = (await book.learners()).map((one) => ({ ...one, tree: `new ${one.tree}` }));
+  await book.enroll(learners, await book.works());
+  expect((await readRow()).marked).toBeUndefined();
+});

@@ -1,0 +1,23 @@
+import { words as reportWords } from '../../grader/report/wording.ts';
+import type { ResultRecord } from '../../grader/verdict/record.ts';
+import type { Cell } from '../gradebook/cell.ts';
+import type { GradebookRow } from '../gradebook/gradebook.ts';
+
+/** Why a work has no grade, or why its tests did not run, in words for the marker. `record` is the whole one. */
+export function tellCauses(
+  { learner }: GradebookRow,
+  cell: Cell,
+  record: ResultRecord | null,
+): string[] {
+  const isMissing = cell.job === null;
+  return [
+    isMissing && learner.problem !== null && `The upload couldn't be read: ${learner.problem}`,
+    isMissing && learner.remarks.length > 0 && `Left out:\n${learner.remarks.join('\n')}`,
+    cell.aside !== null && `Set aside: ${cell.aside}. \`class grade\` will retry it.`,
+    record?.problem && reportWords.problem(record.problem),
+    cell.status === 'waiting' && "This hasn't been graded yet. Run `class grade` again.",
+    cell.held && "It's unclear which work counts. Answer the question about this student.",
+    cell.open &&
+      "No work was found, but some uploads weren't matched to any student. `class grade` lists them.",
+  ].filter((cause) => typeof cause === 'string');
+}

@@ -1,0 +1,125 @@
+import { describe, expect, it } from 'vitest';
+import { madeExercise as exercise, madeRecord } from '../../grader/verdict/testing/made-record.ts';
+import { exerciseSummary, TestTally } from '../gradebook/class-summary.ts';
+import { type GradebookFacts, gradebook } from '../gradebook/gradebook.ts';
+import type { GradingRules } from '../gradebook/grading-rules.ts';
+import type { StoredLearner } from '../store/read-rows.ts';
+import { classPage } from './class-page.ts';
+import { feedbackMarkdown } from './feedback.ts';
+import { feedbackPage } from './feedback-page.ts';
+
+const rules: GradingRules = {
+  title: 'Week 1',
+  exercises: [{ id: exercise.id, title: exercise.title, points: 10 }],
+  dueMs: 1000,
+  feedback: 'class',
+  late: { percentPerDay: 60, graceMinutes: 0, atMostPercent: 100 },
+};
+const learner = (id: string, change: Partial<StoredLearner> = {}): StoredLearner => ({
+  id,
+  name: id,
+  email: '',
+  group: '',
+  extension: null,
+  entry: `/in/${id}`,
+  kind: 'zip',
+  tree: 't',
+  submittedMs: 2000,
+  problem: null,
+  remarks: [],
+  inRoster: true,
+  ...change,
+});
+const facts: GradebookFacts = {
+  learners: [
+    learner('ada'),
+    learner('cleo', { problem: 'it is no zip archive' }),
+    learner('eve', { excused: true }),
+  ],
+  works: [
+    { learner: 'ada', exercise: exercise.id, job: 'a', missing: null },
+    { learner: 'cleo', exercise: exercise.id, job: null, missing: 'not-gradable' },
+    { learner: 'eve', exercise: exercise.id, job: 'a', missing: null },
+  ],
+  jobs: [
+    { id: 'a', exercise: exercise.id, done: true, status: 'failed', points: 50, maxPoints: 100 },
+  ].map((job) => ({ ...job, status: 'failed' as const, durationMs: 1, aside: null })),
+  overrides: [],
+};
+const grades = gradebook(rules, facts);
+const pagesOf = (id: string, change: object = {}) => {
+  const row = grades.rows.find((one) => one.learner.id === id)!;
+  const part = { exercise, cell: row.cells[0]!, record: id === 'cleo' ? null : madeRecord() };
+  const told = { title: 'Week 1', row, of: grades.of, parts: [{ ...part, ...change }] };
+  return [feedbackPage(told).replace(/<style>.*?<\/style>/s, ''), feedbackMarkdown(told)];
+};
+
+describe('feedback', () => {
+  it('tells points and lateness where there is a grade', () => {
+    for (const text of pagesOf('ada')) {
+      expect(text).toContain('2 of 10 points');
+      expect(text).toMatch(/60% penalty applies/);
+    }
+  });
+
+  it('of an entry that could not be read says that alone', () => {
+    for (const text of pagesOf('cleo')) {
+      expect(text).toMatch(/Your submission couldn(?:'|&#39;)t be read\./);
+      expect(text).toContain('it is no zip archive');
+      expect(text).not.toMatch(/of 10|penalty|Watch/);
+    }
+  });
+
+  it('of an excused learner shows how the work went, and no grade', () => {
+    for (const text of pagesOf('eve')) {
+      expect(text).toMatch(
+        /You(?:'|&#39;)re excused from this assignment and won(?:'|&#39;)t get a grade for it\./,
+      );
+      expect(text).not.toMatch(/of 10\b|penalty/);
+      expect(text).toContain('No event.');
+    }
+  });
+
+  it('in Markdown has the comment on the whole, and can be pasted', () => {
+    const row = { ...grades.rows[0]!, comment: 'Well-made (mostly)!\n# <b>' };
+    const markdown = feedbackMarkdown({ title: 'Week 1', row, of: 10, parts: [] });
+    expect(markdown).toContain('> Well-made (mostly)!  \n> \\# &lt;b>');
+    expect(pagesOf('ada')[1]).not.toContain('&#');
+  });
+
+  it('tells of points by hand before it tells what lateness takes off them', () => {
+    const override = { points: 5, reason: 'talked', beforeLateness: true };
+    const cell = { ...grades.rows[0]!.cells[0]!, override };
+    expect(pagesOf('ada', { cell })[1]).toContain(
+      'Manually set to 5: talked. The 60% late penalty',
+    );
+  });
+
+  it("shows the teacher's comment beside the code, as text", () => {
+    const code = [7, 8].map((line) => ({ line, text: `<b>${line}</b>` }));
+    const comments = [{ line: 8, text: 'Why <b>?', code }];
+    const [html, markdown] = pagesOf('ada', { comments });
+    expect(html).toContain('<mark>8  &lt;b&gt;8&lt;/b&gt;</mark></pre><p>Why &lt;b&gt;?</p>');
+    expect(markdown).toContain('8  <b>8</b>\n```\n\n> Line 8: Why &lt;b>?');
+  });
+});
+
+it("the class's mean and its bars know only those with a grade", () => {
+  const summary = exerciseSummary(grades, rules.exercises[0]!, [1], new TestTally());
+  expect(summary).toMatchObject({ submitted: 2, meanPoints: 2 });
+  const html = classPage({
+    gradebook: grades,
+    exercises: [summary],
+    slowest: [],
+    links: new Map(),
+    madeMs: 0,
+    onlyWaiting: new Set(),
+  });
+  expect(html).toMatch(/Due \d+ \w+ 19\d\d, .*Generated on \d+ \w+ 19\d\d, /);
+  expect(html).toContain('<b>2.0 of 10</b>mean points');
+  expect(html).toContain('<b>1</b>excused');
+  expect(html).toContain('<b>1</b>late');
+  expect(html).toContain('20–29 percent: 1;');
+  expect(html).toContain('0–9 percent: 0;');
+  expect(html).toContain('<td class="number" data-sort="-1">excused</td>');
+});

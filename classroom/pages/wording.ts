@@ -1,0 +1,86 @@
+import { words as reportWords } from '../../grader/report/wording.ts';
+import { type Cell, type CellStatus, type GroupOverride, takesPenalty } from '../gradebook/cell.ts';
+import type { HeldStep } from '../gradebook/counted.ts';
+import { scalePoints } from '../gradebook/points.ts';
+
+/** Every sentence of a class's pages and feedback files. */
+export const words = {
+  status: {
+    passed: 'passed',
+    failed: 'not passed',
+    'timed-out': 'timed out',
+    error: 'could not be graded',
+    'not-gradable': 'could not be graded',
+    'not-submitted': 'not submitted',
+    waiting: 'not graded yet',
+  } satisfies Record<CellStatus, string>,
+  sign: {
+    passed: '✓',
+    failed: '✗',
+    'timed-out': '⧖',
+    error: '!',
+    'not-gradable': '!',
+    'not-submitted': '–',
+    waiting: '…',
+  } satisfies Record<CellStatus, string>,
+  late: (hours: number, percentOff: number) =>
+    `Submitted ${tellTime(hours)}late: a ${percentOff}% penalty applies.`,
+  lateExercise: (hours: number, percentOff: number) =>
+    `This exercise was submitted ${tellTime(hours)}late: a ${percentOff}% penalty applies to it.`,
+  total: (points: number, of: number) => `${points} of ${of} points`,
+  totalSoFar: (points: number, of: number, undecided: number) =>
+    `${points} of ${of} points so far. Another ${undecided} points are still pending.`,
+  excused: "You're excused from this assignment and won't get a grade for it.",
+  excusedShort: 'excused',
+  isExcused: (reason: string) => `Excused, so no grade${reason ? `: ${reason}` : '.'}`,
+  isChosen: (attempt: number, reason: string) =>
+    `Attempt ${attempt} was chosen manually${reason ? `: ${reason}` : '.'}`,
+  lostComment: (text: string) => `The line you commented on no longer exists: ${text}`,
+  unreadable:
+    "Your submission couldn't be read. This doesn't lower your grade. Your teacher can see the problem and will look into it.",
+  attempt: (attempt: number) => `Attempt ${attempt} counts toward your grade.`,
+  comments: 'Your teacher’s comments',
+  overallComment: 'Your teacher’s comment on your work',
+  override: (points: number | null, reason: string) =>
+    `Manually set to ${points}${reason ? `: ${reason}` : '.'}`,
+  penaltyTaken: (percentOff: number, points: number) =>
+    `The ${percentOff}% late penalty applies to the manually set points, which leaves ${points}.`,
+  penaltyWaived: 'This was submitted late, but the penalty is waived for the manually set points.',
+  held: "Your teacher needs to decide which work counts. This doesn't lower your grade.",
+  group: ({ group, points, reason }: GroupOverride, worth: number, of: number) =>
+    `${group}: manually set to ${scalePoints(points, of)} of ${scalePoints(worth, of)}${reason ? `: ${reason}` : '.'}`,
+  count: {
+    steps: 'A step earns points only when all its tests pass. One mistake can cost several steps.',
+    exercises: 'An exercise earns points only when it passes.',
+  },
+  blockedGroup: (group: string) => `"${group}" earns points only when its first test passes.`,
+  heldStep: ({ number, title, tests, notPassed }: HeldStep) =>
+    `Step ${number} (${title}): ${notPassed} of its ${tests} tests ${notPassed === 1 ? "doesn't" : "don't"} pass.`,
+  matchEntry:
+    'Put the entry\'s name in the right student\'s "entry" column. If it belongs to none of them, move the entry out of the folder. Then run `class grade` again.',
+  notGradable:
+    "This exercise couldn't be graded. This doesn't lower your grade. Your teacher can see the problem and will look into it.",
+  notSubmitted: 'Nothing was submitted for this exercise.',
+  waiting: "This hasn't been graded yet.",
+  leftOut: 'These files in your submission were left out:',
+} as const;
+
+/** What lateness does to a cell's points by hand; nothing where it is in time, or has none. */
+export function tellPenalty(cell: Cell): string[] {
+  if (cell.override === null || cell.percentOff === 0) return [];
+  return [
+    takesPenalty(cell) ? words.penaltyTaken(cell.percentOff, cell.points) : words.penaltyWaived,
+  ];
+}
+
+/** `3.5 hours `; nothing where only the school's system knows how late. */
+function tellTime(hours: number): string {
+  if (hours === 0) return '';
+  return hours < 48 ? `${hours.toFixed(1)} hours ` : `${(hours / 24).toFixed(1)} days `;
+}
+
+/** How a cell is told: a sign and a few words. `onlyWaits`: nothing that is written is wrong, but not all is written. */
+export function tellCell(status: CellStatus, onlyWaits: boolean): { sign: string; text: string } {
+  if (onlyWaits) return { sign: reportWords.sign.waiting, text: reportWords.notYet };
+  return { sign: words.sign[status], text: words.status[status] };
+}

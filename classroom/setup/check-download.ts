@@ -1,0 +1,58 @@
+import { statSync } from 'node:fs';
+import { groupBy } from '../../platform/group-by.ts';
+import {
+  checkSubmissionCount,
+  downloadLimits,
+  formatCount,
+  limitError,
+} from '../intake/download-limits.ts';
+import { kindOfFile, systemFiles } from '../intake/entry.ts';
+import { encodePath } from '../intake/file-name.ts';
+import { countZipEntries, readEntries } from './archive-entries.ts';
+
+/**
+ * Checks an archive against the download limits without writing anything, and returns its number of entries. A tar archive has no
+ * index, so it is read until the first limit is exceeded.
+ */
+export async function checkDownload(archive: string): Promise<number> {
+  checkEntryCount(archive, await countZipEntries(archive));
+  const packedBytes = statSync(encodePath(archive)).size;
+  const paths: string[] = [];
+  let bytes = 0;
+  for await (const { name, size } of readEntries(archive)) {
+    bytes += size;
+    checkSize(archive, bytes, packedBytes);
+    checkEntryCount(archive, paths.push(name.toString('latin1').replace(/^\.?\//, '')));
+  }
+  checkSubmissionCount(archive, listTopLevel(paths));
+  return paths.length;
+}
+
+function checkEntryCount(archive: string, count: number): void {
+  const { entries } = downloadLimits;
+  if (count <= entries) return;
+  const found = `has at least ${formatCount(count)} files and folders`;
+  throw limitError(archive, found, formatCount(entries));
+}
+
+function checkSize(archive: string, bytes: number, packedBytes: number): void {
+  const { unpackedBytes, ratio, ratioFromBytes } = downloadLimits;
+  const found = () => `unpacks to at least ${formatCount(Math.ceil(bytes / 2 ** 20))} MiB`;
+  if (bytes > unpackedBytes) throw limitError(archive, found(), `${unpackedBytes / 2 ** 30} GiB`);
+  if (bytes <= Math.max(ratioFromBytes, packedBytes * ratio)) return;
+  const times = formatCount(Math.ceil(bytes / packedBytes));
+  throw limitError(archive, `${found()}, ${times} times its size`, `${ratio} times`);
+}
+
+/** The names at the top of an archive, below any folders that wrap all of it. */
+function listTopLevel(paths: readonly string[]): string[] {
+  const byName = groupBy(paths, (path) => path.split('/', 1)[0]!);
+  const names = [...byName.keys()].filter((name) => name !== '' && !systemFiles.test(name));
+  const [wrapper, ...others] = names.filter(
+    (name) => byName.get(name)![0] !== name || kindOfFile(name) !== 'unknown',
+  );
+  const { submissions } = downloadLimits;
+  const inside = wrapper && others.length === 0 ? byName.get(wrapper)! : [];
+  if (names.length > submissions || inside.length <= submissions) return names;
+  return listTopLevel(inside.map((path) => path.slice(wrapper!.length + 1)));
+}

@@ -1,0 +1,86 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { readCatalog } from '../../exercises/catalog.ts';
+import { courseRoot } from '../../grader/course-root.ts';
+import { wholeCourse } from '../assignment/assignment.ts';
+import { parseRoster } from '../assignment/roster.ts';
+import { CourseClass } from '../class.ts';
+import { writeFiles } from '../testing/made-archives.ts';
+import { findCopies } from './copies.ts';
+import { fingerprinter } from './fingerprint.ts';
+
+const dir = mkdtempSync(join(tmpdir(), 'copies '));
+const catalog = readCatalog(courseRoot);
+const exercise = catalog.find(({ id }) => id === 'etcd/mvcc-store')!;
+const read = (...path: string[]) => readFileSync(join(...path), 'utf8');
+const firstIn = (folder: string) =>
+  read(exercise.answerKey, folder, readdirSync(join(exercise.answerKey, folder)).sort()[0]!);
+const reference = read(exercise.answerKey, 'reference.ts');
+const stub = read(exercise.dir, 'stub.ts');
+const own = (name: string) => `${reference}\nconst ${name} = 1;`;
+const restyle = (text: string) =>
+  `/* My own\n   work. */\n${text
+    .replace(/^ *\/\/.*/gm, '')
+    .replace(/;$/gm, '')
+    .replaceAll("'", '"')
+    .replaceAll('if (', 'if(')
+    .replaceAll('\n', '\r\n')}`;
+const begun = stub.replace(/throw new NotImplemented\(.*/, 'return this.store(key, value);');
+const otherStub = `${stub}\n${read(catalog.at(-1)!.answerKey, 'reference.ts')}`;
+const files = {
+  reference: restyle(reference),
+  accepted: firstIn('accepted'),
+  released: firstIn('released'),
+  ada: own('a'),
+  bob: restyle(own('a')),
+  alone: own('b'),
+  team1: own('c'),
+  team2: own('c'),
+  idle1: stub,
+  idle2: restyle(stub),
+  old1: otherStub,
+  old2: otherStub,
+  begun1: begun,
+  begun2: begun,
+};
+let course: CourseClass;
+
+beforeAll(async () => {
+  for (const [id, text] of Object.entries(files))
+    writeFiles(join(dir, 'in', id), { [exercise.file]: text });
+  const rows = Object.keys(files).map((id) => `${id},${id.startsWith('team') ? 't' : ''},<b>${id}`);
+  const roster = parseRoster(['id,team,name', ...rows].join('\n'), 'r.csv');
+  course = await CourseClass.begin(join(dir, 'out'), catalog);
+  await course.enroll(join(dir, 'in'), wholeCourse([exercise]), roster);
+});
+
+afterAll(async () => {
+  await course.close();
+  rmSync(dir, { recursive: true });
+});
+
+it('names copies of solutions and of other learners, but no team, stub or file that is hardly begun', async () => {
+  const copies = await findCopies(course, await course.gradebook());
+  const named = (isSolution: boolean) =>
+    copies
+      .filter((set) => set.isSolution === isSolution)
+      .map(({ learners }) => learners.map(({ id }) => id).sort());
+  expect(named(true).flat().sort()).toEqual(['accepted', 'reference', 'released']);
+  expect(named(false)).toEqual([['ada', 'bob']]);
+});
+
+it("shows them on the class's page, with names as text, and reads no file twice", async () => {
+  const before = await course.gradebook();
+  const reading = vi.spyOn(course, 'readHandedIn');
+  expect(await findCopies(course, before)).not.toEqual([]);
+  expect(reading).not.toHaveBeenCalled();
+  expect(read(await course.report(0))).toMatch(/each other<\/td><td class="text"><a [^>]+>&\S+ada/);
+  expect(await course.gradebook()).toEqual(before);
+});
+
+it('knows each reference but that of the warm-up, which everybody writes alike', () => {
+  const short = catalog.filter((one) => !fingerprinter(one)(read(one.answerKey, 'reference.ts')));
+  expect(short.map(({ id }) => id)).toEqual(['start/warm-up']);
+});

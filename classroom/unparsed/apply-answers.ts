@@ -1,0 +1,52 @@
+import type { Assignment } from '../assignment/assignment.ts';
+import { findUnit } from '../assignment/duration.ts';
+import type { Arrival, Arrivals } from '../discovery/arrival.ts';
+import { orderAttempts } from '../discovery/numbered-attempts.ts';
+import { NameSearch } from '../matching/name-search.ts';
+import { kindOfColumn } from '../tables/column-kinds.ts';
+import { collectValues } from './collect-values.ts';
+import { excuse, interpret, type Meaning, meanings } from './meanings.ts';
+import { findPartners, sharePartnersWork } from './partners.ts';
+import type { UnreadValue } from './unread-value.ts';
+
+/** Collects the input that no reader has used, and applies the teacher's answers to it. `trees` holds the learners' files. */
+export function applyAnswers(
+  read: Omit<Arrivals, 'unread' | 'partners'>,
+  assignment: Assignment,
+  trees: string,
+): Arrivals {
+  const { answers } = read;
+  const search = new NameSearch(read.learners);
+  const byId = new Map(read.learners.map((learner) => [learner.person.id, learner]));
+  const unread = collectValues(read, search, assignment).map((value) => {
+    const learner = byId.get(value.learner)!;
+    const given = answers.forValue(value.subject, value.text, meanings);
+    const implied = answers.textFor(value.subject) ? [] : impliedAnswer(value, learner);
+    for (const { meaning, isListed } of [...implied, ...given]) {
+      const results =
+        meaning === 'excused' && isListed
+          ? [excuse(learner, value)]
+          : interpret(meaning, value, learner, assignment);
+      if (results.length !== 1 || (value.isShared && meaning !== 'ignore')) continue;
+      byId.set(value.learner, results[0]!);
+      return { ...value, isSettled: true };
+    }
+    return value;
+  });
+  const learners = [...byId.values()].map((learner) => {
+    return { ...learner, attempts: orderAttempts(learner.attempts, answers) };
+  });
+  const partners = findPartners(read, search, assignment, trees);
+  return sharePartnersWork({ ...read, learners, unread, partners });
+}
+
+/** A header such as `Extension (days)` needs no question, unless the learner also has an extension in another column. */
+function impliedAnswer(
+  { origin, label, aside }: UnreadValue,
+  { person }: Arrival,
+): { meaning: Meaning; isListed?: boolean }[] {
+  if (origin !== 'roster' || aside || person.extension || !findUnit(label)) return [];
+  const words = label.split(/[^\p{L}\d]+/u).filter((word) => !/^(?:in|en|of|)$/i.test(word));
+  const isPlain = words.length === 2 && words.some((word) => kindOfColumn(word) === 'extension');
+  return isPlain ? [{ meaning: 'extension' }] : [];
+}

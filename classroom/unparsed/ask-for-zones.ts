@@ -1,0 +1,33 @@
+import type { Assignment } from '../assignment/assignment.ts';
+import type { Arrivals } from '../discovery/arrival.ts';
+import type { Question } from '../gradebook/questions.ts';
+import { askOnce, type Doubt, listPenalties } from './doubts.ts';
+
+/** Asks where a time can be in several zones, and the penalty is not the same in all. */
+export function askForZones({ learners }: Arrivals, assignment: Assignment): Question[] {
+  const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
+  const doubts = learners.flatMap((learner) =>
+    learner.attempts.flatMap((attempt): Doubt[] => {
+      const { zone, time, name } = attempt;
+      if (!zone || !time || learner.person.submittedMs !== null) return [];
+      const attempts = [time.ms, ...zone.othersMs].map((ms) => ({
+        ...attempt,
+        time: { ...time, ms },
+      }));
+      if (new Set(listPenalties({ ...learner, attempts }, assignment)).size === 1) return [];
+      const choices = zone.likely.map((one) => [one, 'the times are in this zone']);
+      return [
+        {
+          subject: zone.subject,
+          question: `Which time zone are the download's times in? They say ${zone.says}, and the late penalty depends on the answer`,
+          learner,
+          exercises,
+          evidence: `"${name}"`,
+          choices: Object.fromEntries(choices),
+          otherwise: 'You can specify any other zone the same way.',
+        },
+      ];
+    }),
+  );
+  return askOnce(doubts);
+}

@@ -1,0 +1,75 @@
+import type { Arrival, Arrivals } from '../discovery/arrival.ts';
+import { findFiles, missesAll } from '../discovery/find-file.ts';
+import type { Question } from '../gradebook/questions.ts';
+import { holdsCode, isExpected, type SideFile } from '../intake/side-file.ts';
+import { nameSome } from '../pages/name-some.ts';
+import { askOnce, type Doubt } from './doubts.ts';
+import { kindOfEnding, kindOfName } from './kind-of-file.ts';
+
+/** The one answer for a kind of file that is not graded. */
+const noWork = { ignore: 'these files contain no work that counts' } as const;
+
+/** A file that was not graded can be the work for which its owner gets a zero. */
+export function askBesideZeros(arrivals: Arrivals, exercises: readonly string[]): Question[] {
+  const { learners, loose, answers } = arrivals;
+  const zeros = new Map(learners.map((learner) => [learner, listZeros(learner, exercises)]));
+  const isUsual = findUsual(learners.filter((learner) => zeros.get(learner)!.length === 0));
+  const strays = loose
+    .filter(({ name, text }) => holdsCode(text ?? '') && !name.includes('_assignfeedback_'))
+    .map(({ name }) => ({ name, subject: name.split('/')[0]! }));
+  const doubts = learners.flatMap((learner) => {
+    const own = listUngraded(learner).filter(
+      ({ name, text }) =>
+        !(isExpected(name) || isUsual(kindOfName(name, [learner]))) || holdsCode(text ?? ''),
+    );
+    const files = [
+      ...own.map(({ name }) => ({ name, subject: kindOfEnding(name) })),
+      ...(learner.attempts.length === 0 ? strays : []),
+    ];
+    return files.flatMap(({ name, subject }): Doubt[] => {
+      if (answers.to(subject, noWork) || zeros.get(learner)!.length === 0) return [];
+      return [
+        {
+          subject,
+          question:
+            "Do these files contain work? They aren't graded, so the result would be 0 points",
+          learner,
+          exercises: zeros.get(learner)!,
+          evidence: `no work on ${nameSome(zeros.get(learner)!)}, but there is a file "${name}"`,
+          choices: noWork,
+          otherwise: 'Or save that work as a .ts file, or award points with `class override`.',
+        },
+      ];
+    });
+  });
+  return askOnce(doubts);
+}
+
+/** The files of a learner that are neither graded nor known to be harmless. */
+export function listUngraded({ attempts, sides }: Arrival): SideFile[] {
+  const names = attempts.flatMap(({ name, work, found }) =>
+    [...work.others, ...work.leftOut, ...found.others].map((path) => `${name}/${path}`),
+  );
+  const files = [...names.map((name) => ({ name, text: null })), ...sides];
+  return [...new Map(files.map((file) => [file.name, file])).values()];
+}
+
+/** The exercises of which there is nothing, or only the stub. What cannot be graded is no zero. */
+function listZeros({ attempts, perhaps }: Arrival, exercises: readonly string[]): string[] {
+  if (perhaps.length > 0 || missesAll(attempts, exercises)) return [];
+  const files = attempts.map((attempt) => findFiles(attempt, exercises));
+  return exercises.filter((id) =>
+    attempts.every((attempt, at) => {
+      const found = files[at]!.get(id)!;
+      return 'file' in found ? attempt.found.untouched.has(id) : found.missing === 'not-submitted';
+    }),
+  );
+}
+
+/** What most complete hand-ins have, such as a receipt or a report, is not there in place of an exercise. */
+function findUsual(complete: readonly Arrival[]): (kind: string) => boolean {
+  const kinds = complete.map(
+    (learner) => new Set(listUngraded(learner).map(({ name }) => kindOfName(name, [learner]))),
+  );
+  return (kind) => kinds.filter((own) => own.has(kind)).length > kinds.length / 2;
+}

@@ -1,0 +1,53 @@
+import { makeVisible } from '../../grader/verdict/visible.ts';
+import { groupBy } from '../../platform/group-by.ts';
+import { isNothing } from '../assignment/roster-cells.ts';
+import type { Arrivals } from '../discovery/arrival.ts';
+import { missesAll } from '../discovery/find-file.ts';
+import { listMissing } from '../discovery/tell-attempt.ts';
+import type { Question } from '../gradebook/questions.ts';
+import { isExpected } from '../intake/side-file.ts';
+import { nameSome } from '../pages/name-some.ts';
+import { listUngraded } from './beside-zero.ts';
+import { kindOfName } from './kind-of-file.ts';
+
+/** Lists the columns and kinds of files that were neither used nor known to be harmless, unless the teacher has answered for them. */
+export function listUnused(
+  { learners, loose, unread }: Arrivals,
+  exercises: readonly string[],
+  questions: readonly Question[],
+): string[] {
+  const isAsked = (subject: string) => questions.some((question) => question.subject === subject);
+  const covered = unread.filter(({ isSettled, subject }) => isSettled || isAsked(subject));
+  const settled = new Set(covered.map(({ source }) => source));
+  const columns = unread
+    .filter(({ origin, text }) => origin === 'roster' && !isNothing(text))
+    .map(({ subject }) => subject);
+  const countKinds = (files: Iterable<readonly [name: string, kind: string]>) => {
+    const unused = [...new Map(files)].filter(
+      ([name, kind]) => !isExpected(name) && !settled.has(kind) && !settled.has(kindOfName(name)),
+    );
+    return [...groupBy(unused, ([, kind]) => kind)].map(([kind, { length }]) =>
+      length > 1 ? `${kind} (${length})` : kind,
+    );
+  };
+  // Work that can't be graded is reported elsewhere, with its cause.
+  const graded = learners.filter(
+    ({ attempts }) =>
+      !missesAll(attempts, exercises) &&
+      attempts.every((attempt) => listMissing(attempt, exercises, 'not-gradable').length === 0),
+  );
+  const lists = {
+    'in the roster': [...new Set(columns)]
+      .filter((name) => !settled.has(name))
+      .map((name) => `"${name}"`),
+    'next to the submissions': countKinds(loose.map(({ name }) => [name, name])),
+    'in the submissions': countKinds(
+      graded.flatMap((learner) =>
+        listUngraded(learner).map(({ name }) => [name, kindOfName(name, [learner])] as const),
+      ),
+    ),
+  };
+  return Object.entries(lists).flatMap(([where, names]) =>
+    names.length > 0 ? makeVisible(`Unused ${where}: ${nameSome(names)}.`) : [],
+  );
+}

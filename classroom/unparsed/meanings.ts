@@ -1,0 +1,157 @@
+import type { Assignment } from '../assignment/assignment.ts';
+import { findDuration, findUnit, type Unit } from '../assignment/duration.ts';
+import { dueFor, type Extension } from '../assignment/late.ts';
+import { isNothing, isYes } from '../assignment/roster-cells.ts';
+import { type RosterLearner, withSource } from '../assignment/roster-learner.ts';
+import { mentions } from '../assignment/vocabulary.ts';
+import type { Arrival, ReadAttempt } from '../discovery/arrival.ts';
+import { keyOfAttempt } from '../discovery/name-learner.ts';
+import { placeInZone } from '../intake/downloads/read-moment.ts';
+import { thresholds } from './thresholds.ts';
+import type { UnreadValue } from './unread-value.ts';
+
+/** The answers that a teacher can give about a column or a field. */
+export const meanings = {
+  submitted: 'this is the submission time',
+  late: 'this says whether work was late, or how late (numbers are days)',
+  extension: "this is the student's own deadline, or extra time",
+  days: 'this is an extension in days',
+  hours: 'this is an extension in hours',
+  until: "this is the student's own deadline",
+  partner: 'students share their work with the people they name',
+  team: 'students with the same value share their work',
+  excused: 'these students get no grade',
+  ignore: "this doesn't affect any grade",
+} as const;
+export type Meaning = keyof typeof meanings;
+
+const endOfDayMs = 86_400_000 - 1000;
+
+/**
+ * Returns the learner as they would be if the value had this meaning. The list is empty if the meaning doesn't explain the value.
+ * It has several entries if the value is ambiguous, such as a date without a time.
+ */
+export function interpret(
+  meaning: Meaning,
+  value: UnreadValue,
+  learner: Arrival,
+  assignment: Assignment,
+): Arrival[] {
+  const { text, label, named = [], peers = [] } = value;
+  const durationIn = (unit?: Unit) =>
+    value.date ? [] : (findDuration(text, unit ?? findUnit(label))?.length ?? []);
+  const deadlines = () =>
+    listTimes(value, [endOfDayMs], assignment).map((untilMs) => ({ untilMs }));
+  const extend = (...extensions: (Extension | Extension[])[]) =>
+    extensions.flat().map((extension) => withExtension(learner, value, extension, assignment));
+  if (contradicts(value, meaning)) return [];
+  switch (meaning) {
+    case 'submitted':
+      return listTimes(value, [0, endOfDayMs - 59_000], assignment).flatMap((ms) =>
+        withTime(learner, value, ms),
+      );
+    case 'late': {
+      const [length] = [durationIn(findUnit(label) ?? 'days')].flat();
+      const ms = length && dueFor(assignment.dueMs, length, assignment.timeZone);
+      if (ms && !isNothing(text)) return withTime(learner, value, ms);
+      const late = value.late ?? (isYes(text) || undefined);
+      return late === undefined
+        ? []
+        : [withAttempt(learner, value, { late, markedBy: describeSource(value) })];
+    }
+    case 'extension':
+      return extend(deadlines(), isNothing(text) ? [] : durationIn());
+    case 'until':
+      return extend(deadlines());
+    case 'days':
+    case 'hours':
+      return isNothing(text) ? [] : extend(durationIn(meaning));
+    // Teams are formed while the roster is read, before any work is matched.
+    case 'partner':
+      return named.length > 0 || learner.person.team === 'by-answer' ? [learner] : [];
+    case 'team':
+      return peers.length > 1 ? [learner] : [];
+    case 'excused':
+      return isExcuse(value, learner) ? [excuse(learner, value)] : [];
+    case 'ignore':
+      return [learner];
+  }
+}
+
+/** A value's own words outrank an answer for its column: "2 days late" is no extension, and "extension until 3 May" no upload. */
+function contradicts({ text, late }: UnreadValue, meaning: Meaning): boolean {
+  const isExtension = mentions(text, 'extension', 'deadline');
+  const isSubmission = late !== undefined || mentions(text, 'submitted');
+  if (meaning === 'submitted' || meaning === 'late') return isExtension && !isSubmission;
+  return /^(?:extension|until|days|hours)$/.test(meaning) && isSubmission && !isExtension;
+}
+
+export function excuse(learner: Arrival, value: UnreadValue): Arrival {
+  return withPerson(learner, value, { excused: true });
+}
+
+/** Names the column or file, as in `the roster's "Status" column`. */
+export function describeSource({ subject, origin, aside }: UnreadValue): string {
+  if (origin !== 'roster') return `the values in "${subject}"`;
+  return aside ? `the roster's ${subject}` : `the roster's "${subject}" column`;
+}
+
+function withPerson(learner: Arrival, value: UnreadValue, change: Partial<RosterLearner>): Arrival {
+  return { ...learner, person: withSource(learner.person, describeSource(value), change) };
+}
+
+/** In a roster column, any value counts. A file lists other learners too, so there the value must be a reason. */
+function isExcuse(
+  { origin, label, text, subject, source }: UnreadValue,
+  learner: Arrival,
+): boolean {
+  if (isNothing(text)) return false;
+  if (origin === 'roster' || mentions(label, 'excused')) return true;
+  return mentions(text, 'excused', 'noGrade') || (subject === source && !learner.attempts.length);
+}
+
+/** Every moment that the value can mean. `defaults` are the times of day to try if it has none. */
+export function listTimes(
+  { date }: UnreadValue,
+  defaults: readonly number[],
+  { clockZone = null }: Assignment,
+): number[] {
+  if (!date) return [];
+  const times = date.timeMs === null ? defaults : [date.timeMs];
+  return date.days
+    .flatMap((day) => times.map((ms) => placeInZone(day + ms, date.zone, { timeZone: clockZone })))
+    .flatMap(({ ms, zone }) => [ms, ...(zone?.othersMs ?? [])]);
+}
+
+/** An extension never shortens one that the learner already has. */
+function withExtension(
+  learner: Arrival,
+  value: UnreadValue,
+  extension: Extension,
+  assignment: Assignment,
+): Arrival {
+  const { dueMs, timeZone } = assignment;
+  const { person } = learner;
+  const isDeadline =
+    'untilMs' in extension && Math.abs(extension.untilMs - (dueMs ?? 0)) < thresholds.sameTimeMs;
+  const isShorter =
+    person.extension &&
+    dueFor(dueMs, extension, timeZone)! <= dueFor(dueMs, person.extension, timeZone)!;
+  return isDeadline || isShorter ? learner : withPerson(learner, value, { extension });
+}
+
+/** A time in the roster overrides the platform's, and the platform's overrides a time in a file. */
+function withTime(learner: Arrival, value: UnreadValue, ms: number): Arrival[] {
+  if (learner.attempts.length === 0) return [];
+  if (value.origin === 'roster') return [withPerson(learner, value, { submittedMs: ms })];
+  const time = { ms, source: 'platform', detail: describeSource(value) } as const;
+  return [withAttempt(learner, value, { time, made: time })];
+}
+
+function withAttempt(learner: Arrival, value: UnreadValue, change: Partial<ReadAttempt>): Arrival {
+  const { person, attempts } = learner;
+  const attempt = attempts.find((one) => keyOfAttempt(one) === value.attempt) ?? attempts.at(-1);
+  if (person.submittedMs !== null || attempt?.time?.source === 'platform') return learner;
+  const changed = attempts.map((one) => (one === attempt ? { ...one, ...change } : one));
+  return { ...learner, attempts: changed };
+}

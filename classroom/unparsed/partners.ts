@@ -1,0 +1,146 @@
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { addTo } from '../../platform/group-by.ts';
+import type { Assignment } from '../assignment/assignment.ts';
+import type { Arrival, Arrivals, Partner } from '../discovery/arrival.ts';
+import { nameLearner } from '../discovery/name-learner.ts';
+import type { Question } from '../gradebook/questions.ts';
+import { decodeText } from '../intake/find-work/decode-text.ts';
+import { stubOf } from '../intake/find-work/stubs.ts';
+import type { SideFile } from '../intake/side-file.ts';
+import { splitWords } from '../matching/find-mentions.ts';
+import { foldId } from '../matching/fold.ts';
+import type { NameSearch } from '../matching/name-search.ts';
+import { kindOfColumn } from '../tables/column-kinds.ts';
+import { askOnce, type Doubt } from './doubts.ts';
+import { kindOfName } from './kind-of-file.ts';
+import { keepEnds, readFields } from './read-fields.ts';
+import { thresholds } from './thresholds.ts';
+
+const choices = {
+  partner: 'they worked together, and both get the points',
+  ignore: 'each student gets points only for their own submission',
+} as const;
+
+/** Searches signatures, comments in the code, and side files. `trees` holds the learners' files. */
+export function findPartners(
+  { learners, loose }: Pick<Arrivals, 'learners' | 'loose'>,
+  search: NameSearch,
+  assignment: Assignment,
+  trees: string,
+): Partner[] {
+  const absent = learners.filter(({ attempts, perhaps }) => attempts.length + perhaps.length === 0);
+  if (absent.length === 0) return [];
+  const byId = new Map(learners.map((learner) => [learner.person.id, learner]));
+  // To search all lines of a large class for all learners would take minutes.
+  const words = new Set(absent.flatMap(listWords));
+  const mayNameAbsent = (texts: readonly string[]) =>
+    splitWords(texts.join(' ')).some(({ text }) => words.has(text));
+  // A teacher's list may have first names only.
+  const findInList = (row: readonly string[]) =>
+    search.inRow(row).length > 0 ? search.inRow(row) : search.inProse(row);
+  const pair = (subject: string, text: string, ids: readonly string[]): Partner[] => {
+    const team = [...new Set(ids)].map((id) => byId.get(id)!);
+    const working = team.filter(({ attempts }) => attempts.length > 0);
+    const works = new Set(working.map(({ attempts }) => attempts.at(-1)!.work.tree));
+    if (works.size !== 1 || team.length > thresholds.maxTeamSize) return [];
+    const of = working[0]!.person.id;
+    const others = team.filter((one) => absent.includes(one));
+    return others.map(({ person }) => ({ subject, learner: person.id, of, text: text.trim() }));
+  };
+  const inHandIns = learners.flatMap((learner) => {
+    const { person, attempts, sides } = learner;
+    const lines = [
+      ...attempts.flatMap(({ work, found }) => [
+        ...work.signatures,
+        ...`${work.wrapper}${[...found.files.values()].join('/')}`.split('/'),
+      ]),
+      ...listComments(learner, assignment, trees),
+      ...sides.flatMap(({ name, text }) => [basename(name), ...keepEnds(text).split('\n')]),
+    ];
+    return [...new Set(lines)].flatMap((line) => {
+      const parts = [line, ...line.split(/\s(?:and|und|et|y|with|mit)\s|[&+"']/)];
+      return pair('names in hand-ins', line, [
+        person.id,
+        ...(mayNameAbsent(parts) ? search.inRow(parts) : []),
+      ]);
+    });
+  });
+  const inLists = loose.flatMap((file) =>
+    listTeams(file).flatMap((rows) =>
+      pair(
+        `${kindOfName(file.name)}: names`,
+        rows.flat().join(', '),
+        rows.some(mayNameAbsent) ? rows.flatMap(findInList) : [],
+      ),
+    ),
+  );
+  const all = [...inHandIns, ...inLists];
+  return [...new Map(all.map((one) => [`${one.learner}\n${one.of}`, one])).values()];
+}
+
+/** The lines of comments that a learner has added to the stubs. */
+function listComments({ attempts }: Arrival, { exercises }: Assignment, trees: string): string[] {
+  return attempts.flatMap(({ work, found }) =>
+    exercises.flatMap(({ exercise }) => {
+      const file = found.files.get(exercise.id);
+      const text = file ? decodeText(readFileSync(join(trees, work.tree, file))) : '';
+      const comments = text.match(/\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g) ?? [];
+      const lines = comments.flatMap((comment) => comment.split('\n')).map((line) => line.trim());
+      return lines.filter((line) => !stubOf(exercise).text.includes(line));
+    }),
+  );
+}
+
+function listWords({ person: { id, name, email, logins = [] } }: Arrival): string[] {
+  const text = [id, name, foldId(name).replaceAll(' ', ''), email, ...logins].join(' ');
+  return splitWords(text.replace(/@\S+/g, '')).map((word) => word.text);
+}
+
+/** What can be a team in a list: a row, or all rows with one value in a column of groups. */
+function listTeams({ name, text }: SideFile): (readonly string[])[][] {
+  const teams = new Map<unknown, (readonly string[])[]>();
+  for (const { label, value, around } of readFields(name, text ?? '')) {
+    // In JSON, the key and the object's own values come first.
+    const row = around[around.length > 2 ? 2 : 0] ?? [];
+    if (row.length < 50) teams.set(row, [row]);
+    if (kindOfColumn(label) === 'group') addTo(teams, value, row);
+  }
+  return [...teams.values()];
+}
+
+/** Gives partners the work of the other, where the teacher has said so. Who is named by two hand-ins gets neither. */
+export function sharePartnersWork(arrivals: Arrivals): Arrivals {
+  const { learners, partners, answers } = arrivals;
+  const agreed = partners.filter(({ subject }) => answers.to(subject, choices) === 'partner');
+  const share = (learner: Arrival): Arrival => {
+    const [only, ...more] = agreed.filter((one) => one.learner === learner.person.id);
+    if (!only || more.length > 0) return learner;
+    const other = learners.find(({ person }) => person.id === only.of)!;
+    const why = [`the partner of ${nameLearner(other)}: "${only.text}"`];
+    return { ...learner, why, attempts: other.attempts, sides: other.sides };
+  };
+  return { ...arrivals, learners: learners.map(share) };
+}
+
+/** Asks for those partners who still have nothing. */
+export function askForPartners(arrivals: Arrivals, exercises: readonly string[]): Question[] {
+  const { learners, partners, answers } = arrivals;
+  const find = (id: string) => learners.find(({ person }) => person.id === id)!;
+  const doubts = partners.flatMap(({ subject, learner, of, text }): Doubt[] => {
+    const answer = answers.to(subject, choices);
+    if (answer === 'ignore' || find(learner).attempts.length > 0) return [];
+    return [
+      {
+        subject,
+        question: 'Did these students work with a partner? They would get 0 points',
+        learner: find(learner),
+        exercises,
+        evidence: `no work, but is named with ${nameLearner(find(of))} in "${text.slice(0, 80)}"`,
+        choices: answer ? { ignore: choices.ignore } : choices,
+        otherwise: 'Or enter the teams in the roster\'s "team" column.',
+      },
+    ];
+  });
+  return askOnce(doubts);
+}

@@ -1,0 +1,535 @@
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { readCatalog } from '../../exercises/catalog.ts';
+import { courseRoot } from '../../grader/course-root.ts';
+import { Answers } from '../assignment/answers.ts';
+import { parseAssignment } from '../assignment/assignment.ts';
+import { parseRoster } from '../assignment/roster.ts';
+import { findRosterSheet } from '../assignment/roster-sheet.ts';
+import { listFindings } from '../discovery/findings.ts';
+import { readArrivals } from '../discovery/read-arrivals.ts';
+import { settleTimes } from '../discovery/settle-times.ts';
+import type { CellAnnotation } from '../tables/workbook.ts';
+import { writeZip } from '../testing/made-archives.ts';
+import { listPenalties } from './doubts.ts';
+
+const catalog = readCatalog(courseRoot);
+const rules = {
+  exercises: { 'etcd/lease': 10 },
+  due: '2020-11-20T23:59:00',
+  timeZone: 'Europe/Berlin',
+  late: { percentPerDay: 10 },
+};
+const people = ['nholt,Nora Holt', 'pvance,Piet Vance', 'rsato,Rin Sato', 'tobi,Tom Obi'];
+/** Piet handed in nothing, and Rin is two days late. */
+const usual = '10 0 8 10';
+const root = mkdtempSync(join(tmpdir(), 'whole roster '));
+const dir = join(root, 'in');
+
+beforeAll(async () => {
+  mkdirSync(dir);
+  for (const [id, day] of Object.entries({ nholt: 17, rsato: 22, tobi: 18 }))
+    await writeZip(
+      join(dir, `${id}.zip`),
+      { 'etcd/lease.ts': id },
+      {},
+      new Date(2020, 10, day, 12),
+    );
+});
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+/** The points of right work for each learner: `?` waits for an answer, `-` is excused. */
+async function grade(text: string, given = {}, changed = {}, annotations: CellAnnotation[] = []) {
+  const assignment = parseAssignment(JSON.stringify({ ...rules, ...changed }), 'a.json', catalog);
+  const { dueMs, timeZone } = assignment;
+  const sheet = await findRosterSheet({ bytes: Buffer.from(text), path: 'r.csv' });
+  const answers = new Answers().change(given, []);
+  const roster = parseRoster(sheet.text, 'r.csv', timeZone, 'Week 1', timeZone, {
+    answers,
+    dueMs,
+    prose: sheet.prose,
+    annotations,
+  });
+  const input = { dir, roster, answers, catalog, timeZone, trees: join(root, 'trees') };
+  const arrivals = settleTimes(await readArrivals(input, assignment), assignment);
+  const { questions, notes } = listFindings(arrivals, assignment);
+  answers.refuseUnasked(new Answers());
+  const totals = arrivals.learners.map((learner) => {
+    const { person } = learner;
+    if (questions.some(({ learners }) => learners.includes(person.id))) return '?';
+    if (person.excused) return '-';
+    return 10 - (listPenalties(learner, assignment).at(-1) ?? 100) / 10;
+  });
+  return { totals: totals.join(' '), questions, notes };
+}
+
+/** A column's name, and its cells between bars. */
+type Column = readonly [name: string, cells: string, ...rest: unknown[]];
+
+function rosterWith(...columns: readonly Column[]): string {
+  const rows = people.map((who, at) => [
+    who,
+    ...columns.map(([, cells]) => `"${cells.split('|')[at]}"`),
+  ]);
+  return [['id,name', ...columns.map(([name]) => name)], ...rows]
+    .map((row) => row.join())
+    .join('\n');
+}
+
+/** A column, who waits for it, its meaning, and the right totals. */
+const telling: [name: string, cells: string, asked: string, answer: string, totals: string][] = [
+  ['Extra days', '1||3|', '10 0 ? 10', 'extension', '10 0 10 10'],
+  ['Slip days', '1|2|1|1', '10 0 ? 10', 'extension', '10 0 9 10'],
+  ['More', '0|0|48|0', '10 0 ? 10', 'hours', '10 0 10 10'],
+  ['Nachteilsausgleich', '||2 Tage|', '10 0 ? 10', 'extension', '10 0 10 10'],
+  ['Agreed', '||21.11.2020|', '10 0 ? 10', 'extension', '10 0 9 10'],
+  ['New date', '||23.11.2020 12:00|', '10 0 ? 10', 'extension', '10 0 10 10'],
+  [
+    'Handed in',
+    '2020-11-21 09:00||2020-11-22 12:00|2020-11-18 12:00',
+    '? 0 8 10',
+    'submitted',
+    '9 0 8 10',
+  ],
+  ['Lateness (H:M:S)', '25:00:00||36:01:00|00:00:00', '? 0 8 10', 'late', '8 0 8 10'],
+  ['Status', 'enrolled|withdrawn|enrolled|enrolled', '10 ? 8 10', 'excused:withdrawn', '10 - 8 10'],
+  [
+    'Rooli',
+    'opiskelija|ohjaaja|opiskelija|opiskelija',
+    '10 ? 8 10',
+    'excused:ohjaaja',
+    '10 - 8 10',
+  ],
+  ['Course', 'CS 2|dropped|CS 1|CS 3', '10 ? 8 10', 'excused:dropped', '10 - 8 10'],
+  ['Active', '1|0|1|1', '10 ? 8 10', 'excused:0', '10 - 8 10'],
+  [
+    'Note',
+    '|in hospital, back in May||',
+    '10 ? 8 10',
+    'excused:in hospital, back in May',
+    '10 - 8 10',
+  ],
+  ['Comment', '||may hand in on Monday|', '10 0 ? 10', 'ignore', usual],
+  ['Partner', 'Vance, Piet|||', '10 ? 8 10', 'partner', '10 10 8 10'],
+  ['With', '|nholt||', '10 ? 8 10', 'partner', '10 10 8 10'],
+  ['Project', 'Team 1|Team 1|Team 2|Team 3', '10 ? 8 10', 'team', '10 10 8 10'],
+];
+
+const harmless: Column[] = [
+  ['Date of birth', '2001-03-04|2002-11-22|1999-01-01|2000-05-06'],
+  ['Syntynyt', '4.3.2001|22.11.2002|1.1.1999|6.5.2000'],
+  ['Ilmoittautunut', '2020-11-02|2020-11-03|2020-11-02|2020-11-09'],
+  ['Last Access', '2020-11-25 10:00||2020-11-26 10:00|2020-11-21 10:00'],
+  ['Programme', 'CS|Physics|CS|CS'],
+  ['Lukukausi', '3|1|5|3'],
+  ['Enrolment status', 'enrolled|enrolled|enrolled|enrolled'],
+  ['Late policy quiz (812)', '||3|'],
+  ['HW1', '||7|9'],
+  ['Osoite', 'Elm Road 1|Oak Lane 2|Ash Way 3|Fir Street 4'],
+  ['Mentor', 'Dr. Ames|Dr. Ames|Dr. Bell|Dr. Bell'],
+  ['Exported', '2020-11-25 10:00|2020-11-25 10:00|2020-11-25 10:00|2020-11-25 10:00'],
+  ['Days for others', '2|||1'],
+];
+
+describe('a column that the course does not know', () => {
+  it.each(telling)(
+    'holds only the grades that it could change: %s',
+    async (name, cells, asked, answer, totals) => {
+      const before = await grade(rosterWith([name, cells]));
+      expect(before.totals).toBe(asked);
+      expect(before.questions).toMatchObject([
+        {
+          text: expect.stringContaining(`"${name}"`),
+          remedy: expect.stringContaining(`${name}=${answer}`),
+        },
+      ]);
+      expect((await grade(rosterWith([name, cells]), { [name]: answer })).totals).toBe(totals);
+      expect((await grade(rosterWith([name, cells]), { [name]: 'ignore' })).totals).toBe(usual);
+    },
+  );
+
+  const others = fc.shuffledSubarray(harmless);
+  const settings = { seed: 65, numRuns: 60 };
+
+  it('changes no total and needs no answer if it is harmless', () =>
+    fc.assert(
+      fc.asyncProperty(others, async (columns) => {
+        expect(await grade(rosterWith(...columns))).toMatchObject({ totals: usual, questions: [] });
+      }),
+      settings,
+    ));
+
+  it('gives the right total or a question, in any language and among any others', () => {
+    const word = fc.string({ unit: fc.constantFrom(...'აბგდევზთიკ'), minLength: 3 });
+    // Where all have a small number, only the name tells days from a score.
+    const byCells = fc.constantFrom(...telling.filter(([name]) => name !== 'Slip days'));
+    return fc.assert(
+      fc.asyncProperty(
+        byCells,
+        word,
+        others,
+        fc.nat(),
+        async ([, cells, , , right], name, columns, place) => {
+          const all = columns.toSpliced(place % (columns.length + 1), 0, [name, cells]);
+          const { totals, questions, notes } = await grade(rosterWith(...all));
+          const wrong = totals
+            .split(' ')
+            .filter((one, at) => one !== '?' && one !== right.split(' ')[at]);
+          expect(wrong).toEqual([]);
+          expect([...questions.map(({ text }) => text), ...notes].join()).toContain(name);
+        },
+      ),
+      { ...settings, numRuns: 120 },
+    );
+  });
+
+  it('is left out by an answer for all, unless it is plain', async () => {
+    const text = rosterWith(['Extension (days)', '||1|'], ['Role', '|staff||']);
+    expect((await grade(text, { '*': 'ignore' })).totals).toBe('10 0 9 10');
+  });
+
+  it('is read after an answer, even if it looks harmless', async () => {
+    const { totals } = await grade(rosterWith(['Credit', '||1|']), { credit: 'days' });
+    expect(totals).toBe('10 0 9 10');
+    const excused = await grade(rosterWith(['Level', 'a|b|a|a']), { Level: 'excused:b' });
+    expect(excused.totals).toBe('10 - 8 10');
+  });
+
+  it.each([
+    [{ Days: 'weeks' }, /"weeks" isn't a valid answer for "Days"/],
+    [{ Days: 'excused:all' }, /No student has "all" in "Days"/],
+  ])('refuses the answer %j', (given, message) =>
+    expect(grade(rosterWith(['Days', '||some|']), given)).rejects.toThrow(message),
+  );
+});
+
+it.each<[string, ...Column[]]>([
+  ['10 0 10 10', ['Extension (days)', '|-|3|0']],
+  ['10 0 ? 10', ['Xyz', '1|0|2|0']],
+  ['10 0 ? 10', ['Penalty waived', 'yes||yes|']],
+  ['? 0 8 10', ['Notes', 'do not grade|||']],
+  [usual, ['Groupe TD', 'TD1|TD1|TD1|TD2']],
+  ['10 0 ? 10', ['extension', '||1h|'], ['Extension (days)', '||3|']],
+  ['10 10 8 10', ['group', '-|||'], ['team', 'Red|Red||']],
+  [
+    usual,
+    ['commit', `${'a1'.repeat(20)}||${'b2'.repeat(20)}|${'c3'.repeat(20)}`],
+    ['extension', '|||1h'],
+  ],
+  ['10 0 9 10', ['Verlängerung in Stunden', '||24|']],
+  [usual, ['group', '-|-|B|-']],
+  [usual, ['team', 'No group|No group|n/a|n/a']],
+  [usual, ['group', '0|0|1|0']],
+  ['10 ? ? ?', ['team', '0|0|1|1']],
+  ['10 ? 8 10', ['group', 'Tuesday|Tuesday|Friday|Monday']],
+  [usual, ['Language', 'English|Welsh|English|English']],
+  ['10 10 8 10', ['team', 'Red|Red|Blue|']],
+  ['10 10 8 10', ['group', 'Team 1|Team 1|Team 2|']],
+  ['10 ? 8 10', ['group', 'A|B|C|D'], ['team', 'Red|Red||']],
+  ['10 0 ? 10', ['extension', '||1h|'], ['extension', '||3d|']],
+  ['? 0 8 10', ['excused', 'no|||'], ['entschuldigt', 'ja|||']],
+  ['10 0 ? 10', ['extension', '||2019-11-23 12:00|']],
+  ['9 0 8 10', ['submitted', '2020-11-20 20:00 EST|||']],
+  ['9 0 8 10', ['submitted', '2020-11-20 20:00:00 -0800|-||']],
+])('the totals are %s with %j', async (totals, ...columns) => {
+  expect((await grade(rosterWith(...columns))).totals).toBe(totals);
+});
+
+it.each<[Column, object, RegExp]>([
+  [['Room', 'a|a|b|b'], {}, /Unused in the roster: "Room"/],
+  [['extension', '2019-11-23 12:00|||'], {}, /before the deadline.*Nora Holt/],
+  [['extension', '2d|||'], { due: undefined, late: undefined }, /no "due".*Nora Holt/],
+])('what has no effect is told: %j', async (column, changed, note) => {
+  const { questions, notes } = await grade(rosterWith(column), {}, changed);
+  expect([questions, notes.join()]).toEqual([[], expect.stringMatching(note)]);
+});
+
+/** A header, and the row of each learner, in which ID, FIRST and LAST stand for theirs. The first row also goes for the rest. */
+function shape(header: string, ...rows: readonly string[]): string {
+  const lines = people.map((who, at) => {
+    const [id, first, last] = who.split(/[, ]/);
+    const own: Record<string, unknown> = { ID: id, FIRST: first, LAST: last, NUMBER: 900100 + at };
+    return (rows[at] ?? rows[0]!).replace(/ID|FIRST|LAST|NUMBER/g, (key) => `${own[key]}`);
+  });
+  return [header, ...lines].join('\n');
+}
+
+const moodle = (cutOff: string, status: string, due: string) => {
+  const row = (told: string, day: string, sent: string) =>
+    `Participant NUMBER,FIRST LAST,ID@uni.example,"${told}","Monday, 2 November 2020, 8:00 AM","${day} November 2020, 11:59 PM","${cutOff}",,10,Yes,"${sent}",-`;
+  return shape(
+    'Identifier,Full name,Email address,Status,Allow submissions from,Due date,Cut-off date,Grade,Maximum Grade,Grade can be changed,Last modified (submission),Last modified (grade)',
+    row('Submitted for grading', '20', 'Tuesday, 17 November 2020, 9:00 AM'),
+    row('No submission - Assignment is overdue by: 9 days', '25', '-'),
+    row(`Submitted for grading${status}`, due, 'Sunday, 22 November 2020, 9:00 AM'),
+  );
+};
+const cutOff = 'Monday, 30 November 2020, 11:59 PM';
+const granted = ' - Extension granted until: Saturday, 21 November 2020, 11:59 PM';
+
+it.each([
+  ['Moodle with a cut-off date', usual, moodle(cutOff, '', '20')],
+  ['Moodle with an override', '10 0 10 10', moodle(cutOff, '', '23')],
+  ['Moodle with an extension', '10 0 9 10', moodle('', granted, '20')],
+  [
+    'Moodle without a due date for one',
+    '10 0 ? 10',
+    moodle('', '', '21').replace('21 November 2020, 11:59 PM', ''),
+  ],
+  ['a row of dashes', usual, `${rosterWith()}\n-,-`],
+  ['a fence', usual, `Here it is:\n\`\`\`csv\n${rosterWith()}\n\`\`\`\nAnything else?`],
+  [
+    'a Markdown table',
+    usual,
+    shape('# Class\n| **id** | name |\n|:--|---|', '| `ID` | FIRST LAST |'),
+  ],
+  ['a remark above the table', '10 0 ? 10', `Rin Sato has until Monday\n${rosterWith()}`],
+  [
+    'a header of two rows',
+    '10 0 10 10',
+    shape('Login,Name,,Extension\n,Last,First,days', 'ID,LAST,FIRST,2'),
+  ],
+  ['names in the lower row', usual, shape('Login,,\n,Last name,First name', 'ID,LAST,FIRST')],
+  // The headers below are those in public code. The course has no reader for them.
+  [
+    'Autolab',
+    usual,
+    shape(
+      'Semester,email,last_name,first_name,school,major,year,grading_policy,courseNumber,courseLecture,section',
+      'F20,ID@uni.example,LAST,FIRST,SCS,CS,2,L,15213,1,A',
+    ),
+  ],
+  [
+    'Submitty',
+    usual,
+    shape(
+      'username,first name,last name,email,registration section',
+      'ID,FIRST,LAST,ID@uni.example,1',
+    ),
+  ],
+  [
+    'PrairieLearn',
+    '10 ? 8 10',
+    shape(
+      'UID,UIN,Username,Name,Role,Assessment',
+      'ID@uni.example,NUMBER,ID,FIRST LAST,Student,HW1',
+      'ID@uni.example,NUMBER,ID,FIRST LAST,Staff,HW1',
+    ),
+  ],
+  [
+    'nbgrader',
+    '? 0 8 ?',
+    shape(
+      'assignment,duedate,timestamp,student_id,last_name,first_name,email,raw_score,late_submission_penalty,score,max_score',
+      'ps1,2020-11-20 23:59:00,2020-11-22 10:00:00.123456,ID,LAST,FIRST,,0.0,0.0,0.0,10.0',
+      'ps1,2020-11-20 23:59:00,,ID,LAST,FIRST,,0.0,0.0,0.0,10.0',
+    ),
+  ],
+  [
+    'Banner',
+    '10 ? 8 10',
+    shape(
+      'Summary Class List\nStudent Name,ID,Registration Status,Level,Credit Hours,Class',
+      '"LAST, FIRST",ID,Web Registered,Undergraduate,4,Junior',
+      '"LAST, FIRST",ID,Course Withdrawal,Undergraduate,0,Senior',
+    ),
+  ],
+  [
+    'Blackboard',
+    usual,
+    shape(
+      'Last Name,First Name,Username,Student ID,Last Access,Availability',
+      'LAST,FIRST,ID,NUMBER,2020-11-25 00:15:38,Yes',
+      'LAST,FIRST,ID,NUMBER,,Yes',
+    ),
+  ],
+  [
+    'Gradescope',
+    '? 0 8 ?',
+    shape(
+      'First Name,Last Name,SID,Email,Total Score,Max Points,Status,Submission ID,Submission Time,Lateness (H:M:S),View Count,Submission Count',
+      'FIRST,LAST,NUMBER,ID@uni.example,,10,Ungraded,7NUMBER,2020-11-22 01:00:00 -0800,34:01:00,0,1',
+      'FIRST,LAST,NUMBER,ID@uni.example,,10,Missing,,,,,',
+    ),
+  ],
+  [
+    'a list from China',
+    usual,
+    shape(
+      '学校,姓名,学号/工号,学院,专业,行政班级,报名时间,报名状态',
+      '某大学,FIRST LAST,ID,信息学院,软件,2班,2020-09-01 10:00,已报名',
+    ),
+  ],
+  [
+    'a sheet of late days',
+    '10 0 ? 10',
+    shape(
+      'user,extra_late_days,late_days_used,late_days_remaining',
+      'ID,0,0,3',
+      'ID,0,0,3',
+      'ID,0,2,1',
+    ),
+  ],
+])('a roster like %s gives %s', async (_, totals, text) => {
+  expect((await grade(text)).totals).toBe(totals);
+});
+
+it('a tutorial is no team, although most learners are in no group', async () => {
+  const text = `${rosterWith(['group', 'Tue 10|Tue 10||'])}\nuvo,Una Vo,`;
+  expect((await grade(text)).totals).toBe('10 ? 8 10 0');
+});
+
+it.each([
+  ['2 days', 'days'],
+  ['48', 'hours'],
+  ['23.11.2020', 'until'],
+  ['23 Nov', 'extension'],
+  ['Nov 22nd, 5pm', 'extension'],
+  ['11月23日', 'extension'],
+  ['1 day 20 hours', 'extension'],
+])('reads "%s" as an extension after the answer "%s"', async (cell, meaning) => {
+  const text = rosterWith(['Agreed', `||${cell}|`]);
+  expect((await grade(text)).totals).toBe('10 0 ? 10');
+  expect((await grade(text, { Agreed: meaning })).totals).toBe('10 0 10 10');
+});
+
+/** The answers that the questions offer, as a shell would pass them on. */
+const listOffers = (questions: readonly { remedy: string }[]) =>
+  questions.flatMap(({ remedy }) =>
+    [...remedy.matchAll(/--answer '(.*)=(.*)' {2}/g)].map(([, subject, answer]) => [
+      subject!,
+      answer!.replaceAll(`'\\''`, "'"),
+    ]),
+  );
+
+describe('an answer', () => {
+  const status = rosterWith(['Status', 'Turned in late|Excused|Turned in late|Turned in']);
+
+  it.each([
+    [['late'], '9 ? 8 10'],
+    [['excused:Excused'], '? - 8 10'],
+    [['late', 'excused:Excused'], '9 - 8 10'],
+    [['excused:Excused', 'late'], '9 - 8 10'],
+    [['excused:Excused', 'ignore:Turned in late'], '10 - 8 10'],
+    [['ignore:Excused', 'ignore:Turned in late'], usual],
+    [['excused:Excused', 'ignore'], usual],
+  ])('settles only the values that it explains: %j', async (answers, totals) => {
+    expect((await grade(status, { Status: answers })).totals).toBe(totals);
+  });
+
+  it.each<[Column, string, string]>([
+    [['Days', '||some|'], 'days', '10 0 ? 10'],
+    [['When', '21/11 at 9:00||2020-11-22 12:00|'], 'submitted', '? 0 8 10'],
+    [['Status', '2 days late||extension until 23.11.2020|'], 'extension', '? 0 10 10'],
+    [['Status', '2 days late||extension of 2 days|'], 'late', '8 0 ? 10'],
+    [['Notes', 'Tom Obi|in hospital||'], 'partner', '10 ? 8 10'],
+  ])('leaves a value that it cannot read open: %j', async (column, answer, totals) => {
+    expect((await grade(rosterWith(column), { [column[0]]: answer })).totals).toBe(totals);
+  });
+
+  it('works whenever it is offered, until no question is left', () => {
+    const header = fc.constantFrom('Xyz', 'Status', 'Late', 'Due date', 'Handed in', 'Slip days');
+    const cell = fc.constantFrom(
+      ...['', '', '2', '48h', '26:10:00', '2020-11-23', '2020-11-21 12:00', '11/12/2020', 'yes'],
+      ...['late', 'on time', 'Excused', 'Turned in', "doctor's note, a=b", 'Piet Vance', 'Team 1'],
+      'was in hospital for the whole week and will bring a note, extension still to be agreed',
+    );
+    const cells = fc.array(cell, { minLength: 4, maxLength: 4 });
+    return fc.assert(
+      fc.asyncProperty(header, cells, fc.infiniteStream(fc.nat()), async (name, own, picks) => {
+        const text = rosterWith([name, own.join('|')]);
+        const answers: string[] = [];
+        let { questions } = await grade(text);
+        while (listOffers(questions).length > 0) {
+          const offers = listOffers(questions);
+          const [, answer] = offers[picks.next().value % offers.length]!;
+          expect(answers).not.toContain(answer);
+          answers.push(answer!);
+          const before = questions;
+          ({ questions } = await grade(text, { [name]: answers }));
+          expect(questions).not.toEqual(before);
+        }
+      }),
+      { seed: 77, numRuns: 100 },
+    );
+  });
+});
+
+describe('a workbook', () => {
+  const text = rosterWith(['extension', '|||'], ['Total', '|||']);
+  const annotate = (line: number, column: number, kind: CellAnnotation['kind'], words: string) => [
+    { line, column, address: `${'ABCD'[column]}${line}`, kind, text: words },
+  ];
+
+  it.each([
+    ['cell comments=extension', annotate(4, 1, 'comment', 'Until 2020-11-23 23:59'), '10 0 10 10'],
+    ['cell comments=extension', annotate(1, 2, 'comment', 'Rin gets 2 more days'), '10 0 10 10'],
+    [
+      'cell comments=extension',
+      annotate(1, 0, 'comment', 'Deadline moved to 23 Nov'),
+      '10 0 10 10',
+    ],
+    ['cell comments=excused:in hospital', annotate(3, 3, 'comment', 'in hospital'), '10 - 8 10'],
+    ['struck-through rows=excused:tobi', annotate(5, 0, 'struck-through', 'tobi'), '10 0 8 -'],
+    ['struck-through cells=ignore', annotate(4, 2, 'struck-through', '2d'), usual],
+    ['formulas without a result=ignore', annotate(4, 2, 'uncalculated', '=E4'), usual],
+  ])('raises a question that offers %s', async (offer, annotations, totals) => {
+    const [subject, answer] = offer.split('=');
+    const { questions } = await grade(text, {}, {}, annotations);
+    expect(listOffers(questions)).toContainEqual([subject, answer]);
+    expect((await grade(text, { [subject!]: answer }, {}, annotations)).totals).toBe(totals);
+  });
+
+  it.each([
+    [annotate(2, 1, 'comment', 'Class representative')],
+    [annotate(2, 2, 'uncalculated', '=E2')],
+    [annotate(4, 3, 'uncalculated', '=SUM(E4:F4)')],
+  ])('raises no question where no grade can change: %j', async (annotations) => {
+    expect((await grade(text, {}, {}, annotations)).totals).toBe(usual);
+  });
+
+  it('is rejected with the cause if an id has no result', () =>
+    expect(grade(text, {}, {}, annotate(2, 0, 'uncalculated', '=B2'))).rejects.toThrow(
+      'cell A2 has the formula =B2, but no result',
+    ));
+});
+
+it.each([
+  ['a footer', `${shape('No.,id,name', '1,ID,FIRST LAST')}\nPrinted on 22 November 2020,,`],
+  ['a footer among the ids', `${rosterWith()}\nPrinted on 22 November 2020,`],
+  ['a line to sign', `${rosterWith()}\n任课教师签字：,日期：\n共 4 人,`],
+  ['an average without values', `${rosterWith()}\n,Average`],
+  ['a sentence', `${rosterWith()}\nPlease return this list to the office.,`],
+  ['a heading', shape('No.,id,name\nLab A,,', '1,ID,FIRST LAST')],
+  ["Canvas' test student", `${rosterWith()}\n9001,"Student, Test"`],
+  ["Blackboard's preview user", `${rosterWith()}\nklee_previewuser,Kim Lee`],
+])('skips %s in the roster', async (_, text) => {
+  expect((await grade(text)).totals).toBe(usual);
+});
+
+it.each([
+  ['Rin may hand in on Monday', '10 0 ? 10'],
+  ['Everyone gets an extension of one day', '10 0 ? 10'],
+  ['Piet is in hospital', '10 ? 8 10'],
+  ['Rin has until Monday; Piet is in hospital.', '10 ? ? 10'],
+  ['Instructor: Dr. Sato', usual],
+])('reads the footer "%s"', async (line, totals) => {
+  expect((await grade(`${shape('No.,id,name', '1,ID,FIRST LAST')}\n${line},,`)).totals).toBe(
+    totals,
+  );
+});
+
+it('treats tutorial groups whose members hand in on their own as sections', async () => {
+  const groups = 'Tutorial Mon 10:00|Tutorial Mon 10:00|Tutorial Tue 14:00|Tutorial Tue 14:00';
+  const { totals, notes } = await grade(rosterWith(['Group', groups]));
+  expect([totals, notes.join()]).toEqual([usual, expect.stringContaining('--groups teams')]);
+  expect((await grade(rosterWith(['Group', 'A|A|B|B']))).totals).toBe('10 ? ? ?');
+});
+
+it('asks about a learner whose status says that missing work was handed in', async () => {
+  const { totals } = await grade(rosterWith(['Status', Array(4).fill('Turned in').join('|')]));
+  expect(totals).toBe('10 ? 8 10');
+});
