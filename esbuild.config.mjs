@@ -74,7 +74,7 @@ const shared = {
     '@vitest/utils/diff': './grader/engine/thread/expect/no-diff.ts',
     '@vitest/utils/error': './grader/engine/thread/expect/no-diff.ts',
     'react-devtools-core': './bin/tui/no-devtools.ts',
-    'string-width': './bin/string-width-when-needed.ts',
+    'string-width': './text/lazy-string-width.ts',
   },
   define: { 'process.env.NODE_ENV': '"production"' },
 };

@@ -1,5 +1,5 @@
 import type { Exercise } from '../exercises/catalog.ts';
-import { quoteWord } from '../exercises/quote-word.ts';
+import { quoteWord } from '../platform/shell-quote.ts';
 
 /** The arguments of npx for the hidden suites under plain vitest, without a box: of one exercise, or of all. */
 export function plainVitest(how: 'run' | 'watch', exercise?: Exercise): string[] {

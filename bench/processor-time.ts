@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { sleep } from '../bin/sleep.ts';
+import { sleep } from '../platform/sleep.ts';
 import { runToEnd } from './measure.ts';
 
 // getrusage, and so node's resourceUsage and /usr/bin/time, miss a child whose parent was killed before it waited for it.

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { build } from 'esbuild';
 import type { Exercise } from '../exercises/catalog.ts';
-import { quoteWord } from '../exercises/quote-word.ts';
+import { quoteWord } from '../platform/shell-quote.ts';
 import { leaveFromHome } from '../test/e2e/terminal/leave-from-home.ts';
 import { median, runToEnd, timeInTurn } from './measure.ts';
 import { PseudoTerminal } from './pseudo-terminal.ts';

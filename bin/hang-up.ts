@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import { isWindows } from '../exercises/windows.ts';
+import { isWindows } from '../platform/windows/windows.ts';
 
 const { SIGHUP } = constants.signals;
 

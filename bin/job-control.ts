@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { fstatSync, readFileSync } from 'node:fs';
-import { isWindows } from '../exercises/windows.ts';
+import { isWindows } from '../platform/windows/windows.ts';
 
 const signalMs = 50;
 

@@ -1,4 +1,4 @@
-import { isWindows } from '../exercises/windows.ts';
+import { isWindows } from '../platform/windows/windows.ts';
 import { knowsOnlyAscii } from './terminal.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;

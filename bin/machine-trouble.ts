@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
-import { isWindows } from '../exercises/windows.ts';
 import { MachineFault, tellMissingPackage } from '../grader/index.ts';
-import { commandForRights, isInOwnFolder } from './learner/disk/rights.ts';
-import { windowsAdvice } from './windows/advice.ts';
+import { commandForRights, isInOwnFolder } from '../learner/disk/rights.ts';
+import { windowsAdvice } from '../platform/windows/advice.ts';
+import { isWindows } from '../platform/windows/windows.ts';
 
 /** What a full disk and the like mean, by the codes of the system and of SQLite. */
 const troubles: Readonly<Record<string, readonly [what: string, fix: string]>> = {

@@ -1,11 +1,11 @@
 import { CommanderError } from 'commander';
 import { AuthorError } from '../exercises/checked.ts';
 import { ClassInputError } from '../grader/index.ts';
+import { UsageError } from '../platform/usage-error.ts';
 import { type ExitCode, exitCode } from './exit-code.ts';
 import { tellMachineTrouble } from './machine-trouble.ts';
 import { courseProgram } from './program.ts';
 import { hasNamedCommand, printText } from './terminal.ts';
-import { UsageError } from './usage-error.ts';
 
 /** Runs one command line and gives its exit code. Never throws. */
 export async function run(args: readonly string[]): Promise<ExitCode> {

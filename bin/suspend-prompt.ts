@@ -1,5 +1,5 @@
 import type { Interface } from 'node:readline';
-import { isWindows } from '../exercises/windows.ts';
+import { isWindows } from '../platform/windows/windows.ts';
 import { isInBackground, stopJob, waitForForeground, waitForSignals } from './job-control.ts';
 
 /**

@@ -1,6 +1,6 @@
-import { isWindows } from '../exercises/windows.ts';
 import { makePaintedVisible, makeVisible } from '../grader/index.ts';
-import { asciiSigns } from './text/ascii.ts';
+import { isWindows } from '../platform/windows/windows.ts';
+import { asciiSigns } from '../text/ascii.ts';
 
 /** What the terminal can do. */
 export interface TerminalFacts {

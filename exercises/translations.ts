@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { originalLanguage } from '../text/language.ts';
 import { type Exercise, publicFiles } from './catalog.ts';
-import { originalLanguage } from './language.ts';
 
 /** A brief, hints or a guide as Markdown, without the stamp of a translation. */
 export interface TextFile {

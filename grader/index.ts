@@ -25,6 +25,7 @@ export { decodeFile, isXlsx } from '../classroom/tables/encoding.ts';
 export type { TermRequest } from '../classroom/term/course-term.ts';
 export { termFormats } from '../classroom/term/formats.ts';
 export { groupBy } from '../platform/group-by.ts';
+export { makePaintedVisible, makeVisible } from '../text/visible.ts';
 export type { Finding } from './author/check.ts';
 export { scoreMark } from './author/score-mark.ts';
 export { sourceFindings } from './author/source-links.ts';
@@ -95,7 +96,6 @@ export {
   stepInFront,
   stepsOf,
 } from './verdict/rules/steps.ts';
-export { makePaintedVisible, makeVisible } from './verdict/visible.ts';
 export type { Assignment, RosterLearner, Run, RunRequest };
 
 /** A function that is loaded when it is first called. A static method must not use `this`. */

@@ -11,14 +11,14 @@ import {
 import { createRequire } from 'node:module';
 import { setPriority, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { learnerCompilerOptions } from '../exercises/compiler-options.ts';
-import { longestFile } from '../exercises/longest-file.ts';
-import { isWindows } from '../exercises/windows.ts';
+import { isWindows } from '../platform/windows/windows.ts';
+import { makeVisible } from '../text/visible.ts';
+import { learnerCompilerOptions } from './compiler-options.ts';
 import { courseRoot } from './course-root.ts';
 import { kitTypes } from './kit-types.ts';
+import { longestFile } from './max-file-size.ts';
 import { nameFunctions, type TypeErrors } from './name-functions.ts';
 import { onPath } from './sandbox/host.ts';
-import { makeVisible } from './verdict/visible.ts';
 
 /** What the type checker says of each file; a file of which it says nothing is missing. */
 export type CheckedFiles = ReadonlyMap<string, TypeErrors>;

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { buildLessonIndex } from '../bin/content/build-lesson-index.ts';
+import { buildLessonIndex } from '../content/build-lesson-index.ts';
 import { buildKitTypes } from '../exercises/kit/declarations.ts';
 import { buildBundles } from '../grader/author/build-bundles.ts';
 import { courseRoot, kitTypes } from '../grader/index.ts';

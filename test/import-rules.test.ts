@@ -153,12 +153,12 @@ describe('imports point one way', () => {
     cpSync(join(root, 'bin', 'usage-error.ts'), join(copy, 'bin', 'usage-error.ts'));
     writeFileSync(
       join(copy, 'grader', 'seeded.ts'),
-      "import { UsageError } from '../bin/usage-error.ts';\n",
+      "import { UsageError } from '../platform/usage-error.ts';\n",
     );
     expect(findWrongImports(copy)).toEqual([
       {
         from: 'grader/seeded.ts',
-        to: 'bin/usage-error.ts',
+        to: 'platform/usage-error.ts',
         rule: 'the grader imports neither cluster nor bin',
       },
     ]);

@@ -4,8 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
-import { lineToEdit } from '../bin/learner/definition-line.ts';
-import { parseProgress } from '../bin/learner/progress/progress-format.ts';
 import { CourseClass } from '../classroom/class.ts';
 import { readCatalog } from '../exercises/catalog.ts';
 import { renamedGroups } from '../exercises/renamed-groups.ts';
@@ -13,6 +11,8 @@ import { courseRoot, openGrader } from '../grader/index.ts';
 import { parseResultRecord } from '../grader/verdict/record.ts';
 import { listGroupPoints } from '../grader/verdict/rules/group-points.ts';
 import { pointsBefore } from '../grader/verdict/rules/points-before.ts';
+import { lineToEdit } from '../learner/definition-line.ts';
+import { parseProgress } from '../learner/progress/progress-format.ts';
 
 const catalog = readCatalog(courseRoot);
 const findExercise = (id: string) => catalog.find((exercise) => exercise.id === id)!;

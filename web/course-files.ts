@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { originalLanguage } from '../exercises/language.ts';
 import { listLanguages } from '../exercises/translations.ts';
+import { originalLanguage } from '../text/language.ts';
 
 /** What the screens read, by folder. */
 const texts: Readonly<Record<string, RegExp>> = {

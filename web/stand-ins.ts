@@ -5,7 +5,7 @@ import type { Plugin } from 'esbuild';
 
 /** Files of the course that need a computer, and what takes their place. */
 const files: Readonly<Record<string, string>> = {
-  'bin/learner/disk/lock.ts': 'web/node/lock.ts',
+  'learner/disk/lock.ts': 'web/node/lock.ts',
   'bin/tui/terminal/last-will.ts': 'web/node/last-will.ts',
   'cluster/goals/playing/load-rules.ts': 'web/node/absent.cjs',
   'cluster/supervisor/core-code.ts': 'web/scenes/core-code.ts',

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { smallWorkspace, temporaryFolder } from '../learner/testing/temporary-course.ts';
+import { smallWorkspace, temporaryFolder } from '../../learner/testing/temporary-course.ts';
 import { course } from '../testing/course-process.ts';
 import { savePage } from './built-page.ts';
 import { builtWords } from './wording.ts';

@@ -1,4 +1,4 @@
-import { warmUp } from '../content/components.ts';
+import { warmUp } from '../../content/components.ts';
 import {
   clusterItems,
   type ExerciseItem,
@@ -8,8 +8,8 @@ import {
   type Outline,
   type OutlineItem,
   wayThrough,
-} from '../content/outline.ts';
-import type { Progress } from '../learner/progress/progress-state.ts';
+} from '../../learner/outline/outline.ts';
+import type { Progress } from '../../learner/progress/progress-state.ts';
 
 /** The ends that a learner can reach: of the core path, and of the whole course. */
 export type End = 'short-way' | 'course';

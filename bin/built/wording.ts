@@ -1,5 +1,5 @@
-import { countNoun } from '../../exercises/words.ts';
-import { sum } from '../sum.ts';
+import { sum } from '../../platform/sum.ts';
+import { countNoun } from '../../text/words.ts';
 import type { FileFigures } from './built.ts';
 
 /** What the screen, the Markdown page and the commands say about what was built. */

@@ -2,19 +2,19 @@ import { storyId } from '../../cluster/index.ts';
 import type { Exercise } from '../../exercises/catalog.ts';
 import { readGuide } from '../../exercises/guide.ts';
 import { type ResultRecord, simulationParts } from '../../grader/index.ts';
-import { findDueEnd } from '../built/built.ts';
-import { builtWords } from '../built/wording.ts';
-import { announceMilestone } from '../content/milestones.ts';
-import { nextItem } from '../content/outline.ts';
-import { lastVerdict } from '../learner/progress/verdicts.ts';
-import type { LearnerSession } from '../learner-session.ts';
+import { announceMilestone } from '../../learner/outline/milestones.ts';
+import { nextItem } from '../../learner/outline/outline.ts';
 import {
   assignmentLines,
   isReadyToHandIn,
   scoreAssignment,
   scoreText,
-} from '../plan/assignment-standing.ts';
-import { words } from '../plan/wording.ts';
+} from '../../learner/plan/assignment-standing.ts';
+import { words } from '../../learner/plan/wording.ts';
+import { lastVerdict } from '../../learner/progress/verdicts.ts';
+import type { LearnerSession } from '../../learner/session.ts';
+import { findDueEnd } from '../built/built.ts';
+import { builtWords } from '../built/wording.ts';
 import { aimCommands } from './cluster/cluster-here.ts';
 
 /** The commands that follow a pass: to see the file at work, its guide and, after the last pass of a way, its end. Else empty. */

@@ -1,6 +1,6 @@
 import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
-import { countNoun } from '../../exercises/words.ts';
 import { courseRoot, mutateAccepted, mutateExercise, scoreMark } from '../../grader/index.ts';
+import { countNoun } from '../../text/words.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { needsClone } from './needs-clone.ts';

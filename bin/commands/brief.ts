@@ -1,14 +1,14 @@
+import { withNotice } from '../../content/typeset/notice.ts';
+import { parseMarkdown } from '../../content/typeset/parse.ts';
+import { printedSetting } from '../../content/typeset/setting.ts';
+import { typesetAll } from '../../content/typeset/typeset.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { readTextFile } from '../../exercises/translations.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { printLines } from '../../text/print-lines.ts';
 import { languageHere, loadWording } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { pageStyle, printPainted } from '../terminal.ts';
-import { withNotice } from '../text/markdown/notice.ts';
-import { parseMarkdown } from '../text/markdown/parse.ts';
-import { printedSetting } from '../text/markdown/setting.ts';
-import { typesetAll } from '../text/markdown/typeset.ts';
-import { printLines } from '../text/print-lines.ts';
 
 /** Prints what an exercise asks for, for pagers and pipes. Throws UsageError. */
 export async function brief(name: string): Promise<void> {

@@ -4,12 +4,12 @@ import { finaleId, readGoals } from '../../cluster/index.ts';
 import { listGuided } from '../../exercises/guide.ts';
 import { listLanguages } from '../../exercises/translations.ts';
 import { courseRoot, kitTypes } from '../../grader/index.ts';
+import { courseOutline } from '../../learner/outline/course-outline.ts';
+import { itemsOf } from '../../learner/outline/outline.ts';
+import { UsageError } from '../../platform/usage-error.ts';
 import { candidates } from '../completion/candidates.ts';
 import { completionScript, type Shell, shells } from '../completion/scripts.ts';
-import { courseOutline } from '../content/course-outline.ts';
-import { itemsOf } from '../content/outline.ts';
 import { readKitTypes } from '../kit-types/read-kit-types.ts';
-import { UsageError } from '../usage-error.ts';
 
 /** Prints a shell's completion script; with `--words`, which the scripts use, what fits at the end of a line. */
 export async function completion(

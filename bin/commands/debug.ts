@@ -8,15 +8,15 @@ import {
   type ResultRecord,
   type TestResult,
 } from '../../grader/index.ts';
+import { chooseFailing, chooseTest } from '../../learner/grading/choose-test.ts';
+import { findCurrentExercise, type LearnerSession, openSession } from '../../learner/session.ts';
+import { UsageError } from '../../platform/usage-error.ts';
 import { chooseLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
-import { chooseFailing, chooseTest } from '../grading/choose-test.ts';
-import { gradeExercise } from '../grading/grade-exercise.ts';
-import { findCurrentExercise, type LearnerSession, openSession } from '../learner-session.ts';
 import { printPainted, printText } from '../terminal.ts';
-import { UsageError } from '../usage-error.ts';
 import { orPortTaken, tellHowToConnect } from './debugger-words.ts';
+import { gradeExercise } from './grade-exercise.ts';
 import { recordText } from './record-text.ts';
 
 interface DebugOptions {

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { readCatalog, secretFiles } from '../../exercises/catalog.ts';
-import { isWindows } from '../../exercises/windows.ts';
 import {
   courseRoot,
   courseVersion,
@@ -12,15 +11,16 @@ import {
   type ResultRecord,
   sandboxReport,
 } from '../../grader/index.ts';
-import { commandForRights, findUnwritable } from '../learner/disk/rights.ts';
-import { chooseEditor } from '../learner/editor.ts';
-import { restoreEditor } from '../learner/npm-editor.ts';
-import { findWorkspace, statePath } from '../learner/workspace.ts';
+import { commandForRights, findUnwritable } from '../../learner/disk/rights.ts';
+import { chooseEditor } from '../../learner/editor.ts';
+import { restoreEditor } from '../../learner/npm-editor.ts';
+import { findWorkspace, statePath } from '../../learner/workspace.ts';
+import { UsageError } from '../../platform/usage-error.ts';
+import { clusterFinding, windowsAdvice } from '../../platform/windows/advice.ts';
+import { isWindows } from '../../platform/windows/windows.ts';
 import { tellMachineTrouble } from '../machine-trouble.ts';
 import { printJson, printText, terminalFacts } from '../terminal.ts';
 import { findUnsupported } from '../unsupported.ts';
-import { UsageError } from '../usage-error.ts';
-import { clusterFinding, windowsAdvice } from '../windows/advice.ts';
 import { missingKubectl } from './cluster/kubectl-here.ts';
 import { adviseInstall } from './cluster/lesson-tools.ts';
 import { podsFinding, servicesFinding } from './doctor-cluster.ts';

@@ -1,11 +1,11 @@
 import type { Exercise } from '../../exercises/catalog.ts';
 import { type Grader, linesReport, stepsOf } from '../../grader/index.ts';
+import { watchFile } from '../../learner/grading/watch-file.ts';
+import type { LearnerSession } from '../../learner/session.ts';
+import { learnerFile } from '../../learner/workspace.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
-import { gradeExercise, typeCheckBeside, withTypeErrors } from '../grading/grade-exercise.ts';
-import { watchFile } from '../grading/watch-file.ts';
-import { learnerFile } from '../learner/workspace.ts';
-import type { LearnerSession } from '../learner-session.ts';
 import { printText } from '../terminal.ts';
+import { gradeExercise, typeCheckBeside, withTypeErrors } from './grade-exercise.ts';
 import { waitForInterrupt } from './grade-watch.ts';
 
 /** For editors: grades whichever file is saved, and tells its failures at their lines. */

@@ -1,14 +1,14 @@
 import type { Exercise } from '../../exercises/catalog.ts';
 import { type Grader, type ResultRecord, resultsJson } from '../../grader/index.ts';
+import { watchGrading } from '../../learner/grading/watch-grading.ts';
+import type { LearnerSession } from '../../learner/session.ts';
+import { learnerFile } from '../../learner/workspace.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
-import { gradeExercise, typeCheck, withTypeErrors } from '../grading/grade-exercise.ts';
-import { watchGrading } from '../grading/watch-grading.ts';
 import { hangUp } from '../hang-up.ts';
 import { isInBackground } from '../job-control.ts';
-import { learnerFile } from '../learner/workspace.ts';
-import type { LearnerSession } from '../learner-session.ts';
 import { printData, printPainted } from '../terminal.ts';
 import { afterPassText, assignmentText } from './after-pass.ts';
+import { gradeExercise, typeCheck, withTypeErrors } from './grade-exercise.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
 import { applyView, earlyText, recordText, verdictPaint } from './record-text.ts';
 

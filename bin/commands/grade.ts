@@ -7,14 +7,14 @@ import {
   type ResultRecord,
   typeErrorText,
 } from '../../grader/index.ts';
+import { findCurrentExercise, type LearnerSession, openSession } from '../../learner/session.ts';
+import { UsageError } from '../../platform/usage-error.ts';
 import { chooseLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
-import { gradeExercise, typeCheckBeside, withTypeErrors } from '../grading/grade-exercise.ts';
-import { findCurrentExercise, type LearnerSession, openSession } from '../learner-session.ts';
 import { printPainted, printText } from '../terminal.ts';
-import { UsageError } from '../usage-error.ts';
 import { afterPassText, assignmentText } from './after-pass.ts';
+import { gradeExercise, typeCheckBeside, withTypeErrors } from './grade-exercise.ts';
 import { tellLinesOnSaves } from './grade-lines.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
 import { gradeOnSaves } from './grade-watch.ts';

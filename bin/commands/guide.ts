@@ -2,9 +2,9 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { listGuided, readGuide } from '../../exercises/guide.ts';
 import { readTextFile } from '../../exercises/translations.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { UsageError } from '../../platform/usage-error.ts';
 import { languageHere } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
-import { UsageError } from '../usage-error.ts';
 import { printMarkdown } from './brief.ts';
 
 /** Prints an exercise's guide. It asks for no pass, so that a teacher can read it without a workspace. Throws UsageError. */

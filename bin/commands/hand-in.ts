@@ -9,19 +9,19 @@ import {
   type ResultRecord,
   readAssignment,
 } from '../../grader/index.ts';
+import { isUntouched } from '../../learner/given-stub.ts';
+import { findImports } from '../../learner/hand-in/find-imports.ts';
+import { describeHandIn, type HandInPart } from '../../learner/hand-in/hand-in-text.ts';
+import { makeZip } from '../../learner/hand-in/make-zip.ts';
+import { findSignature } from '../../learner/hand-in/signature.ts';
+import { usualAssignment } from '../../learner/plan/follow-assignment.ts';
+import { type LearnerSession, openSession } from '../../learner/session.ts';
+import { learnerFile, type Workspace } from '../../learner/workspace.ts';
+import { UsageError } from '../../platform/usage-error.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
-import { gradeExercise } from '../grading/grade-exercise.ts';
-import { isUntouched } from '../learner/given-stub.ts';
-import { findImports } from '../learner/hand-in/find-imports.ts';
-import { describeHandIn, type HandInPart } from '../learner/hand-in/hand-in-text.ts';
-import { makeZip } from '../learner/hand-in/make-zip.ts';
-import { findSignature } from '../learner/hand-in/signature.ts';
-import { learnerFile, type Workspace } from '../learner/workspace.ts';
-import { type LearnerSession, openSession } from '../learner-session.ts';
-import { usualAssignment } from '../plan/follow-assignment.ts';
 import { printText } from '../terminal.ts';
-import { UsageError } from '../usage-error.ts';
 import { readAssignmentFile } from './class/class-files.ts';
+import { gradeExercise } from './grade-exercise.ts';
 
 interface HandInOptions {
   readonly assignment?: string;

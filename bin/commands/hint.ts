@@ -1,22 +1,22 @@
+import { withNotice } from '../../content/typeset/notice.ts';
+import { parseMarkdown } from '../../content/typeset/parse.ts';
+import { printedSetting } from '../../content/typeset/setting.ts';
+import { typesetAll } from '../../content/typeset/typeset.ts';
+import type { Wording } from '../../content/wording.ts';
 import type { Exercise } from '../../exercises/catalog.ts';
 import { type HintLadder, readHints } from '../../exercises/hints.ts';
 import { resolveGroup } from '../../exercises/renamed-groups.ts';
 import { readTextFile } from '../../exercises/translations.ts';
 import { groupPassed } from '../../grader/index.ts';
+import { exerciseProgress, revealHint } from '../../learner/progress/progress-state.ts';
+import { lastVerdict } from '../../learner/progress/verdicts.ts';
+import { type LearnerSession, openSession } from '../../learner/session.ts';
+import { UsageError } from '../../platform/usage-error.ts';
+import { line, separatePieces } from '../../text/line.ts';
+import { printLines } from '../../text/print-lines.ts';
 import { languageHere, loadWording } from '../choose-language.ts';
-import type { Wording } from '../content/wording.ts';
 import { findExercise } from '../find-exercise.ts';
-import { exerciseProgress, revealHint } from '../learner/progress/progress-state.ts';
-import { lastVerdict } from '../learner/progress/verdicts.ts';
-import { type LearnerSession, openSession } from '../learner-session.ts';
 import { pageStyle, printPainted } from '../terminal.ts';
-import { line, separatePieces } from '../text/line.ts';
-import { withNotice } from '../text/markdown/notice.ts';
-import { parseMarkdown } from '../text/markdown/parse.ts';
-import { printedSetting } from '../text/markdown/setting.ts';
-import { typesetAll } from '../text/markdown/typeset.ts';
-import { printLines } from '../text/print-lines.ts';
-import { UsageError } from '../usage-error.ts';
 
 interface HintOptions {
   readonly group?: string;

@@ -1,10 +1,10 @@
 import { relative, resolve } from 'node:path';
 import { readCatalog } from '../../exercises/catalog.ts';
-import { countNoun } from '../../exercises/words.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { createWorkspace } from '../learner/create-workspace.ts';
-import { defaultWorkspace } from '../learner/workspace.ts';
-import { courseContents } from '../learner-session.ts';
+import { createWorkspace } from '../../learner/create-workspace.ts';
+import { courseContents } from '../../learner/session.ts';
+import { defaultWorkspace } from '../../learner/workspace.ts';
+import { countNoun } from '../../text/words.ts';
 import { printText } from '../terminal.ts';
 
 /** Makes the workspace, or completes one; never overwrites. */

@@ -2,8 +2,8 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { readWording } from '../../content/read-wording.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { readWording } from '../content/read-wording.ts';
 import { courseHere } from '../testing/course-here.ts';
 import { course } from '../testing/course-process.ts';
 

@@ -1,14 +1,14 @@
+import { readWording } from '../../content/read-wording.ts';
 import { listLanguages } from '../../exercises/translations.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { setLanguage } from '../../learner/progress/progress-state.ts';
+import { openSession } from '../../learner/session.ts';
 import {
   chooseLanguage,
   findLanguage,
   type LanguageChoice,
   readLanguageSetting,
 } from '../choose-language.ts';
-import { readWording } from '../content/read-wording.ts';
-import { setLanguage } from '../learner/progress/progress-state.ts';
-import { openSession } from '../learner-session.ts';
 import { findScriptTrouble } from '../locale.ts';
 import { printText } from '../terminal.ts';
 

@@ -1,6 +1,6 @@
 import { ansiPaint, courseRoot, plainPaint } from '../../grader/index.ts';
-import { languageHere } from '../choose-language.ts';
-import { courseOutline } from '../content/course-outline.ts';
+import { showsAll } from '../../learner/outline/active-path.ts';
+import { courseOutline } from '../../learner/outline/course-outline.ts';
 import {
   isDone,
   listLeft,
@@ -8,14 +8,18 @@ import {
   nextItem,
   type Outline,
   type OutlineItem,
-} from '../content/outline.ts';
-import { showsAll } from '../content/way-at-hand.ts';
-import { openProgress } from '../learner/progress/progress.ts';
-import { exerciseProgress, noProgress, type Progress } from '../learner/progress/progress-state.ts';
-import { lastVerdict } from '../learner/progress/verdicts.ts';
-import { tryFindWorkspace } from '../learner/workspace.ts';
-import { scoreAssignment, type VerdictOf } from '../plan/assignment-standing.ts';
-import { followAssignment } from '../plan/follow-assignment.ts';
+} from '../../learner/outline/outline.ts';
+import { scoreAssignment, type VerdictOf } from '../../learner/plan/assignment-standing.ts';
+import { followAssignment } from '../../learner/plan/follow-assignment.ts';
+import { openProgress } from '../../learner/progress/progress.ts';
+import {
+  exerciseProgress,
+  noProgress,
+  type Progress,
+} from '../../learner/progress/progress-state.ts';
+import { lastVerdict } from '../../learner/progress/verdicts.ts';
+import { tryFindWorkspace } from '../../learner/workspace.ts';
+import { languageHere } from '../choose-language.ts';
 import { printJson, printPainted, wantsColor } from '../terminal.ts';
 import { outlineText } from './outline-text.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { plainPaint } from '../../grader/index.ts';
-import { markLessonRead } from '../learner/progress/progress-state.ts';
+import { markLessonRead } from '../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../tui/fixture/outline.ts';
 import { passAll, stars } from '../tui/fixture/passes.ts';
 import { begunProgress } from '../tui/fixture/ports.ts';

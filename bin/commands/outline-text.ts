@@ -1,7 +1,6 @@
 import { makeVisible, type Paint } from '../../grader/index.ts';
-import { findDueEnd } from '../built/built.ts';
-import { builtWords } from '../built/wording.ts';
-import { listMilestones } from '../content/milestones.ts';
+import { wayText } from '../../learner/outline/active-path.ts';
+import { listMilestones } from '../../learner/outline/milestones.ts';
 import {
   isDone,
   maxPoints,
@@ -9,18 +8,19 @@ import {
   type Outline,
   type OutlineItem,
   shortWay,
-} from '../content/outline.ts';
-import { wayText } from '../content/way-at-hand.ts';
-import { exerciseProgress, type Progress } from '../learner/progress/progress-state.ts';
+} from '../../learner/outline/outline.ts';
 import {
   assignmentLines,
   scoreAssignment,
   scoreText,
   type VerdictOf,
-} from '../plan/assignment-standing.ts';
-import { words } from '../plan/wording.ts';
-import { cutLine } from '../text/fill.ts';
-import { plainText, span } from '../text/line.ts';
+} from '../../learner/plan/assignment-standing.ts';
+import { words } from '../../learner/plan/wording.ts';
+import { exerciseProgress, type Progress } from '../../learner/progress/progress-state.ts';
+import { cutLine } from '../../text/fill.ts';
+import { plainText, span } from '../../text/line.ts';
+import { findDueEnd } from '../built/built.ts';
+import { builtWords } from '../built/wording.ts';
 
 /** The whole course by components, or only the core path in its own order: what is done, what is next, how long the rest takes. */
 export function outlineText(

@@ -1,11 +1,11 @@
 import { storyId } from '../../cluster/index.ts';
 import type { Exercise } from '../../exercises/catalog.ts';
 import { courseVersion, simulationParts } from '../../grader/index.ts';
+import { openProgress } from '../../learner/progress/progress.ts';
+import { hasPassed } from '../../learner/progress/progress-state.ts';
+import { findWorkspace, tryFindWorkspace } from '../../learner/workspace.ts';
+import { UsageError } from '../../platform/usage-error.ts';
 import { findExercise } from '../find-exercise.ts';
-import { openProgress } from '../learner/progress/progress.ts';
-import { hasPassed } from '../learner/progress/progress-state.ts';
-import { findWorkspace, tryFindWorkspace } from '../learner/workspace.ts';
-import { UsageError } from '../usage-error.ts';
 
 /** How a learner says whose parts are to play. */
 export interface OwnPartsOptions {

@@ -1,6 +1,6 @@
 import { PartMissing } from '../../grader/index.ts';
+import { UsageError } from '../../platform/usage-error.ts';
 import { pageStyle, printData, printPainted, printText, terminalFacts } from '../terminal.ts';
-import { UsageError } from '../usage-error.ts';
 import {
   type Played,
   type SimulationFacts,

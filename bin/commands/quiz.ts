@@ -1,25 +1,25 @@
 import { createInterface } from 'node:readline/promises';
-import { courseRoot } from '../../grader/index.ts';
-import { languageHere } from '../choose-language.ts';
-import { findLesson } from '../content/find-lesson.ts';
-import { readGlossary } from '../content/glossary.ts';
-import { type Lesson, type Question, questionsOf } from '../content/lesson.ts';
-import { readLessonHeads } from '../content/lesson-heads.ts';
-import { readLesson } from '../content/lessons.ts';
+import { findLesson } from '../../content/find-lesson.ts';
+import { readGlossary } from '../../content/glossary.ts';
+import { type Lesson, type Question, questionsOf } from '../../content/lesson.ts';
+import { readLessonHeads } from '../../content/lesson-heads.ts';
+import { readLesson } from '../../content/lessons.ts';
 import {
   answerText,
   letterOf,
   questionText,
   quizAnswersText,
   quizText,
-} from '../content/text/quiz-text.ts';
-import type { ProgressFile } from '../learner/progress/progress.ts';
-import { answerQuestion } from '../learner/progress/progress-state.ts';
-import { openSession } from '../learner-session.ts';
+} from '../../content/print/quiz-text.ts';
+import { courseRoot } from '../../grader/index.ts';
+import type { ProgressFile } from '../../learner/progress/progress.ts';
+import { answerQuestion } from '../../learner/progress/progress-state.ts';
+import { openSession } from '../../learner/session.ts';
+import { UsageError } from '../../platform/usage-error.ts';
+import type { PageStyle } from '../../text/print-lines.ts';
+import { languageHere } from '../choose-language.ts';
 import { handleSuspend } from '../suspend-prompt.ts';
 import { pageStyle, printPainted, printText } from '../terminal.ts';
-import type { PageStyle } from '../text/print-lines.ts';
-import { UsageError } from '../usage-error.ts';
 
 interface QuizOptions {
   readonly answers?: boolean;

@@ -1,12 +1,12 @@
 import { readGoals } from '../../cluster/index.ts';
+import { findLesson } from '../../content/find-lesson.ts';
+import { readGlossary } from '../../content/glossary.ts';
+import { readLessonHeads } from '../../content/lesson-heads.ts';
+import { readLesson } from '../../content/lessons.ts';
+import { lessonText } from '../../content/print/lesson-text.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { formatCd } from '../../learner/command-folder.ts';
 import { languageHere } from '../choose-language.ts';
-import { findLesson } from '../content/find-lesson.ts';
-import { readGlossary } from '../content/glossary.ts';
-import { readLessonHeads } from '../content/lesson-heads.ts';
-import { readLesson } from '../content/lessons.ts';
-import { lessonText } from '../content/text/lesson-text.ts';
-import { formatCd } from '../learner/command-folder.ts';
 import { pageStyle, printPainted } from '../terminal.ts';
 
 /** Prints a lesson as text, for pagers and pipes. */

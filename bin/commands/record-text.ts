@@ -13,11 +13,11 @@ import {
   textReport,
   translateRules,
 } from '../../grader/index.ts';
+import { type Progress, workedSteps } from '../../learner/progress/progress-state.ts';
+import { line, plainText } from '../../text/line.ts';
+import { wrapLine } from '../../text/wrap.ts';
 import { chooseLanguage } from '../choose-language.ts';
-import { type Progress, workedSteps } from '../learner/progress/progress-state.ts';
 import { wantsColor } from '../terminal.ts';
-import { line, plainText } from '../text/line.ts';
-import { wrapLine } from '../text/wrap.ts';
 import type { GradeCommandOptions } from './grade-options.ts';
 
 /** How verdicts are colored on standard output. */

@@ -1,8 +1,8 @@
+import { resetExercise } from '../../learner/backups/backups.ts';
+import { openSession } from '../../learner/session.ts';
+import { UsageError } from '../../platform/usage-error.ts';
 import { findExercise } from '../find-exercise.ts';
-import { resetExercise } from '../learner/backups/backups.ts';
-import { openSession } from '../learner-session.ts';
 import { printText } from '../terminal.ts';
-import { UsageError } from '../usage-error.ts';
 import { confirm } from './confirm.ts';
 
 interface ResetOptions {

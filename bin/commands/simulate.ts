@@ -6,9 +6,9 @@ import {
   openSimulation,
   type Simulator,
 } from '../../grader/index.ts';
+import { UsageError } from '../../platform/usage-error.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
-import { UsageError } from '../usage-error.ts';
 import { chooseOwnParts, type OwnParts, type OwnPartsOptions } from './own-parts.ts';
 import { printSimulation, tellMissingPart } from './print-simulation.ts';
 import type { Played } from './simulation-text.ts';

@@ -1,10 +1,10 @@
-import { listNames } from '../../exercises/words.ts';
 import type { Moment } from '../../grader/index.ts';
-import { type Line, line, plainText } from '../text/line.ts';
-import { numberLines } from '../text/number-lines.ts';
-import { pictureLines } from '../text/picture-lines.ts';
-import { type PageStyle, printLines } from '../text/print-lines.ts';
-import { wrapLine } from '../text/wrap.ts';
+import { type Line, line, plainText } from '../../text/line.ts';
+import { numberLines } from '../../text/number-lines.ts';
+import { type PageStyle, printLines } from '../../text/print-lines.ts';
+import { listNames } from '../../text/words.ts';
+import { wrapLine } from '../../text/wrap.ts';
+import { pictureLines } from '../pictures/picture-lines.ts';
 
 /** One moment as it was played: after which step, and what the reader did, if that led to it. */
 export interface Played {

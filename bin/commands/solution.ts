@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, secretFiles } from '../../exercises/catalog.ts';
+import { hasPassed, markSolutionSeen } from '../../learner/progress/progress-state.ts';
+import { openSession } from '../../learner/session.ts';
+import { UsageError } from '../../platform/usage-error.ts';
 import { findExercise } from '../find-exercise.ts';
-import { hasPassed, markSolutionSeen } from '../learner/progress/progress-state.ts';
-import { openSession } from '../learner-session.ts';
-import { UsageError } from '../usage-error.ts';
 
 interface SolutionOptions {
   readonly unlock?: boolean;

@@ -1,13 +1,13 @@
 import { openGrader, type ResultRecord, textReport } from '../../grader/index.ts';
+import { type Trace, traceTest } from '../../learner/grading/trace-test.ts';
+import { openSession } from '../../learner/session.ts';
+import { UsageError } from '../../platform/usage-error.ts';
+import { indentLines, type Line, line } from '../../text/line.ts';
+import { numberLines } from '../../text/number-lines.ts';
+import { printLines } from '../../text/print-lines.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
-import { type Trace, traceTest } from '../grading/trace-test.ts';
-import { openSession } from '../learner-session.ts';
 import { printData, printPainted, printText, terminalFacts, wantsColor } from '../terminal.ts';
-import { indentLines, type Line, line } from '../text/line.ts';
-import { numberLines } from '../text/number-lines.ts';
-import { printLines } from '../text/print-lines.ts';
-import { UsageError } from '../usage-error.ts';
 
 interface TraceOptions {
   readonly test?: string;

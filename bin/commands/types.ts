@@ -3,15 +3,15 @@ import { join } from 'node:path';
 import { closest } from 'fastest-levenshtein';
 import { type Exercise, publicFiles, readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot, kitTypes } from '../../grader/index.ts';
+import { findCurrentExercise, openSession } from '../../learner/session.ts';
+import { UsageError } from '../../platform/usage-error.ts';
+import { type Line, line } from '../../text/line.ts';
+import { printLines } from '../../text/print-lines.ts';
 import { findExercise } from '../find-exercise.ts';
 import { type KitType, type KitTypes, listKitImports, searchKit } from '../kit-types/kit-type.ts';
 import { readKitTypes } from '../kit-types/read-kit-types.ts';
 import { declarationLines, listLines } from '../kit-types/type-lines.ts';
-import { findCurrentExercise, openSession } from '../learner-session.ts';
 import { pageStyle, printJson, printPainted } from '../terminal.ts';
-import { type Line, line } from '../text/line.ts';
-import { printLines } from '../text/print-lines.ts';
-import { UsageError } from '../usage-error.ts';
 
 interface TypesOptions {
   readonly json?: boolean;

@@ -1,7 +1,7 @@
-import { redo, undo as undoReset } from '../learner/backups/backups.ts';
-import { openSession } from '../learner-session.ts';
+import { redo, undo as undoReset } from '../../learner/backups/backups.ts';
+import { openSession } from '../../learner/session.ts';
+import { UsageError } from '../../platform/usage-error.ts';
 import { printText } from '../terminal.ts';
-import { UsageError } from '../usage-error.ts';
 
 interface UndoOptions {
   readonly redo?: boolean;

@@ -1,14 +1,14 @@
 import { courseRoot, courseVersion } from '../../grader/index.ts';
-import { courseOutline } from '../content/course-outline.ts';
-import type { LineRange } from '../learner/update/three-way-merge.ts';
-import type { UpdateStep } from '../learner/update/update-plan.ts';
+import { courseOutline } from '../../learner/outline/course-outline.ts';
+import { courseContents } from '../../learner/session.ts';
+import type { LineRange } from '../../learner/update/three-way-merge.ts';
+import type { UpdateStep } from '../../learner/update/update-plan.ts';
 import {
   type ExerciseUpdate,
   planUpdate,
   updateWorkspace,
-} from '../learner/update/update-workspace.ts';
-import { findWorkspace } from '../learner/workspace.ts';
-import { courseContents } from '../learner-session.ts';
+} from '../../learner/update/update-workspace.ts';
+import { findWorkspace } from '../../learner/workspace.ts';
 import { printText } from '../terminal.ts';
 
 interface UpdateOptions {

@@ -4,7 +4,7 @@ import * as values from 'course/kit';
 import { expect, it } from 'vitest';
 import { publicFiles, readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot, kitTypes } from '../../grader/index.ts';
-import { lineWidth } from '../text/line.ts';
+import { lineWidth } from '../../text/line.ts';
 import { listKitImports, searchKit } from './kit-type.ts';
 import { readKitTypes } from './read-kit-types.ts';
 import { declarationLines } from './type-lines.ts';

@@ -1,6 +1,6 @@
-import { cutAtWord, fillLine } from '../text/fill.ts';
-import { indentLines, type Line, span } from '../text/line.ts';
-import { wrapLine } from '../text/wrap.ts';
+import { cutAtWord, fillLine } from '../../text/fill.ts';
+import { indentLines, type Line, span } from '../../text/line.ts';
+import { wrapLine } from '../../text/wrap.ts';
 import type { KitType } from './kit-type.ts';
 
 /** A comment with its indentation, or a line of code. */

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
+import { clusterPort } from '../../learner/editor-launch.ts';
 import type { EndWith } from '../exit-code.ts';
-import { clusterPort } from '../learner/editor-launch.ts';
 import { clusterGroups, groups } from './help-groups.ts';
 import { workspace } from './options.ts';
 import { collect, nodes, positive, wholeNumber } from './read-values.ts';

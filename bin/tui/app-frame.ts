@@ -1,5 +1,5 @@
-import { cutAtWord, fillLine, headerLine } from '../text/fill.ts';
-import { type Line, lineWidth, span } from '../text/line.ts';
+import { cutAtWord, fillLine, headerLine } from '../../text/fill.ts';
+import { type Line, lineWidth, span } from '../../text/line.ts';
 import {
   type AppState,
   activeScreen,

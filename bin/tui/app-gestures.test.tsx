@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { widthOf } from '../text/width.ts';
+import { widthOf } from '../../text/width.ts';
 import { frontScreen } from './app-state.ts';
 import { fixtureCluster } from './fixture/cluster.ts';
 import { begunProgress } from './fixture/ports.ts';

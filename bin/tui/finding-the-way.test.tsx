@@ -1,9 +1,9 @@
 import { afterEach, expect, it } from 'vitest';
-import { parseGlossary } from '../content/glossary.ts';
-import { readBlocks } from '../content/markdown/read-blocks.ts';
-import { titleOf } from '../content/outline.ts';
-import { nextFromPlace } from '../content/way-at-hand.ts';
-import { markLessonRead, noProgress, setPlace } from '../learner/progress/progress-state.ts';
+import { parseGlossary } from '../../content/glossary.ts';
+import { readBlocks } from '../../content/markdown/read-blocks.ts';
+import { nextFromPlace } from '../../learner/outline/active-path.ts';
+import { titleOf } from '../../learner/outline/outline.ts';
+import { markLessonRead, noProgress, setPlace } from '../../learner/progress/progress-state.ts';
 import { frontScreen } from './app-state.ts';
 import { fixtureContent } from './fixture/course.ts';
 import { fixtureOutline } from './fixture/outline.ts';

@@ -2,13 +2,13 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { type LessonSize, measureLesson, minutesToRead } from '../../content/lesson-size.ts';
 import type { Exercise } from '../../exercises/catalog.ts';
 import { minutesFor } from '../../grader/author/effort.ts';
 import { courseRoot, type Grader, openGrader, type ResultRecord } from '../../grader/index.ts';
+import { courseOutline } from '../../learner/outline/course-outline.ts';
 import { contentPort } from '../commands/launch/content-port.ts';
 import { simulatorPort } from '../commands/launch/simulator-port.ts';
-import { courseOutline } from '../content/course-outline.ts';
-import { type LessonSize, measureLesson, minutesToRead } from '../content/lesson-size.ts';
 import { findExercise } from '../find-exercise.ts';
 import { expectGolden } from './testing/golden.ts';
 import { type Play, play, small } from './testing/play.tsx';

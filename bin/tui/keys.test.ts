@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { lineWidth, plainText } from '../text/line.ts';
+import { lineWidth, plainText } from '../../text/line.ts';
 import type { KeyTable } from './input/key.ts';
 import { blockReason, footerLine, keysAsMarkdown } from './input/key-help.ts';
 import { keyTables } from './keys.ts';

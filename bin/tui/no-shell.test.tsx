@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
-import { plainText } from '../text/line.ts';
-import { typeset } from '../text/markdown/typeset.ts';
+import { typeset } from '../../content/typeset/typeset.ts';
+import { plainText } from '../../text/line.ts';
 import { begunProgress } from './fixture/ports.ts';
 import { type Play, play } from './testing/play.tsx';
 

@@ -11,6 +11,8 @@ import type {
   ObjectView,
   SceneEvent,
 } from '../../cluster/index.ts';
+import type { Lesson, Block as LessonBlock, Question } from '../../content/lesson.ts';
+import type { Wording } from '../../content/wording.ts';
 import type { Guide } from '../../exercises/guide.ts';
 import type {
   Difference,
@@ -20,17 +22,15 @@ import type {
   Moment as SimulationMoment,
   TestResult,
 } from '../../grader/index.ts';
-import type { Figures } from '../built/built.ts';
-import type { Lesson, Block as LessonBlock, Question } from '../content/lesson.ts';
-import type { ExerciseItem, Outline, OutlineItem } from '../content/outline.ts';
-import type { Wording } from '../content/wording.ts';
-import type { KitTypes } from '../kit-types/kit-type.ts';
+import type { ExerciseItem, Outline, OutlineItem } from '../../learner/outline/outline.ts';
 import type {
   LessonProgress,
   Place,
   Position,
   Progress,
-} from '../learner/progress/progress-state.ts';
+} from '../../learner/progress/progress-state.ts';
+import type { Figures } from '../built/built.ts';
+import type { KitTypes } from '../kit-types/kit-type.ts';
 
 /** The words that the screens share with the rest of the course. */
 export type {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { line, span } from '../text/line.ts';
+import { line, span } from '../../text/line.ts';
 import { paintLine } from './text/paint.ts';
 import { themeFor, themeNames } from './theme.ts';
 

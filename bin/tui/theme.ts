@@ -1,5 +1,5 @@
+import type { Meaning } from '../../text/meaning.ts';
 import { knowsOnlyAscii } from '../terminal.ts';
-import type { Meaning } from '../text/meaning.ts';
 
 /** A color: its place in the 256-color palette, and the one of the 16 basic colors that comes closest. */
 type Color = readonly [palette: number, basic: number];

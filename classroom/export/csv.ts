@@ -1,5 +1,5 @@
 import { stringify } from 'csv-stringify/sync';
-import { makeVisible } from '../../grader/verdict/visible.ts';
+import { makeVisible } from '../../text/visible.ts';
 
 /** A cell of Excel holds 32,767 characters. */
 const longest = 30_000;

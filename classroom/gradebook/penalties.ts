@@ -1,5 +1,5 @@
-import { countNoun, listNames } from '../../exercises/words.ts';
 import { groupBy } from '../../platform/group-by.ts';
+import { countNoun, listNames } from '../../text/words.ts';
 import { dueFor } from '../assignment/late.ts';
 import { tellMoment } from '../assignment/tell-moment.ts';
 import { type Cell, isDecided, takesPenalty } from './cell.ts';

@@ -1,5 +1,5 @@
-import { countNoun } from '../../exercises/words.ts';
-import { type Markup, markup } from '../../grader/report/markup.ts';
+import { type Markup, markup } from '../../text/markup.ts';
+import { countNoun } from '../../text/words.ts';
 import { tellMoment } from '../assignment/tell-moment.ts';
 import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { countFailed, distribution, type ExerciseSummary } from '../gradebook/class-summary.ts';

@@ -1,4 +1,4 @@
-import { isDeviceName, isWindows } from '../../exercises/windows.ts';
+import { isDeviceName, isWindows } from '../../platform/windows/windows.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 
 const longest = 100;

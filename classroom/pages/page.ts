@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../grader/report/markup.ts';
+import { type Markup, markup } from '../../text/markup.ts';
 
 /** What a page has besides its body. */
 export interface PageParts {

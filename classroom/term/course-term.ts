@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/catalog.ts';
-import { countNoun } from '../../exercises/words.ts';
+import { countNoun } from '../../text/words.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ExportOptions } from '../export/export.ts';
 import type { Exported } from '../export/exported.ts';

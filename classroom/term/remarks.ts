@@ -1,4 +1,4 @@
-import { countNoun } from '../../exercises/words.ts';
+import { countNoun } from '../../text/words.ts';
 import { nameSome } from '../pages/name-some.ts';
 import { tellUnsureGrades } from '../pages/tell-times.ts';
 import { hasRoster } from './follow-learners.ts';

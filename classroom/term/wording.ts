@@ -1,4 +1,4 @@
-import { countNoun } from '../../exercises/words.ts';
+import { countNoun } from '../../text/words.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
 import type { Term, TermCell, WeekStatus } from './term.ts';

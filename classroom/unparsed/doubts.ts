@@ -1,5 +1,5 @@
-import { makeVisible } from '../../grader/verdict/visible.ts';
 import { groupBy } from '../../platform/group-by.ts';
+import { makeVisible } from '../../text/visible.ts';
 import { type Choices, tellHowToAnswer } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Arrival } from '../discovery/arrival.ts';

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { personalFolder } from '../../exercises/personal-folder.ts';
+import { personalFolder } from '../../platform/user-directory.ts';
 import { mostNetworks } from '../kubernetes/live/addresses.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { quoteWord } from '../../exercises/quote-word.ts';
+import { quoteWord } from '../../platform/shell-quote.ts';
 import { consentLabel } from './fence.ts';
 
 /** What `cluster join` says while it runs. */

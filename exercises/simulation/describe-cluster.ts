@@ -1,5 +1,5 @@
 import { type Container, isPodReady, type Node, type Pod, quantityMilliValue } from 'course/kit';
-import { countNoun } from '../words.ts';
+import { countNoun } from '../../text/words.ts';
 import type { ClusterPicture, NodePicture, PodPicture } from './cluster-picture.ts';
 
 /** What a picture shows beside the nodes and the states of their Pods. */

@@ -1,4 +1,4 @@
-import { countNoun } from '../words.ts';
+import { countNoun } from '../../text/words.ts';
 import type { ItemPicture, NodePicture, PartPicture, PodPicture } from './cluster-picture.ts';
 import { drawPods } from './draw-pods.ts';
 import { span } from './picture.ts';

@@ -1,6 +1,6 @@
 // What a simulation imports as `#simulation`.
 
-export * from '../words.ts';
+export * from '../../text/words.ts';
 export * from './canvas.ts';
 export * from './choices.ts';
 export type * from './cluster-picture.ts';

@@ -1,4 +1,4 @@
-import { countNoun, listNames } from '../words.ts';
+import { countNoun, listNames } from '../../text/words.ts';
 import type {
   CallPicture,
   ClusterPicture,

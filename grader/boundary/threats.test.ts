@@ -2,11 +2,11 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { splitCases } from '../../test/support/nightly.ts';
+import { makeVisible } from '../../text/visible.ts';
 import { notebook, referenceText } from '../engine/testing/exercises.ts';
 import { hiddenMarkers } from '../engine/testing/markers.ts';
 import { isRoot, onPath } from '../sandbox/host.ts';
 import { classView } from '../verdict/class-view.ts';
-import { makeVisible } from '../verdict/visible.ts';
 import { type Graded, type Level, ShippedCourse } from './testing/shipped-course.ts';
 import { readThreats, type Threat } from './testing/threat.ts';
 

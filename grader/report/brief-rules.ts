@@ -1,4 +1,4 @@
-import { listNames } from '../../exercises/words.ts';
+import { listNames } from '../../text/words.ts';
 import type { Step } from '../verdict/rules/steps.ts';
 
 /** A numbered rule of a brief. */

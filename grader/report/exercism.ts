@@ -1,6 +1,6 @@
+import { makeVisible } from '../../text/visible.ts';
 import type { TestResult } from '../verdict/record.ts';
 import { stepWaitedFor } from '../verdict/rules/judge-tests.ts';
-import { makeVisible } from '../verdict/visible.ts';
 import { failureText } from './failure-text.ts';
 import { type Graded, isTrouble } from './graded.ts';
 import { words } from './wording.ts';

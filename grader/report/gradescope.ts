@@ -1,5 +1,5 @@
+import { makeVisible } from '../../text/visible.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
-import { makeVisible } from '../verdict/visible.ts';
 import { failureText } from './failure-text.ts';
 import { type Graded, groupRows, isTrouble } from './graded.ts';
 import { notRunText, waitingText } from './not-decided.ts';

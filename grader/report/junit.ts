@@ -1,8 +1,8 @@
+import { type Markup, markup } from '../../text/markup.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { stepWaitedFor } from '../verdict/rules/judge-tests.ts';
 import { failureText } from './failure-text.ts';
 import { type Graded, isTrouble } from './graded.ts';
-import { type Markup, markup } from './markup.ts';
 import { words } from './wording.ts';
 
 /** One learner's graded exercises; `name` stands before each suite's name, empty for none. */

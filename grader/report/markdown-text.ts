@@ -1,4 +1,4 @@
-import { makeVisible } from '../verdict/visible.ts';
+import { makeVisible } from '../../text/visible.ts';
 
 const longest = 20_000;
 

@@ -1,4 +1,4 @@
-import { countNoun } from '../../exercises/words.ts';
+import { countNoun } from '../../text/words.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import type { TestsState } from '../verdict/rules/judge-tests.ts';
 import type { Step } from '../verdict/rules/steps.ts';

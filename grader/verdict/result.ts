@@ -1,11 +1,11 @@
 import type { Exercise } from '../../exercises/catalog.ts';
 import { resolveGroups } from '../../exercises/renamed-groups.ts';
+import { makeVisible } from '../../text/visible.ts';
 import { courseVersion } from '../course-version.ts';
 import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
 import { blameOldNode } from './newer-node.ts';
 import type { Difference, Place, ResultRecord, TestResult } from './record.ts';
 import { earnPoints } from './rules/group-points.ts';
-import { makeVisible } from './visible.ts';
 
 /** What is known of a grading before it runs. */
 export interface GradingFacts {

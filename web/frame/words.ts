@@ -1,13 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { readWording } from '../../bin/content/read-wording.ts';
-import { durationText } from '../../bin/content/way-at-hand.ts';
-import { phrase, type Wording } from '../../bin/content/wording.ts';
-import { readYaml } from '../../bin/content/yaml.ts';
+import { readWording } from '../../content/read-wording.ts';
+import { phrase, type Wording } from '../../content/wording.ts';
+import { readYaml } from '../../content/yaml.ts';
 import { checkValue } from '../../exercises/checked.ts';
-import { originalLanguage } from '../../exercises/language.ts';
-import { Markup, markup } from '../../grader/report/markup.ts';
+import { durationText } from '../../learner/outline/active-path.ts';
+import { originalLanguage } from '../../text/language.ts';
+import { Markup, markup } from '../../text/markup.ts';
 import { fill } from './fill.ts';
 
 type Values = Parameters<typeof fill>[1] & object;

@@ -1,5 +1,5 @@
-import { originalLanguage } from '../../exercises/language.ts';
-import { type Markup, markup } from '../../grader/report/markup.ts';
+import { originalLanguage } from '../../text/language.ts';
+import { type Markup, markup } from '../../text/markup.ts';
 import { exerciseAddress, frontAddress, lessonAddress } from '../frame/addresses.ts';
 import type { Link, Page } from '../frame/layout.ts';
 import type { Words } from '../frame/words.ts';

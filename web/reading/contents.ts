@@ -1,4 +1,5 @@
-import { listMilestones, type Milestone } from '../../bin/content/milestones.ts';
+import { minutesLeft } from '../../learner/outline/active-path.ts';
+import { listMilestones, type Milestone } from '../../learner/outline/milestones.ts';
 import {
   itemsOf,
   minutesOf,
@@ -6,11 +7,10 @@ import {
   type OutlineItem,
   shortWay,
   titleOf,
-} from '../../bin/content/outline.ts';
-import { minutesLeft } from '../../bin/content/way-at-hand.ts';
-import { noProgress } from '../../bin/learner/progress/progress-state.ts';
-import { originalLanguage } from '../../exercises/language.ts';
-import { type Markup, markup } from '../../grader/report/markup.ts';
+} from '../../learner/outline/outline.ts';
+import { noProgress } from '../../learner/progress/progress-state.ts';
+import { originalLanguage } from '../../text/language.ts';
+import { type Markup, markup } from '../../text/markup.ts';
 import type { Link } from '../frame/layout.ts';
 import type { Words } from '../frame/words.ts';
 import type { Course } from './course.ts';

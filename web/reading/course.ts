@@ -1,11 +1,11 @@
-import { courseOutline } from '../../bin/content/course-outline.ts';
-import { type Glossary, readGlossary } from '../../bin/content/glossary.ts';
-import type { Lesson } from '../../bin/content/lesson.ts';
-import { readLesson } from '../../bin/content/lessons.ts';
-import { itemsOf, type Outline } from '../../bin/content/outline.ts';
 import { readGoals } from '../../cluster/index.ts';
-import { originalLanguage } from '../../exercises/language.ts';
+import { type Glossary, readGlossary } from '../../content/glossary.ts';
+import type { Lesson } from '../../content/lesson.ts';
+import { readLesson } from '../../content/lessons.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { courseOutline } from '../../learner/outline/course-outline.ts';
+import { itemsOf, type Outline } from '../../learner/outline/outline.ts';
+import { originalLanguage } from '../../text/language.ts';
 import { Words } from '../frame/words.ts';
 
 /** All that the pages are made of. */

@@ -4,8 +4,8 @@ import {
   type OutlineComponent,
   type OutlineItem,
   shortWay,
-} from '../../bin/content/outline.ts';
-import { type Markup, markup } from '../../grader/report/markup.ts';
+} from '../../learner/outline/outline.ts';
+import { type Markup, markup } from '../../text/markup.ts';
 import { glossaryAddress } from '../frame/addresses.ts';
 import type { Link } from '../frame/layout.ts';
 import type { Words } from '../frame/words.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { questionsOf } from '../../bin/content/lesson.ts';
-import { unescapeEntities } from '../../bin/content/markdown/prose.ts';
-import { parseMarkdown } from '../../bin/text/markdown/parse.ts';
 import { findInTexts } from '../../bin/tui/screens/find/find-in-texts.ts';
-import { markup } from '../../grader/report/markup.ts';
+import { questionsOf } from '../../content/lesson.ts';
+import { unescapeEntities } from '../../content/markdown/prose.ts';
+import { parseMarkdown } from '../../content/typeset/parse.ts';
+import { markup } from '../../text/markup.ts';
 import { lessonAddress } from '../frame/addresses.ts';
 import { readCourse } from './course.ts';
 import { formerAnchors } from './former-anchors.ts';

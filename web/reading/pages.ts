@@ -1,5 +1,5 @@
-import type { GlossaryEntry } from '../../bin/content/glossary.ts';
-import { type Markup, markup } from '../../grader/report/markup.ts';
+import type { GlossaryEntry } from '../../content/glossary.ts';
+import { type Markup, markup } from '../../text/markup.ts';
 import {
   contentsAddress,
   glossaryAddress,

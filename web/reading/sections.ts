@@ -1,10 +1,10 @@
-import type { GlossaryEntry } from '../../bin/content/glossary.ts';
-import { type Lesson, moreTitle, type Question } from '../../bin/content/lesson.ts';
-import { phrase } from '../../bin/content/wording.ts';
-import { line, plainText } from '../../bin/text/line.ts';
-import type { Block } from '../../bin/text/markdown/block.ts';
-import { lessonBlocks } from '../../bin/text/markdown/lesson-blocks.ts';
 import { lookUps, moreHeading } from '../../bin/tui/screens/lesson/lesson-ends.ts';
+import type { GlossaryEntry } from '../../content/glossary.ts';
+import { type Lesson, moreTitle, type Question } from '../../content/lesson.ts';
+import type { Block } from '../../content/typeset/block.ts';
+import { lessonBlocks } from '../../content/typeset/lesson-blocks.ts';
+import { phrase } from '../../content/wording.ts';
+import { line, plainText } from '../../text/line.ts';
 import type { Course } from './course.ts';
 
 export type Part = Block | { readonly kind: 'questions'; readonly questions: readonly Question[] };

@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
-import { isMilestoneReached } from '../../bin/content/milestones.ts';
-import { isDone, nextItem } from '../../bin/content/outline.ts';
-import { isNew, type Progress } from '../../bin/learner/progress/progress-state.ts';
+import { isMilestoneReached } from '../../learner/outline/milestones.ts';
+import { isDone, nextItem } from '../../learner/outline/outline.ts';
+import { isNew, type Progress } from '../../learner/progress/progress-state.ts';
 import { say } from '../frame/say.ts';
 import { watchProgress } from '../storage/page-progress.ts';
 import { itemAddress } from './item-address.ts';

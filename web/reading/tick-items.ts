@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
-import { isDone, type OutlineItem } from '../../bin/content/outline.ts';
-import type { Progress } from '../../bin/learner/progress/progress-state.ts';
+import { isDone, type OutlineItem } from '../../learner/outline/outline.ts';
+import type { Progress } from '../../learner/progress/progress-state.ts';
 import { say } from '../frame/say.ts';
 
 /** Ticks each link of the page that leads to something done. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseMarkdown } from '../../bin/text/markdown/parse.ts';
 import { findInTexts } from '../../bin/tui/screens/find/find-in-texts.ts';
+import { parseMarkdown } from '../../content/typeset/parse.ts';
 import { readCourseFiles } from '../course-files.ts';
 import { type Course, readCourse } from './course.ts';
 import { lessonPage } from './lesson-page.ts';

@@ -1,9 +1,9 @@
-import type { GlossaryEntry } from '../../bin/content/glossary.ts';
-import { itemsOf } from '../../bin/content/outline.ts';
-import type { Wording } from '../../bin/content/wording.ts';
-import type { Line, Span } from '../../bin/text/line.ts';
-import type { Meaning } from '../../bin/text/meaning.ts';
-import { Markup, markup } from '../../grader/report/markup.ts';
+import type { GlossaryEntry } from '../../content/glossary.ts';
+import type { Wording } from '../../content/wording.ts';
+import { itemsOf } from '../../learner/outline/outline.ts';
+import type { Line, Span } from '../../text/line.ts';
+import { Markup, markup } from '../../text/markup.ts';
+import type { Meaning } from '../../text/meaning.ts';
 import type { Link } from '../frame/layout.ts';
 import type { Words } from '../frame/words.ts';
 import type { Course } from './course.ts';

@@ -1,15 +1,15 @@
-// The typesetter for pages. That for terminals is bin/text/markdown/typeset.ts, and both take the same blocks.
+// The typesetter for pages. That for terminals is content/typeset/typeset.ts, and both take the same blocks.
 
 import stringWidth from 'string-width';
-import type { TryStep } from '../../bin/content/lesson.ts';
-import { phrase } from '../../bin/content/wording.ts';
-import { type Line, plainText } from '../../bin/text/line.ts';
-import type { Block, Item } from '../../bin/text/markdown/block.ts';
-import { toneWords } from '../../bin/text/markdown/block.ts';
-import { highlight } from '../../bin/text/markdown/highlight.ts';
-import { showLate } from '../../bin/text/markdown/typeset-try.ts';
+import type { TryStep } from '../../content/lesson.ts';
+import type { Block, Item } from '../../content/typeset/block.ts';
+import { toneWords } from '../../content/typeset/block.ts';
+import { highlight } from '../../content/typeset/highlight.ts';
+import { showLate } from '../../content/typeset/typeset-try.ts';
+import { phrase } from '../../content/wording.ts';
 import { simulationTitle } from '../../grader/index.ts';
-import { Markup, markup } from '../../grader/report/markup.ts';
+import { type Line, plainText } from '../../text/line.ts';
+import { Markup, markup } from '../../text/markup.ts';
 import { installAddress, simulationAddress } from '../frame/addresses.ts';
 import { type Setting, typesetLine, typesetSpan } from './typeset-line.ts';
 

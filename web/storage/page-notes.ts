@@ -5,7 +5,7 @@ import {
   answerQuestion,
   markLessonRead,
   type Progress,
-} from '../../bin/learner/progress/progress-state.ts';
+} from '../../learner/progress/progress-state.ts';
 import { storageName } from './database.ts';
 
 const NoteSchema = v.object({

@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
-import { parseProgress } from '../../bin/learner/progress/progress-format.ts';
-import { noProgress, type Progress } from '../../bin/learner/progress/progress-state.ts';
+import { parseProgress } from '../../learner/progress/progress-format.ts';
+import { noProgress, type Progress } from '../../learner/progress/progress-state.ts';
 import { Database, storageName } from './database.ts';
 import { applyNotes, listNotes, watchNotes } from './page-notes.ts';
 

@@ -1,6 +1,6 @@
 import type { LearnerDesk } from '../../bin/commands/launch/learner-desk.ts';
-import { updateWorkspace } from '../../bin/learner/update/update-workspace.ts';
-import { courseContents } from '../../bin/learner-session.ts';
+import { courseContents } from '../../learner/session.ts';
+import { updateWorkspace } from '../../learner/update/update-workspace.ts';
 
 /** Does what `course update` does, because the page has no commands. Gives what the learner should know of it. */
 export function updateStubs({ session }: Pick<LearnerDesk, 'session'>): string | null {

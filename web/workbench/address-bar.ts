@@ -1,4 +1,3 @@
-import { closestId } from '../../bin/closest-id.ts';
 import {
   type Destination,
   findDestination,
@@ -6,6 +5,7 @@ import {
 } from '../../bin/tui/session/addresses.ts';
 import type { Session } from '../../bin/tui/session/session.ts';
 import type { World } from '../../bin/tui/session/world.ts';
+import { closestId } from '../../text/closest-id.ts';
 import { element } from './frame.ts';
 import { words } from './wording.ts';
 

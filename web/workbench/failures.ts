@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import type { LearnerDesk } from '../../bin/commands/launch/learner-desk.ts';
-import { workedSteps } from '../../bin/learner/progress/progress-state.ts';
 import {
   holdBackLaterTests,
   isFailure,
@@ -8,6 +7,7 @@ import {
   type ResultRecord,
   stepsOf,
 } from '../../grader/index.ts';
+import { workedSteps } from '../../learner/progress/progress-state.ts';
 
 /** Something that went wrong on a line of a file. */
 export interface Failure {

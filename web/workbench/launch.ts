@@ -1,7 +1,7 @@
 import { LearnerDesk } from '../../bin/commands/launch/learner-desk.ts';
-import { courseOutline } from '../../bin/content/course-outline.ts';
 import { openCourse } from '../../bin/tui/launch.tsx';
 import { courseRoot } from '../../grader/index.ts';
+import { courseOutline } from '../../learner/outline/course-outline.ts';
 import { CrashNote } from '../storage/crash-note.ts';
 import { followAddress, readAddress } from './address-bar.ts';
 import { surroundScreens } from './around-screens.ts';

@@ -1,5 +1,5 @@
-import { originalLanguage } from '../../exercises/language.ts';
-import { markup } from '../../grader/report/markup.ts';
+import { originalLanguage } from '../../text/language.ts';
+import { markup } from '../../text/markup.ts';
 import { contentsAddress, installAddress, workbenchPath } from '../frame/addresses.ts';
 import type { Page } from '../frame/layout.ts';
 import type { Words } from '../frame/words.ts';

@@ -5,8 +5,8 @@ import {
   courseRoot,
   readAssignment,
 } from '../../../grader/index.ts';
-import { courseOutline } from '../../content/course-outline.ts';
-import { itemsOf } from '../../content/outline.ts';
+import { courseOutline } from '../../../learner/outline/course-outline.ts';
+import { itemsOf } from '../../../learner/outline/outline.ts';
 import { printData } from '../../terminal.ts';
 import { readAssignmentFile } from './class-files.ts';
 

@@ -1,7 +1,7 @@
 import { exportFormats, makeVisible } from '../../../grader/index.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { UsageError } from '../../usage-error.ts';
 import { withClass } from './change-class.ts';
 import {
   formatOf,

@@ -1,4 +1,4 @@
-import { quoteWord } from '../../../exercises/quote-word.ts';
+import { quoteWord } from '../../../platform/shell-quote.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, tellTotal } from './change-class.ts';
 

@@ -1,7 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { readCatalog } from '../../../exercises/catalog.ts';
-import { countNoun } from '../../../exercises/words.ts';
 import {
   type Assignment,
   beginClass,
@@ -15,6 +14,7 @@ import {
   type RunRequest,
   tryClass,
 } from '../../../grader/index.ts';
+import { countNoun } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { requireRoomForFolder } from './class-files.ts';

@@ -2,13 +2,13 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readGoals } from '../../../cluster/index.ts';
 import { type Count, courseRoot } from '../../../grader/index.ts';
-import { courseOutline } from '../../content/course-outline.ts';
-import { listDueDays } from '../../plan/due-days.ts';
-import { readPlan, type Week } from '../../plan/plan.ts';
-import { planText } from '../../plan/plan-text.ts';
-import { formatAssignment } from '../../plan/week-assignment.ts';
+import { courseOutline } from '../../../learner/outline/course-outline.ts';
+import { listDueDays } from '../../../learner/plan/due-days.ts';
+import { readPlan, type Week } from '../../../learner/plan/plan.ts';
+import { planText } from '../../../learner/plan/plan-text.ts';
+import { formatAssignment } from '../../../learner/plan/week-assignment.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import { printText } from '../../terminal.ts';
-import { UsageError } from '../../usage-error.ts';
 import { readAssignmentFile, requireRoomForFolder } from './class-files.ts';
 
 interface PlanOptions {

@@ -1,5 +1,5 @@
-import { countNoun } from '../../../exercises/words.ts';
 import { type ClassStatus, openClassDatabase } from '../../../grader/index.ts';
+import { countNoun } from '../../../text/words.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { tellDuration } from './class-progress.ts';
 import { tellLine } from './tell-line.ts';

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { readCatalog } from '../../../exercises/catalog.ts';
-import { countNoun } from '../../../exercises/words.ts';
 import { courseRoot, proveCompiler, readAssignment, workOnClasses } from '../../../grader/index.ts';
+import { countNoun } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { readAssignmentFile } from './class-files.ts';

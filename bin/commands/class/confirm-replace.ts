@@ -1,6 +1,6 @@
 import { type Assignment, type CourseClass, makeVisible } from '../../../grader/index.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import { printText } from '../../terminal.ts';
-import { UsageError } from '../../usage-error.ts';
 import { confirm } from '../confirm.ts';
 
 /** Asks before an assignment replaces another one in a class's folder. Throws UsageError without a yes. */

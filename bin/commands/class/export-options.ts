@@ -8,7 +8,7 @@ import {
   isXlsx,
   readGivenBytes,
 } from '../../../grader/index.ts';
-import { UsageError } from '../../usage-error.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 
 /** The options of `class export` and `class term` that say what is written, and where. */
 export interface OutputOptions {

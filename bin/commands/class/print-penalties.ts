@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
-import { countNoun } from '../../../exercises/words.ts';
 import { groupBy, makeVisible, type Penalties, type Penalty } from '../../../grader/index.ts';
+import { countNoun } from '../../../text/words.ts';
 import { printWrapped } from './print-wrapped.ts';
 
 /** A list up to this long is printed in full. */

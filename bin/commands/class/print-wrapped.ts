@@ -1,6 +1,6 @@
+import { line, plainText } from '../../../text/line.ts';
+import { wrapLine } from '../../../text/wrap.ts';
 import { printText, terminalFacts } from '../../terminal.ts';
-import { line, plainText } from '../../text/line.ts';
-import { wrapLine } from '../../text/wrap.ts';
 
 /** Prints indented lines. On a terminal, long ones wrap below their own indentation; in a pipe they stay whole for `grep`. */
 export function printWrapped(text: string): void {

@@ -1,5 +1,5 @@
-import { countNoun } from '../../../exercises/words.ts';
 import { type CourseClass, type GradeChange, tellMoment } from '../../../grader/index.ts';
+import { countNoun } from '../../../text/words.ts';
 import { printText } from '../../terminal.ts';
 import { printWrapped } from './print-wrapped.ts';
 

@@ -1,5 +1,5 @@
-import { quoteWord } from '../../../exercises/quote-word.ts';
 import type { Findings } from '../../../grader/index.ts';
+import { quoteWord } from '../../../platform/shell-quote.ts';
 import { printText } from '../../terminal.ts';
 
 const maxAnswers = 10;

@@ -1,7 +1,7 @@
 import type { ClusterView, DiagnosisReport } from '../../../cluster/index.ts';
-import { countNoun, listNames } from '../../../exercises/words.ts';
 import type { ResultRecord } from '../../../grader/index.ts';
-import { sum } from '../../sum.ts';
+import { sum } from '../../../platform/sum.ts';
+import { countNoun, listNames } from '../../../text/words.ts';
 
 /** Parts that are to blame, and what showed it. */
 export interface Blame {

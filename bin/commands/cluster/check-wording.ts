@@ -1,7 +1,7 @@
 import type { AreaReport } from '../../../cluster/index.ts';
 import type { Exercise } from '../../../exercises/catalog.ts';
-import { countNoun } from '../../../exercises/words.ts';
-import { sum } from '../../sum.ts';
+import { sum } from '../../../platform/sum.ts';
+import { countNoun } from '../../../text/words.ts';
 import { type Blame, blameText } from './blame-wording.ts';
 
 /** What `cluster check --json` prints. */

@@ -8,9 +8,9 @@ import {
 } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/index.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printJson, printText } from '../../terminal.ts';
-import { UsageError } from '../../usage-error.ts';
 import { clearLine } from '../class/class-progress.ts';
 import { chooseOwnParts, type OwnPartsOptions, theCluster } from '../own-parts.ts';
 import { checkReport, checkText } from './check-wording.ts';

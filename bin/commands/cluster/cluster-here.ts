@@ -6,9 +6,9 @@ import {
   throwawayOf,
 } from '../../../cluster/index.ts';
 import { courseVersion, MachineFault } from '../../../grader/index.ts';
-import { findWorkspace, quotePath } from '../../learner/workspace.ts';
+import { findWorkspace, quotePath } from '../../../learner/workspace.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import { printText } from '../../terminal.ts';
-import { UsageError } from '../../usage-error.ts';
 
 /** How a command says whose cluster it means. */
 export interface ClusterOptions {

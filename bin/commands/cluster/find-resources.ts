@@ -1,6 +1,6 @@
 import type { RunningCluster } from '../../../cluster/index.ts';
-import { closestId } from '../../closest-id.ts';
-import { UsageError } from '../../usage-error.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
+import { closestId } from '../../../text/closest-id.ts';
 
 /** A resource as the apiserver's discovery tells it. */
 export interface FoundResource {

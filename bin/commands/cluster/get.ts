@@ -1,7 +1,7 @@
 import { printTable, type Table } from '../../../cluster/index.ts';
 import { makeVisible } from '../../../grader/index.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import { printData } from '../../terminal.ts';
-import { UsageError } from '../../usage-error.ts';
 import { type ClusterOptions, requireCluster } from './cluster-here.ts';
 import { type FoundResource, findResources } from './find-resources.ts';
 

@@ -1,8 +1,8 @@
 import { joinCluster } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/index.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import { pageStyle, printText } from '../../terminal.ts';
-import { UsageError } from '../../usage-error.ts';
 import { chooseOwnParts, type OwnPartsOptions, theCluster } from '../own-parts.ts';
 import { wrapOutput } from './wrap-output.ts';
 

@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { type CollectedLine, findCollectedLines } from '../../../cluster/index.ts';
 import { makeVisible } from '../../../grader/index.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import { printData, printText } from '../../terminal.ts';
-import { UsageError } from '../../usage-error.ts';
 import { type ClusterOptions, findClusterRoot } from './cluster-here.ts';
 
 interface LogsOptions extends ClusterOptions {

@@ -1,7 +1,7 @@
 import { type RealApiserver, startRealApiserver } from '../../../cluster/index.ts';
-import { quotePath } from '../../learner/workspace.ts';
+import { quotePath } from '../../../learner/workspace.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import { printText } from '../../terminal.ts';
-import { UsageError } from '../../usage-error.ts';
 import { aimFault, type ClusterOptions, findRoot, requireCluster } from './cluster-here.ts';
 import { isInstalled } from './kubectl-here.ts';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { readSnapshotFile, restoreCluster } from '../../../cluster/index.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import { printText } from '../../terminal.ts';
-import { UsageError } from '../../usage-error.ts';
 import { confirm } from '../confirm.ts';
 import { type ClusterOptions, findRoot, findThrowaway, requireCluster } from './cluster-here.ts';
 

@@ -1,5 +1,5 @@
 import type { ClusterView, HaltView, RunningCluster } from '../../../cluster/index.ts';
-import { countNoun } from '../../../exercises/words.ts';
+import { countNoun } from '../../../text/words.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { aimCommands, type ClusterOptions, requireCluster } from './cluster-here.ts';
 import { listSwitches } from './switches.ts';

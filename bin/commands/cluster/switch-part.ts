@@ -1,5 +1,5 @@
+import { UsageError } from '../../../platform/usage-error.ts';
 import { printText } from '../../terminal.ts';
-import { UsageError } from '../../usage-error.ts';
 import { aimCommands, type ClusterOptions, requireCluster } from './cluster-here.ts';
 import { listSwitches, type Switch } from './switches.ts';
 

@@ -1,10 +1,10 @@
 import { examinePods, findCluster, startCluster } from '../../../cluster/index.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { clusterPort } from '../../learner/editor-launch.ts';
+import { clusterPort } from '../../../learner/editor-launch.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import { tellMachineTrouble } from '../../machine-trouble.ts';
 import { printText } from '../../terminal.ts';
-import { UsageError } from '../../usage-error.ts';
 import { clusterDebuggerText, downFirst } from '../debugger-words.ts';
 import { chooseOwnParts, type OwnPartsOptions, theCluster } from '../own-parts.ts';
 import { aimCommands, aimFault, findRoot } from './cluster-here.ts';

@@ -1,5 +1,5 @@
 import type { ClusterView, PodReport, RunningCluster } from '../../../cluster/index.ts';
-import { countNoun } from '../../../exercises/words.ts';
+import { countNoun } from '../../../text/words.ts';
 import { adviseInstall, type LessonTool } from './lesson-tools.ts';
 
 /** What `cluster up` says. */

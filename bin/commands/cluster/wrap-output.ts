@@ -1,8 +1,8 @@
-import { line } from '../../text/line.ts';
-import { breakOutsideQuotes } from '../../text/markdown/break-command.ts';
-import { printLines } from '../../text/print-lines.ts';
-import { widthOf } from '../../text/width.ts';
-import { wrapLine } from '../../text/wrap.ts';
+import { breakOutsideQuotes } from '../../../content/typeset/break-command.ts';
+import { line } from '../../../text/line.ts';
+import { printLines } from '../../../text/print-lines.ts';
+import { widthOf } from '../../../text/width.ts';
+import { wrapLine } from '../../../text/wrap.ts';
 
 /**
  * Breaks each line of a text between its words. A line that begins with blanks is a command, and stays one for a shell.

@@ -1,6 +1,6 @@
-import { chooseEditor, type Editor, openInEditor } from '../../learner/editor.ts';
+import { chooseEditor, type Editor, openInEditor } from '../../../learner/editor.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import type { EditorPort } from '../../tui/ports.ts';
-import { UsageError } from '../../usage-error.ts';
 
 /** The learner's editor for the screens; looked for when it is first asked about. */
 export function editorPort(env: NodeJS.ProcessEnv): EditorPort {

@@ -1,25 +1,25 @@
 import { constants } from 'node:os';
 import { findCluster } from '../../../cluster/index.ts';
 import type { ResultRecord } from '../../../grader/index.ts';
-import { findDueEnd } from '../../built/built.ts';
-import { builtWords } from '../../built/wording.ts';
-import type { Outline } from '../../content/outline.ts';
-import { titleOf } from '../../content/outline.ts';
-import { nextFromPlace, wayText } from '../../content/way-at-hand.ts';
-import { type ExitCode, exitCode } from '../../exit-code.ts';
-import { hangUp } from '../../hang-up.ts';
-import type { Progress } from '../../learner/progress/progress-state.ts';
-import { lastVerdict as keptVerdict } from '../../learner/progress/verdicts.ts';
+import { nextFromPlace, wayText } from '../../../learner/outline/active-path.ts';
+import type { Outline } from '../../../learner/outline/outline.ts';
+import { titleOf } from '../../../learner/outline/outline.ts';
 import {
   assignmentLines,
   isReadyToHandIn,
   scoreRecord,
   scoreText,
-} from '../../plan/assignment-standing.ts';
+} from '../../../learner/plan/assignment-standing.ts';
+import type { Progress } from '../../../learner/progress/progress-state.ts';
+import { lastVerdict as keptVerdict } from '../../../learner/progress/verdicts.ts';
+import { line } from '../../../text/line.ts';
+import { printLines } from '../../../text/print-lines.ts';
+import { wrapLine } from '../../../text/wrap.ts';
+import { findDueEnd } from '../../built/built.ts';
+import { builtWords } from '../../built/wording.ts';
+import { type ExitCode, exitCode } from '../../exit-code.ts';
+import { hangUp } from '../../hang-up.ts';
 import { printText, terminalFacts } from '../../terminal.ts';
-import { line } from '../../text/line.ts';
-import { printLines } from '../../text/print-lines.ts';
-import { wrapLine } from '../../text/wrap.ts';
 import type { ExitSummary } from '../../tui/launch.tsx';
 import type { LearnerDesk } from './learner-desk.ts';
 

@@ -1,7 +1,7 @@
-import { formatCd } from '../../learner/command-folder.ts';
+import { formatCd } from '../../../learner/command-folder.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import { printPainted } from '../../terminal.ts';
 import type { GoalPort } from '../../tui/ports.ts';
-import { UsageError } from '../../usage-error.ts';
 import type { GoalGame } from './goal-game.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 import { courseCommand, runInTerminal } from './run-course.ts';

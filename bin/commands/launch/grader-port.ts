@@ -1,8 +1,8 @@
 import { type Grader, openGrader, type ResultRecord } from '../../../grader/index.ts';
-import { typeCheck, withTypeErrors } from '../../grading/grade-exercise.ts';
-import { traceTest } from '../../grading/trace-test.ts';
-import { learnerFile } from '../../learner/workspace.ts';
+import { traceTest } from '../../../learner/grading/trace-test.ts';
+import { learnerFile } from '../../../learner/workspace.ts';
 import type { GraderPort, OnEarly } from '../../tui/ports.ts';
+import { typeCheck, withTypeErrors } from '../grade-exercise.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 
 /** A grader port that has to be closed at the end. */
@@ -29,7 +29,7 @@ export function graderPort(desk: LearnerDesk): ClosableGraderPort {
         withTypeErrors: (record: ResultRecord) => withTypes(id, record),
       };
       return startOnceLoaded(
-        import('../../grading/watch-grading.ts'),
+        import('../../../learner/grading/watch-grading.ts'),
         ({ watchGrading }) => watchGrading(path, work, { ...listener, typed: listener.graded }),
         listener.failed,
       );

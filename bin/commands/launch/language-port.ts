@@ -1,8 +1,8 @@
-import { originalLanguage } from '../../../exercises/language.ts';
 import { listLanguages } from '../../../exercises/translations.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { courseOutline } from '../../content/course-outline.ts';
-import { setLanguage } from '../../learner/progress/progress-state.ts';
+import { courseOutline } from '../../../learner/outline/course-outline.ts';
+import { setLanguage } from '../../../learner/progress/progress-state.ts';
+import { originalLanguage } from '../../../text/language.ts';
 import { findScriptTrouble } from '../../locale.ts';
 import type { LanguagePort } from '../../tui/ports.ts';
 import type { PreparedContentPort } from './content-port.ts';

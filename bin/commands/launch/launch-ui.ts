@@ -1,10 +1,10 @@
 import { courseRoot } from '../../../grader/index.ts';
+import { restoreEditor } from '../../../learner/npm-editor.ts';
+import { courseOutline } from '../../../learner/outline/course-outline.ts';
+import { nextItem } from '../../../learner/outline/outline.ts';
+import { noProgress } from '../../../learner/progress/progress-state.ts';
 import { languageHere } from '../../choose-language.ts';
-import { courseOutline } from '../../content/course-outline.ts';
-import { nextItem } from '../../content/outline.ts';
 import type { ExitCode } from '../../exit-code.ts';
-import { restoreEditor } from '../../learner/npm-editor.ts';
-import { noProgress } from '../../learner/progress/progress-state.ts';
 import { printText } from '../../terminal.ts';
 import { openCourse } from '../../tui/launch.tsx';
 import type { ClockPort, ContentPort } from '../../tui/ports.ts';

@@ -1,17 +1,17 @@
 import { resolve } from 'node:path';
 import type { Exercise } from '../../../exercises/catalog.ts';
 import { courseVersion } from '../../../grader/index.ts';
-import type { CourseOutline } from '../../content/course-outline.ts';
-import { findExercise } from '../../find-exercise.ts';
-import { createWorkspace } from '../../learner/create-workspace.ts';
-import { defaultWorkspace, tryFindWorkspace, type Workspace } from '../../learner/workspace.ts';
+import { createWorkspace } from '../../../learner/create-workspace.ts';
+import type { CourseOutline } from '../../../learner/outline/course-outline.ts';
+import { followAssignment } from '../../../learner/plan/follow-assignment.ts';
 import {
   completeClone,
   courseContents,
   type LearnerSession,
   sessionWith,
-} from '../../learner-session.ts';
-import { followAssignment } from '../../plan/follow-assignment.ts';
+} from '../../../learner/session.ts';
+import { defaultWorkspace, tryFindWorkspace, type Workspace } from '../../../learner/workspace.ts';
+import { findExercise } from '../../find-exercise.ts';
 
 /** What every port of the terminal UI works on: the course, and the learner's session once there is a workspace. */
 export class LearnerDesk {

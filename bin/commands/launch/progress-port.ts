@@ -1,7 +1,7 @@
 import { stepsOf } from '../../../grader/index.ts';
-import { keepGrading } from '../../grading/keep-grading.ts';
-import * as state from '../../learner/progress/progress-state.ts';
-import { lastVerdict } from '../../learner/progress/verdicts.ts';
+import { keepGrading } from '../../../learner/grading/keep-grading.ts';
+import * as state from '../../../learner/progress/progress-state.ts';
+import { lastVerdict } from '../../../learner/progress/verdicts.ts';
 import type { ProgressPort } from '../../tui/ports.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 

@@ -1,15 +1,15 @@
 import { setTimeout } from 'node:timers/promises';
 import { finaleId, type SceneEvent } from '../../../cluster/index.ts';
 import { makeVisible } from '../../../grader/index.ts';
+import { exerciseProgress } from '../../../learner/progress/progress-state.ts';
+import { type LearnerSession, openSession } from '../../../learner/session.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
+import { type Line, plainText } from '../../../text/line.ts';
+import { printLines } from '../../../text/print-lines.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { findExercise } from '../../find-exercise.ts';
-import { exerciseProgress } from '../../learner/progress/progress-state.ts';
-import { type LearnerSession, openSession } from '../../learner-session.ts';
+import { commandLines, sceneLines, scenePictureLines } from '../../pictures/scene-lines.ts';
 import { pageStyle, printData, printPainted, terminalFacts } from '../../terminal.ts';
-import { type Line, plainText } from '../../text/line.ts';
-import { printLines } from '../../text/print-lines.ts';
-import { commandLines, sceneLines, scenePictureLines } from '../../text/scene-lines.ts';
-import { UsageError } from '../../usage-error.ts';
 import { playScene } from './play.ts';
 
 interface SceneOptions {

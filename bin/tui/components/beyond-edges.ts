@@ -1,5 +1,5 @@
-import { countNoun } from '../../../exercises/words.ts';
-import { type Line, span } from '../../text/line.ts';
+import { type Line, span } from '../../../text/line.ts';
+import { countNoun } from '../../../text/words.ts';
 import { clampTop, type Page } from '../text/page.ts';
 
 /** What of a text lies outside its panel: how much above and how much below; nothing where all is seen. */

@@ -1,5 +1,5 @@
-import { cutLine, fillLine } from '../../text/fill.ts';
-import { type Line, lineWidth, span } from '../../text/line.ts';
+import { cutLine, fillLine } from '../../../text/fill.ts';
+import { type Line, lineWidth, span } from '../../../text/line.ts';
 
 export interface PanelFacts {
   readonly title: Line;

@@ -1,5 +1,5 @@
+import type { Setting } from '../../../content/typeset/setting.ts';
 import type { Figures } from '../../built/built.ts';
-import type { Setting } from '../../text/markdown/setting.ts';
 import type {
   ClusterView,
   DiffLine,

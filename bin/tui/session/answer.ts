@@ -161,7 +161,7 @@ async function replayTest(
 
 /** The highlighter is large: it comes when the first text opens. Without it code has no colors. */
 function loadHighlighter({ ports, tell }: Pick<Helpers, 'ports' | 'tell'>): void {
-  import('../../text/markdown/highlight.ts').then(
+  import('../../../content/typeset/highlight.ts').then(
     ({ highlight }) => tell({ type: 'highlighter-loaded', highlight }),
     (error: Error) => void troubleText(error, ports.log),
   );

@@ -1,5 +1,5 @@
+import { warmUp } from '../../../content/components.ts';
 import { findEnd, isBuilt } from '../../built/built.ts';
-import { warmUp } from '../../content/components.ts';
 import type { Outline, OutlineItem, Progress } from '../ports.ts';
 
 /** What is built to its end: a component, or with null a way (the short one, or the whole course). */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { UsageError } from '../../usage-error.ts';
+import { UsageError } from '../../../platform/usage-error.ts';
 import type { Ports, ResultRecord, WatchListener } from '../ports.ts';
 import type { Action } from './action.ts';
 import { Gradings } from './gradings.ts';

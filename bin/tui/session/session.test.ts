@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { noProgress } from '../../learner/progress/progress-state.ts';
+import { noProgress } from '../../../learner/progress/progress-state.ts';
 import { frontScreen } from '../app-state.ts';
 import { begunProgress, type FixtureFacts, fixturePorts } from '../fixture/ports.ts';
 import { failedRecord, passedRecord } from '../fixture/records.ts';

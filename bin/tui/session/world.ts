@@ -1,6 +1,8 @@
 import { storyId } from '../../../cluster/index.ts';
+import { warmUp } from '../../../content/components.ts';
+import type { Setting } from '../../../content/typeset/setting.ts';
 import { stepsOf } from '../../../grader/index.ts';
-import { warmUp } from '../../content/components.ts';
+import { durationText, itemAfter, minutesLeft } from '../../../learner/outline/active-path.ts';
 import {
   clusterItems,
   isDone,
@@ -8,19 +10,17 @@ import {
   maxPoints,
   nextItem,
   wayThrough,
-} from '../../content/outline.ts';
-import { durationText, itemAfter, minutesLeft } from '../../content/way-at-hand.ts';
-import type { KitTypes } from '../../kit-types/kit-type.ts';
+} from '../../../learner/outline/outline.ts';
+import type { VerdictOf } from '../../../learner/plan/assignment-standing.ts';
 import {
   exerciseProgress,
   hasPassed,
   isRead,
   lessonProgress,
   workedSteps,
-} from '../../learner/progress/progress-state.ts';
-import type { VerdictOf } from '../../plan/assignment-standing.ts';
-import { sum } from '../../sum.ts';
-import type { Setting } from '../../text/markdown/setting.ts';
+} from '../../../learner/progress/progress-state.ts';
+import { sum } from '../../../platform/sum.ts';
+import type { KitTypes } from '../../kit-types/kit-type.ts';
 import type {
   ConformanceScore,
   ExerciseItem,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { line, plainText } from '../../text/line.ts';
+import { line, plainText } from '../../../text/line.ts';
 import { markLines, matchesIn } from './search.ts';
 
 const marked = (rows: readonly string[], query: string) =>

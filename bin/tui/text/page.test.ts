@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { line, plainText, span } from '../../text/line.ts';
+import { line, plainText, span } from '../../../text/line.ts';
 import { pageOf, percent, positionAt, topOf } from './page.ts';
 import { markMatches, matchesIn } from './search.ts';
 

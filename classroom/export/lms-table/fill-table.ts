@@ -1,5 +1,5 @@
-import { countNoun } from '../../../exercises/words.ts';
 import { addTo } from '../../../platform/group-by.ts';
+import { countNoun } from '../../../text/words.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { isAboutColumns, isSum } from '../../assignment/roster-cells.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';

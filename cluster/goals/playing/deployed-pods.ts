@@ -1,5 +1,5 @@
 import type { Pod, Stored } from 'course/kit';
-import { countNoun } from '../../../exercises/words.ts';
+import { countNoun } from '../../../text/words.ts';
 import { servesAlone } from '../../runtime/images/served-ports.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 import { tellMissingPods } from './missing-pods.ts';

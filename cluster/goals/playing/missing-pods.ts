@@ -1,4 +1,4 @@
-import { countNoun } from '../../../exercises/words.ts';
+import { countNoun } from '../../../text/words.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 
 /** What a Deployment lacks until this many of its Pods are ready, all of them made from its present template. */

@@ -1,5 +1,5 @@
 import type { Job, Pod, Stored } from 'course/kit';
-import { countNoun } from '../../../exercises/words.ts';
+import { countNoun } from '../../../text/words.ts';
 import { checkDemands } from '../playing/demands.ts';
 import type { GoalRules } from '../playing/goal.ts';
 import type { GoalCluster } from '../playing/goal-cluster.ts';

@@ -1,5 +1,5 @@
 import type { MountedFile } from '#small-cluster';
-import { quoteWord } from '../../../exercises/quote-word.ts';
+import { quoteWord } from '../../../platform/shell-quote.ts';
 import { locateProgram } from './has-program.ts';
 import type { Image } from './image.ts';
 

@@ -1,7 +1,7 @@
 import { closeSync, existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { countNoun } from '../../../exercises/words.ts';
 import { MachineFault } from '../../../grader/index.ts';
+import { countNoun } from '../../../text/words.ts';
 import { chainWrites, type WritePlace } from './chain-writes.ts';
 import { beginGeneration, listNumbers, readLines } from './generations.ts';
 import { isIntact } from './seal.ts';

@@ -1,5 +1,5 @@
 import type { Node, Taint } from 'course/kit';
-import { listNames } from '../../words.ts';
+import { listNames } from '../../../text/words.ts';
 import type { Write } from '../client/write-log.ts';
 import type { Remark } from './remark.ts';
 

@@ -1,4 +1,4 @@
-import { listNames } from '../../words.ts';
+import { listNames } from '../../../text/words.ts';
 
 /**
  * What is worth telling of one write, as the rest of a sentence that begins with the sender. `%` stands for the subject.

@@ -1,5 +1,5 @@
 import type { Deployment, ReplicaSet } from 'course/kit';
-import { countNoun } from '../../words.ts';
+import { countNoun } from '../../../text/words.ts';
 import type { Write } from '../client/write-log.ts';
 import type { Remark } from './remark.ts';
 

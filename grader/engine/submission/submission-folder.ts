@@ -8,7 +8,7 @@ import {
   realpathSync,
 } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
-import { longestFile } from '../../../exercises/longest-file.ts';
+import { longestFile } from '../../max-file-size.ts';
 import { SubmissionProblem } from './submission-problem.ts';
 
 /** Neither follows a link nor waits for a writer of a named pipe. */

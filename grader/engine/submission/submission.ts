@@ -1,8 +1,8 @@
 import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { listModulePaths } from '../../../exercises/module-paths.ts';
 import type { ModuleAnswer } from '../../boundary/protocol.ts';
 import { hashText } from '../../bundle/hash.ts';
+import { listModulePaths } from '../../module-paths.ts';
 import type { Place } from '../../verdict/record.ts';
 import { codeFrame } from './code-frame.ts';
 import {

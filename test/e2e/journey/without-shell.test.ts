@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, afterEach, expect, it } from 'vitest';
-import { isWindows } from '../../../exercises/windows.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { DevtoolsClient } from '../../../grader/debugging/testing/devtools-client.ts';
+import { isWindows } from '../../../platform/windows/windows.ts';
 
 const warmUp = 'start/warm-up';
 const answer = readFileSync(join(courseRoot, 'grader/answer-keys', warmUp, 'reference.ts'), 'utf8');

@@ -12,8 +12,8 @@ import {
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { TryStep } from '../../../bin/content/lesson.ts';
 import { planAddresses } from '../../../cluster/kubernetes/live/addresses.ts';
+import type { TryStep } from '../../../content/lesson.ts';
 import { reserveNetwork } from '../../support/own-network.ts';
 import { course, TypedCommand, type User } from './typed-command.ts';
 

@@ -1,7 +1,7 @@
 // Types what lessons ask their readers to type, on a cluster of its own for each lesson.
 import { spawnSync } from 'node:child_process';
 import { afterEach, describe, expect, it } from 'vitest';
-import { readLessons } from '../../../bin/content/lessons.ts';
+import { readLessons } from '../../../content/lessons.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
 import { splitCases } from '../../support/nightly.ts';

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { TryStep } from '../../../bin/content/lesson.ts';
+import type { TryStep } from '../../../content/lesson.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { findMissingLine } from './missing-line.ts';
 

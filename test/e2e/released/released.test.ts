@@ -5,7 +5,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { type Exercise, readCatalog, secretFiles } from '../../../exercises/catalog.ts';
-import { removeComments } from '../../../exercises/code-tokens.ts';
+import { removeComments } from '../../../text/code-tokens.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { Grader } from '../../../grader/engine/grader.ts';
 import type { ResultRecord } from '../../../grader/verdict/record.ts';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { readLessonHeads } from '../../../bin/content/lesson-heads.ts';
+import { readLessonHeads } from '../../../content/lesson-heads.ts';
 import { nightly } from '../../support/nightly.ts';
 import { inBrowsers } from './in-browsers.ts';
 import type { Visitor } from './visitor.ts';

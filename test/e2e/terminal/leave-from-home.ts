@@ -1,6 +1,6 @@
-import { openProgress } from '../../../bin/learner/progress/progress.ts';
-import { setPlace } from '../../../bin/learner/progress/progress-state.ts';
-import { findWorkspace } from '../../../bin/learner/workspace.ts';
+import { openProgress } from '../../../learner/progress/progress.ts';
+import { setPlace } from '../../../learner/progress/progress-state.ts';
+import { findWorkspace } from '../../../learner/workspace.ts';
 
 /** As if somebody had left home with this lesson selected: the next launch from the folder opens there, not in the warm-up. */
 export function leaveFromHome(folder: string, lesson: string): void {

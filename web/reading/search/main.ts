@@ -1,8 +1,8 @@
 /// <reference lib="dom" />
 import { type Found, findInTexts } from '../../../bin/tui/screens/find/find-in-texts.ts';
 import { markWords } from '../../../bin/tui/text/search.ts';
-import { originalLanguage } from '../../../exercises/language.ts';
-import { markup } from '../../../grader/report/markup.ts';
+import { originalLanguage } from '../../../text/language.ts';
+import { markup } from '../../../text/markup.ts';
 import { say } from '../../frame/say.ts';
 import { assetUrl, pageUrl } from '../../frame/site-url.ts';
 import { watchProgress } from '../../storage/page-progress.ts';

@@ -1,8 +1,8 @@
-import type { Lesson } from '../../../bin/content/lesson.ts';
-import { itemsOf } from '../../../bin/content/outline.ts';
-import { plainText } from '../../../bin/text/line.ts';
 import type { SearchText } from '../../../bin/tui/ports.ts';
+import type { Lesson } from '../../../content/lesson.ts';
 import { readTextFile } from '../../../exercises/translations.ts';
+import { itemsOf } from '../../../learner/outline/outline.ts';
+import { plainText } from '../../../text/line.ts';
 import { exerciseAddress, glossaryAddress, lessonAddress } from '../../frame/addresses.ts';
 import type { Course } from '../course.ts';
 import { cutLesson, type Part, termAnchor } from '../sections.ts';

@@ -1,4 +1,4 @@
-import { foldForSearch } from '../../../bin/text/fold-width.ts';
+import { foldForSearch } from '../../../text/fold-width.ts';
 
 const most = { lettersBefore: 70, letters: 240 };
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { domainsOf, type Goal } from '../../../../cluster/index.ts';
-import { UsageError } from '../../../usage-error.ts';
+import { UsageError } from '../../../../platform/usage-error.ts';
 import type { DrillWish, Round } from './drill-state.ts';
 import { planDrill } from './plan-drill.ts';
 import { type DrillPorts, playDrill } from './play-drill.ts';

@@ -1,7 +1,7 @@
 import { type Domain, type Exam, type Goal, isInDomain } from '../../../../cluster/index.ts';
-import { countNoun } from '../../../../exercises/words.ts';
 import { makeVisible } from '../../../../grader/index.ts';
-import type { UsageError } from '../../../usage-error.ts';
+import type { UsageError } from '../../../../platform/usage-error.ts';
+import { countNoun } from '../../../../text/words.ts';
 import { asCode, namespaceText, setPage, solutionOffer } from '../goal/wording.ts';
 import type { Drill, DrillWish, LeftOut, Outcome, Round, Turn } from './drill-state.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Goal } from '../../../../cluster/index.ts';
-import { markGoalReached, noProgress } from '../../../learner/progress/progress-state.ts';
+import { markGoalReached, noProgress } from '../../../../learner/progress/progress-state.ts';
 import { goalList, nextText } from './goal-list.ts';
 
 const texts = {

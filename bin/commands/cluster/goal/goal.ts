@@ -9,19 +9,19 @@ import {
   throwawayOf,
 } from '../../../../cluster/index.ts';
 import { courseRoot, courseVersion } from '../../../../grader/index.ts';
-import { closestId } from '../../../closest-id.ts';
-import { type ExitCode, exitCode } from '../../../exit-code.ts';
-import { formatCd } from '../../../learner/command-folder.ts';
-import { openProgress, type ProgressFile } from '../../../learner/progress/progress.ts';
+import { formatCd } from '../../../../learner/command-folder.ts';
+import { openProgress, type ProgressFile } from '../../../../learner/progress/progress.ts';
 import {
   goalProgress,
   markGoalReached,
   noProgress,
   revealGoalHint,
-} from '../../../learner/progress/progress-state.ts';
-import { findWorkspace, tryFindWorkspace } from '../../../learner/workspace.ts';
+} from '../../../../learner/progress/progress-state.ts';
+import { findWorkspace, tryFindWorkspace } from '../../../../learner/workspace.ts';
+import { UsageError } from '../../../../platform/usage-error.ts';
+import { closestId } from '../../../../text/closest-id.ts';
+import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { pageStyle, printPainted } from '../../../terminal.ts';
-import { UsageError } from '../../../usage-error.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
 import { type ClusterOptions, findRoot } from '../cluster-here.ts';
 import { connectGoal } from './connect-goal.ts';

@@ -1,10 +1,10 @@
 import type { Goal } from '../../../../cluster/index.ts';
+import { parseMarkdown } from '../../../../content/typeset/parse.ts';
+import { printedSetting } from '../../../../content/typeset/setting.ts';
+import { typesetAll } from '../../../../content/typeset/typeset.ts';
 import { makeVisible } from '../../../../grader/index.ts';
+import { printLines } from '../../../../text/print-lines.ts';
 import { pageStyle } from '../../../terminal.ts';
-import { parseMarkdown } from '../../../text/markdown/parse.ts';
-import { printedSetting } from '../../../text/markdown/setting.ts';
-import { typesetAll } from '../../../text/markdown/typeset.ts';
-import { printLines } from '../../../text/print-lines.ts';
 
 /** What is to be reached, and how. `stays`: the command goes on looking. `cd` takes a terminal to the workspace. */
 export function taskText(goal: Goal, stays: boolean, cd: string): string {

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { quoteWord } from '../../../../exercises/quote-word.ts';
+import { quoteWord } from '../../../../platform/shell-quote.ts';
 import { startShell } from './start-shell.ts';
 
 let home: string;

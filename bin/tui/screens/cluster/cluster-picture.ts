@@ -1,5 +1,5 @@
 import { drawCluster, tellCluster } from '../../../../exercises/simulation/index.ts';
-import { fillBlock, fillLine } from '../../../text/fill.ts';
+import { fillBlock, fillLine } from '../../../../text/fill.ts';
 import {
   indentLines,
   inPane,
@@ -9,9 +9,9 @@ import {
   meaning,
   pickable,
   span,
-} from '../../../text/line.ts';
-import { pictureLines } from '../../../text/picture-lines.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+} from '../../../../text/line.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
+import { pictureLines } from '../../../pictures/picture-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
 import type { ClusterView } from '../../ports.ts';

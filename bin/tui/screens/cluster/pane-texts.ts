@@ -1,6 +1,6 @@
-import { type Line, span } from '../../../text/line.ts';
-import { breakCommand } from '../../../text/markdown/break-command.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+import { breakCommand } from '../../../../content/typeset/break-command.ts';
+import { type Line, span } from '../../../../text/line.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
 import type { ClusterState, Pane } from './cluster-state.ts';
 import { kindsOf } from './log/read-request.ts';
 import { words } from './wording.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { JudgedStep } from '../../../../grader/index.ts';
-import { plainText } from '../../../text/line.ts';
+import { plainText } from '../../../../text/line.ts';
 import { fixturePorts } from '../../fixture/ports.ts';
 import { worldOf } from '../../session/world-of.ts';
 import { topOf } from '../../text/page.ts';

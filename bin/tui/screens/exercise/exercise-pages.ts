@@ -1,11 +1,11 @@
+import type { Block } from '../../../../content/typeset/block.ts';
+import { withNotice } from '../../../../content/typeset/notice.ts';
+import { parseMarkdown } from '../../../../content/typeset/parse.ts';
+import { typeset } from '../../../../content/typeset/typeset.ts';
 import { readRules, stepsOf, translateRules } from '../../../../grader/index.ts';
-import { announceMilestone } from '../../../content/milestones.ts';
-import { findAssignmentOf } from '../../../plan/assignment-standing.ts';
-import { type Line, plainText, separatePieces } from '../../../text/line.ts';
-import type { Block } from '../../../text/markdown/block.ts';
-import { withNotice } from '../../../text/markdown/notice.ts';
-import { parseMarkdown } from '../../../text/markdown/parse.ts';
-import { typeset } from '../../../text/markdown/typeset.ts';
+import { announceMilestone } from '../../../../learner/outline/milestones.ts';
+import { findAssignmentOf } from '../../../../learner/plan/assignment-standing.ts';
+import { type Line, plainText, separatePieces } from '../../../../text/line.ts';
 import type { ExerciseItem, ExerciseText, ResultRecord } from '../../ports.ts';
 import { findItem, lookUpExercise, type World } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';

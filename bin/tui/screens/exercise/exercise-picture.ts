@@ -1,12 +1,12 @@
-import { assignedWay, titleOf } from '../../../content/outline.ts';
+import { assignedWay, titleOf } from '../../../../learner/outline/outline.ts';
 import {
   findAssignmentOf,
   isReadyToHandIn,
   scoreRecord,
   scoreText,
-} from '../../../plan/assignment-standing.ts';
-import { words as assignmentWords } from '../../../plan/wording.ts';
-import { fillBlock, fillLine } from '../../../text/fill.ts';
+} from '../../../../learner/plan/assignment-standing.ts';
+import { words as assignmentWords } from '../../../../learner/plan/wording.ts';
+import { fillBlock, fillLine } from '../../../../text/fill.ts';
 import {
   clickable,
   indentLines,
@@ -16,8 +16,8 @@ import {
   pickable,
   type Span,
   span,
-} from '../../../text/line.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+} from '../../../../text/line.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
 import { beyondEdges } from '../../components/beyond-edges.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';

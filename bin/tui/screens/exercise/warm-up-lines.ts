@@ -1,6 +1,6 @@
-import { type Line, span } from '../../../text/line.ts';
-import { pictureLines } from '../../../text/picture-lines.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+import { type Line, span } from '../../../../text/line.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
+import { pictureLines } from '../../../pictures/picture-lines.ts';
 import type { Pictured } from './exercise-state.ts';
 import { words } from './wording.ts';
 

@@ -1,5 +1,5 @@
-import { countNoun } from '../../../../exercises/words.ts';
 import { judgeTests, type Step } from '../../../../grader/index.ts';
+import { countNoun } from '../../../../text/words.ts';
 import type { ResultRecord } from '../../ports.ts';
 
 /** All that the exercise screen says to a learner. */

@@ -1,9 +1,16 @@
-import { countNoun } from '../../../../exercises/words.ts';
-import { cutAtWord, cutLine, fillBlock, fillLine } from '../../../text/fill.ts';
-import { foldForSearch } from '../../../text/fold-width.ts';
-import { indentLines, type Line, meaning, pickable, type Span, span } from '../../../text/line.ts';
-import { hasWide, widthOf } from '../../../text/width.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+import { cutAtWord, cutLine, fillBlock, fillLine } from '../../../../text/fill.ts';
+import { foldForSearch } from '../../../../text/fold-width.ts';
+import {
+  indentLines,
+  type Line,
+  meaning,
+  pickable,
+  type Span,
+  span,
+} from '../../../../text/line.ts';
+import { hasWide, widthOf } from '../../../../text/width.ts';
+import { countNoun } from '../../../../text/words.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { signOf } from '../../components/signs.ts';
 import { findItem, standingOf, type World } from '../../session/world.ts';

@@ -1,5 +1,5 @@
-import { fillBlock, fillLine, spreadLine } from '../../../text/fill.ts';
-import { indentLines, type Line, meaning, pickable, span } from '../../../text/line.ts';
+import { fillBlock, fillLine, spreadLine } from '../../../../text/fill.ts';
+import { indentLines, type Line, meaning, pickable, span } from '../../../../text/line.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { signOf } from '../../components/signs.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { markGoalReached } from '../../../learner/progress/progress-state.ts';
+import { markGoalReached } from '../../../../learner/progress/progress-state.ts';
 import { fixtureCluster } from '../../fixture/cluster.ts';
 import { fixtureContent } from '../../fixture/course.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';

@@ -1,6 +1,6 @@
-import { fillLine } from '../../../text/fill.ts';
-import { indentLines, type Line, span } from '../../../text/line.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+import { fillLine } from '../../../../text/fill.ts';
+import { indentLines, type Line, span } from '../../../../text/line.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panelBorder } from '../../components/panel.ts';
 import { signs } from '../../components/signs.ts';

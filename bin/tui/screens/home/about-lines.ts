@@ -1,12 +1,12 @@
+import { parseMarkdown } from '../../../../content/typeset/parse.ts';
+import { typesetAll } from '../../../../content/typeset/typeset.ts';
+import { titleOf } from '../../../../learner/outline/outline.ts';
+import { scoreText } from '../../../../learner/plan/assignment-standing.ts';
+import { cutAtWord, cutLine } from '../../../../text/fill.ts';
+import { indentLines, type Line, line, span } from '../../../../text/line.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
 import { findEnd } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
-import { titleOf } from '../../../content/outline.ts';
-import { scoreText } from '../../../plan/assignment-standing.ts';
-import { cutAtWord, cutLine } from '../../../text/fill.ts';
-import { indentLines, type Line, line, span } from '../../../text/line.ts';
-import { parseMarkdown } from '../../../text/markdown/parse.ts';
-import { typesetAll } from '../../../text/markdown/typeset.ts';
-import { wrapLine } from '../../../text/wrap.ts';
 import type { ExerciseItem, Goal, OutlineItem } from '../../ports.ts';
 import {
   componentOf,

@@ -1,13 +1,13 @@
-import { listLeft } from '../../../content/outline.ts';
+import { listLeft } from '../../../../learner/outline/outline.ts';
 import {
   dueText,
   isReadyToHandIn,
   leftText,
   type Scores,
   scoreAssignment,
-} from '../../../plan/assignment-standing.ts';
-import { words } from '../../../plan/wording.ts';
-import { type Line, span } from '../../../text/line.ts';
+} from '../../../../learner/plan/assignment-standing.ts';
+import { words } from '../../../../learner/plan/wording.ts';
+import { type Line, span } from '../../../../text/line.ts';
 import { minutesLeft, type World } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 

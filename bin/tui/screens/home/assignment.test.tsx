@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { readAssignment } from '../../../../grader/index.ts';
-import { itemsOf } from '../../../content/outline.ts';
-import { assign } from '../../../plan/follow-assignment.ts';
+import { itemsOf } from '../../../../learner/outline/outline.ts';
+import { assign } from '../../../../learner/plan/follow-assignment.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress } from '../../fixture/ports.ts';
 import { begunRecord } from '../../fixture/records.ts';

@@ -1,5 +1,5 @@
+import { hasOwnWay } from '../../../../learner/outline/active-path.ts';
 import { findEnd } from '../../../built/built.ts';
-import { hasOwnWay } from '../../../content/way-at-hand.ts';
 import { searchTable } from '../../input/search-keys.ts';
 import { nextItem, type World } from '../../session/world.ts';
 import type { InFront, Screen } from '../screen.ts';

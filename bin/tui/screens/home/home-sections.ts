@@ -1,8 +1,8 @@
 import { makeVisible } from '../../../../grader/index.ts';
-import { listMilestones, type Milestone } from '../../../content/milestones.ts';
-import { shortWay, titleOf } from '../../../content/outline.ts';
-import { showsAll } from '../../../content/way-at-hand.ts';
-import { words } from '../../../plan/wording.ts';
+import { showsAll } from '../../../../learner/outline/active-path.ts';
+import { listMilestones, type Milestone } from '../../../../learner/outline/milestones.ts';
+import { shortWay, titleOf } from '../../../../learner/outline/outline.ts';
+import { words } from '../../../../learner/plan/wording.ts';
 import type { Goal, OutlineItem } from '../../ports.ts';
 import { type Standing, standingOf, type World } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';

@@ -4,7 +4,7 @@ import {
   noProgress,
   type Progress,
   recordGrading,
-} from '../../../learner/progress/progress-state.ts';
+} from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline, fullOutline } from '../../fixture/outline.ts';
 import { begunProgress, type FixtureFacts } from '../../fixture/ports.ts';
 import { itemsOf } from '../../session/world.ts';

@@ -1,14 +1,14 @@
 import { afterEach, expect, it } from 'vitest';
 import { courseRoot } from '../../../../grader/index.ts';
-import { courseOutline } from '../../../content/course-outline.ts';
-import { shortWay, titleOf } from '../../../content/outline.ts';
-import { parseProgress, progressText } from '../../../learner/progress/progress-format.ts';
+import { courseOutline } from '../../../../learner/outline/course-outline.ts';
+import { shortWay, titleOf } from '../../../../learner/outline/outline.ts';
+import { parseProgress, progressText } from '../../../../learner/progress/progress-format.ts';
 import {
   markGoalReached,
   markLessonRead,
   noProgress,
   recordGrading,
-} from '../../../learner/progress/progress-state.ts';
+} from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress } from '../../fixture/ports.ts';
 import { expectGolden } from '../../testing/golden.ts';

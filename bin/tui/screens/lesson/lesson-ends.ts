@@ -1,8 +1,8 @@
-import { moreTitle } from '../../../content/lesson.ts';
-import { phrase } from '../../../content/wording.ts';
-import { clickable, line, span } from '../../../text/line.ts';
-import type { Block } from '../../../text/markdown/block.ts';
-import { inlineMarkdown } from '../../../text/markdown/parse.ts';
+import { moreTitle } from '../../../../content/lesson.ts';
+import type { Block } from '../../../../content/typeset/block.ts';
+import { inlineMarkdown } from '../../../../content/typeset/parse.ts';
+import { phrase } from '../../../../content/wording.ts';
+import { clickable, line, span } from '../../../../text/line.ts';
 import type { Lesson } from '../../ports.ts';
 import { exercisesOf, type World } from '../../session/world.ts';
 

@@ -1,7 +1,7 @@
-import { titleOf } from '../../../content/outline.ts';
-import { scoreText } from '../../../plan/assignment-standing.ts';
-import { fillBlock, fillLine } from '../../../text/fill.ts';
-import { clickable, inPane, type Line, lineWidth, pickable, span } from '../../../text/line.ts';
+import { titleOf } from '../../../../learner/outline/outline.ts';
+import { scoreText } from '../../../../learner/plan/assignment-standing.ts';
+import { fillBlock, fillLine } from '../../../../text/fill.ts';
+import { clickable, inPane, type Line, lineWidth, pickable, span } from '../../../../text/line.ts';
 import { panel, setSideBySide } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
 import {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { line } from '../../../text/line.ts';
+import { line } from '../../../../text/line.ts';
 import { type Movement, pageOf, topOf } from '../../text/page.ts';
 import {
   askToKeep,

@@ -1,6 +1,6 @@
-import { indentLines, type Line, pickable, type Span, span } from '../../../text/line.ts';
-import { inlineMarkdown } from '../../../text/markdown/parse.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+import { inlineMarkdown } from '../../../../content/typeset/parse.ts';
+import { indentLines, type Line, pickable, type Span, span } from '../../../../text/line.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
 import type { Question } from '../../ports.ts';
 import { answerTo, isExplained, isRight, type QuizState, wasTaken } from './quiz-state.ts';
 

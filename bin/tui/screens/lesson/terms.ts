@@ -1,5 +1,5 @@
-import { indentLines, type Line, span } from '../../../text/line.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+import { indentLines, type Line, span } from '../../../../text/line.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
 import type { World } from '../../session/world.ts';
 import { type Page, topOf, visibleLines } from '../../text/page.ts';
 import type { LessonState } from './lesson-state.ts';

@@ -1,8 +1,8 @@
+import { spreadLine } from '../../../../text/fill.ts';
+import { indentLines, type Line, line, lineWidth, span } from '../../../../text/line.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
 import type { Built, Figures, FileFigures } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
-import { spreadLine } from '../../../text/fill.ts';
-import { indentLines, type Line, line, lineWidth, span } from '../../../text/line.ts';
-import { wrapLine } from '../../../text/wrap.ts';
 import type { World } from '../../session/world.ts';
 import { commandLines } from '../cluster/pane-texts.ts';
 import { waysOn } from './ways-on.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { markLessonRead } from '../../../learner/progress/progress-state.ts';
+import { markLessonRead } from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { passAll, stars } from '../../fixture/passes.ts';
 import type { FixtureFacts } from '../../fixture/ports.ts';

@@ -1,8 +1,8 @@
 import { finaleId } from '../../../../cluster/index.ts';
+import { fillBlock } from '../../../../text/fill.ts';
+import { indentLines, type Line, span } from '../../../../text/line.ts';
 import { findBuilt, findEnd } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
-import { fillBlock } from '../../../text/fill.ts';
-import { indentLines, type Line, span } from '../../../text/line.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import { nothingNext } from '../../input/block-reasons.ts';

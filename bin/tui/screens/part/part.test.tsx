@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { noProgress, recordGrading } from '../../../learner/progress/progress-state.ts';
+import { noProgress, recordGrading } from '../../../../learner/progress/progress-state.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';
 import { begunProgress } from '../../fixture/ports.ts';
 import { failedRecord, passedRecord } from '../../fixture/records.ts';

@@ -1,5 +1,5 @@
+import { titleOf } from '../../../../learner/outline/outline.ts';
 import { findEnd } from '../../../built/built.ts';
-import { titleOf } from '../../../content/outline.ts';
 import { nextItem, type World } from '../../session/world.ts';
 
 /** Something to do after an end. */

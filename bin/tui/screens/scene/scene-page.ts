@@ -1,6 +1,6 @@
-import { type Line, line, plainText } from '../../../text/line.ts';
-import { commandLines, sceneLines, scenePictureLines } from '../../../text/scene-lines.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+import { type Line, line, plainText } from '../../../../text/line.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
+import { commandLines, sceneLines, scenePictureLines } from '../../../pictures/scene-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import type { SceneEvent } from '../../ports.ts';
 import type { World } from '../../session/world.ts';

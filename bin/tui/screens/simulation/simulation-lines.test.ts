@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { plainText } from '../../../text/line.ts';
+import { plainText } from '../../../../text/line.ts';
 import type { SimulationMoment } from '../../ports.ts';
 import { choiceLines, logLines } from './simulation-lines.ts';
 import { createSimulationState, type SimulationState } from './simulation-state.ts';

@@ -1,8 +1,8 @@
 import { drawCluster, markCall } from '../../../../exercises/simulation/index.ts';
-import { cutLine, fillBlock } from '../../../text/fill.ts';
-import { indentLines, type Line, lineWidth, span } from '../../../text/line.ts';
-import { pictureLines } from '../../../text/picture-lines.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+import { cutLine, fillBlock } from '../../../../text/fill.ts';
+import { indentLines, type Line, lineWidth, span } from '../../../../text/line.ts';
+import { wrapLine } from '../../../../text/wrap.ts';
+import { pictureLines } from '../../../pictures/picture-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
 import type { SimulationMoment } from '../../ports.ts';

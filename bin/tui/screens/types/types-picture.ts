@@ -1,7 +1,7 @@
+import { fillBlock, fillLine } from '../../../../text/fill.ts';
+import { type Line, meaning, pickable, span } from '../../../../text/line.ts';
 import { type KitType, searchKit } from '../../../kit-types/kit-type.ts';
 import { declarationLines, summaryLines } from '../../../kit-types/type-lines.ts';
-import { fillBlock, fillLine } from '../../../text/fill.ts';
-import { type Line, meaning, pickable, span } from '../../../text/line.ts';
 import { beyondEdges } from '../../components/beyond-edges.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder } from '../../components/panel.ts';

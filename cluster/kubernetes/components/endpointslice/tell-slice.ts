@@ -1,7 +1,7 @@
 import type { EndpointSlice } from 'course/kit';
 import type { Remark, Write } from '#small-cluster';
 import { shortName } from '#small-cluster';
-import { listNames } from '../../../../exercises/words.ts';
+import { listNames } from '../../../../text/words.ts';
 
 /** What is worth telling of a write of an EndpointSlice: who is ready in it now, and who no longer is. */
 export function tellSlice({ before, after }: Write): Remark | undefined {

@@ -1,6 +1,6 @@
 // The rules of the brief, judged after each call.
 import type { FlowDecision, FlowLimits, FlowRequest, PriorityLevel } from 'course/kit';
-import { countNoun } from '../../../../exercises/words.ts';
+import { countNoun } from '../../../../text/words.ts';
 import { formatAnswer, type Phase, type Sender } from './load.ts';
 
 /** A failed assertion without values to compare: its sentence says all. */

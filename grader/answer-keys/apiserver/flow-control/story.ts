@@ -1,7 +1,7 @@
 import type { FlowDecision, FlowRequest, PriorityLevel } from 'course/kit';
 import { FlowControl } from '#exercise/apiserver/flow-control';
 import { attachCalls, attachTrace, runBeside } from '#suite';
-import { countNoun, listNames } from '../../../../exercises/words.ts';
+import { countNoun, listNames } from '../../../../text/words.ts';
 import { type Load, type Phase, play, type Sender } from './load.ts';
 import { isDecisions, Judge } from './rules.ts';
 

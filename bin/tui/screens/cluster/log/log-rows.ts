@@ -1,5 +1,5 @@
-import { fillLine } from '../../../../text/fill.ts';
-import { type Line, span } from '../../../../text/line.ts';
+import { fillLine } from '../../../../../text/fill.ts';
+import { type Line, span } from '../../../../../text/line.ts';
 import type { ClusterHappening, ClusterView } from '../../../ports.ts';
 import { clockTime } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { plainText } from '../../../../text/line.ts';
+import { plainText } from '../../../../../text/line.ts';
 import type { ClusterView } from '../../../ports.ts';
 import { objectRows } from './object-rows.ts';
 

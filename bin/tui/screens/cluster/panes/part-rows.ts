@@ -1,6 +1,6 @@
-import { listNames } from '../../../../../exercises/words.ts';
-import { fillLine } from '../../../../text/fill.ts';
-import { type Line, type Span, span } from '../../../../text/line.ts';
+import { fillLine } from '../../../../../text/fill.ts';
+import { type Line, type Span, span } from '../../../../../text/line.ts';
+import { listNames } from '../../../../../text/words.ts';
 import type { ClusterView, ComponentView } from '../../../ports.ts';
 import { clockTime } from '../clock-time.ts';
 import { faultWords, findPlace } from '../find-place.ts';

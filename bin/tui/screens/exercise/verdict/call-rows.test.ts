@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { plainText } from '../../../../text/line.ts';
+import { plainText } from '../../../../../text/line.ts';
 import { callRows } from './call-rows.ts';
 
 const did = [

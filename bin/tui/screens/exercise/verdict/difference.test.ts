@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Line } from '../../../../text/line.ts';
+import type { Line } from '../../../../../text/line.ts';
 import { compareLines, compareSpans } from './difference.ts';
 
 const markDifferences = (line: Line) =>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { line } from '../../../../text/line.ts';
+import { line } from '../../../../../text/line.ts';
 import { failedRecord } from '../../../fixture/records.ts';
 import type { Movement } from '../../../text/page.ts';
 import type { Folds } from './fold-page.ts';

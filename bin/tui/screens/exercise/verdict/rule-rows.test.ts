@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { plainText } from '../../../../text/line.ts';
+import { plainText } from '../../../../../text/line.ts';
 import { ruleRows } from './rule-rows.ts';
 
 it('the nearest rule stays whole, and the others give way to their numbers', () => {

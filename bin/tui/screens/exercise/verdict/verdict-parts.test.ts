@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { judgeSteps, readRules, stepsOf } from '../../../../../grader/index.ts';
-import { plainText } from '../../../../text/line.ts';
+import { plainText } from '../../../../../text/line.ts';
 import { passedRecord } from '../../../fixture/records.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { foldsOf } from '../exercise-state.ts';

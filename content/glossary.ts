@@ -1,0 +1,81 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { AuthorError, checkValue } from '../exercises/checked.ts';
+import { originalLanguage } from '../text/language.ts';
+import { readYaml, text } from './yaml.ts';
+
+/** One word of the field and what it means. */
+export interface GlossaryEntry {
+  readonly term: string;
+  readonly definition: string;
+  /** Of a translated entry: the English term, and other words that find it. */
+  readonly original?: string;
+  readonly also?: readonly string[];
+}
+
+/** The words that lessons mark as `[[term]]`. */
+export interface Glossary {
+  /** In alphabetical order. */
+  readonly entries: readonly GlossaryEntry[];
+  /** Finds a word however it is capitalized, and in its plural: `Leases` finds `lease`. */
+  find(word: string): GlossaryEntry | undefined;
+}
+
+const GlossarySchema = v.record(v.string(), text);
+
+const TranslationSchema = v.record(
+  v.string(),
+  v.strictObject({ term: text, also: v.optional(v.array(text), []), definition: text }),
+);
+
+/** Reads lessons/glossary.<language>.yaml. A term that it lacks is explained in English. Throws AuthorError. */
+export function readGlossary(root: string, language: string = originalLanguage): Glossary {
+  const [original, file] = [originalLanguage, language].map((name) =>
+    join(root, 'lessons', `glossary.${name}.yaml`),
+  ) as [string, string];
+  if (!existsSync(original)) return glossaryOf([]);
+  const english = parseGlossary(readFileSync(original, 'utf8'), original);
+  if (file === original || !existsSync(file)) return english;
+  const value = readYaml(readFileSync(file, 'utf8'), file, 'the glossary') ?? {};
+  const translated = new Map(Object.entries(checkValue(TranslationSchema, value, file)));
+  const entries = english.entries.map((entry) => {
+    const own = translated.get(entry.term);
+    return own ? { ...own, original: entry.term } : entry;
+  });
+  return glossaryOf(entries, language);
+}
+
+/** Reads the text of a glossary: `term: definition`, YAML. Throws AuthorError. */
+export function parseGlossary(yaml: string, file: string): Glossary {
+  const value = readYaml(yaml, file, 'the glossary') ?? {};
+  if (Array.isArray(value))
+    throw new AuthorError(file, 'the glossary', 'is a list', 'write `term: definition`');
+  const terms = checkValue(GlossarySchema, value, file);
+  return glossaryOf(Object.entries(terms).map(([term, definition]) => ({ term, definition })));
+}
+
+function glossaryOf(
+  entries: readonly GlossaryEntry[],
+  language: string = originalLanguage,
+): Glossary {
+  // Where two entries have one word, the later line wins.
+  const byWord = new Map([
+    ...entries.flatMap((entry) =>
+      (entry.also ?? []).map((word) => [word.toLowerCase(), entry] as const),
+    ),
+    ...entries.map((entry) => [entry.term.toLowerCase(), entry] as const),
+    ...entries.map((entry) => [(entry.original ?? entry.term).toLowerCase(), entry] as const),
+  ]);
+  return {
+    entries: [...entries].sort((a, b) => a.term.localeCompare(b.term, language)),
+    find: (word) =>
+      singulars(word.toLowerCase().trim())
+        .map((form) => byWord.get(form))
+        .find(Boolean),
+  };
+}
+
+function singulars(word: string): string[] {
+  return [word, word.replace(/s$/, ''), word.replace(/es$/, ''), word.replace(/ies$/, 'y')];
+}

@@ -1,0 +1,71 @@
+import * as v from 'valibot';
+import { AuthorError, checkValue } from '../../exercises/checked.ts';
+import type { Question } from '../lesson.ts';
+import { readYaml, text } from '../yaml.ts';
+
+const ChoiceSchema = v.strictObject({
+  text,
+  correct: v.optional(v.boolean(), false),
+  /** Said after the choice was taken: why it is right or wrong. */
+  why: text,
+});
+
+const QuestionSchema = v.strictObject({
+  id: v.pipe(
+    v.string(),
+    v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'use lowercase words joined by hyphens'),
+  ),
+  question: text,
+  choices: v.pipe(v.array(ChoiceSchema), v.minLength(2, 'provide at least two choices')),
+});
+
+/** Reads the YAML of one quiz fence. `part` names the quiz in messages: `quiz 1`. Throws AuthorError. */
+export function readQuiz(yaml: string, file: string, part: string): Question[] {
+  const list = readYaml(yaml, file, part);
+  if (!Array.isArray(list) || list.length === 0)
+    throw new AuthorError(
+      file,
+      part,
+      'is not a list of questions',
+      'write `- id: ...` for each question',
+    );
+  return list.map((value, index) => readQuestion(value, file, `${part}, question ${index + 1}`));
+}
+
+function readQuestion(value: unknown, file: string, part: string): Question {
+  const question = inPart(part, () => checkValue(QuestionSchema, value, file));
+  const correct = question.choices.filter((choice) => choice.correct).length;
+  if (correct !== 1)
+    throw new AuthorError(
+      file,
+      `${part} ("${question.id}")`,
+      correct === 0 ? 'has no correct choice' : `has ${correct} correct choices`,
+      'mark exactly one choice with `correct: true`',
+    );
+  return question;
+}
+
+/** Throws AuthorError when two questions of a lesson have one id: answers are kept by it. */
+export function checkQuestionIds(questions: readonly Question[], file: string): void {
+  const seen = new Set<string>();
+  for (const { id } of questions) {
+    if (seen.has(id))
+      throw new AuthorError(
+        file,
+        `question "${id}"`,
+        'appears twice',
+        'give each question in the lesson a unique id',
+      );
+    seen.add(id);
+  }
+}
+
+function inPart<T>(part: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof AuthorError)) throw error;
+    const field = [part, error.field].filter(Boolean).join(', ');
+    throw new AuthorError(error.file, field, error.problem, error.fix);
+  }
+}

@@ -1,0 +1,28 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { checkValue } from '../exercises/checked.ts';
+import { originalLanguage } from '../text/language.ts';
+import type { Wording } from './wording.ts';
+import { readYaml, text } from './yaml.ts';
+
+const perMinute = v.pipe(v.number(), v.minValue(1));
+
+const WordingSchema = v.object({
+  name: text,
+  notice: text,
+  pace: v.strictObject({ words: perMinute, characters: v.exactOptional(perMinute) }),
+  phrases: v.optional(v.record(v.string(), v.string('a string')), {}),
+});
+
+/** Reads the wording of one of `listLanguages`. Throws AuthorError. */
+export function readWording(root: string, language: string): Wording {
+  const file = join(root, 'lessons', `wording.${language}.yaml`);
+  const value = readYaml(readFileSync(file, 'utf8'), file, 'the wording');
+  return { ...checkValue(WordingSchema, value, file), language };
+}
+
+/** The wording to show a text of this language with; none for an original. Throws AuthorError. */
+export function wordingFor(root: string, language: string): Wording | undefined {
+  return language === originalLanguage ? undefined : readWording(root, language);
+}

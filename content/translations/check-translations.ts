@@ -1,0 +1,76 @@
+import { existsSync } from 'node:fs';
+import { basename, sep } from 'node:path';
+import { AuthorError } from '../../exercises/checked.ts';
+import { listLanguages } from '../../exercises/translations.ts';
+import { originalLanguage } from '../../text/language.ts';
+import { type Glossary, readGlossary } from '../glossary.ts';
+import { readWording } from '../read-wording.ts';
+import { comparePieces } from './compare-pieces.ts';
+import { findTranslations, type Translation } from './find-translations.ts';
+import { PieceReader } from './read-pieces.ts';
+import { checkStamp } from './stamp.ts';
+
+/** All that is wrong with the translations in a folder of the course in `root`, in every language. */
+export function checkTranslations(root: string, folder = root): AuthorError[] {
+  const languages = listLanguages(root).filter((tag) => tag !== originalLanguage && isTag(tag));
+  const glossaries = new Map<string, Glossary>();
+  const glossaryOf = (language: string): Glossary =>
+    glossaries.get(language) ??
+    glossaries.set(language, readGlossary(root, language)).get(language)!;
+  const findings = findTranslations(root)
+    .filter(({ file }) => file.startsWith(folder.endsWith(sep) ? folder : folder + sep))
+    .flatMap((translation) => {
+      const misnamed = checkName(translation, languages);
+      if (misnamed) return [misnamed];
+      const stale = checkStamp(translation);
+      try {
+        if (translation.kind === 'wording') readWording(root, translation.language);
+        return [...stale, ...checkContent(translation, glossaryOf)];
+      } catch (error) {
+        if (error instanceof AuthorError) return [...stale, error];
+        throw error;
+      }
+    });
+  // A glossary that cannot be read is met by each text of its language.
+  return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
+}
+
+function checkName(
+  { file, original, language }: Translation,
+  languages: readonly string[],
+): AuthorError | undefined {
+  const wrong = (problem: string, fix: string) => new AuthorError(file, '', problem, fix);
+  const rename = `use one of the course's language tags (${languages.join(', ') || 'none yet'})`;
+  if (!existsSync(original))
+    return wrong(`has no original ${basename(original)}`, 'rename, move or remove it');
+  if (!isTag(language))
+    return wrong(`has the misspelled tag "${language}"`, `${rename}, or a new one such as pt-BR`);
+  if (!languages.includes(language))
+    return wrong(
+      `is in "${language}", which is not one of the course's languages`,
+      `${rename}, or create lessons/wording.${language}.yaml`,
+    );
+  const name = basename(original).replace(/(?:\ben\.)?(\w+)$/, `${language}.$1`);
+  return basename(file) === name ? undefined : wrong('is never read', `rename it to ${name}`);
+}
+
+function isTag(tag: string): boolean {
+  try {
+    return Intl.getCanonicalLocales(tag)[0] === tag;
+  } catch {
+    return false;
+  }
+}
+
+/** A manual can be told more briefly in another language, so it has only its stamp. */
+function checkContent(
+  translation: Translation,
+  glossaryOf: (language: string) => Glossary,
+): AuthorError[] {
+  const { kind, file, original, language } = translation;
+  if (kind === 'manual') return [];
+  const english = new PieceReader(original, kind, glossaryOf(originalLanguage));
+  const own = new PieceReader(file, kind, glossaryOf(language));
+  const differences = comparePieces(translation, english.read(true), own.read(false));
+  return [...own.mistakes, ...differences];
+}

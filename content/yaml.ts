@@ -1,0 +1,21 @@
+import * as v from 'valibot';
+import { parse } from 'yaml';
+import { AuthorError } from '../exercises/checked.ts';
+
+/** The schema of a field in which an author has to write something. */
+export const text = v.pipe(v.string('a string'), v.trim(), v.minLength(1, 'fill it in'));
+
+/** Parses YAML. Throws AuthorError naming the part of the file and the line within it. */
+export function readYaml(yaml: string, file: string, part: string): unknown {
+  try {
+    return parse(yaml, { prettyErrors: true });
+  } catch (error) {
+    const [problem] = (error as Error).message.split('\n');
+    throw new AuthorError(
+      file,
+      part,
+      `is not valid YAML: ${problem?.replace(/:$/, '')}`,
+      'fix the syntax there',
+    );
+  }
+}

@@ -1,0 +1,61 @@
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import type { ResultRecord } from '../../grader/index.ts';
+import { openProgress } from '../progress/progress.ts';
+import { exerciseProgress } from '../progress/progress-state.ts';
+import { smallWorkspace, write } from '../testing/temporary-course.ts';
+import { keepGrading } from './keep-grading.ts';
+
+/** A workspace, and what its progress says after gradings of given outcomes. */
+function prepareGrading() {
+  const { workspace, exercise } = smallWorkspace();
+  const progress = openProgress(workspace);
+  const grade = (hash: string, points = 0, asked = false) =>
+    keepGrading({ workspace, progress }, recordOf(exercise, hash, points), [], { asked, now: 1 });
+  const current = () => progress.read().current?.id;
+  const edit = (text: string) => write(join(workspace.dir, exercise.file), text);
+  const read = () => exerciseProgress(progress.read(), exercise.id);
+  return { exercise, grade, current, edit, read };
+}
+
+function recordOf({ id, file }: { id: string; file: string }, hash: string, points: number) {
+  return {
+    format: 'course/result/v1',
+    exercise: id,
+    submission: { file, hash },
+    suite: { hash: 's' },
+    seed: 1,
+    status: 'failed',
+    points,
+    maxPoints: 100,
+    tests: [],
+  } as unknown as ResultRecord;
+}
+
+it('the untouched stub is no attempt, and becomes the current exercise only if the learner asks', () => {
+  const { grade, read, current, exercise } = prepareGrading();
+  grade('stub');
+  expect(current()).toBeUndefined();
+  grade('stub', 0, true);
+  expect(current()).toBe(exercise.id);
+  expect(read().attempts).toBe(0);
+});
+
+it('an edited file makes its exercise the current one', () => {
+  const { grade, edit, current, exercise } = prepareGrading();
+  edit('// mine');
+  grade('a', 10);
+  expect(current()).toBe(exercise.id);
+});
+
+it('the first save is the first attempt, and the same file again is no second one', () => {
+  const { grade, edit, read } = prepareGrading();
+  grade('stub');
+  edit('// mine');
+  grade('a', 10);
+  grade('a', 10);
+  expect(read()).toMatchObject({ attempts: 1, bestPoints: 10 });
+  edit('// mine, better');
+  grade('b', 20);
+  expect(read()).toMatchObject({ attempts: 2, bestPoints: 20 });
+});

@@ -1,0 +1,20 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { WayText } from '../../content/early-terms.ts';
+import type { Lesson } from '../../content/lesson.ts';
+import { lex } from '../../content/markdown/markdown.ts';
+import { publicFiles } from '../../exercises/catalog.ts';
+import type { OutlineItem } from './outline.ts';
+
+/** What people read on a way through the course: its lessons, and what its exercises ask for. */
+export function listWayTexts(items: readonly OutlineItem[], lessons: readonly Lesson[]): WayText[] {
+  return items.map((item) => {
+    if (item.kind === 'exercise') {
+      const file = join(item.exercise.dir, publicFiles.brief);
+      return { file, tokens: lex(readFileSync(file, 'utf8')) };
+    }
+    const { file, blocks } = lessons.find(({ id }) => id === item.id)!;
+    const tokens = blocks.flatMap((block) => (block.type === 'markdown' ? block.tokens : []));
+    return { file, tokens };
+  });
+}

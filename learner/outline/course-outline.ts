@@ -1,0 +1,32 @@
+import { readIndexedHeads } from '../../content/read-indexed-heads.ts';
+import { phrase, type Wording } from '../../content/wording.ts';
+import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
+import { originalLanguage } from '../../text/language.ts';
+import { buildOutline, type Outline } from './outline.ts';
+
+/** What the course has: its exercises, and everything in teaching order. */
+export interface CourseOutline {
+  readonly catalog: readonly Exercise[];
+  readonly outline: Outline;
+  /** Of the language that was asked for; English has none. */
+  readonly wording?: Wording | undefined;
+}
+
+/** Reads the outline of the course in `root`. Throws AuthorError. */
+export async function courseOutline(
+  root: string,
+  language: string = originalLanguage,
+): Promise<CourseOutline> {
+  const catalog = readCatalog(root);
+  const indexed = language === originalLanguage ? readIndexedHeads(root) : null;
+  const heads =
+    indexed ?? (await import('../../content/lesson-heads.ts')).readLessonHeads(root, language);
+  const outline = buildOutline(heads, catalog);
+  if (language === originalLanguage) return { catalog, outline };
+  const wording = (await import('../../content/read-wording.ts')).readWording(root, language);
+  const components = outline.components.map((part) => ({
+    ...part,
+    title: phrase(part.title, wording),
+  }));
+  return { catalog, outline: { ...outline, components }, wording };
+}

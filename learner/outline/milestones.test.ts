@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import { courseRoot } from '../../grader/index.ts';
+import { markLessonRead, noProgress, recordGrading } from '../progress/progress-state.ts';
+import { minutesLeft, wayText } from './active-path.ts';
+import { courseOutline } from './course-outline.ts';
+import { announceMilestone, listMilestones, nextMilestone } from './milestones.ts';
+import { shortWay } from './outline.ts';
+
+const { outline } = await courseOutline(courseRoot);
+const milestones = listMilestones(outline);
+const fit = 'scheduler/node-resources-fit';
+
+const pass = (...ids: string[]) =>
+  ids.reduce(
+    (progress, exercise) =>
+      recordGrading(progress, { exercise, status: 'passed', points: 100, maxPoints: 100 }, 0),
+    noProgress,
+  );
+
+it('puts every item of the core path in exactly one milestone', () => {
+  expect(milestones.flatMap(({ items }) => items)).toEqual(shortWay(outline));
+});
+
+it('keeps the first milestone short enough for one evening', () => {
+  expect(minutesLeft(milestones[0]!.items, noProgress)).toBeLessThanOrEqual(75);
+});
+
+it('moves on once the exercises have passed, even if a lesson was skipped', () => {
+  expect(nextMilestone(outline, pass('start/warm-up'))?.number).toBe(1);
+  expect(nextMilestone(outline, pass('start/warm-up', fit))?.number).toBe(2);
+});
+
+it('follows a learner who jumps ahead', () => {
+  const progress = markLessonRead(noProgress, 'proxy/service-proxy', 0);
+  expect(nextMilestone(outline, progress)?.title).toBe('Send it traffic');
+});
+
+it('has no next milestone at the end of the core path', () => {
+  const exercises = shortWay(outline).filter(({ kind }) => kind === 'exercise');
+  expect(nextMilestone(outline, pass(...exercises.map(({ id }) => id)))).toBeUndefined();
+});
+
+it('announces a milestone at its last exercise, and only when it is reached', () => {
+  const reached = pass('start/warm-up', fit);
+  expect(announceMilestone(outline, reached, fit)).toBe(
+    'Milestone 1 of 5 reached: Schedule a Pod.',
+  );
+  expect(announceMilestone(outline, reached, 'start/warm-up')).toBeUndefined();
+  expect(announceMilestone(outline, pass(fit), fit)).toBeUndefined();
+});
+
+it('names the next milestone in the progress summary', () => {
+  expect(wayText(outline, noProgress)).toMatch(/^Next milestone: Schedule a Pod, about 1 h/m);
+});

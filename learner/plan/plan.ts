@@ -1,0 +1,48 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import type { Goal } from '../../cluster/index.ts';
+import { checkJson } from '../../exercises/checked.ts';
+import { minutesLeft } from '../outline/active-path.ts';
+import { type AssignedIds, listAssignedItems } from '../outline/assigned-items.ts';
+import type { Outline, OutlineItem } from '../outline/outline.ts';
+import { noProgress } from '../progress/progress-state.ts';
+
+const ids = v.array(v.string());
+const PlanSchema = v.strictObject({
+  weeks: v.array(v.strictObject({ title: v.string(), lessons: ids, exercises: ids })),
+});
+
+/** One week of the plan for a term. */
+export interface Week extends AssignedIds {
+  /** From 1. */
+  readonly number: number;
+  readonly title: string;
+  /** Its lessons and exercises in the order of work. */
+  readonly items: readonly OutlineItem[];
+  readonly goals: readonly string[];
+}
+
+/** Reads the plan of the course in `root`. A goal joins the week that teaches the last of its exercises. Throws AuthorError. */
+export function readPlan(root: string, outline: Outline, goals: readonly Goal[]): Week[] {
+  const path = join(root, 'lessons', 'plan.json');
+  const { weeks } = checkJson(PlanSchema, readFileSync(path, 'utf8'), path);
+  const lessonWeek = (id: string): number => {
+    const [lesson] = listAssignedItems(outline, { lessons: [], exercises: [id] }).filter(
+      ({ kind }) => kind === 'lesson',
+    );
+    return weeks.findIndex(({ lessons }) => lessons.includes(lesson?.id ?? ''));
+  };
+  const goalWeeks = goals.map(({ exercises }) => Math.max(...exercises.map(lessonWeek)));
+  return weeks.map((week, index) => ({
+    ...week,
+    number: index + 1,
+    items: listAssignedItems(outline, week),
+    goals: goals.filter((_, at) => goalWeeks[at] === index).map(({ name }) => name),
+  }));
+}
+
+/** The minutes of these lessons and exercises as hours, rounded up to a half. */
+export function estimateHours(items: readonly OutlineItem[]): number {
+  return Math.ceil(minutesLeft(items, noProgress) / 30) / 2;
+}

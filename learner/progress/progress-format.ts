@@ -1,0 +1,93 @@
+import * as v from 'valibot';
+import { resolveGroup, resolveGroupKeys } from '../../exercises/renamed-groups.ts';
+import { UsageError } from '../../platform/usage-error.ts';
+import type { Progress } from './progress-state.ts';
+
+const format = 'course/progress/v1';
+
+const count = v.pipe(v.number(), v.integer(), v.minValue(0));
+const start = { block: 0, line: 0 };
+
+// Loose objects keep the fields that a later course adds; whatever is missing counts as not yet happened.
+const LessonSchema = v.looseObject({
+  readAt: v.exactOptional(v.number()),
+  position: v.optional(v.looseObject({ block: count, line: count }), start),
+  answers: v.optional(v.record(v.string(), v.looseObject({ first: count, last: count })), {}),
+});
+
+const ExerciseSchema = v.looseObject({
+  status: v.optional(
+    v.picklist(['none', 'passed', 'failed', 'timed-out', 'error', 'not-gradable']),
+    'none',
+  ),
+  points: v.optional(v.number(), 0),
+  maxPoints: v.optional(v.number(), 0),
+  bestPoints: v.optional(v.number(), 0),
+  attempts: v.optional(count, 0),
+  steps: v.optional(v.array(v.string()), []),
+  firstPassedAt: v.exactOptional(v.number()),
+  hints: v.optional(v.record(v.string(), count), {}),
+  solutionSeen: v.optional(v.boolean(), false),
+  brief: v.exactOptional(v.looseObject({ block: count, line: count })),
+});
+
+const GoalSchema = v.looseObject({
+  reachedAt: v.exactOptional(v.number()),
+  hints: v.optional(count, 0),
+});
+
+const ProgressSchema = v.looseObject({
+  place: v.optional(
+    v.looseObject({
+      screen: v.picklist(['home', 'lesson', 'exercise']),
+      id: v.nullable(v.string()),
+      kind: v.exactOptional(v.picklist(['lesson', 'exercise'])),
+      pane: v.exactOptional(v.picklist(['brief', 'verdict'])),
+    }),
+    { screen: 'home', id: null },
+  ),
+  current: v.optional(
+    v.nullable(v.looseObject({ kind: v.picklist(['lesson', 'exercise']), id: v.string() })),
+    null,
+  ),
+  lessons: v.optional(v.record(v.string(), LessonSchema), {}),
+  exercises: v.optional(v.record(v.string(), ExerciseSchema), {}),
+  goals: v.exactOptional(v.record(v.string(), GoalSchema)),
+  showsAll: v.exactOptional(v.boolean()),
+  language: v.exactOptional(v.string()),
+  seenEnd: v.exactOptional(v.string()),
+});
+
+/** The text of a progress.json. */
+export function progressText(progress: Progress): string {
+  return `${JSON.stringify({ ...progress, format }, null, 2)}\n`;
+}
+
+/** Reads the text of a progress.json; says what is wrong when it is broken. Throws UsageError for a later format. */
+export function parseProgress(text: string, path: string): Progress | { readonly broken: string } {
+  const json = v.safeParse(
+    v.pipe(v.string(), v.parseJson(), v.looseObject({ format: v.string() })),
+    text,
+  );
+  if (!json.success) return { broken: "it isn't JSON, or has no format field" };
+  if (/^course\/progress\/v\d+$/.test(json.output.format) && json.output.format !== format)
+    throw new UsageError(
+      `${path} uses the format ${json.output.format}, but this version of the course uses ${format}.`,
+      'Use the newer version of the course that wrote it.',
+    );
+  const { format: found, ...rest } = json.output;
+  if (found !== format) return { broken: `its format is "${found}"` };
+  const result = v.safeParse(ProgressSchema, rest);
+  if (result.success) return withCurrentGroups(result.output);
+  const [issue] = result.issues;
+  return { broken: `${v.getDotPath(issue) ?? 'it'}: ${issue.message}` };
+}
+
+/** Steps and hints are saved by title, and an older version may have used other titles. */
+function withCurrentGroups(progress: Progress): Progress {
+  const exercises = Object.entries(progress.exercises).map(([id, saved]) => {
+    const steps = [...new Set(saved.steps.map((title) => resolveGroup(id, title)))];
+    return [id, { ...saved, steps, hints: resolveGroupKeys(id, saved.hints) }] as const;
+  });
+  return { ...progress, exercises: Object.fromEntries(exercises) };
+}
