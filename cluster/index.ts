@@ -16,8 +16,8 @@ import type { StartedCluster, StartRequest } from './daemon/start-cluster.ts';
 import type { Throwaway } from './daemon/throwaway.ts';
 import type { DiagnosisReport, DiagnosisRequest } from './diagnosis/diagnose-parts.ts';
 import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
-import type { Goal, GoalRules } from './goals/playing/goal.ts';
-import type { GoalCluster, GoalConnection } from './goals/playing/goal-cluster.ts';
+import type { Goal, GoalRules } from './goals/engine/goal.ts';
+import type { GoalCluster, GoalConnection } from './goals/engine/goal-cluster.ts';
 import type { JoinProblem, JoinRequest } from './join/join.ts';
 import type { RealApiserver } from './real-apiserver/start-real-apiserver.ts';
 import type { Audience } from './scenes/perform-scene.ts';
@@ -43,15 +43,15 @@ export {
   type Exam,
   exams,
   isInDomain,
-} from './goals/playing/domains.ts';
+} from './goals/engine/domains.ts';
 
 import { demandUnix } from './daemon/demand-unix.ts';
 
-export type { Goal, GoalNeed } from './goals/playing/goal.ts';
-export type { GoalConnection } from './goals/playing/goal-cluster.ts';
-export { isStanding } from './goals/playing/goal-standing.ts';
-export { loadRules } from './goals/playing/load-rules.ts';
-export { readGoals } from './goals/playing/read-goals.ts';
+export type { Goal, GoalNeed } from './goals/engine/goal.ts';
+export type { GoalConnection } from './goals/engine/goal-cluster.ts';
+export { isStanding } from './goals/engine/goal-standing.ts';
+export { loadRules } from './goals/engine/load-rules.ts';
+export { readGoals } from './goals/engine/read-goals.ts';
 export { printTable } from './kubernetes/objects/tables/print-table.ts';
 export type { Table } from './kubernetes/objects/tables/to-table.ts';
 export { finaleId, loadScene } from './scenes/load-scene.ts';
@@ -161,7 +161,7 @@ export async function setUpGoal(
   connection: GoalConnection,
   signal?: AbortSignal,
 ): Promise<GoalCluster> {
-  const { setUpGoal } = await import('./goals/playing/set-up-goal.ts');
+  const { setUpGoal } = await import('./goals/engine/set-up-goal.ts');
   return setUpGoal(goal, rules, connection, signal);
 }
 
@@ -173,7 +173,7 @@ export async function canIsolatePods(): Promise<boolean> {
 /** Removes all that goals have made, also after a set-up that was cut off. If there is a throwaway cluster, only that goes. */
 export async function clearGoals(connection: GoalConnection): Promise<void> {
   if (await connection.throwaway?.remove()) return;
-  return (await import('./goals/playing/clear-goals.ts')).clearGoals(connection);
+  return (await import('./goals/engine/clear-goals.ts')).clearGoals(connection);
 }
 
 /** The cluster as the goal of this name sees it. */
@@ -181,7 +181,7 @@ export async function openGoalCluster(
   name: string,
   connection: GoalConnection,
 ): Promise<GoalCluster> {
-  const { GoalCluster } = await import('./goals/playing/goal-cluster.ts');
+  const { GoalCluster } = await import('./goals/engine/goal-cluster.ts');
   return new GoalCluster(name, connection);
 }
 

@@ -7,7 +7,7 @@ import type { Plugin } from 'esbuild';
 const files: Readonly<Record<string, string>> = {
   'learner/disk/lock.ts': 'web/node/lock.ts',
   'bin/tui/terminal/last-will.ts': 'web/node/last-will.ts',
-  'cluster/goals/playing/load-rules.ts': 'web/node/absent.cjs',
+  'cluster/goals/engine/load-rules.ts': 'web/node/absent.cjs',
   'cluster/supervisor/core-code.ts': 'web/scenes/core-code.ts',
   'cluster/supervisor/core-process.ts': 'web/scenes/core-process.ts',
   'grader/hosting.ts': 'web/scenes/hosting.ts',

@@ -1,4 +1,4 @@
-import type { InsideAnswer, InsideRequest } from '../goals/playing/goal-cluster.ts';
+import type { InsideAnswer, InsideRequest } from '../goals/engine/goal-cluster.ts';
 import { planAddresses } from '../kubernetes/live/addresses.ts';
 import type { Answer } from '../kubernetes/live/exchange.ts';
 import type { EtcdCertificates } from '../servers/certificates/etcd-certificates.ts';

@@ -6,8 +6,8 @@ import { readCatalog, secretFiles } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { applyMutant, mutantsOf } from '../../grader/engine/testing/exercises.ts';
 import { nightly, splitCases } from '../../test/support/nightly.ts';
+import { loadReferences } from '../client/load-references.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
-import { loadReferences } from '../kubernetes/testing/references.ts';
 import { stages } from './diagnosis.ts';
 import { diagnosisTexts } from './testing/diagnosis-texts.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { domains, isInDomain } from './playing/domains.ts';
-import { readGoals } from './playing/read-goals.ts';
+import { domains, isInDomain } from './engine/domains.ts';
+import { readGoals } from './engine/read-goals.ts';
 
 const goals = readGoals(join(import.meta.dirname, '..', '..'));
 const fewestGoals = 69;

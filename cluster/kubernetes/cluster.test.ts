@@ -1,7 +1,7 @@
 import { ApiError, type ListOptions } from 'course/kit';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { loadReferences } from '../client/load-references.ts';
 import type { ClusterParts } from './parts.ts';
-import { loadReferences } from './testing/references.ts';
 import { TestCluster } from './testing/test-cluster.ts';
 
 let parts: ClusterParts;

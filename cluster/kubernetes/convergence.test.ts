@@ -1,8 +1,8 @@
 import { it } from 'vitest';
-import { simulateCluster } from '../client/testing/simulate-cluster.ts';
+import { loadReferences } from '../client/load-references.ts';
+import { simulateCluster } from '../client/simulate-cluster.ts';
 import { runScenario } from './testing/convergence/run-scenario.ts';
 import { TimedMachine } from './testing/convergence/timed-machine.ts';
-import { loadReferences } from './testing/references.ts';
 
 const range = process.env.CONVERGENCE_SEEDS ?? '1-8';
 const [first = 0, last = first] = range.split('-').map(Number);

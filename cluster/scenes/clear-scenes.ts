@@ -1,5 +1,5 @@
 import { prefixEnd } from 'course/kit';
-import { GoalCluster, type GoalConnection } from '../goals/playing/goal-cluster.ts';
+import { GoalCluster, type GoalConnection } from '../goals/engine/goal-cluster.ts';
 
 /** Marks the namespace of a scene, and what it has made outside of it. Its value is the name of the namespace. */
 export const sceneLabel = 'course/scene';

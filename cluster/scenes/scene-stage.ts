@@ -1,6 +1,6 @@
 import type { Call, CallWords, Scene, SceneEtcdCall, Stage, Wording } from '#scene';
 import { type CallPicture, type ClusterPicture, describeCluster } from '#simulation';
-import { GoalCluster } from '../goals/playing/goal-cluster.ts';
+import { GoalCluster } from '../goals/engine/goal-cluster.ts';
 import { sceneLabel } from './clear-scenes.ts';
 import type { SceneConnection } from './scene-connection.ts';
 import type { SceneEvent } from './scene-event.ts';

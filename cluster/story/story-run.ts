@@ -9,14 +9,14 @@ import {
   showCluster,
 } from '#simulation';
 import type { Write } from '#small-cluster';
-import { deploy } from './scenes/deploy.ts';
-import { outcome } from './scenes/outcome.ts';
-import type { Scene } from './scenes/scene.ts';
-import { scenes } from './scenes/scenes.ts';
+import { deploy } from './chapters/deploy.ts';
+import { outcome } from './chapters/outcome.ts';
+import type { Scene } from './chapters/scene.ts';
+import { scenes } from './chapters/scenes.ts';
+import { afterWait } from './narration/elapsed.ts';
+import { firstNews } from './narration/first-news.ts';
 import { StoryCluster } from './story-cluster.ts';
 import { requestOf, StoryPicture } from './story-picture.ts';
-import { afterWait } from './telling/elapsed.ts';
-import { firstNews } from './telling/first-news.ts';
 
 /** What one step shows. */
 interface Moment {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadReferences } from '../../cluster/kubernetes/testing/references.ts';
+import { loadReferences } from '../../cluster/client/load-references.ts';
 import type { Difference } from './compare.ts';
 import { compareSubject } from './compare-subject.ts';
 import { openCourseServer } from './course-server.ts';

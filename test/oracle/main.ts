@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { loadReferences } from '../../cluster/kubernetes/testing/references.ts';
+import { loadReferences } from '../../cluster/client/load-references.ts';
 import { ask } from './ask.ts';
 import type { Difference } from './compare.ts';
 import { compareSubject } from './compare-subject.ts';

@@ -1,9 +1,9 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { simulateCluster } from '../../cluster/client/testing/simulate-cluster.ts';
+import { loadReferences } from '../../cluster/client/load-references.ts';
+import { simulateCluster } from '../../cluster/client/simulate-cluster.ts';
 import { PaperMachine } from '../../cluster/kubernetes/node/ordering/paper-machine.ts';
-import { loadReferences } from '../../cluster/kubernetes/testing/references.ts';
 import { type Workplace, WorkScript } from './work-script.ts';
 
 /** `SOAK_HOURS=48` takes some minutes. */

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { loadReferences } from '../../cluster/kubernetes/testing/references.ts';
+import { loadReferences } from '../../cluster/client/load-references.ts';
 import { TestCluster } from '../../cluster/kubernetes/testing/test-cluster.ts';
 
 setFlagsFromString('--expose-gc');

@@ -4,10 +4,10 @@ import { join, posix } from 'node:path';
 /** A test that imports one of these files plays something whole. So it is an integration test, of the second tier. */
 export const players = {
   cluster: [
-    'cluster/client/testing/simulate-cluster.ts',
+    'cluster/client/simulate-cluster.ts',
     'cluster/daemon/open-cluster.ts',
-    'cluster/goals/playing/testing/village.ts',
-    'cluster/kubernetes/testing/references.ts',
+    'cluster/goals/engine/testing/village.ts',
+    'cluster/client/load-references.ts',
     'cluster/kubernetes/testing/test-cluster.ts',
     'cluster/kubernetes/etcd/testing/live-through-crashes.ts',
     'cluster/kubernetes/etcd/testing/reopen-at-random.ts',

@@ -1,4 +1,4 @@
-import type { InsideAnswer, InsideRequest } from '../../goals/playing/goal-cluster.ts';
+import type { InsideAnswer, InsideRequest } from '../../goals/engine/goal-cluster.ts';
 import type { Answer, Interference } from '../../kubernetes/live/exchange.ts';
 import type { Reachable } from '../../servers/services/service-listener.ts';
 import type { NewRequest } from '../../supervisor/request-queue.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { madeUpBeginning } from '../../client/testing/simulate-cluster.ts';
+import { loadReferences } from '../../client/load-references.ts';
+import { madeUpBeginning } from '../../client/simulate-cluster.ts';
 import { LiveCluster } from '../../kubernetes/live/live-cluster.ts';
-import { loadReferences } from '../../kubernetes/testing/references.ts';
 import { makeCertificates } from '../../servers/certificates/certificates.ts';
 import { Happenings } from './happenings.ts';
 

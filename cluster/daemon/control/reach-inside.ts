@@ -1,5 +1,5 @@
 import { text } from 'node:stream/consumers';
-import type { InsideAnswer, InsideRequest } from '../../goals/playing/goal-cluster.ts';
+import type { InsideAnswer, InsideRequest } from '../../goals/engine/goal-cluster.ts';
 import { findIsolation } from '../../runtime/isolation/find-isolation.ts';
 import type { ClusterMachines } from '../cluster-machines.ts';
 

@@ -1,9 +1,9 @@
-import { tellStopped } from '../playing/deployed-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { allowsAny, findOpening, outside } from '../playing/network/ask-plugin.ts';
-import { answersUrl } from '../playing/network/follow-call.ts';
-import { listPorts, listStrangers, tellParty } from '../playing/network/strangers.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
+import { tellStopped } from '../engine/deployed-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { allowsAny, findOpening, outside } from '../engine/network/ask-plugin.ts';
+import { answersUrl } from '../engine/network/follow-call.ts';
+import { listPorts, listStrangers, tellParty } from '../engine/network/strangers.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
 
 const uniforms = { pilot: 'pilot', cook: 'cook', actor: 'pilot' };
 

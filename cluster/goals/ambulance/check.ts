@@ -5,11 +5,11 @@ import {
   levelOf,
   orderSchemas,
 } from '../../kubernetes/apiserver/flow-control/classify.ts';
-import { startCallers, tellWrongCaller } from '../playing/api-callers.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { isOfGoal } from '../playing/goal-label.ts';
-import { accountUser, groupsOf } from '../playing/trying/rights.ts';
+import { startCallers, tellWrongCaller } from '../engine/api-callers.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { isOfGoal } from '../engine/goal-label.ts';
+import { accountUser, groupsOf } from '../engine/trials/rights.ts';
 
 const urgent = 'ambulance-urgent';
 const levels = { dispatch: urgent, statistics: 'ambulance-slow' };

@@ -1,11 +1,11 @@
 import { isPodReady, type Pod, type Stored } from 'course/kit';
-import { findClaimAt, findMountAt, tellWrongClaim } from '../playing/claim-at.ts';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { listOwnedPods } from '../playing/own-pods.ts';
-import { callFrom } from '../playing/trying/inside.ts';
-import { rememberTrial } from '../playing/trying/remember-trial.ts';
+import { findClaimAt, findMountAt, tellWrongClaim } from '../engine/claim-at.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { listOwnedPods } from '../engine/own-pods.ts';
+import { callFrom } from '../engine/trials/inside.ts';
+import { rememberTrial } from '../engine/trials/remember-trial.ts';
 
 const tanks = 3;
 

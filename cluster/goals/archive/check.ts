@@ -1,6 +1,6 @@
-import { tellStopped } from '../playing/deployed-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { can, onlyReads, type Right, tellExtraRight } from '../playing/trying/rights.ts';
+import { tellStopped } from '../engine/deployed-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { can, onlyReads, type Right, tellExtraRight } from '../engine/trials/rights.ts';
 
 /** All that the task does not forbid: the ClusterRole `view` is an honest way, too. */
 function isHarmless(right: Right): boolean {

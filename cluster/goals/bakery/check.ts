@@ -1,6 +1,6 @@
-import type { GoalRules } from '../playing/goal.ts';
-import { tellWrongPods } from '../playing/own-pods.ts';
-import { servesPage } from '../playing/trying/at-work.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { tellWrongPods } from '../engine/own-pods.ts';
+import { servesPage } from '../engine/trials/at-work.ts';
 
 export const check: GoalRules['check'] = (cluster) =>
   tellWrongPods(cluster, 'bakery', 2, servesPage);

@@ -1,9 +1,9 @@
-import { awaitPods } from '../playing/await-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { tellMissingPods } from '../playing/missing-pods.ts';
-import { checkPods, listOwnPods } from '../playing/own-pods.ts';
-import { isHealthy } from '../playing/part-health.ts';
-import { servesPage } from '../playing/trying/at-work.ts';
+import { awaitPods } from '../engine/await-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { tellMissingPods } from '../engine/missing-pods.ts';
+import { checkPods, listOwnPods } from '../engine/own-pods.ts';
+import { isHealthy } from '../engine/part-health.ts';
+import { servesPage } from '../engine/trials/at-work.ts';
 
 export { mistake } from './mistake.ts';
 

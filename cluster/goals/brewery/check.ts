@@ -1,12 +1,12 @@
-import { checkDemands } from '../playing/demands.ts';
-import { tellWrongDeployment } from '../playing/deployed-pods.ts';
+import { checkDemands } from '../engine/demands.ts';
+import { tellWrongDeployment } from '../engine/deployed-pods.ts';
 import {
   countAnswers,
   findTarget,
   spreadCount,
   tellLostPods,
-} from '../playing/network/spread-calls.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
+} from '../engine/network/spread-calls.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
 
 export const check = checkDemands({
   'Create the Deployment `tap-canary` with `web:2`': (cluster) =>

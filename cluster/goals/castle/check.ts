@@ -1,6 +1,6 @@
-import { awaitPods } from '../playing/await-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { tellMissingPods } from '../playing/missing-pods.ts';
+import { awaitPods } from '../engine/await-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { tellMissingPods } from '../engine/missing-pods.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await awaitPods(cluster, 'gate', 1);

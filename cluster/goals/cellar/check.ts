@@ -1,9 +1,9 @@
 import type { PersistentVolume } from 'course/kit';
-import type { GoalRules } from '../playing/goal.ts';
-import { tellMissingPods } from '../playing/missing-pods.ts';
-import { findMountedVolumes } from '../playing/mounted-volumes.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
-import { readFileIn } from '../playing/trying/inside.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { tellMissingPods } from '../engine/missing-pods.ts';
+import { findMountedVolumes } from '../engine/mounted-volumes.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
+import { readFileIn } from '../engine/trials/inside.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const isFilled = await cluster.waitFor(async () => {

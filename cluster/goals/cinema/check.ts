@@ -1,9 +1,9 @@
-import { checkDemands } from '../playing/demands.ts';
-import { tellWrongDeployment } from '../playing/deployed-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { tellStrayCalls } from '../playing/network/spread-calls.ts';
-import { readLog } from '../playing/trying/inside.ts';
+import { checkDemands } from '../engine/demands.ts';
+import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { tellStrayCalls } from '../engine/network/spread-calls.ts';
+import { readLog } from '../engine/trials/inside.ts';
 
 const green = 'tickets-green';
 const again = 'Restart this goal to get a new one.';

@@ -1,8 +1,8 @@
-import type { GoalRules } from '../playing/goal.ts';
-import { answersUrl } from '../playing/network/follow-call.ts';
-import { checkPods, listOwnPods, type PodCheck, tellWrongPods } from '../playing/own-pods.ts';
-import { fetchPage, servesPage } from '../playing/trying/at-work.ts';
-import { noticesFailure } from '../playing/trying/trial-pod.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { answersUrl } from '../engine/network/follow-call.ts';
+import { checkPods, listOwnPods, type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { fetchPage, servesPage } from '../engine/trials/at-work.ts';
+import { noticesFailure } from '../engine/trials/trial-pod.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {
   const wrong = await tellWrongPods(cluster, 'clinic', 2, servesPage);

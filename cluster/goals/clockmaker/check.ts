@@ -1,9 +1,9 @@
 import type { Probe } from 'course/kit';
-import type { GoalRules } from '../playing/goal.ts';
-import { type PodCheck, tellWrongPods } from '../playing/own-pods.ts';
-import { tellUnsteadyPods } from '../playing/steady-pods.ts';
-import { fetchPage, servesPage } from '../playing/trying/at-work.ts';
-import { noticesFailure } from '../playing/trying/trial-pod.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { tellUnsteadyPods } from '../engine/steady-pods.ts';
+import { fetchPage, servesPage } from '../engine/trials/at-work.ts';
+import { noticesFailure } from '../engine/trials/trial-pod.ts';
 
 /** For the kubelet to stop a container, and to report it. */
 const spareSeconds = 3;

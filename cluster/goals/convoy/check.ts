@@ -1,7 +1,7 @@
-import type { GoalRules } from '../playing/goal.ts';
-import { readVariable } from '../playing/network/app-pods.ts';
-import { answersUrl } from '../playing/network/follow-call.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { readVariable } from '../engine/network/app-pods.ts';
+import { answersUrl } from '../engine/network/follow-call.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
 
 const trucks = 3;
 

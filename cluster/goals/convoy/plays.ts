@@ -1,4 +1,4 @@
-import type { Play } from '../playing/testing/play.ts';
+import type { Play } from '../engine/testing/play.ts';
 
 export const solution: Play = async (cluster) => {
   const { spec } = (await cluster.get('statefulsets', 'truck'))!;

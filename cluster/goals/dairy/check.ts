@@ -1,6 +1,6 @@
-import type { GoalRules } from '../playing/goal.ts';
-import { tellMissingPods } from '../playing/missing-pods.ts';
-import { findMountedVolumes } from '../playing/mounted-volumes.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { tellMissingPods } from '../engine/missing-pods.ts';
+import { findMountedVolumes } from '../engine/mounted-volumes.ts';
 
 export const check: GoalRules['check'] = async (cluster) => {
   const missing = await tellMissingPods(cluster, 'dairy', 1);

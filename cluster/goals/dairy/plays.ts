@@ -1,5 +1,5 @@
-import type { Play } from '../playing/testing/play.ts';
-import { replaceClaim } from '../playing/testing/replace-claim.ts';
+import type { Play } from '../engine/testing/play.ts';
+import { replaceClaim } from '../engine/testing/replace-claim.ts';
 
 export const solution: Play = (cluster) => replaceClaim(cluster, 'milk', { storageClassName: '' });
 

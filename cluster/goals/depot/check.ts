@@ -1,8 +1,8 @@
-import { findClaimAt, tellWrongClaim } from '../playing/claim-at.ts';
-import { checkDemands } from '../playing/demands.ts';
-import { checkPodOf } from '../playing/own-pods.ts';
-import { commandLineOf } from '../playing/pod-template.ts';
-import { readFileIn } from '../playing/trying/inside.ts';
+import { findClaimAt, tellWrongClaim } from '../engine/claim-at.ts';
+import { checkDemands } from '../engine/demands.ts';
+import { checkPodOf } from '../engine/own-pods.ts';
+import { commandLineOf } from '../engine/pod-template.ts';
+import { readFileIn } from '../engine/trials/inside.ts';
 
 const container = 'keeper';
 const work =

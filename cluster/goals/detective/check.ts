@@ -1,8 +1,8 @@
 import type { Pod, Stored } from 'course/kit';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { readLog, runIn } from '../playing/trying/inside.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { readLog, runIn } from '../engine/trials/inside.ts';
 
 /** A copy of the Pod has the annotation, too, but another uid. */
 const original = 'course/original-uid';

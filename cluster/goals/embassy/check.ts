@@ -1,16 +1,16 @@
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { listAppPods, tellStoppedApp } from '../playing/network/app-pods.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { listAppPods, tellStoppedApp } from '../engine/network/app-pods.ts';
 import {
   allowsAny,
   findNameServer,
   findOpening,
   outside,
   type Party,
-} from '../playing/network/ask-plugin.ts';
-import { listBlockAddresses } from '../playing/network/block-addresses.ts';
-import { answersUrl } from '../playing/network/follow-call.ts';
-import { listPorts, listStrangers, tellParty, tellRoute } from '../playing/network/strangers.ts';
+} from '../engine/network/ask-plugin.ts';
+import { listBlockAddresses } from '../engine/network/block-addresses.ts';
+import { answersUrl } from '../engine/network/follow-call.ts';
+import { listPorts, listStrangers, tellParty, tellRoute } from '../engine/network/strangers.ts';
 
 const [namespace, home] = ['embassy', 'embassy-home'];
 const consul = { namespace, labels: { app: 'consul' } };

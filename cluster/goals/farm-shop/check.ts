@@ -1,10 +1,10 @@
 import type { Deployment, Service } from 'course/kit';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { tellMissingPods } from '../playing/missing-pods.ts';
-import { answersUrl } from '../playing/network/follow-call.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
-import { findReleased, listRevisions } from '../playing/releases.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { tellMissingPods } from '../engine/missing-pods.ts';
+import { answersUrl } from '../engine/network/follow-call.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
+import { findReleased, listRevisions } from '../engine/releases.ts';
 import { installShop } from './install-shop.ts';
 
 const name = 'farm-shop';

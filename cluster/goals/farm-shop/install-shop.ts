@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { courseRoot } from '../../../grader/index.ts';
 import { installChart } from '../../addons/helm/install.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
 
 /** Installs or upgrades the release, with the text of a `--set`. */
 export async function installShop(

@@ -1,7 +1,7 @@
-import { tellStopped } from '../playing/deployed-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { answersUrl } from '../playing/network/follow-call.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
+import { tellStopped } from '../engine/deployed-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { answersUrl } from '../engine/network/follow-call.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
 
 const url = 'http://ferry:8080';
 

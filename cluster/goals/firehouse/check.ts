@@ -1,9 +1,9 @@
 import { type Pod, quantityValue } from 'course/kit';
-import type { GoalRules } from '../playing/goal.ts';
-import { tellMissingPods } from '../playing/missing-pods.ts';
-import { checkPods, listOwnPods, type PodCheck, tellWrongPods } from '../playing/own-pods.ts';
-import { requestOf, thousandths } from '../playing/requested.ts';
-import { servesPage } from '../playing/trying/at-work.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { tellMissingPods } from '../engine/missing-pods.ts';
+import { checkPods, listOwnPods, type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { requestOf, thousandths } from '../engine/requested.ts';
+import { servesPage } from '../engine/trials/at-work.ts';
 
 const labels = { app: 'parade' };
 

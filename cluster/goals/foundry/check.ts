@@ -1,9 +1,9 @@
-import type { GoalRules } from '../playing/goal.ts';
-import { type PodCheck, tellWrongPods } from '../playing/own-pods.ts';
-import { thousandths } from '../playing/requested.ts';
-import { tellUnsteadyPods } from '../playing/steady-pods.ts';
-import { findCommand } from '../playing/trying/at-work.ts';
-import { readLog } from '../playing/trying/inside.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { thousandths } from '../engine/requested.ts';
+import { tellUnsteadyPods } from '../engine/steady-pods.ts';
+import { findCommand } from '../engine/trials/at-work.ts';
+import { readLog } from '../engine/trials/inside.ts';
 
 const iron = '100M';
 const command = `stress --vm 1 --vm-bytes ${iron} --vm-hang 0`;

@@ -1,8 +1,8 @@
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { tellWrongPods } from '../playing/own-pods.ts';
-import { readPodSpec } from '../playing/pod-template.ts';
-import { servesPage } from '../playing/trying/at-work.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { tellWrongPods } from '../engine/own-pods.ts';
+import { readPodSpec } from '../engine/pod-template.ts';
+import { servesPage } from '../engine/trials/at-work.ts';
 
 const label = 'pod-security.kubernetes.io/enforce';
 /** Before version 1.23, the standard `restricted` had fewer rules. */

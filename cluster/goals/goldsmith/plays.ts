@@ -1,5 +1,5 @@
-import { editContainer } from '../playing/testing/edit-pods.ts';
-import type { Play } from '../playing/testing/play.ts';
+import { editContainer } from '../engine/testing/edit-pods.ts';
+import type { Play } from '../engine/testing/play.ts';
 
 export const solution: Play = editContainer({
   securityContext: {

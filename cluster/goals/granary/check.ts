@@ -1,6 +1,6 @@
-import type { GoalRules } from '../playing/goal.ts';
-import { tellMissingPods } from '../playing/missing-pods.ts';
-import { findMountedVolumes } from '../playing/mounted-volumes.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { tellMissingPods } from '../engine/missing-pods.ts';
+import { findMountedVolumes } from '../engine/mounted-volumes.ts';
 
 /** A class that a player has created is theirs and stays. So the claim names one that is still missing. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {

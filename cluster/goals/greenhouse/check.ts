@@ -1,10 +1,10 @@
 import type { ConfigMap, Deployment } from 'course/kit';
 import type { Release } from '../../addons/helm/releases/release.ts';
-import { checkDemands } from '../playing/demands.ts';
-import { tellWrongDeployment } from '../playing/deployed-pods.ts';
-import { readVariable } from '../playing/network/app-pods.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
-import { findReleased, listRevisions } from '../playing/releases.ts';
+import { checkDemands } from '../engine/demands.ts';
+import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import { readVariable } from '../engine/network/app-pods.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
+import { findReleased, listRevisions } from '../engine/releases.ts';
 
 const name = 'plant-shop';
 const noRelease = `There is no deployed release \`${name}\` in this namespace.`;

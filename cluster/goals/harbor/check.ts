@@ -1,4 +1,4 @@
-import type { GoalRules } from '../playing/goal.ts';
+import type { GoalRules } from '../engine/goal.ts';
 
 export const prepare: GoalRules['prepare'] = (cluster) => cluster.delete('configmaps', 'aurora');
 

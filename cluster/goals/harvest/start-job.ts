@@ -1,4 +1,4 @@
-import type { GoalCluster } from '../playing/goal-cluster.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
 
 /** Starts a Job from the CronJob, as `kubectl create job --from` does. */
 export async function startJob(cluster: GoalCluster, name: string): Promise<void> {

@@ -1,9 +1,9 @@
 import { matchesLabelSelector, type Pod, type Stored } from 'course/kit';
 import { countHealthy } from '../../kubernetes/components/disruption/count-healthy.ts';
-import { checkDemands } from '../playing/demands.ts';
-import { tellWrongDeployment } from '../playing/deployed-pods.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
+import { checkDemands } from '../engine/demands.ts';
+import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
 
 export const check = checkDemands({
   'Let a drain evict one `ward` Pod at a time': (cluster) => tellWard(cluster, 2),

@@ -1,9 +1,9 @@
-import { checkDemands } from '../playing/demands.ts';
-import { tellWrongDeployment } from '../playing/deployed-pods.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
-import { readFileIn } from '../playing/trying/inside.ts';
-import { accountUser, can, type Right, tellExtraRight } from '../playing/trying/rights.ts';
+import { checkDemands } from '../engine/demands.ts';
+import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
+import { readFileIn } from '../engine/trials/inside.ts';
+import { accountUser, can, type Right, tellExtraRight } from '../engine/trials/rights.ts';
 
 const name = 'inspector';
 const user = accountUser(name, name);

@@ -1,12 +1,12 @@
 import type { ConfigMap } from 'course/kit';
 import type { RouteAnswer } from '../../kubernetes/components/ingress-router/question.ts';
 import { makeSelfSigned } from '../../servers/certificates/self-signed.ts';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { tellStoppedApp } from '../playing/network/app-pods.ts';
-import { callRouter } from '../playing/trying/call-router.ts';
-import { rememberTrial } from '../playing/trying/remember-trial.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { tellStoppedApp } from '../engine/network/app-pods.ts';
+import { callRouter } from '../engine/trials/call-router.ts';
+import { rememberTrial } from '../engine/trials/remember-trial.ts';
 
 const host = 'jeweller.localhost';
 /** The namespace keeps the certificate, because the player deletes the ConfigMap. */

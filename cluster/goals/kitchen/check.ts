@@ -1,6 +1,6 @@
-import { startCallers, tellWrongCaller } from '../playing/api-callers.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { can, onlyReads, type Right, tellExtraRight } from '../playing/trying/rights.ts';
+import { startCallers, tellWrongCaller } from '../engine/api-callers.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { can, onlyReads, type Right, tellExtraRight } from '../engine/trials/rights.ts';
 
 const cooks = ['grill', 'salads', 'soups'];
 /** As an informer: when the watch ends, it begins again with a list. */

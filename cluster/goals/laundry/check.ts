@@ -1,11 +1,11 @@
 import type { Container } from 'course/kit';
 import type { PodMetrics } from '../../kubernetes/node/metrics/metrics.ts';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { checkPodOf } from '../playing/own-pods.ts';
-import { commandLineOf } from '../playing/pod-template.ts';
-import { sizeOf } from '../playing/requested.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { checkPodOf } from '../engine/own-pods.ts';
+import { commandLineOf } from '../engine/pod-template.ts';
+import { sizeOf } from '../engine/requested.ts';
 
 /** As objects.yaml has them. Only the dryer's request can change. */
 const machines = [

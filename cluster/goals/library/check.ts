@@ -1,8 +1,8 @@
-import { tellStopped } from '../playing/deployed-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { selectsNextPod } from '../playing/network/ask-plugin.ts';
-import { answersUrl, traceUrl } from '../playing/network/follow-call.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
+import { tellStopped } from '../engine/deployed-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { selectsNextPod } from '../engine/network/ask-plugin.ts';
+import { answersUrl, traceUrl } from '../engine/network/follow-call.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
 
 const url = 'http://library:8080';
 

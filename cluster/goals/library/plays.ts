@@ -1,4 +1,4 @@
-import type { Play } from '../playing/testing/play.ts';
+import type { Play } from '../engine/testing/play.ts';
 
 const select =
   (selector: object): Play =>

@@ -1,4 +1,4 @@
-import type { GoalRules } from '../playing/goal.ts';
+import type { GoalRules } from '../engine/goal.ts';
 
 const key = '/lighthouse/keeper';
 const longestSeconds = 60;

@@ -1,5 +1,5 @@
-import type { GoalRules } from '../playing/goal.ts';
-import { tellMissingPods } from '../playing/missing-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { tellMissingPods } from '../engine/missing-pods.ts';
 
 const node = 'node-1';
 /** An annotation of the namespace with the uid of the customer, who must not be replaced. */

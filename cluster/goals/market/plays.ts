@@ -1,5 +1,5 @@
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import type { Play } from '../playing/testing/play.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import type { Play } from '../engine/testing/play.ts';
 
 /** As `kubectl drain node-1` does it: evicts what runs there, and asks again when it is refused. */
 async function drain(cluster: GoalCluster): Promise<void> {

@@ -1,7 +1,7 @@
-import type { GoalRules } from '../playing/goal.ts';
-import { readVariable } from '../playing/network/app-pods.ts';
-import { type PodCheck, tellWrongPods } from '../playing/own-pods.ts';
-import { servesPage } from '../playing/trying/at-work.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { readVariable } from '../engine/network/app-pods.ts';
+import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { servesPage } from '../engine/trials/at-work.ts';
 
 const opening = '10:00';
 

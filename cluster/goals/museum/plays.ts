@@ -1,5 +1,5 @@
-import { awaitPods } from '../playing/await-pods.ts';
-import type { Play } from '../playing/testing/play.ts';
+import { awaitPods } from '../engine/await-pods.ts';
+import type { Play } from '../engine/testing/play.ts';
 
 const write =
   (data: Record<string, string>): Play =>

@@ -1,9 +1,9 @@
 import type { Pod, Stored } from 'course/kit';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { checkPodOf } from '../playing/own-pods.ts';
-import { commandLineOf } from '../playing/pod-template.ts';
-import { readFileIn, readLog } from '../playing/trying/inside.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { checkPodOf } from '../engine/own-pods.ts';
+import { commandLineOf } from '../engine/pod-template.ts';
+import { readFileIn, readLog } from '../engine/trials/inside.ts';
 
 const work =
   'sh -c mkdir -p "$POD_FILES/news"; while sleep 1; do echo story $(od -An -N4 -tx4 /dev/urandom) >> "$POD_FILES/news/news.log"; done';

@@ -1,11 +1,11 @@
 import { type CronJobSpec, deepEqual } from 'course/kit';
 import { findNextTime } from '../../kubernetes/components/cronjob/find-next-time.ts';
 import { formatTimeIn } from '../../kubernetes/components/cronjob/time-zone.ts';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { readLog } from '../playing/trying/inside.ts';
-import { rememberTrial } from '../playing/trying/remember-trial.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { readLog } from '../engine/trials/inside.ts';
+import { rememberTrial } from '../engine/trials/remember-trial.ts';
 
 const lisbon = 'Europe/Lisbon';
 

@@ -1,9 +1,9 @@
 import type { CertificateSigningRequest } from 'course/kit';
 import { readSigningRequest } from '../../kubernetes/objects/certificates/signing-request.ts';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { can, type Right, tellExtraRight } from '../playing/trying/rights.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { can, type Right, tellExtraRight } from '../engine/trials/rights.ts';
 
 const requests = 'certificatesigningrequests';
 const name = 'notary-nora';

@@ -1,7 +1,7 @@
-import type { GoalRules } from '../playing/goal.ts';
-import { type PodCheck, tellWrongPods } from '../playing/own-pods.ts';
-import { requestOf, thousandths } from '../playing/requested.ts';
-import { servesPage } from '../playing/trying/at-work.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { requestOf, thousandths } from '../engine/requested.ts';
+import { servesPage } from '../engine/trials/at-work.ts';
 
 const need = '64Mi';
 

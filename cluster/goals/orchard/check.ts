@@ -1,6 +1,6 @@
-import { removeObject } from '../playing/any-objects.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
+import { removeObject } from '../engine/any-objects.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listTrees, treesUrl } from './trees.ts';
 
 const north = 'orchard-north';

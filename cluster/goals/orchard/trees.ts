@@ -1,5 +1,5 @@
 import type { Stored } from 'course/kit';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
 
 /** Where the apiserver has the Trees of a namespace. */
 export function treesUrl(namespace: string): string {

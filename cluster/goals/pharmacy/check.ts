@@ -1,11 +1,11 @@
 import type { Container, Pod, Stored } from 'course/kit';
-import { findMountAt } from '../playing/claim-at.ts';
-import { checkDemands } from '../playing/demands.ts';
-import { tellWrongDeployment } from '../playing/deployed-pods.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { readVariable } from '../playing/network/app-pods.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
-import { readFileIn } from '../playing/trying/inside.ts';
+import { findMountAt } from '../engine/claim-at.ts';
+import { checkDemands } from '../engine/demands.ts';
+import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { readVariable } from '../engine/network/app-pods.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
+import { readFileIn } from '../engine/trials/inside.ts';
 
 const [variable, hours] = ['HOURS', '8-18'];
 const [path, code] = ['/etc/safe/code', 'aspirin-42'];

@@ -1,6 +1,6 @@
 import type { Stored } from 'course/kit';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
 
 interface Greeting {
   readonly spec?: { readonly to?: string };

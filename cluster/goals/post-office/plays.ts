@@ -1,6 +1,6 @@
 import type { Stored, Unstructured } from 'course/kit';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import type { Play } from '../playing/testing/play.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import type { Play } from '../engine/testing/play.ts';
 
 type Greeting = Stored<Unstructured & { spec: { to: string } }>;
 

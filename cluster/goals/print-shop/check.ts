@@ -1,8 +1,8 @@
-import type { GoalRules } from '../playing/goal.ts';
-import { type PodCheck, tellWrongPods } from '../playing/own-pods.ts';
-import { tellUnsteadyPods } from '../playing/steady-pods.ts';
-import { findCommand } from '../playing/trying/at-work.ts';
-import { readLog } from '../playing/trying/inside.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { tellUnsteadyPods } from '../engine/steady-pods.ts';
+import { findCommand } from '../engine/trials/at-work.ts';
+import { readLog } from '../engine/trials/inside.ts';
 
 const script =
   'sh -ec while true; do echo "News of the town" > /tmp/draft.txt echo "I printed a page." sleep 5 done';

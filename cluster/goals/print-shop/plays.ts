@@ -1,5 +1,5 @@
-import { editContainer, editPods } from '../playing/testing/edit-pods.ts';
-import type { Play } from '../playing/testing/play.ts';
+import { editContainer, editPods } from '../engine/testing/edit-pods.ts';
+import type { Play } from '../engine/testing/play.ts';
 
 export const solution: Play = editPods(({ containers: [press] }) => ({
   volumes: [{ name: 'drafts', emptyDir: {} }],

@@ -1,13 +1,13 @@
 import { posix } from 'node:path';
 import type { PersistentVolume } from 'course/kit';
-import { awaitPods } from '../playing/await-pods.ts';
-import { findClaimAt, tellWrongClaim } from '../playing/claim-at.ts';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { goalLabel } from '../playing/goal-label.ts';
-import { checkPodOf, listOwnedPods } from '../playing/own-pods.ts';
-import { sizeOf } from '../playing/requested.ts';
-import { readFileIn, runIn } from '../playing/trying/inside.ts';
+import { awaitPods } from '../engine/await-pods.ts';
+import { findClaimAt, tellWrongClaim } from '../engine/claim-at.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { goalLabel } from '../engine/goal-label.ts';
+import { checkPodOf, listOwnedPods } from '../engine/own-pods.ts';
+import { sizeOf } from '../engine/requested.ts';
+import { readFileIn, runIn } from '../engine/trials/inside.ts';
 
 const volumeName = 'quarry-stones';
 

@@ -1,6 +1,6 @@
-import { tellStopped } from '../playing/deployed-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
+import { tellStopped } from '../engine/deployed-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
 import {
   allowsAny,
   findOpening,
@@ -9,10 +9,10 @@ import {
   outside,
   reachesNameServer,
   selectsNextPod,
-} from '../playing/network/ask-plugin.ts';
-import { answersUrl } from '../playing/network/follow-call.ts';
-import { listStrangers, tellParty } from '../playing/network/strangers.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
+} from '../engine/network/ask-plugin.ts';
+import { answersUrl } from '../engine/network/follow-call.ts';
+import { listStrangers, tellParty } from '../engine/network/strangers.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
 
 const url = 'http://signals:8080';
 const image = 'web:2';

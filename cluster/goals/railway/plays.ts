@@ -1,5 +1,5 @@
-import { listAppPods } from '../playing/network/app-pods.ts';
-import type { Play } from '../playing/testing/play.ts';
+import { listAppPods } from '../engine/network/app-pods.ts';
+import type { Play } from '../engine/testing/play.ts';
 
 export const solution: Play = async (cluster) => {
   const podSelector = { matchLabels: { 'railway.example/role': 'control-plane' } };

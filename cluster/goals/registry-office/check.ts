@@ -1,7 +1,7 @@
-import { awaitPods } from '../playing/await-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { tellWrongPods } from '../playing/own-pods.ts';
-import { servesPage } from '../playing/trying/at-work.ts';
+import { awaitPods } from '../engine/await-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { tellWrongPods } from '../engine/own-pods.ts';
+import { servesPage } from '../engine/trials/at-work.ts';
 
 const monday = {
   'entry-1': 'Mira Holt, born on 3 May',

@@ -5,10 +5,10 @@ import {
   type PodSpec,
   type StringMap,
 } from 'course/kit';
-import type { GoalRules } from '../playing/goal.ts';
-import { type PodCheck, tellWrongPods } from '../playing/own-pods.ts';
-import { readPodSpec } from '../playing/pod-template.ts';
-import { servesPage } from '../playing/trying/at-work.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { readPodSpec } from '../engine/pod-template.ts';
+import { servesPage } from '../engine/trials/at-work.ts';
 
 const node = 'node-1';
 

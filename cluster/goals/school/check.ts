@@ -1,9 +1,9 @@
 import type { Container, Pod } from 'course/kit';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { checkPodOf } from '../playing/own-pods.ts';
-import { sizeOf } from '../playing/requested.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { checkPodOf } from '../engine/own-pods.ts';
+import { sizeOf } from '../engine/requested.ts';
 
 type Resources = NonNullable<Container['resources']>;
 type Size = Partial<Record<'millis' | 'bytes', number>>;

@@ -1,10 +1,10 @@
 import type { HorizontalPodAutoscaler } from 'course/kit';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { tellMissingPods } from '../playing/missing-pods.ts';
-import { listOwnedPods } from '../playing/own-pods.ts';
-import { sizeOf } from '../playing/requested.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { tellMissingPods } from '../engine/missing-pods.ts';
+import { listOwnedPods } from '../engine/own-pods.ts';
+import { sizeOf } from '../engine/requested.ts';
 
 const [fewest, most, windowSeconds] = [1, 3, 60];
 

@@ -1,10 +1,10 @@
 import type { Container, Pod, Stored } from 'course/kit';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { listAppPods, tellStoppedApp } from '../playing/network/app-pods.ts';
-import { runConfined } from '../playing/trying/inside.ts';
-import { rememberTrial } from '../playing/trying/remember-trial.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { listAppPods, tellStoppedApp } from '../engine/network/app-pods.ts';
+import { runConfined } from '../engine/trials/inside.ts';
+import { rememberTrial } from '../engine/trials/remember-trial.ts';
 
 /** A container, with what it has said of itself: `user=1000`, and `writes=/tmp` for each folder where it can. */
 interface Seen {

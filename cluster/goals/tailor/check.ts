@@ -1,10 +1,10 @@
 import type { Stored } from 'course/kit';
-import { checkDemands } from '../playing/demands.ts';
-import { tellWrongDeployment } from '../playing/deployed-pods.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { readVariable } from '../playing/network/app-pods.ts';
-import { tellStrayCalls } from '../playing/network/spread-calls.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
+import { checkDemands } from '../engine/demands.ts';
+import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { readVariable } from '../engine/network/app-pods.ts';
+import { tellStrayCalls } from '../engine/network/spread-calls.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
 
 const name = 'wedding-fitting';
 /** Kustomize writes its hashes with these signs. */

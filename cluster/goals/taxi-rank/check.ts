@@ -1,9 +1,9 @@
-import { checkDemands } from '../playing/demands.ts';
-import { tellWrongDeployment } from '../playing/deployed-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { outside } from '../playing/network/ask-plugin.ts';
-import { countAnswers, spreadCount, tellStrayCalls } from '../playing/network/spread-calls.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
+import { checkDemands } from '../engine/demands.ts';
+import { tellWrongDeployment } from '../engine/deployed-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { outside } from '../engine/network/ask-plugin.ts';
+import { countAnswers, spreadCount, tellStrayCalls } from '../engine/network/spread-calls.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
 
 const nodePort = 30606;
 

@@ -1,9 +1,9 @@
 import { servedPorts } from '../../runtime/images/served-ports.ts';
-import { tellStopped } from '../playing/deployed-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { allowsAny, foreseePod, outside } from '../playing/network/ask-plugin.ts';
-import { answersUrl } from '../playing/network/follow-call.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
+import { tellStopped } from '../engine/deployed-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { allowsAny, foreseePod, outside } from '../engine/network/ask-plugin.ts';
+import { answersUrl } from '../engine/network/follow-call.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
 
 const url = 'http://receiver:8080';
 

@@ -1,9 +1,9 @@
 import type { Container } from 'course/kit';
-import type { GoalRules } from '../playing/goal.ts';
-import { tellMissingPods } from '../playing/missing-pods.ts';
-import { type PodCheck, tellWrongPods } from '../playing/own-pods.ts';
-import { readPodSpec } from '../playing/pod-template.ts';
-import { fetchPage } from '../playing/trying/at-work.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { tellMissingPods } from '../engine/missing-pods.ts';
+import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { readPodSpec } from '../engine/pod-template.ts';
+import { fetchPage } from '../engine/trials/at-work.ts';
 
 /** The new version comes when the old one is complete. */
 export const prepare: GoalRules['prepare'] = async (cluster) => {

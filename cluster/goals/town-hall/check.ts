@@ -1,9 +1,9 @@
-import { awaitPods } from '../playing/await-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { tellWrongPods } from '../playing/own-pods.ts';
-import { isHealthy } from '../playing/part-health.ts';
-import { servesPage } from '../playing/trying/at-work.ts';
-import { tryNewPod } from '../playing/trying/trial-pod.ts';
+import { awaitPods } from '../engine/await-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { tellWrongPods } from '../engine/own-pods.ts';
+import { isHealthy } from '../engine/part-health.ts';
+import { servesPage } from '../engine/trials/at-work.ts';
+import { tryNewPod } from '../engine/trials/trial-pod.ts';
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await awaitPods(cluster, 'desk', 1);

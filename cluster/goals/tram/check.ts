@@ -1,9 +1,9 @@
 import type { RouteAnswer } from '../../kubernetes/components/ingress-router/question.ts';
 import { thisComputer } from '../../runtime/network/firewall.ts';
-import { tellStopped } from '../playing/deployed-pods.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { answers } from '../playing/network/follow-call.ts';
-import { listOwnPods } from '../playing/own-pods.ts';
+import { tellStopped } from '../engine/deployed-pods.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { answers } from '../engine/network/follow-call.ts';
+import { listOwnPods } from '../engine/own-pods.ts';
 
 const host = 'tram.localhost';
 const pages = {

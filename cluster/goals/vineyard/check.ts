@@ -1,10 +1,10 @@
 import type { Job, Pod, Stored } from 'course/kit';
 import { countNoun } from '../../../text/words.ts';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { listOwnedPods } from '../playing/own-pods.ts';
-import { readLog } from '../playing/trying/inside.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { listOwnedPods } from '../engine/own-pods.ts';
+import { readLog } from '../engine/trials/inside.ts';
 
 const [rows, baskets, deadlineSeconds, retries] = [4, 2, 120, 2];
 /** A row takes 3 seconds, but the times of a status are rounded. */

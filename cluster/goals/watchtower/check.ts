@@ -1,9 +1,9 @@
 import { isReady } from '../../diagnosis/objects.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { checkPods, listOwnPods } from '../playing/own-pods.ts';
-import { servesPage } from '../playing/trying/at-work.ts';
-import { tryNewPod } from '../playing/trying/trial-pod.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { checkPods, listOwnPods } from '../engine/own-pods.ts';
+import { servesPage } from '../engine/trials/at-work.ts';
+import { tryNewPod } from '../engine/trials/trial-pod.ts';
 
 type Conditions = readonly { readonly type: string; readonly status: string }[];
 

@@ -10,8 +10,8 @@ import {
 import { referTo } from '#small-cluster';
 import { findNextTime } from '../../kubernetes/components/cronjob/find-next-time.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import { findCommand } from '../playing/trying/at-work.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { findCommand } from '../engine/trials/at-work.ts';
 
 const name = 'sample';
 const minute = 60_000;

@@ -1,11 +1,11 @@
 import { isPodReady, type Node, type Pod, type Stored } from 'course/kit';
-import { findMountAt } from '../playing/claim-at.ts';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { listOwnedPods } from '../playing/own-pods.ts';
-import { readFileIn, runIn } from '../playing/trying/inside.ts';
-import { withTrialPod } from '../playing/trying/trial-pod.ts';
+import { findMountAt } from '../engine/claim-at.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { listOwnedPods } from '../engine/own-pods.ts';
+import { readFileIn, runIn } from '../engine/trials/inside.ts';
+import { withTrialPod } from '../engine/trials/trial-pod.ts';
 
 const wind = 'north-west, 90 km/h';
 const stormy = 'node-2';

@@ -1,9 +1,9 @@
 import type { Container, PodSpec } from 'course/kit';
-import type { GoalRules } from '../playing/goal.ts';
-import { type PodCheck, tellWrongPods } from '../playing/own-pods.ts';
-import { fetchPage } from '../playing/trying/at-work.ts';
-import { rememberTrial } from '../playing/trying/remember-trial.ts';
-import { failsAlone } from '../playing/trying/trial-pod.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import { type PodCheck, tellWrongPods } from '../engine/own-pods.ts';
+import { fetchPage } from '../engine/trials/at-work.ts';
+import { rememberTrial } from '../engine/trials/remember-trial.ts';
+import { failsAlone } from '../engine/trials/trial-pod.ts';
 
 export const check: GoalRules['check'] = (cluster) =>
   tellWrongPods(cluster, 'weavers', 1, sellsCloth);

@@ -1,5 +1,5 @@
-import { editPods } from '../playing/testing/edit-pods.ts';
-import type { Play } from '../playing/testing/play.ts';
+import { editPods } from '../engine/testing/edit-pods.ts';
+import type { Play } from '../engine/testing/play.ts';
 
 const volumeMounts = ['shelf', 'patterns'].map((name) => ({ name, mountPath: `/${name}` }));
 

@@ -1,11 +1,11 @@
 import { type Container, isPodReady, type Pod, type Stored } from 'course/kit';
-import { checkDemands } from '../playing/demands.ts';
-import type { GoalRules } from '../playing/goal.ts';
-import type { GoalCluster } from '../playing/goal-cluster.ts';
-import { checkPodOf } from '../playing/own-pods.ts';
-import { commandLineOf } from '../playing/pod-template.ts';
-import { rememberTrial } from '../playing/trying/remember-trial.ts';
-import { copyAlone, noticesFailure, withTrialPod } from '../playing/trying/trial-pod.ts';
+import { checkDemands } from '../engine/demands.ts';
+import type { GoalRules } from '../engine/goal.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { checkPodOf } from '../engine/own-pods.ts';
+import { commandLineOf } from '../engine/pod-template.ts';
+import { rememberTrial } from '../engine/trials/remember-trial.ts';
+import { copyAlone, noticesFailure, withTrialPod } from '../engine/trials/trial-pod.ts';
 
 type Look = (
   pod: Stored<Pod>,

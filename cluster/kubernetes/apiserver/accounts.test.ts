@@ -1,8 +1,8 @@
 import { fromBase64, utf8 } from 'course/kit';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { testAccess } from '../../client/fake-access.ts';
+import { loadReferences } from '../../client/load-references.ts';
 import type { ClusterParts } from '../parts.ts';
-import { loadReferences } from '../testing/references.ts';
-import { testAccess } from '../testing/test-access.ts';
 import { TestApi } from '../testing/test-api.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 

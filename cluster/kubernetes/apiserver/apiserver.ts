@@ -38,12 +38,11 @@ import { OutsideCalls } from './admission/outside-calls.ts';
 import { describeSubresource } from './admission/request.ts';
 import { Auth } from './auth/auth.ts';
 import { guardGrants } from './auth/guard-grants.ts';
-import { isFull, keepRoom } from './auth/keep-room.ts';
 import { definitions } from './catalog/built-in.ts';
 import { Catalog } from './catalog/catalog.ts';
 import { findNamedType } from './catalog/resource-names.ts';
 import { DefinedResources } from './crd/defined-resources.ts';
-import { CrdController } from './crd/life/crd-controller.ts';
+import { CrdController } from './crd/lifecycle/crd-controller.ts';
 import { systemClasses } from './defaults-and-validation/priority-classes.ts';
 import { FlowObjects } from './flow-control/flow-objects.ts';
 import { LocalServices } from './local-services.ts';
@@ -61,6 +60,7 @@ import {
   registryParts,
   usualServiceNetwork,
 } from './registries/registries.ts';
+import { isFull, keepRoom } from './storage-quota.ts';
 import { SystemServices } from './system-services.ts';
 import { TokenSecrets } from './token-secrets.ts';
 import { findComponent, identifyComponent, type People, tokenOf } from './users.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { loadReferences } from '../testing/references.ts';
-import { testAccess } from '../testing/test-access.ts';
+import { testAccess } from '../../client/fake-access.ts';
+import { loadReferences } from '../../client/load-references.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 
 it('each namespace has the certificate that holds now, also where an old one was', async () => {

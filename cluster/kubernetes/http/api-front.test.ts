@@ -4,8 +4,8 @@ import {
   ann,
   authority,
 } from '../../../grader/answer-keys/apiserver/authentication/certificates.ts';
-import { loadReferences } from '../testing/references.ts';
-import { testAccess } from '../testing/test-access.ts';
+import { testAccess } from '../../client/fake-access.ts';
+import { loadReferences } from '../../client/load-references.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import { ApiFront, type Dealing } from './api-front.ts';
 import type { WebRequest } from './web-request.ts';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { testAccess } from '../../client/fake-access.ts';
+import { loadReferences } from '../../client/load-references.ts';
 import type { ClusterParts } from '../parts.ts';
-import { loadReferences } from '../testing/references.ts';
-import { testAccess } from '../testing/test-access.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import type { ApiFront } from './api-front.ts';
 import { openMeasuredFront } from './testing/measured-front.ts';

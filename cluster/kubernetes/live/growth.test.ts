@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { simulateCluster } from '../../client/testing/simulate-cluster.ts';
+import { loadReferences } from '../../client/load-references.ts';
+import { simulateCluster } from '../../client/simulate-cluster.ts';
 import { PaperMachine } from '../node/ordering/paper-machine.ts';
 import { largeState } from '../testing/large-state.ts';
-import { loadReferences } from '../testing/references.ts';
 
 const configMaps = '/api/v1/namespaces/default/configmaps';
 

@@ -1,8 +1,8 @@
 import type { Node, Pod } from 'course/kit';
 import { expect, it } from 'vitest';
-import { simulateCluster } from '../../client/testing/simulate-cluster.ts';
+import { loadReferences } from '../../client/load-references.ts';
+import { simulateCluster } from '../../client/simulate-cluster.ts';
 import { PaperMachine } from '../node/ordering/paper-machine.ts';
-import { loadReferences } from '../testing/references.ts';
 
 it('after an hour at a breakpoint no node is lost, and no Pod starts anew', async () => {
   const cluster = simulateCluster(await loadReferences(), PaperMachine);

@@ -1,11 +1,11 @@
 import type { FlowDecision, FlowLimits, FlowRequest, Node } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { writeRequest } from '../../client/backend.ts';
-import { simulateCluster } from '../../client/testing/simulate-cluster.ts';
+import { loadReferences } from '../../client/load-references.ts';
+import { simulateCluster } from '../../client/simulate-cluster.ts';
 import { seats } from '../apiserver/flow-control/flow-config.ts';
 import { PaperMachine } from '../node/ordering/paper-machine.ts';
 import { FlowControl as FirstCome } from '../testing/first-come.ts';
-import { loadReferences } from '../testing/references.ts';
 
 const references = await loadReferences();
 const part = 'apiserver/flow-control';

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { writeRequest } from '../../client/backend.ts';
-import { simulateCluster } from '../../client/testing/simulate-cluster.ts';
+import { loadReferences } from '../../client/load-references.ts';
+import { simulateCluster } from '../../client/simulate-cluster.ts';
 import type { OutsideAnswer } from '../apiserver/admission/outside-calls.ts';
 import type { Interference } from '../live/exchange.ts';
 import { PaperMachine } from '../node/ordering/paper-machine.ts';
-import { loadReferences } from '../testing/references.ts';
 
 const maps = '/api/v1/namespaces/default/configmaps';
 

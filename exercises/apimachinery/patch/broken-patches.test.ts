@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadReferences } from '../../../cluster/kubernetes/testing/references.ts';
+import { loadReferences } from '../../../cluster/client/load-references.ts';
 import { TestCluster } from '../../../cluster/kubernetes/testing/test-cluster.ts';
 import type { MergePatches } from './patch-object.ts';
 

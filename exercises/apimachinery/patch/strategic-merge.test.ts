@@ -1,6 +1,6 @@
 import type { JsonObject, ResourceName } from 'course/kit';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadReferences } from '../../../cluster/kubernetes/testing/references.ts';
+import { loadReferences } from '../../../cluster/client/load-references.ts';
 import { findResourceType } from '../schema/schema.ts';
 import type { MergePatches } from './patch-object.ts';
 import { readPatchSchema } from './patch-schema.ts';

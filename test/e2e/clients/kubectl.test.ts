@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { testAccess } from '../../../cluster/client/fake-access.ts';
+import { loadReferences } from '../../../cluster/client/load-references.ts';
 import { openMeasuredFront } from '../../../cluster/kubernetes/http/testing/measured-front.ts';
 import { readsProtobuf } from '../../../cluster/kubernetes/http/testing/reads-protobuf.ts';
 import {
@@ -14,8 +16,6 @@ import {
   tidyRequests,
   writeRecord,
 } from '../../../cluster/kubernetes/http/testing/recorded.ts';
-import { loadReferences } from '../../../cluster/kubernetes/testing/references.ts';
-import { testAccess } from '../../../cluster/kubernetes/testing/test-access.ts';
 import { TestCluster } from '../../../cluster/kubernetes/testing/test-cluster.ts';
 import { TestServer } from '../../../cluster/kubernetes/testing/test-server.ts';
 import { findClients, newest, oldest } from '../../support/clients/find-clients.ts';

@@ -9,9 +9,9 @@ import { connectGoal } from '../../../bin/commands/cluster/goal/connect-goal.ts'
 import { lookOnce } from '../../../bin/commands/cluster/goal/follow-goal.ts';
 import { findLacking } from '../../../bin/commands/cluster/goal/needs.ts';
 import { course } from '../../../bin/testing/course-process.ts';
-import { loadRules } from '../../../cluster/goals/playing/load-rules.ts';
-import { readGoals } from '../../../cluster/goals/playing/read-goals.ts';
-import { readPlays } from '../../../cluster/goals/playing/testing/read-plays.ts';
+import { loadRules } from '../../../cluster/goals/engine/load-rules.ts';
+import { readGoals } from '../../../cluster/goals/engine/read-goals.ts';
+import { readPlays } from '../../../cluster/goals/engine/testing/read-plays.ts';
 import { findCluster, setUpGoal, throwawayOf } from '../../../cluster/index.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/index.ts';

@@ -1,8 +1,8 @@
 import type { Unstructured } from 'course/kit';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { testAccess } from '../../../client/fake-access.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import type { ClusterParts } from '../../parts.ts';
-import { loadReferences } from '../../testing/references.ts';
-import { testAccess } from '../../testing/test-access.ts';
 import { type Answered, TestApi } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { writeRequest } from '../../../client/backend.ts';
+import { testAccess } from '../../../client/fake-access.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import { ApiFront } from '../../http/api-front.ts';
-import { loadReferences } from '../../testing/references.ts';
-import { testAccess } from '../../testing/test-access.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 import type { OutsideAnswer } from './outside-calls.ts';
 import { recordedSpace, stories } from './testing/stories.ts';

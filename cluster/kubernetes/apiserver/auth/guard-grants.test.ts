@@ -1,8 +1,8 @@
 import type { PolicyRule } from 'course/kit';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { testAccess } from '../../../client/fake-access.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import { ApiFront } from '../../http/api-front.ts';
-import { loadReferences } from '../../testing/references.ts';
-import { testAccess } from '../../testing/test-access.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();

@@ -1,7 +1,7 @@
 import type { ResourceStrategy, Unstructured } from 'course/kit';
 import { definitions } from '../catalog/built-in.ts';
 import type { Definition, DefinitionStatus, StoredDefinition } from './definition.ts';
-import { judgeNames } from './life/judge-names.ts';
+import { judgeNames } from './lifecycle/judge-names.ts';
 import type { RuleSurroundings } from './rules/compile-rule.ts';
 import { checkDefinition } from './validation/check-definition.ts';
 

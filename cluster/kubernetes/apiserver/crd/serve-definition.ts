@@ -7,7 +7,7 @@ import {
   statusSubresource,
 } from '../catalog/served-resource.ts';
 import type { DefinedVersion, Definition, StoredDefinition } from './definition.ts';
-import { isTrue } from './life/conditions.ts';
+import { isTrue } from './lifecycle/conditions.ts';
 
 /** The resource that a definition makes, once for each of its versions; nothing as long as its names are taken. */
 export function serveDefinition(definition: StoredDefinition): ServedResource[] {

@@ -1,9 +1,9 @@
 import type { PriorityLevelConfiguration } from 'kubernetes-types/flowcontrol/v1';
 import { expect, it } from 'vitest';
 import { writeRequest } from '../../../client/backend.ts';
-import { simulateCluster } from '../../../client/testing/simulate-cluster.ts';
+import { loadReferences } from '../../../client/load-references.ts';
+import { simulateCluster } from '../../../client/simulate-cluster.ts';
 import { PaperMachine } from '../../node/ordering/paper-machine.ts';
-import { loadReferences } from '../../testing/references.ts';
 import { mandatorySchemas, suggestedLevels } from './bootstrap.ts';
 import { FlowConfig } from './flow-config.ts';
 

@@ -1,9 +1,9 @@
 import { type Client, manualClock } from 'course/kit';
 import type { FlowSchema } from 'kubernetes-types/flowcontrol/v1';
 import { beforeEach, expect, it } from 'vitest';
+import { testAccess } from '../../../client/fake-access.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import { Cluster } from '../../cluster.ts';
-import { loadReferences } from '../../testing/references.ts';
-import { testAccess } from '../../testing/test-access.ts';
 import { yaml } from '../../yaml/read-yaml.ts';
 import { expressions } from '../cel/compile.ts';
 import { autoUpdate } from './bootstrap.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
-import { loadReferences } from '../../testing/references.ts';
-import { testAccess } from '../../testing/test-access.ts';
+import { testAccess } from '../../../client/fake-access.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import { definitionsPath, TestApi } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 

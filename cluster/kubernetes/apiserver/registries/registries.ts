@@ -27,7 +27,7 @@ import { convertObjects, isConverted } from '../crd/conversion/convert-objects.t
 import { type Converter, ConvertingStore } from '../crd/conversion/converting-store.ts';
 import { customStrategy, customVersion } from '../crd/custom-strategy.ts';
 import { definitionStrategy } from '../crd/definition-strategy.ts';
-import { cleanup } from '../crd/life/crd-controller.ts';
+import { cleanup } from '../crd/lifecycle/crd-controller.ts';
 import { findStoredType } from '../crd/serve-definition.ts';
 import { strategyOf } from '../defaults-and-validation/strategies.ts';
 import { holdNamespaces } from './held-namespaces.ts';

@@ -1,6 +1,6 @@
 import { parseTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { loadReferences } from '../../testing/references.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 import { findNextTime } from './find-next-time.ts';
 

@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { loadReferences } from '../../../client/load-references.ts';
 import type { ClusterParts } from '../../parts.ts';
-import { loadReferences } from '../../testing/references.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 let parts: ClusterParts;

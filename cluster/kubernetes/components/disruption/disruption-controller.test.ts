@@ -1,6 +1,6 @@
 import { formatTime } from 'course/kit';
 import { expect, it } from 'vitest';
-import { loadReferences } from '../../testing/references.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();

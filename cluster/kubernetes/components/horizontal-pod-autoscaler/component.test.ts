@@ -1,9 +1,9 @@
 import { formatTime } from 'course/kit';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { loadReferences } from '../../../client/load-references.ts';
 import { listMetrics, type PodMetrics } from '../../node/metrics/metrics.ts';
 import { noMetrics } from '../../node/metrics/metrics-server.ts';
 import type { ClusterParts } from '../../parts.ts';
-import { loadReferences } from '../../testing/references.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 let parts: ClusterParts;

@@ -1,7 +1,7 @@
 import type { Ingress } from 'course/kit';
 import { beforeEach, expect, it } from 'vitest';
+import { loadReferences } from '../../../client/load-references.ts';
 import { noAccess } from '../../apiserver/access.ts';
-import { loadReferences } from '../../testing/references.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();

@@ -2,9 +2,9 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ContainerStatus } from 'course/kit';
 import { expect, it } from 'vitest';
-import { simulateCluster } from '../../../client/testing/simulate-cluster.ts';
+import { loadReferences } from '../../../client/load-references.ts';
+import { simulateCluster } from '../../../client/simulate-cluster.ts';
 import { PaperMachine } from '../../node/ordering/paper-machine.ts';
-import { loadReferences } from '../../testing/references.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
 const jobs = '/apis/batch/v1/namespaces/default/jobs';

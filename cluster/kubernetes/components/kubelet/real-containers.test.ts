@@ -1,10 +1,10 @@
 import { manualClock, seededRandom } from 'course/kit';
 import { expect, it } from 'vitest';
+import { loadReferences } from '../../../client/load-references.ts';
 import { Cluster } from '../../cluster.ts';
 import { MetricsServer } from '../../node/metrics/metrics-server.ts';
 import { OrderingRuntime } from '../../node/ordering/ordering-runtime.ts';
 import { PaperMachine } from '../../node/ordering/paper-machine.ts';
-import { loadReferences } from '../../testing/references.ts';
 import { clusterSources } from './cluster-sources.ts';
 import { Kubelet } from './kubelet.ts';
 

@@ -1,6 +1,6 @@
 import type { Lister, Stored } from 'course/kit';
 import { expect, it, vi } from 'vitest';
-import { loadReferences } from '../../testing/references.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import { PolicyJudge } from './policy-judge.ts';
 
 const part = (await loadReferences())['proxy/network-policy'];

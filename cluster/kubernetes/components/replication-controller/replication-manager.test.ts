@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { testAccess } from '../../../client/fake-access.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import type { ClusterParts } from '../../parts.ts';
-import { loadReferences } from '../../testing/references.ts';
-import { testAccess } from '../../testing/test-access.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 let parts: ClusterParts;

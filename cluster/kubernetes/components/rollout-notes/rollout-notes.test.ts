@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadReferences } from '../../testing/references.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();

@@ -1,9 +1,9 @@
 import type { Container, Node, Pod } from 'course/kit';
 import { expect, it } from 'vitest';
+import { loadReferences } from '../../../client/load-references.ts';
+import { madeUpBeginning } from '../../../client/simulate-cluster.ts';
 import { SimulatedBackend } from '../../../client/simulated-backend.ts';
-import { madeUpBeginning } from '../../../client/testing/simulate-cluster.ts';
 import { LiveCluster } from '../../live/live-cluster.ts';
-import { loadReferences } from '../../testing/references.ts';
 import { PaperMachine } from '../ordering/paper-machine.ts';
 import { isImageName } from './is-image-name.ts';
 

@@ -1,6 +1,6 @@
 import { type Authenticator, CredentialError, formatTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { clusterInfo, clusterWith, infoOf, writesOf } from './given/cluster.ts';
+import { clusterInfo, clusterWith, infoOf, writesOf } from './provided/cluster.ts';
 import {
   authenticate,
   authenticateBearer,

@@ -1,10 +1,10 @@
 import { describe, vi } from 'vitest';
-import { hooks } from './given/default-admit-validate.ts';
-import { deletion } from './given/delete.ts';
-import { list } from './given/list.ts';
-import { newObjects } from './given/new-object.ts';
-import { updatedObjects } from './given/update.ts';
-import { quietAndLateWatches } from './given/watch.ts';
+import { hooks } from './provided/default-admit-validate.ts';
+import { deletion } from './provided/delete.ts';
+import { list } from './provided/list.ts';
+import { newObjects } from './provided/new-object.ts';
+import { updatedObjects } from './provided/update.ts';
+import { quietAndLateWatches } from './provided/watch.ts';
 
 // What learners are given finished, in the stub and in the kit, and what the cluster needs of it.
 vi.mock('#exercise/apiserver/registry', () => import('./reference.ts'));

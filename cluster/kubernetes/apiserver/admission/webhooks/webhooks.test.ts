@@ -1,10 +1,10 @@
 import { apiResources, base64 } from 'course/kit';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { testAccess } from '../../../../client/fake-access.ts';
+import { loadReferences } from '../../../../client/load-references.ts';
 import { ApiFront } from '../../../http/api-front.ts';
 import type { WebAnswer } from '../../../http/web-request.ts';
 import type { ClusterParts } from '../../../parts.ts';
-import { loadReferences } from '../../../testing/references.ts';
-import { testAccess } from '../../../testing/test-access.ts';
 import { TestCluster } from '../../../testing/test-cluster.ts';
 import type { OutsideAnswer, OutsideCall } from '../outside-calls.ts';
 

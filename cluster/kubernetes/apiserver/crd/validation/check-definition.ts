@@ -9,7 +9,7 @@ import {
 } from '../../defaults-and-validation/fields/rule-lists.ts';
 import { dnsSubdomain, letterDnsLabel } from '../../defaults-and-validation/fields/text-formats.ts';
 import type { DefinedNames, DefinedVersion, Definition, StoredDefinition } from '../definition.ts';
-import { isTrue } from '../life/conditions.ts';
+import { isTrue } from '../lifecycle/conditions.ts';
 import { checkCosts } from '../rules/check-costs.ts';
 import { checkRules } from '../rules/check-rules.ts';
 import { asResource, type RuleSurroundings } from '../rules/compile-rule.ts';

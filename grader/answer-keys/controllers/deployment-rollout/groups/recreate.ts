@@ -2,7 +2,7 @@ import { ApiError } from 'course/kit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
-import { anyWaits, describeWait, expectStep, takeSteps } from '../any/recreations.ts';
+import { anyWaits, describeWait, expectStep, takeSteps } from '../arbitraries/recreations.ts';
 import { progressing, set, time, type Wish } from '../objects.ts';
 import { imageOf, nameOutcome, ownerOf, podOf, World } from '../world.ts';
 

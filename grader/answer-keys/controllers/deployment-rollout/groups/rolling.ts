@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { attachCalls } from '#suite';
-import { anyRun, Rollout, takeTurn } from '../any/rollout.ts';
+import { anyRun, Rollout, takeTurn } from '../arbitraries/rollout.ts';
 import { progressing, set, type Wish } from '../objects.ts';
 import { imageOf, nameOutcome, World, watchLimits } from '../world.ts';
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { GarbageCollector } from '#exercise/controllers/garbage-collector';
 import * as reference from '#reference/controllers/garbage-collector';
-import { anyFamily, playFamily } from '../any/families.ts';
+import { anyFamily, playFamily } from '../arbitraries/families.ts';
 import { dependents, orphaning } from '../objects.ts';
 import { broken, conflict } from '../world.ts';
 import { world } from './graded-world.ts';

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { countPods, type PodCounts } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
 import { attachCalls, copyBack } from '#suite';
-import { compareAnswers } from '../any/compare.ts';
-import { anyCount } from '../any/questions.ts';
+import { compareAnswers } from '../arbitraries/compare.ts';
+import { anyCount } from '../arbitraries/questions.ts';
 import { counts, type PodFacts, pod } from '../objects.ts';
 
 const succeeded: PodFacts = { phase: 'Succeeded' };

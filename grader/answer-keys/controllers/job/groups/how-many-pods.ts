@@ -3,8 +3,8 @@ import type { JobProgress, JobSettings } from '#exercise/controllers/job';
 import { wantedPods } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
 import { callAll } from '#suite';
-import { compareAnswers } from '../any/compare.ts';
-import { anyWanted } from '../any/questions.ts';
+import { compareAnswers } from '../arbitraries/compare.ts';
+import { anyWanted } from '../arbitraries/questions.ts';
 import { progress, settings } from '../objects.ts';
 
 /** What a Job wants, how far it is, and how many Pods should be active. */

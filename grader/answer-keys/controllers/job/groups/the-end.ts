@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { endOf, type JobProgress, type JobSettings } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
 import { callAll } from '#suite';
-import { compareAnswers } from '../any/compare.ts';
-import { anyEnd } from '../any/questions.ts';
+import { compareAnswers } from '../arbitraries/compare.ts';
+import { anyEnd } from '../arbitraries/questions.ts';
 import { progress, settings, start } from '../objects.ts';
 
 /** What a Job wants, how far it is, why it ends, and so many milliseconds after its start. */

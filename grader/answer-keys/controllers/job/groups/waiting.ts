@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { type PodEnd, retryAt } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
 import { callAll, copyBack } from '#suite';
-import { compareAnswers } from '../any/compare.ts';
-import { anyEnds } from '../any/questions.ts';
+import { compareAnswers } from '../arbitraries/compare.ts';
+import { anyEnds } from '../arbitraries/questions.ts';
 
 /** From when on a new Pod can be created (rules 4 and 5). */
 export function testWaiting(): void {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import * as reference from '#reference/controllers/replicaset';
-import { anyBeginnings, syncAll } from '../any/clusters.ts';
+import { anyBeginnings, syncAll } from '../arbitraries/clusters.ts';
 import { failed, nameOf, own, web } from '../objects.ts';
 import { World } from '../world.ts';
 import { world } from './graded-world.ts';

@@ -10,7 +10,7 @@ import {
   countChanges,
   describePods,
   existing,
-} from '../any/pods.ts';
+} from '../arbitraries/pods.ts';
 import { askEach } from '../ask-each.ts';
 import {
   endpoint,

@@ -7,7 +7,7 @@ import type {
   PolicyQuestion,
 } from '../../../kubernetes/components/network-policy/question.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
-import { CannotTry } from '../trying/cannot-try.ts';
+import { CannotTry } from '../trials/cannot-try.ts';
 
 /** A Pod that does not exist. Its namespace need not exist either. */
 export interface MadeUpPod {

@@ -1,6 +1,6 @@
 import type { GoalRules } from './goal.ts';
 import { isStanding } from './goal-standing.ts';
-import { tellUntried } from './trying/cannot-try.ts';
+import { tellUntried } from './trials/cannot-try.ts';
 
 /** Loads the code of a goal. The bundler takes every folder's check.ts along. */
 export async function loadRules(name: string): Promise<GoalRules> {

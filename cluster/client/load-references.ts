@@ -1,5 +1,5 @@
-import { partNames } from '../part-names.ts';
-import type { ClusterParts } from '../parts.ts';
+import { partNames } from '../kubernetes/part-names.ts';
+import type { ClusterParts } from '../kubernetes/parts.ts';
 
 /** All parts of the cluster as the references have them. */
 export async function loadReferences(): Promise<ClusterParts> {
@@ -7,7 +7,7 @@ export async function loadReferences(): Promise<ClusterParts> {
     const [component, exercise] = id.split('/');
     return [
       id,
-      await import(`../../../grader/answer-keys/${component}/${exercise}/reference.ts`),
+      await import(`../../grader/answer-keys/${component}/${exercise}/reference.ts`),
     ] as const;
   });
   return Object.fromEntries(await Promise.all(modules)) as unknown as ClusterParts;

@@ -1,4 +1,4 @@
-import type { Access } from '../apiserver/access.ts';
+import type { Access } from '../kubernetes/apiserver/access.ts';
 
 /** People come in over the network with their names as tokens. */
 export const testAccess: Access = {

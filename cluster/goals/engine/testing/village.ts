@@ -1,7 +1,7 @@
 import type { Service, Stored } from 'course/kit';
 import type { ClusterClient } from '../../../client/cluster-client.ts';
+import { simulateCluster } from '../../../client/simulate-cluster.ts';
 import type { SimulatedBackend } from '../../../client/simulated-backend.ts';
-import { simulateCluster } from '../../../client/testing/simulate-cluster.ts';
 import { snapshotLines } from '../../../kubernetes/etcd/saved/snapshot.ts';
 import type { WebRequest } from '../../../kubernetes/http/web-request.ts';
 import type { Answer } from '../../../kubernetes/live/exchange.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { loadReferences } from '../../../testing/references.ts';
-import { testAccess } from '../../../testing/test-access.ts';
+import { testAccess } from '../../../../client/fake-access.ts';
+import { loadReferences } from '../../../../client/load-references.ts';
 import { definitionsPath, TestApi } from '../../../testing/test-api.ts';
 import { TestCluster } from '../../../testing/test-cluster.ts';
 

@@ -2,10 +2,10 @@
 import { tellStopped } from './deployed-pods.ts';
 import type { GoalCluster } from './goal-cluster.ts';
 import { listOwnPods } from './own-pods.ts';
-import { findCommand } from './trying/at-work.ts';
-import { readFileIn } from './trying/inside.ts';
-import { rememberTrial } from './trying/remember-trial.ts';
-import { accountUser, can } from './trying/rights.ts';
+import { findCommand } from './trials/at-work.ts';
+import { readFileIn } from './trials/inside.ts';
+import { rememberTrial } from './trials/remember-trial.ts';
+import { accountUser, can } from './trials/rights.ts';
 
 const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
 

@@ -1,10 +1,10 @@
-import type { SavedLines } from '../../kubernetes/etcd/saved/saved-state.ts';
-import { type Beginning, LiveCluster } from '../../kubernetes/live/live-cluster.ts';
-import type { Mistake } from '../../kubernetes/live/switches.ts';
-import type { ClusterParts } from '../../kubernetes/parts.ts';
-import { testAccess } from '../../kubernetes/testing/test-access.ts';
-import { ClusterClient } from '../cluster-client.ts';
-import { type Machine, type MachineClass, SimulatedBackend } from '../simulated-backend.ts';
+import type { SavedLines } from '../kubernetes/etcd/saved/saved-state.ts';
+import { type Beginning, LiveCluster } from '../kubernetes/live/live-cluster.ts';
+import type { Mistake } from '../kubernetes/live/switches.ts';
+import type { ClusterParts } from '../kubernetes/parts.ts';
+import { ClusterClient } from './cluster-client.ts';
+import { testAccess } from './fake-access.ts';
+import { type Machine, type MachineClass, SimulatedBackend } from './simulated-backend.ts';
 
 /** A new cluster of two made-up machines, which is the same each time. */
 export const madeUpBeginning: Beginning = {

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { loadReferences } from '../../kubernetes/testing/references.ts';
+import { loadReferences } from '../../client/load-references.ts';
 import { clearGoals } from './clear-goals.ts';
 import type { GoalRules } from './goal.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';

@@ -1,4 +1,4 @@
-import { addSizes, findLimits, type Group, type Rolling } from '../any/model.ts';
+import { addSizes, findLimits, type Group, type Rolling } from '../arbitraries/model.ts';
 
 /** A resize in the middle of a rolling update, in whole numbers only. */
 export function keepShares(

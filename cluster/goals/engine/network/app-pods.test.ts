@@ -1,6 +1,6 @@
 import type { Container } from 'course/kit';
 import { expect, it } from 'vitest';
-import { loadReferences } from '../../../kubernetes/testing/references.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import { GoalCluster } from '../goal-cluster.ts';
 import { Village } from '../testing/village.ts';
 import { listAppPods, readVariable } from './app-pods.ts';

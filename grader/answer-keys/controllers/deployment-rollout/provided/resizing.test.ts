@@ -1,7 +1,7 @@
 import type { ReplicaSet } from 'course/kit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anyMoment, describeMoment, setsOf } from '../any/moments.ts';
+import { anyMoment, describeMoment, setsOf } from '../arbitraries/moments.ts';
 import { fillSizes, set, type Wish, web } from '../objects.ts';
 import { resizedSizes } from '../reference.ts';
 import { keepShares } from './shares-model.ts';

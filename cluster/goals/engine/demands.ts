@@ -1,5 +1,5 @@
 import type { GoalRules } from './goal.ts';
-import { tellUntried } from './trying/cannot-try.ts';
+import { tellUntried } from './trials/cannot-try.ts';
 
 /** What a task asks for, in a few words, with the check that says why it is open. */
 export type Demands = Readonly<Record<string, GoalRules['check']>>;

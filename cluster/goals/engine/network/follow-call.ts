@@ -4,8 +4,8 @@ import type { Pod, Stored } from 'course/kit';
 import type { NameReply } from '../../../kubernetes/components/cluster-dns/question.ts';
 import { servedPorts } from '../../../runtime/images/served-ports.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
-import { callFrom } from '../trying/inside.ts';
-import { rememberTrial } from '../trying/remember-trial.ts';
+import { callFrom } from '../trials/inside.ts';
+import { rememberTrial } from '../trials/remember-trial.ts';
 import { allowsAny, reachesNameServer } from './ask-plugin.ts';
 
 /** A port of a Service, a node or a Pod. */

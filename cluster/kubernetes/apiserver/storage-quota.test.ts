@@ -1,11 +1,11 @@
 import { manualClock } from 'course/kit';
 import { afterEach, expect, it, vi } from 'vitest';
-import { simulateCluster } from '../../../client/testing/simulate-cluster.ts';
-import { EtcdCluster } from '../../etcd/etcd-cluster.ts';
-import { newEtcd } from '../../etcd/testing/reference-etcd.ts';
-import { answerEtcdCall } from '../../live/answer-etcd-call.ts';
-import { PaperMachine } from '../../node/ordering/paper-machine.ts';
-import { loadReferences } from '../../testing/references.ts';
+import { loadReferences } from '../../client/load-references.ts';
+import { simulateCluster } from '../../client/simulate-cluster.ts';
+import { EtcdCluster } from '../etcd/etcd-cluster.ts';
+import { newEtcd } from '../etcd/testing/reference-etcd.ts';
+import { answerEtcdCall } from '../live/answer-etcd-call.ts';
+import { PaperMachine } from '../node/ordering/paper-machine.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadReferences } from '../../../kubernetes/testing/references.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import { GoalCluster } from '../goal-cluster.ts';
 import { Village } from '../testing/village.ts';
 import { findOpening } from './ask-plugin.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { checkDemands } from './demands.ts';
 import type { GoalCluster } from './goal-cluster.ts';
-import { CannotTry } from './trying/cannot-try.ts';
+import { CannotTry } from './trials/cannot-try.ts';
 
 const cluster = {} as GoalCluster;
 const met = async () => undefined;

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { loadReferences } from '../../../kubernetes/testing/references.ts';
+import { loadReferences } from '../../../client/load-references.ts';
 import { GoalCluster } from '../goal-cluster.ts';
 import { Village } from '../testing/village.ts';
 import { tryNewPod, withTrialPod } from './trial-pod.ts';
