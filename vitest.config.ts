@@ -6,7 +6,20 @@ import { sortTests, type TestFile } from './test/support/sort-tests.ts';
 
 const pathOf = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
-const folders = ['bench', 'bin', 'cluster', 'exercises', 'grader', 'scripts', 'web'];
+const folders = [
+  'bench',
+  'bin',
+  'classroom',
+  'cluster',
+  'content',
+  'exercises',
+  'grader',
+  'learner',
+  'platform',
+  'scripts',
+  'text',
+  'web',
+];
 const unit = [
   `{${folders}}/**/*.test.{ts,tsx}`,
   'test/*.test.ts',

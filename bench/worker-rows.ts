@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { beginClass, readAssignment } from '../classroom/index.ts';
 import type { Database } from '../classroom/store/database.ts';
 import { readFileTables } from '../classroom/store/file-store.ts';
 import { Connection } from '../classroom/store/postgres/connection.ts';
 import { PostgresDatabase } from '../classroom/store/postgres/postgres-database.ts';
 import { findPostgres, TestPostgres } from '../classroom/store/postgres/testing/start-postgres.ts';
 import type { Exercise } from '../exercises/catalog.ts';
-import { beginClass, readAssignment } from '../grader/index.ts';
 import { writeSolutions } from './learner-files.ts';
 import { median } from './measure.ts';
 import type { Row } from './row.ts';

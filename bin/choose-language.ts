@@ -1,10 +1,10 @@
-import type { Wording } from '../content/wording.ts';
-import { listLanguages } from '../exercises/translations.ts';
+import type { Wording } from '../content/index.ts';
+import { importWording } from '../content/index.ts';
+import { listLanguages } from '../exercises/index.ts';
 import { courseRoot } from '../grader/index.ts';
-import { peekProgress } from '../learner/progress/progress.ts';
-import { tryFindWorkspace } from '../learner/workspace.ts';
-import { UsageError } from '../platform/usage-error.ts';
-import { originalLanguage, pickLanguage } from '../text/language.ts';
+import { peekProgress, tryFindWorkspace } from '../learner/index.ts';
+import { UsageError } from '../platform/index.ts';
+import { originalLanguage, pickLanguage } from '../text/index.ts';
 import { findScriptTrouble, listLocaleTags } from './locale.ts';
 
 /** The language of the texts for people, and where it comes from. What programs read never asks for it. */
@@ -64,5 +64,5 @@ export function languageHere(flag?: string): string {
 /** The wording for a text of this language. An original has none, and so loads no YAML parser. */
 export async function loadWording(language: string): Promise<Wording | undefined> {
   if (language === originalLanguage) return undefined;
-  return (await import('../content/read-wording.ts')).readWording(courseRoot, language);
+  return (await importWording()).readWording(courseRoot, language);
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { isWindows } from '../platform/windows/windows.ts';
+import { isWindows } from '../platform/index.ts';
 // argv -> one command -> exit code.
 import { exitCode } from './exit-code.ts';
 import { hangUp } from './hang-up.ts';

@@ -1,6 +1,6 @@
-import type { Exercise } from '../exercises/catalog.ts';
-import { UsageError } from '../platform/usage-error.ts';
-import { closestId } from '../text/closest-id.ts';
+import type { Exercise } from '../exercises/index.ts';
+import { UsageError } from '../platform/index.ts';
+import { closestId } from '../text/index.ts';
 
 /** The exercise of that id; also by its name alone where that is unique. Throws UsageError with the nearest name. */
 export function findExercise(catalog: readonly Exercise[], id: string): Exercise {

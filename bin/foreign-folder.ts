@@ -1,7 +1,6 @@
 import { resolve } from 'node:path';
-import { formatCd, leadsToCourse } from '../learner/command-folder.ts';
-import { defaultWorkspace } from '../learner/workspace.ts';
-import { quoteWord } from '../platform/shell-quote.ts';
+import { defaultWorkspace, formatCd, leadsToCourse } from '../learner/index.ts';
+import { quoteWord } from '../platform/index.ts';
 
 /**
  * What a person must know who has read `npx course` in a folder where it is not the course: they came by a path, by Yarn or by

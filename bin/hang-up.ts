@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import { isWindows } from '../platform/windows/windows.ts';
+import { isWindows } from '../platform/index.ts';
 
 const { SIGHUP } = constants.signals;
 

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { fstatSync, readFileSync } from 'node:fs';
-import { isWindows } from '../platform/windows/windows.ts';
+import { isWindows } from '../platform/index.ts';
 
 const signalMs = 50;
 

@@ -1,4 +1,4 @@
-import { isWindows } from '../platform/windows/windows.ts';
+import { isWindows } from '../platform/index.ts';
 import { knowsOnlyAscii } from './terminal.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;

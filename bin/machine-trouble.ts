@@ -1,8 +1,7 @@
 import { resolve } from 'node:path';
 import { MachineFault, tellMissingPackage } from '../grader/index.ts';
-import { commandForRights, isInOwnFolder } from '../learner/disk/rights.ts';
-import { windowsAdvice } from '../platform/windows/advice.ts';
-import { isWindows } from '../platform/windows/windows.ts';
+import { commandForRights, isInOwnFolder } from '../learner/index.ts';
+import { isWindows, windowsAdvice } from '../platform/index.ts';
 
 /** What a full disk and the like mean, by the codes of the system and of SQLite. */
 const troubles: Readonly<Record<string, readonly [what: string, fix: string]>> = {

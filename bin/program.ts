@@ -1,6 +1,6 @@
 import { Command, Option } from 'commander';
 import { courseVersion, reporters } from '../grader/index.ts';
-import { exercisePort } from '../learner/editor-launch.ts';
+import { exercisePort } from '../learner/index.ts';
 import type { EndWith } from './exit-code.ts';
 import { addAuthorCommands } from './program/author-commands.ts';
 import { addClassCommands } from './program/class-commands.ts';
@@ -27,7 +27,7 @@ export function courseProgram(endWith: EndWith): Command {
     const worksOnOne = action.options.some(({ long }) => long === '--workspace');
     // The terminal UI tells it on its own screen.
     if (worksOnOne && action.name() !== 'launch')
-      (await import('../learner/session.ts')).completeCloneHere(action.opts().workspace);
+      (await import('./session.ts')).completeCloneHere(action.opts().workspace);
   });
 
   const command = (words: string, description: string, example: string) =>

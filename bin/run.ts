@@ -1,7 +1,7 @@
 import { CommanderError } from 'commander';
-import { AuthorError } from '../exercises/checked.ts';
-import { ClassInputError } from '../grader/index.ts';
-import { UsageError } from '../platform/usage-error.ts';
+import { ClassInputError } from '../classroom/index.ts';
+import { AuthorError } from '../exercises/index.ts';
+import { UsageError } from '../platform/index.ts';
 import { type ExitCode, exitCode } from './exit-code.ts';
 import { tellMachineTrouble } from './machine-trouble.ts';
 import { courseProgram } from './program.ts';

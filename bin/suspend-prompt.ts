@@ -1,5 +1,5 @@
 import type { Interface } from 'node:readline';
-import { isWindows } from '../platform/windows/windows.ts';
+import { isWindows } from '../platform/index.ts';
 import { isInBackground, stopJob, waitForForeground, waitForSignals } from './job-control.ts';
 
 /**

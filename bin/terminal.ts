@@ -1,6 +1,5 @@
-import { makePaintedVisible, makeVisible } from '../grader/index.ts';
-import { isWindows } from '../platform/windows/windows.ts';
-import { asciiSigns } from '../text/ascii.ts';
+import { isWindows } from '../platform/index.ts';
+import { asciiSigns, makePaintedVisible, makeVisible } from '../text/index.ts';
 
 /** What the terminal can do. */
 export interface TerminalFacts {

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Exercise } from '../exercises/catalog.ts';
-import { courseVersion } from '../grader/course-version.ts';
-import type { SandboxDemand } from '../grader/sandbox/box-supply.ts';
+import type { Exercise } from '../exercises/index.ts';
+import type { SandboxDemand } from '../grader/index.ts';
+import { courseVersion } from '../grader/index.ts';
 import { type ChosenAttempt, chooseAttempt } from './adjustments/choose-attempt.ts';
 import { commentLine, type GivenComment } from './adjustments/comment-line.ts';
 import { commentOverall, type GivenOverallComment } from './adjustments/comment-overall.ts';

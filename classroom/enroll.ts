@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Exercise } from '../exercises/catalog.ts';
-import { courseVersion } from '../grader/course-version.ts';
-import { suiteCode } from '../grader/engine/suite/suite-code.ts';
+import type { Exercise } from '../exercises/index.ts';
+import { suiteCode } from '../grader/hosting.ts';
+import { courseVersion } from '../grader/index.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import type { Arrival, ReadAttempt } from './discovery/arrival.ts';
 import { type FileOrNot, findFiles, missesAll } from './discovery/find-file.ts';

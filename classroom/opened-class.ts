@@ -1,9 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Exercise } from '../exercises/catalog.ts';
-import { classView } from '../grader/verdict/class-view.ts';
-import type { ResultRecord } from '../grader/verdict/record.ts';
-import { type Countable, countShare } from '../grader/verdict/rules/count.ts';
+import type { Exercise } from '../exercises/index.ts';
+import type { ResultRecord } from '../grader/index.ts';
+import { type Countable, classView, countShare } from '../grader/index.ts';
 import { addMarking } from './adjustments/add-marking.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
 import { shareByTests } from './gradebook/cell.ts';

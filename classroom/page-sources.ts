@@ -1,4 +1,4 @@
-import { courseVersion } from '../grader/course-version.ts';
+import { courseVersion } from '../grader/index.ts';
 import { CommentedFiles } from './adjustments/commented-files.ts';
 import type { Gradebook } from './gradebook/gradebook.ts';
 import { hashBytes } from './intake/hash-tree.ts';

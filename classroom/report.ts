@@ -1,5 +1,5 @@
-import { isOnlyWaiting } from '../grader/report/graded.ts';
-import { addTo } from '../platform/group-by.ts';
+import { isOnlyWaiting } from '../grader/index.ts';
+import { addTo } from '../platform/index.ts';
 import { CommentedFiles } from './adjustments/commented-files.ts';
 import { type ExerciseSummary, exerciseSummary, TestTally } from './gradebook/class-summary.ts';
 import type { Gradebook, GradebookRow } from './gradebook/gradebook.ts';

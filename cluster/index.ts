@@ -1,7 +1,6 @@
 // The only door of the live cluster: everything that `bin` may use. What is heavy is loaded when it is first called.
 import type { Scene } from '#scene';
-import type { Exercise } from '../exercises/catalog.ts';
-import type { AuthorError } from '../exercises/checked.ts';
+import type { AuthorError, Exercise } from '../exercises/index.ts';
 import type { ClusterConnection } from './addons/helm/cluster/cluster-api.ts';
 import type { Installed, InstallRequest } from './addons/helm/install.ts';
 import type { ObjectOutcome } from './addons/helm/releases/carry-out.ts';

@@ -1,5 +1,5 @@
 import { closest } from 'fastest-levenshtein';
-import { AuthorError } from '../exercises/checked.ts';
+import { AuthorError } from '../exercises/index.ts';
 import type { Glossary } from './glossary.ts';
 
 /** Throws AuthorError when a lesson marks a word that the glossary does not explain. */

@@ -1,5 +1,5 @@
 import type { Token } from 'marked';
-import { AuthorError } from '../exercises/checked.ts';
+import { AuthorError } from '../exercises/index.ts';
 import type { Glossary } from './glossary.ts';
 import { isMoreHeading } from './markdown/markdown.ts';
 import { proseOf } from './markdown/prose.ts';

@@ -1,5 +1,5 @@
-import { UsageError } from '../platform/usage-error.ts';
-import { closestId } from '../text/closest-id.ts';
+import { UsageError } from '../platform/index.ts';
+import { closestId } from '../text/index.ts';
 import type { LessonHead } from './lesson.ts';
 
 /** Finds a lesson by its id, or by its name where only one component has it. Throws UsageError with the nearest name. */

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { AuthorError, checkValue } from '../exercises/checked.ts';
-import { originalLanguage } from '../text/language.ts';
+import { AuthorError, checkValue } from '../exercises/index.ts';
+import { originalLanguage } from '../text/index.ts';
 import { readYaml, text } from './yaml.ts';
 
 /** One word of the field and what it means. */

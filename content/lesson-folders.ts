@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { AuthorError } from '../exercises/checked.ts';
-import { originalLanguage } from '../text/language.ts';
+import { AuthorError } from '../exercises/index.ts';
+import { originalLanguage } from '../text/index.ts';
 import { componentPlace, components } from './components.ts';
 import type { LessonHead } from './lesson.ts';
 import type { FrontMatter } from './markdown/front-matter.ts';

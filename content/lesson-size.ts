@@ -1,5 +1,5 @@
 import type { Token } from 'marked';
-import { AuthorError } from '../exercises/checked.ts';
+import { AuthorError } from '../exercises/index.ts';
 import type { Lesson } from './lesson.ts';
 import { isMoreHeading } from './markdown/markdown.ts';
 import { countWords, proseOf } from './markdown/prose.ts';

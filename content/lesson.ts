@@ -38,12 +38,12 @@ export interface Lesson extends LessonHead {
   /** The Markdown below the front matter, as written. */
   readonly body: string;
   /** The same, cut at each special fence; in order. */
-  readonly blocks: readonly Block[];
+  readonly blocks: readonly LessonBlock[];
   /** Words of prose, code and quizzes left out. */
   readonly words: number;
 }
 
-export type Block = MarkdownBlock | QuizBlock | DiagramBlock | SimulationBlock | TryBlock;
+export type LessonBlock = MarkdownBlock | QuizBlock | DiagramBlock | SimulationBlock | TryBlock;
 
 /** Prose: tokens of marked's lexer, in which a `term` token stands for each `[[term]]`. */
 export interface MarkdownBlock {

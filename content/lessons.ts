@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { type Glossary, readGlossary } from './glossary.ts';
-import type { Block, Lesson, LessonHead } from './lesson.ts';
+import type { Lesson, LessonBlock, LessonHead } from './lesson.ts';
 import { addGoals, type LessonGoal } from './lesson-goals.ts';
 import { readLessonHeads } from './lesson-heads.ts';
 import { readFrontMatter, readTranslatedFrontMatter } from './markdown/front-matter.ts';
@@ -29,7 +29,7 @@ export function readLesson(
   return { ...head, body, blocks, words: countWords(prose) };
 }
 
-function mixQuizChoices(block: Block): Block {
+function mixQuizChoices(block: LessonBlock): LessonBlock {
   if (block.type !== 'quiz') return block;
   const questions = block.questions.map((question) => ({
     ...question,

@@ -1,4 +1,4 @@
-import { AuthorError } from '../exercises/checked.ts';
+import { AuthorError } from '../exercises/index.ts';
 import type { Lesson, Question } from './lesson.ts';
 
 /** By chance, the right answer is the longest of three in one question out of three. */

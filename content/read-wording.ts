@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { checkValue } from '../exercises/checked.ts';
-import { originalLanguage } from '../text/language.ts';
+import { checkValue } from '../exercises/index.ts';
+import { originalLanguage } from '../text/index.ts';
 import type { Wording } from './wording.ts';
 import { readYaml, text } from './yaml.ts';
 

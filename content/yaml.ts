@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { parse } from 'yaml';
-import { AuthorError } from '../exercises/checked.ts';
+import { AuthorError } from '../exercises/index.ts';
 
 /** The schema of a field in which an author has to write something. */
 export const text = v.pipe(v.string('a string'), v.trim(), v.minLength(1, 'fill it in'));

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { originalLanguage } from '../text/language.ts';
+import { originalLanguage } from '../text/index.ts';
 import { type Exercise, publicFiles } from './catalog.ts';
 
 /** A brief, hints or a guide as Markdown, without the stamp of a translation. */

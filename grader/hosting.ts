@@ -4,9 +4,10 @@
 export type { ModuleAnswer, Question } from './boundary/protocol.ts';
 export type { EntryFile } from './boundary/session.ts';
 export { Tag, tagged, type Wire } from './boundary/wire.ts';
-export { builtFile, readBuilt } from './bundle/built-file.ts';
+export { builtFile, readBuilt, writeBuilt } from './bundle/built-file.ts';
 export { type Bundle, bundleSource } from './bundle/bundle-source.ts';
 export { loadEsbuild } from './bundle/esbuild.ts';
+export { hashText } from './bundle/hash.ts';
 export { isUpToDate } from './bundle/up-to-date.ts';
 export { DebugPort } from './debugging/debug-port.ts';
 export { declaredTypes } from './engine/declared/declared-types.ts';
@@ -14,6 +15,9 @@ export { Grader } from './engine/grader.ts';
 export { transformLearnerFile } from './engine/submission/learner-code.ts';
 export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';
+export { suiteCode } from './engine/suite/suite-code.ts';
+export { requirePackage } from './require-package.ts';
+export type { Strength } from './sandbox/command.ts';
 export {
   asOtherUser,
   boxCommand,
@@ -25,6 +29,7 @@ export {
 export { boxUser, isRoot, lastingUser } from './sandbox/host.ts';
 export { killGroup } from './sandbox/kill-group.ts';
 export { ProcessTree } from './sandbox/process-tree.ts';
+export { listProcessors } from './sandbox/processors.ts';
 export { adviseOnNamespaces, sandboxReport } from './sandbox/strength.ts';
 export { referenceCode } from './simulation/reference-code.ts';
 export type { Place } from './verdict/record.ts';

@@ -11,8 +11,8 @@ import {
 import { createRequire } from 'node:module';
 import { setPriority, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { isWindows } from '../platform/windows/windows.ts';
-import { makeVisible } from '../text/visible.ts';
+import { isWindows } from '../platform/index.ts';
+import { makeVisible } from '../text/index.ts';
 import { learnerCompilerOptions } from './compiler-options.ts';
 import { courseRoot } from './course-root.ts';
 import { kitTypes } from './kit-types.ts';

@@ -4,8 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { courseRoot } from '../grader/index.ts';
-import { quoteWord } from '../platform/shell-quote.ts';
-import { isWindows } from '../platform/windows/windows.ts';
+import { isWindows, quoteWord } from '../platform/index.ts';
 import { listFoldersUpward } from './workspace.ts';
 
 /** Whether `npx course` in this folder runs the course: by the nearest package, by one that is installed above it, or globally. */

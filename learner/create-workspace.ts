@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { cpSync, existsSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { publicFiles } from '../exercises/catalog.ts';
-import { UsageError } from '../platform/usage-error.ts';
+import { publicFiles } from '../exercises/index.ts';
+import { UsageError } from '../platform/index.ts';
 import { findClonedWorkspace } from './cloned-workspace.ts';
 import { createFile } from './disk/create-file.ts';
 import { onDisk } from './disk/disk-trouble.ts';

@@ -1,4 +1,4 @@
-import { resolveGroup } from '../exercises/renamed-groups.ts';
+import { resolveGroup } from '../exercises/index.ts';
 
 /** The line, from 1, on which a function, method or getter of this name is defined; null when the text has none. */
 export function definitionLine(text: string, name: string): number | null {

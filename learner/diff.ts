@@ -1,8 +1,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { structuredPatch } from 'diff';
-import { longestFile } from '../grader/max-file-size.ts';
-import { UsageError } from '../platform/usage-error.ts';
-import { removeSourceLinks } from '../text/code-tokens.ts';
+import { longestFile } from '../grader/index.ts';
+import { UsageError } from '../platform/index.ts';
+import { removeSourceLinks } from '../text/index.ts';
 import { readGivenStub } from './given-stub.ts';
 import { checkLearnerFile, learnerFile, type Workspace } from './workspace.ts';
 

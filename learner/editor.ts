@@ -1,9 +1,12 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
-import { UsageError } from '../platform/usage-error.ts';
-import { windowsAdvice } from '../platform/windows/advice.ts';
-import { splitWindowsWords, withEndings } from '../platform/windows/programs.ts';
-import { isWindows } from '../platform/windows/windows.ts';
+import {
+  isWindows,
+  splitWindowsWords,
+  UsageError,
+  windowsAdvice,
+  withEndings,
+} from '../platform/index.ts';
 import { type EditorPlace, lookUpEditor } from './known-editors.ts';
 
 /** The editor that opens the learner's files. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { UsageError } from '../platform/usage-error.ts';
-import { isSameCode } from '../text/code-tokens.ts';
+import { UsageError } from '../platform/index.ts';
+import { isSameCode } from '../text/index.ts';
 import { unlessMissing } from './disk/disk-trouble.ts';
 import { givenStub, learnerFile, type Workspace } from './workspace.ts';
 

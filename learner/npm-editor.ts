@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { withoutNpmsEditor } from '../platform/windows/programs.ts';
-import { isWindows } from '../platform/windows/windows.ts';
+import { isWindows, withoutNpmsEditor } from '../platform/index.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, realpathSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { personalFolder } from '../platform/user-directory.ts';
+import { personalFolder } from '../platform/index.ts';
 import { statePath } from './workspace.ts';
 
 /** What nobody can make anew: how far the learner is, and the texts that a reset or an update took away. */

@@ -1,20 +1,13 @@
 import { join } from 'node:path';
-import { printText } from '../bin/terminal.ts';
-import { type Exercise, readCatalog } from '../exercises/catalog.ts';
+import type { Exercise } from '../exercises/index.ts';
 import { courseRoot, courseVersion, kitTypes } from '../grader/index.ts';
-import { UsageError } from '../platform/usage-error.ts';
+import { UsageError } from '../platform/index.ts';
 import { findClonedWorkspace } from './cloned-workspace.ts';
 import { type CourseContents, createWorkspace, freshenWorkspace } from './create-workspace.ts';
-import { type CourseOutline, courseOutline } from './outline/course-outline.ts';
+import type { CourseOutline } from './outline/course-outline.ts';
 import { currentExercise, type Outline } from './outline/outline.ts';
-import { followAssignment } from './plan/follow-assignment.ts';
 import { openProgress, type ProgressFile } from './progress/progress.ts';
-import {
-  findWorkspace,
-  tryFindWorkspace,
-  type Workspace,
-  type WorkspaceSearch,
-} from './workspace.ts';
+import { tryFindWorkspace, type Workspace, type WorkspaceSearch } from './workspace.ts';
 
 /** A learner at work: their workspace, their progress, and what the course has. */
 export interface LearnerSession {
@@ -39,18 +32,6 @@ export function courseContents(exercises: readonly Exercise[]): CourseContents {
   return { exercises, kitTypesDir: kitTypes, courseVersion, program };
 }
 
-/** Finds the workspace, brings new exercises into it, opens its progress. Throws UsageError. Says on standard error what the learner should know. */
-export async function openSession(flag: string | undefined): Promise<LearnerSession> {
-  const course = await courseOutline(courseRoot);
-  const search = { from: process.cwd(), flag, courseVersion };
-  const workspace = findWorkspace(search);
-  const session = sessionWith(await followAssignment(course, workspace.dir), workspace);
-  const { created, notice } = session.news;
-  for (const file of created) say(`New in this version of the course: ${file}`);
-  if (notice) say(notice);
-  return session;
-}
-
 /** A workspace that came without `.course/`, and is complete again. */
 export interface CompletedClone {
   readonly workspace: Workspace;
@@ -70,22 +51,6 @@ export function completeClone(
     ? `Restored your progress from the copy in ${progressFrom}.`
     : "Progress isn't stored in git. Run `npx course grade --all` to get credit for what you've solved.";
   return { workspace, progressNews };
-}
-
-/** The same before a command that works on a workspace. Says on standard error what was done. */
-export function completeCloneHere(flag: string | undefined): void {
-  const search = { from: process.cwd(), flag, courseVersion };
-  try {
-    const completed = completeClone(search, () => readCatalog(courseRoot));
-    if (!completed) return;
-    const { workspace, progressNews } = completed;
-    say(`${workspace.dir} was missing .course/, which git ignores. It has been recreated.`);
-    say(progressNews);
-  } catch (error) {
-    // Some commands do not need it, for example where the workspace can only be read.
-    if (!(error instanceof UsageError)) throw error;
-    say(error.message);
-  }
 }
 
 /**
@@ -112,8 +77,4 @@ export function findCurrentExercise({ outline, progress }: LearnerSession): Exer
     "You've passed every exercise, so there's no current one.",
     'Specify an exercise. Run "npx course list" to see them.',
   );
-}
-
-function say(text: string): void {
-  printText(`${text}\n`, process.stderr);
 }

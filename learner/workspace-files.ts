@@ -1,4 +1,4 @@
-import { learnerCompilerOptions } from '../grader/compiler-options.ts';
+import { learnerCompilerOptions } from '../grader/index.ts';
 import { editorLaunch } from './editor-launch.ts';
 import { editorTasks } from './editor-tasks.ts';
 import { gatewayExamples } from './gateway-examples.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
-import { UsageError } from '../platform/usage-error.ts';
+import { UsageError } from '../platform/index.ts';
 import { unlessMissing } from './disk/disk-trouble.ts';
 
 const InfoSchema = v.looseObject({

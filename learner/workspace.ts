@@ -1,7 +1,6 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { quoteWord } from '../platform/shell-quote.ts';
-import { UsageError } from '../platform/usage-error.ts';
+import { quoteWord, UsageError } from '../platform/index.ts';
 import { onDisk } from './disk/disk-trouble.ts';
 import { checkVersion, readInfo } from './workspace-info.ts';
 

@@ -1,5 +1,7 @@
 import { join } from 'node:path';
+import { buildFingerprints } from '../classroom/similarity/fingerprint.ts';
 import { buildLessonIndex } from '../content/build-lesson-index.ts';
+import { readCatalog } from '../exercises/index.ts';
 import { buildKitTypes } from '../exercises/kit/declarations.ts';
 import { buildBundles } from '../grader/author/build-bundles.ts';
 import { courseRoot, kitTypes } from '../grader/index.ts';
@@ -9,5 +11,6 @@ import { buildClusterBundles } from './build-cluster-bundles.ts';
 export async function buildContent(): Promise<void> {
   buildKitTypes(kitTypes, join(courseRoot, 'exercises', 'kit'));
   buildLessonIndex(courseRoot);
+  buildFingerprints(readCatalog(courseRoot));
   await Promise.all([buildBundles(), buildClusterBundles()]);
 }

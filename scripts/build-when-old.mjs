@@ -2,7 +2,18 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-const folders = ['bin', 'cluster', 'exercises', 'grader', 'scripts'];
+const folders = [
+  'bin',
+  'classroom',
+  'cluster',
+  'content',
+  'exercises',
+  'grader',
+  'learner',
+  'platform',
+  'scripts',
+  'text',
+];
 const sources = [...folders, 'esbuild.config.mjs', 'package.json'];
 const { npm_lifecycle_event: script, npm_command: command } = process.env;
 const isPrepare = script === 'prepare';

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -10,7 +10,6 @@ describe('imports point one way', () => {
   let copy: string;
   beforeEach(() => {
     copy = mkdtempSync(join(tmpdir(), 'course-imports-'));
-    for (const layer of ['bin', 'cluster', 'exercises', 'grader']) mkdirSync(join(copy, layer));
   });
   afterEach(() => rmSync(copy, { recursive: true, force: true }));
 
@@ -19,30 +18,48 @@ describe('imports point one way', () => {
   });
 
   it.each([
+    ['grader/x.ts', "import '../classroom/index.ts';", 'a layer imports only the layers below it'],
+    ['text/x.ts', "import '../content/index.ts';", 'a layer imports only the layers below it'],
+    ['bin/x.ts', "import '../web/build.ts';", 'a layer imports only the layers below it'],
+    [
+      'web/x.ts',
+      "import '../text/markup.ts';",
+      'a layer uses another only through its entry points',
+    ],
+    [
+      'bin/x.ts',
+      "import '../grader/browser.ts';",
+      'a layer uses another only through its entry points',
+    ],
+    [
+      'cluster/x.ts',
+      "import './client/testing/x.ts';",
+      'the product imports nothing from a testing directory',
+    ],
     [
       'exercises/kit/clock.ts',
       "import { x } from '../../grader/index.ts';",
-      'exercises import neither grader, cluster nor bin',
+      'a layer imports only the layers below it',
     ],
     [
       'grader/engine/x.ts',
-      "import { x } from '../../bin/usage-error.ts';",
-      'the grader imports neither cluster nor bin',
+      "import { x } from '../../bin/index.ts';",
+      'a layer imports only the layers below it',
     ],
     [
       'grader/engine/x.ts',
       "import { x } from '../../cluster/index.ts';",
-      'the grader imports neither cluster nor bin',
+      'a layer imports only the layers below it',
     ],
     [
       'cluster/daemon/x.ts',
-      "import { x } from '../../bin/usage-error.ts';",
-      'the cluster does not import bin',
+      "import { x } from '../../bin/index.ts';",
+      'a layer imports only the layers below it',
     ],
     [
       'bin/commands/x.ts',
       "import { x } from '../../cluster/daemon/x.ts';",
-      'bin enters the grader and the cluster only through their index.ts',
+      'a layer uses another only through its entry points',
     ],
     [
       'exercises/small-cluster/x.ts',
@@ -52,15 +69,15 @@ describe('imports point one way', () => {
     [
       'bin/commands/x.ts',
       "import { x } from '../../grader/engine/grader.ts';",
-      'bin enters the grader and the cluster only through their index.ts',
+      'a layer uses another only through its entry points',
     ],
     [
       'bin/commands/x.ts',
       "export * from '../../grader/verdict/record.ts';",
-      'bin enters the grader and the cluster only through their index.ts',
+      'a layer uses another only through its entry points',
     ],
     [
-      'bin/learner/x.ts',
+      'learner/x.ts',
       "import 'react';",
       'plain commands and what they use load no React and no Ink',
     ],
@@ -105,19 +122,19 @@ describe('imports point one way', () => {
       'what runs in the box imports only the boundary, the kit and node',
     ],
     [
-      'bin/content/x.ts',
+      'bin/program/x.ts',
       "const y = await import('../tui/app.tsx');",
-      'the terminal UI is reached only from bin/commands',
+      'the terminal UI is reached only from bin/commands and bin/index.ts',
     ],
     [
       'cluster/daemon/x.ts',
       "import '../../grader/sandbox/host.ts';",
-      'the cluster enters the grader only through index.ts and hosting.ts',
+      'a layer uses another only through its entry points',
     ],
     [
       'cluster/daemon/x.ts',
       "import '../../exercises/small-cluster/node/machine.ts';",
-      'a folder of exercises is entered only through its index.ts',
+      'a layer uses another only through its entry points',
     ],
     [
       'exercises/small-cluster/x.ts',
@@ -149,17 +166,14 @@ describe('imports point one way', () => {
     expect(findWrongImports(copy)).toEqual([]);
   });
 
-  it('a seeded violation in a copy of the real tree is found', () => {
-    cpSync(join(root, 'bin', 'usage-error.ts'), join(copy, 'bin', 'usage-error.ts'));
-    writeFileSync(
-      join(copy, 'grader', 'seeded.ts'),
-      "import { UsageError } from '../platform/usage-error.ts';\n",
-    );
+  it('reports the importing file, the target and the rule', () => {
+    mkdirSync(join(copy, 'grader'));
+    writeFileSync(join(copy, 'grader', 'seeded.ts'), "import '../bin/index.ts';\n");
     expect(findWrongImports(copy)).toEqual([
       {
         from: 'grader/seeded.ts',
-        to: 'platform/usage-error.ts',
-        rule: 'the grader imports neither cluster nor bin',
+        to: 'bin/index.ts',
+        rule: 'a layer imports only the layers below it',
       },
     ]);
   });

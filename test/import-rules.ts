@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 
 /** An import that the architecture forbids. */
@@ -14,35 +14,59 @@ interface Rule {
   broken(from: string, to: string): boolean;
 }
 
+/** The top-level directories with product code, and the ones each may import. */
+const layers: Readonly<Record<string, readonly string[]>> = {
+  platform: [],
+  text: ['platform'],
+  exercises: ['text', 'platform'],
+  grader: ['exercises', 'text', 'platform'],
+  classroom: ['grader', 'exercises', 'text', 'platform'],
+  cluster: ['grader', 'exercises', 'text', 'platform'],
+  content: ['cluster', 'grader', 'exercises', 'text', 'platform'],
+  learner: ['content', 'classroom', 'cluster', 'grader', 'exercises', 'text', 'platform'],
+  bin: ['learner', 'content', 'classroom', 'cluster', 'grader', 'exercises', 'text', 'platform'],
+  web: ['bin', 'learner', 'content', 'cluster', 'grader', 'exercises', 'text', 'platform'],
+};
+
+/** Entry points other than a layer's `index.ts`, and the layers that may use them. */
+const extraEntryPoints: Readonly<Record<string, readonly string[]>> = {
+  'cluster/browser.ts': ['web'],
+  'grader/browser.ts': ['web'],
+  'grader/hosting.ts': ['classroom', 'cluster'],
+  'text/words.ts': Object.keys(layers),
+};
+
+function layerOf(path: string): string {
+  return path.split('/')[0]!;
+}
+
+function crossesLayers(from: string, to: string): boolean {
+  return Object.hasOwn(layers, layerOf(to)) && layerOf(from) !== layerOf(to);
+}
+
+function isEntryPoint(from: string, to: string): boolean {
+  return (
+    /^(\w+|exercises\/[^/]+)\/index\.ts$/.test(to) ||
+    (extraEntryPoints[to]?.includes(layerOf(from)) ?? false)
+  );
+}
+
 const rules: readonly Rule[] = [
   {
-    says: 'exercises import neither grader, cluster nor bin',
-    broken: (from, to) => from.startsWith('exercises/') && /^(grader|cluster|bin)\//.test(to),
+    says: 'a layer imports only the layers below it',
+    broken: (from, to) => crossesLayers(from, to) && !layers[layerOf(from)]!.includes(layerOf(to)),
   },
   {
-    says: 'the grader imports neither cluster nor bin',
-    broken: (from, to) => from.startsWith('grader/') && /^(cluster|bin)\//.test(to),
-  },
-  {
-    says: 'the cluster does not import bin',
-    broken: (from, to) => from.startsWith('cluster/') && to.startsWith('bin/'),
-  },
-  {
-    says: 'bin enters the grader and the cluster only through their index.ts',
+    says: 'a layer uses another only through its entry points',
     broken: (from, to) =>
-      from.startsWith('bin/') && /^(grader|cluster)\//.test(to) && !/^[a-z]+\/index\.ts$/.test(to),
+      crossesLayers(from, to) &&
+      !isEntryPoint(from, to) &&
+      // An answer key is the hidden half of an exercise.
+      !(from.startsWith('grader/answer-keys/') && to.startsWith('exercises/')),
   },
   {
-    says: 'the cluster enters the grader only through index.ts and hosting.ts',
-    broken: (from, to) =>
-      from.startsWith('cluster/') && /^grader\/(?!(index|hosting)\.ts$)/.test(to),
-  },
-  {
-    says: 'a folder of exercises is entered only through its index.ts',
-    broken: (from, to) =>
-      // A suite's seed comes from its compiled text, so what a suite imports stays as it is.
-      !/^(exercises|grader\/answer-keys)\//.test(from) &&
-      /^exercises\/[^/]+\/(?!index\.ts$)/.test(to),
+    says: 'the product imports nothing from a testing directory',
+    broken: (_, to) => to.includes('/testing/'),
   },
   {
     says: 'apimachinery is entered only as #apimachinery, and imports only the kit and types of exercises',
@@ -52,16 +76,13 @@ const rules: readonly Rule[] = [
         : to.startsWith('exercises/apimachinery/'),
   },
   {
-    says: 'the installed course does not import web',
-    broken: (from, to) => !from.startsWith('web/') && to.startsWith('web/'),
-  },
-  {
     says: 'servers do not import the daemon',
     broken: (from, to) => from.startsWith('cluster/servers/') && to.startsWith('cluster/daemon/'),
   },
   {
     says: 'the product imports neither tests, bench nor scripts',
-    broken: (_, to) => /^(test|bench|scripts)\//.test(to),
+    // The site's build lists its licenses with the same script as the package's.
+    broken: (_, to) => /^(test|bench|scripts)\//.test(to) && to !== 'scripts/licenses.mjs',
   },
   {
     says: 'only the answer keys, the author tools and the catalog know the answer keys',
@@ -69,8 +90,9 @@ const rules: readonly Rule[] = [
       to.startsWith('grader/answer-keys/') && !from.startsWith('grader/answer-keys/'),
   },
   {
-    says: 'the terminal UI is reached only from bin/commands',
-    broken: (from, to) => to.startsWith('bin/tui/') && !/^bin\/(tui|commands)\//.test(from),
+    says: 'the terminal UI is reached only from bin/commands and bin/index.ts',
+    broken: (from, to) =>
+      to.startsWith('bin/tui/') && !/^bin\/(tui\/|commands\/|index\.ts$)/.test(from),
   },
   {
     says: 'commands for teachers and authors do not ask for the language',
@@ -120,7 +142,7 @@ const rules: readonly Rule[] = [
     says: 'the small cluster imports only the kit, apimachinery, types of exercises, words and its own files',
     broken: (from, to) =>
       from.startsWith('exercises/small-cluster/') &&
-      !/^(course\/kit$|#apimachinery$|#exercise\/|exercises\/(small-cluster\/|words\.ts$))/.test(
+      !/^(course\/kit$|#apimachinery$|#exercise\/|exercises\/small-cluster\/|text\/words\.ts$)/.test(
         to,
       ),
   },
@@ -128,7 +150,7 @@ const rules: readonly Rule[] = [
     says: 'the parts of the cluster import only the kit, types of exercises, words, apimachinery, the small cluster, each other, and libraries that need nothing of a computer',
     broken: (from, to) =>
       from.startsWith('cluster/kubernetes/') &&
-      !/^(course\/kit$|#exercise\/|#apimachinery$|#small-cluster$|kubernetes-types\/|re2js$|valibot$|yaml$|exercises\/words\.ts$|cluster\/kubernetes\/)/.test(
+      !/^(course\/kit$|#exercise\/|#apimachinery$|#small-cluster$|kubernetes-types\/|re2js$|valibot$|yaml$|text\/words\.ts$|cluster\/kubernetes\/)/.test(
         to,
       ),
   },
@@ -152,7 +174,8 @@ const rules: readonly Rule[] = [
 
 /** Every import below `root` that breaks a rule. Tests may reach into the layer that they test. */
 export function findWrongImports(root: string): WrongImport[] {
-  return ['bin', 'cluster', 'exercises', 'grader']
+  return Object.keys(layers)
+    .filter((layer) => existsSync(join(root, layer)))
     .flatMap((layer) => sources(join(root, layer)))
     .flatMap((path) => {
       const from = relative(root, path);
@@ -170,7 +193,9 @@ function sources(dir: string): string[] {
     const path = join(dir, entry.name);
     if (entry.isDirectory())
       return entry.name === 'fixture' || entry.name === 'testing' ? [] : sources(path);
-    return /\.tsx?$/.test(entry.name) && !/\.test\.tsx?$/.test(entry.name) ? [path] : [];
+    return /\.tsx?$/.test(entry.name) && !/\.test\.tsx?$|^plays\.ts$/.test(entry.name)
+      ? [path]
+      : [];
   });
 }
 

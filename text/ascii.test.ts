@@ -24,7 +24,7 @@ it('standings stay different from each other', () => {
 });
 
 it('every picture of the tests keeps its columns and needs no question mark but for Chinese', () => {
-  const folder = join(import.meta.dirname, '../bin', 'tui');
+  const folder = join(import.meta.dirname, '../bin/tui');
   const goldens = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
     (name) => name.includes('golden') && name.endsWith('.txt'),
   );
@@ -39,7 +39,7 @@ it('every picture of the tests keeps its columns and needs no question mark but 
 });
 
 it('the signs in the pictures of simulations have their ASCII', () => {
-  const folder = join(import.meta.dirname, '../bin', '../bin', 'exercises');
+  const folder = join(import.meta.dirname, '../exercises');
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
     /^[^/]+\/[^/]+\/simulation(\.ts$|\/.*\.ts$)/.test(name),
   );

@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
-import { listLanguages } from '../exercises/translations.ts';
+import { listLanguages } from '../exercises/index.ts';
 import { courseRoot } from '../grader/index.ts';
 import { writeLicenses } from '../scripts/licenses.mjs';
 import { bundleLanguageScript, listBundles } from './bundles.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { listLanguages } from '../exercises/translations.ts';
-import { originalLanguage } from '../text/language.ts';
+import { listLanguages } from '../exercises/index.ts';
+import { originalLanguage } from '../text/index.ts';
 
 /** What the screens read, by folder. */
 const texts: Readonly<Record<string, RegExp>> = {

@@ -20,8 +20,10 @@ const packages: Readonly<Record<string, string>> = {
   path: 'path-browserify/index.js',
 };
 
-/** What these two load late needs processes, and is left out. */
-const doors = ['grader/index.ts', 'cluster/index.ts'].map((door) => resolve(door));
+/** The dynamic imports in these files need child processes, so the site leaves them out. */
+const doors = ['grader/lazy.ts', 'classroom/lazy.ts', 'cluster/index.ts'].map((door) =>
+  resolve(door),
+);
 
 const replaced = new Map(Object.entries(files).map(([file, by]) => [resolve(file), resolve(by)]));
 

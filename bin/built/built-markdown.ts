@@ -1,4 +1,4 @@
-import { components } from '../../content/components.ts';
+import { components } from '../../content/index.ts';
 import type { Built, Figures, FileFigures } from './built.ts';
 import { builtWords as words } from './wording.ts';
 

@@ -1,12 +1,17 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Exercise } from '../../exercises/catalog.ts';
-import { createFile } from '../../learner/disk/create-file.ts';
-import { onDisk, unlessMissing } from '../../learner/disk/disk-trouble.ts';
-import { lastVerdict } from '../../learner/progress/verdicts.ts';
-import type { LearnerSession } from '../../learner/session.ts';
-import { learnerFile, statePath, type Workspace } from '../../learner/workspace.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import type { LearnerSession } from '../../learner/index.ts';
+import {
+  createFile,
+  lastVerdict,
+  learnerFile,
+  onDisk,
+  statePath,
+  unlessMissing,
+  type Workspace,
+} from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import { type Figures, type FileFigures, findBuilt } from './built.ts';
 import { builtMarkdown } from './built-markdown.ts';
 import { builtWords } from './wording.ts';

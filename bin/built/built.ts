@@ -1,4 +1,5 @@
-import { warmUp } from '../../content/components.ts';
+import { warmUp } from '../../content/index.ts';
+import type { Progress } from '../../learner/index.ts';
 import {
   clusterItems,
   type ExerciseItem,
@@ -8,8 +9,7 @@ import {
   type Outline,
   type OutlineItem,
   wayThrough,
-} from '../../learner/outline/outline.ts';
-import type { Progress } from '../../learner/progress/progress-state.ts';
+} from '../../learner/index.ts';
 
 /** The ends that a learner can reach: of the core path, and of the whole course. */
 export type End = 'short-way' | 'course';

@@ -1,4 +1,4 @@
-import { sum } from '../../platform/sum.ts';
+import { sum } from '../../platform/index.ts';
 import { countNoun } from '../../text/words.ts';
 import type { FileFigures } from './built.ts';
 

@@ -1,18 +1,18 @@
 import { storyId } from '../../cluster/index.ts';
-import type { Exercise } from '../../exercises/catalog.ts';
-import { readGuide } from '../../exercises/guide.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import { readGuide } from '../../exercises/index.ts';
 import { type ResultRecord, simulationParts } from '../../grader/index.ts';
-import { announceMilestone } from '../../learner/outline/milestones.ts';
-import { nextItem } from '../../learner/outline/outline.ts';
+import type { LearnerSession } from '../../learner/index.ts';
 import {
+  announceMilestone,
   assignmentLines,
   isReadyToHandIn,
+  lastVerdict,
+  nextItem,
   scoreAssignment,
   scoreText,
-} from '../../learner/plan/assignment-standing.ts';
-import { words } from '../../learner/plan/wording.ts';
-import { lastVerdict } from '../../learner/progress/verdicts.ts';
-import type { LearnerSession } from '../../learner/session.ts';
+  words,
+} from '../../learner/index.ts';
 import { findDueEnd } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
 import { aimCommands } from './cluster/cluster-here.ts';

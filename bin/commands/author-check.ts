@@ -1,15 +1,16 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { checkFinale, checkSceneOf } from '../../cluster/index.ts';
-import { findEarlyTerms } from '../../content/early-terms.ts';
-import { readGlossary } from '../../content/glossary.ts';
-import type { Lesson } from '../../content/lesson.ts';
-import { findWrongSize } from '../../content/lesson-size.ts';
-import { readLessons } from '../../content/lessons.ts';
-import { findGuessable } from '../../content/quiz-length.ts';
-import { checkTranslations } from '../../content/translations/check-translations.ts';
-import { type Exercise, publicFiles, readCatalog } from '../../exercises/catalog.ts';
-import { AuthorError } from '../../exercises/checked.ts';
+import type { Lesson } from '../../content/index.ts';
+import {
+  checkTranslations,
+  findEarlyTerms,
+  findGuessable,
+  findWrongSize,
+  readGlossary,
+  readLessons,
+} from '../../content/index.ts';
+import { AuthorError, type Exercise, publicFiles, readCatalog } from '../../exercises/index.ts';
 import {
   checkExercise,
   courseRoot,
@@ -19,14 +20,14 @@ import {
   orphans,
   sourceFindings,
 } from '../../grader/index.ts';
-import { listWayTexts } from '../../learner/outline/core-path-texts.ts';
 import {
   buildOutline,
   itemsOf,
+  listWayTexts,
   shortWay,
   strayExercises,
   straySimulations,
-} from '../../learner/outline/outline.ts';
+} from '../../learner/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { inLanes } from '../in-lanes.ts';

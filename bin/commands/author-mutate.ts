@@ -1,4 +1,4 @@
-import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
+import { type Exercise, readCatalog } from '../../exercises/index.ts';
 import { courseRoot, mutateAccepted, mutateExercise, scoreMark } from '../../grader/index.ts';
 import { countNoun } from '../../text/words.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { readCatalog } from '../../exercises/catalog.ts';
+import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { UsageError } from '../../platform/index.ts';
 import { printText } from '../terminal.ts';
 import { needsClone } from './needs-clone.ts';
 import { newExerciseFiles } from './new-exercise-files.ts';

@@ -1,11 +1,7 @@
-import { withNotice } from '../../content/typeset/notice.ts';
-import { parseMarkdown } from '../../content/typeset/parse.ts';
-import { printedSetting } from '../../content/typeset/setting.ts';
-import { typesetAll } from '../../content/typeset/typeset.ts';
-import { readCatalog } from '../../exercises/catalog.ts';
-import { readTextFile } from '../../exercises/translations.ts';
+import { parseMarkdown, printedSetting, typesetAll, withNotice } from '../../content/index.ts';
+import { readCatalog, readTextFile } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { printLines } from '../../text/print-lines.ts';
+import { printLines } from '../../text/index.ts';
 import { languageHere, loadWording } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { pageStyle, printPainted } from '../terminal.ts';

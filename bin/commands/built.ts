@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { openSession } from '../../learner/session.ts';
 import { builtPage, savePage } from '../built/built-page.ts';
 import { builtWords } from '../built/wording.ts';
+import { openSession } from '../session.ts';
 import { printData, printText } from '../terminal.ts';
 
 /** Prints what the learner has built as Markdown, or saves it in the workspace. Throws UsageError. */

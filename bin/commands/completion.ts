@@ -1,12 +1,10 @@
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { finaleId, readGoals } from '../../cluster/index.ts';
-import { listGuided } from '../../exercises/guide.ts';
-import { listLanguages } from '../../exercises/translations.ts';
+import { listGuided, listLanguages } from '../../exercises/index.ts';
 import { courseRoot, kitTypes } from '../../grader/index.ts';
-import { courseOutline } from '../../learner/outline/course-outline.ts';
-import { itemsOf } from '../../learner/outline/outline.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { courseOutline, itemsOf } from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import { candidates } from '../completion/candidates.ts';
 import { completionScript, type Shell, shells } from '../completion/scripts.ts';
 import { readKitTypes } from '../kit-types/read-kit-types.ts';

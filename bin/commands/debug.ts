@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import {
   type DebugPort,
   debugTest,
@@ -8,12 +8,17 @@ import {
   type ResultRecord,
   type TestResult,
 } from '../../grader/index.ts';
-import { chooseFailing, chooseTest } from '../../learner/grading/choose-test.ts';
-import { findCurrentExercise, type LearnerSession, openSession } from '../../learner/session.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import {
+  chooseFailing,
+  chooseTest,
+  findCurrentExercise,
+  type LearnerSession,
+} from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import { chooseLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
+import { openSession } from '../session.ts';
 import { printPainted, printText } from '../terminal.ts';
 import { orPortTaken, tellHowToConnect } from './debugger-words.ts';
 import { gradeExercise } from './grade-exercise.ts';

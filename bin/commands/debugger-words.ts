@@ -1,4 +1,4 @@
-import { UsageError } from '../../platform/usage-error.ts';
+import { UsageError } from '../../platform/index.ts';
 
 /** What somebody does to connect a debugger at this port. */
 export function tellHowToConnect(port: number): string {

@@ -1,8 +1,14 @@
-import { ansiPaint, makeVisible, plainPaint } from '../../grader/index.ts';
-import { type DiffLine, diffWithStub, diffWithText, unifiedText } from '../../learner/diff.ts';
-import { hasPassed } from '../../learner/progress/progress-state.ts';
-import { openSession } from '../../learner/session.ts';
+import { ansiPaint, plainPaint } from '../../grader/index.ts';
+import {
+  type DiffLine,
+  diffWithStub,
+  diffWithText,
+  hasPassed,
+  unifiedText,
+} from '../../learner/index.ts';
+import { makeVisible } from '../../text/index.ts';
 import { findExercise } from '../find-exercise.ts';
+import { openSession } from '../session.ts';
 import { printPainted, wantsColor } from '../terminal.ts';
 import { referenceText } from './solution.ts';
 

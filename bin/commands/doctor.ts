@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { readCatalog, secretFiles } from '../../exercises/catalog.ts';
+import { readCatalog, secretFiles } from '../../exercises/index.ts';
 import {
   courseRoot,
   courseVersion,
@@ -11,13 +11,15 @@ import {
   type ResultRecord,
   sandboxReport,
 } from '../../grader/index.ts';
-import { commandForRights, findUnwritable } from '../../learner/disk/rights.ts';
-import { chooseEditor } from '../../learner/editor.ts';
-import { restoreEditor } from '../../learner/npm-editor.ts';
-import { findWorkspace, statePath } from '../../learner/workspace.ts';
-import { UsageError } from '../../platform/usage-error.ts';
-import { clusterFinding, windowsAdvice } from '../../platform/windows/advice.ts';
-import { isWindows } from '../../platform/windows/windows.ts';
+import {
+  chooseEditor,
+  commandForRights,
+  findUnwritable,
+  findWorkspace,
+  restoreEditor,
+  statePath,
+} from '../../learner/index.ts';
+import { clusterFinding, isWindows, UsageError, windowsAdvice } from '../../platform/index.ts';
 import { tellMachineTrouble } from '../machine-trouble.ts';
 import { printJson, printText, terminalFacts } from '../terminal.ts';
 import { findUnsupported } from '../unsupported.ts';

@@ -1,8 +1,8 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import { type Grader, type ResultRecord, stepsOf, typeErrors } from '../../grader/index.ts';
-import { keepGrading } from '../../learner/grading/keep-grading.ts';
-import type { LearnerSession } from '../../learner/session.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import type { LearnerSession } from '../../learner/index.ts';
+import { keepGrading } from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import { printText } from '../terminal.ts';
 
 /** How one grading is done. */

@@ -1,8 +1,7 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import { type Grader, linesReport, stepsOf } from '../../grader/index.ts';
-import { watchFile } from '../../learner/grading/watch-file.ts';
-import type { LearnerSession } from '../../learner/session.ts';
-import { learnerFile } from '../../learner/workspace.ts';
+import type { LearnerSession } from '../../learner/index.ts';
+import { learnerFile, watchFile } from '../../learner/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { printText } from '../terminal.ts';
 import { gradeExercise, typeCheckBeside, withTypeErrors } from './grade-exercise.ts';

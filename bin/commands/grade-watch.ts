@@ -1,8 +1,7 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import { type Grader, type ResultRecord, resultsJson } from '../../grader/index.ts';
-import { watchGrading } from '../../learner/grading/watch-grading.ts';
-import type { LearnerSession } from '../../learner/session.ts';
-import { learnerFile } from '../../learner/workspace.ts';
+import type { LearnerSession } from '../../learner/index.ts';
+import { learnerFile, watchGrading } from '../../learner/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { hangUp } from '../hang-up.ts';
 import { isInBackground } from '../job-control.ts';

@@ -1,4 +1,4 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import {
   findOwnProcessor,
   type Graded,
@@ -7,11 +7,12 @@ import {
   type ResultRecord,
   typeErrorText,
 } from '../../grader/index.ts';
-import { findCurrentExercise, type LearnerSession, openSession } from '../../learner/session.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { findCurrentExercise, type LearnerSession } from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import { chooseLanguage } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
+import { openSession } from '../session.ts';
 import { printPainted, printText } from '../terminal.ts';
 import { afterPassText, assignmentText } from './after-pass.ts';
 import { gradeExercise, typeCheckBeside, withTypeErrors } from './grade-exercise.ts';

@@ -1,8 +1,6 @@
-import { readCatalog } from '../../exercises/catalog.ts';
-import { listGuided, readGuide } from '../../exercises/guide.ts';
-import { readTextFile } from '../../exercises/translations.ts';
+import { listGuided, readCatalog, readGuide, readTextFile } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { UsageError } from '../../platform/index.ts';
 import { languageHere } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
 import { printMarkdown } from './brief.ts';

@@ -1,26 +1,29 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import type { Exercise } from '../../exercises/catalog.ts';
 import {
   type Assignment,
-  courseVersion,
   handInNote,
-  openGrader,
-  type ResultRecord,
   readAssignment,
-} from '../../grader/index.ts';
-import { isUntouched } from '../../learner/given-stub.ts';
-import { findImports } from '../../learner/hand-in/find-imports.ts';
-import { describeHandIn, type HandInPart } from '../../learner/hand-in/hand-in-text.ts';
-import { makeZip } from '../../learner/hand-in/make-zip.ts';
-import { findSignature } from '../../learner/hand-in/signature.ts';
-import { usualAssignment } from '../../learner/plan/follow-assignment.ts';
-import { type LearnerSession, openSession } from '../../learner/session.ts';
-import { learnerFile, type Workspace } from '../../learner/workspace.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+  readAssignmentFile,
+} from '../../classroom/index.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import { courseVersion, openGrader, type ResultRecord } from '../../grader/index.ts';
+import {
+  describeHandIn,
+  findImports,
+  findSignature,
+  type HandInPart,
+  isUntouched,
+  type LearnerSession,
+  learnerFile,
+  makeZip,
+  usualAssignment,
+  type Workspace,
+} from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
+import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
-import { readAssignmentFile } from './class/class-files.ts';
 import { gradeExercise } from './grade-exercise.ts';
 
 interface HandInOptions {

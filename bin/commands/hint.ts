@@ -1,21 +1,19 @@
-import { withNotice } from '../../content/typeset/notice.ts';
-import { parseMarkdown } from '../../content/typeset/parse.ts';
-import { printedSetting } from '../../content/typeset/setting.ts';
-import { typesetAll } from '../../content/typeset/typeset.ts';
-import type { Wording } from '../../content/wording.ts';
-import type { Exercise } from '../../exercises/catalog.ts';
-import { type HintLadder, readHints } from '../../exercises/hints.ts';
-import { resolveGroup } from '../../exercises/renamed-groups.ts';
-import { readTextFile } from '../../exercises/translations.ts';
+import type { Wording } from '../../content/index.ts';
+import { parseMarkdown, printedSetting, typesetAll, withNotice } from '../../content/index.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import { type HintLadder, readHints, readTextFile, resolveGroup } from '../../exercises/index.ts';
 import { groupPassed } from '../../grader/index.ts';
-import { exerciseProgress, revealHint } from '../../learner/progress/progress-state.ts';
-import { lastVerdict } from '../../learner/progress/verdicts.ts';
-import { type LearnerSession, openSession } from '../../learner/session.ts';
-import { UsageError } from '../../platform/usage-error.ts';
-import { line, separatePieces } from '../../text/line.ts';
-import { printLines } from '../../text/print-lines.ts';
+import {
+  exerciseProgress,
+  type LearnerSession,
+  lastVerdict,
+  revealHint,
+} from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
+import { line, printLines, separatePieces } from '../../text/index.ts';
 import { languageHere, loadWording } from '../choose-language.ts';
 import { findExercise } from '../find-exercise.ts';
+import { openSession } from '../session.ts';
 import { pageStyle, printPainted } from '../terminal.ts';
 
 interface HintOptions {

@@ -1,9 +1,7 @@
 import { relative, resolve } from 'node:path';
-import { readCatalog } from '../../exercises/catalog.ts';
+import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { createWorkspace } from '../../learner/create-workspace.ts';
-import { courseContents } from '../../learner/session.ts';
-import { defaultWorkspace } from '../../learner/workspace.ts';
+import { courseContents, createWorkspace, defaultWorkspace } from '../../learner/index.ts';
 import { countNoun } from '../../text/words.ts';
 import { printText } from '../terminal.ts';
 

@@ -1,8 +1,7 @@
-import { readWording } from '../../content/read-wording.ts';
-import { listLanguages } from '../../exercises/translations.ts';
+import { readWording } from '../../content/index.ts';
+import { listLanguages } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { setLanguage } from '../../learner/progress/progress-state.ts';
-import { openSession } from '../../learner/session.ts';
+import { setLanguage } from '../../learner/index.ts';
 import {
   chooseLanguage,
   findLanguage,
@@ -10,6 +9,7 @@ import {
   readLanguageSetting,
 } from '../choose-language.ts';
 import { findScriptTrouble } from '../locale.ts';
+import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
 
 /** Tells the language of the texts. With a tag it stores that in the workspace first; `auto` follows the locale again. Throws UsageError. */

@@ -1,13 +1,19 @@
 import { courseRoot } from '../../grader/index.ts';
-import { courseOutline } from '../../learner/outline/course-outline.ts';
-import { isDone, type Outline, type OutlineItem, shortWay } from '../../learner/outline/outline.ts';
-import { followAssignment } from '../../learner/plan/follow-assignment.ts';
-import { openProgress } from '../../learner/progress/progress.ts';
-import { noProgress, type Progress } from '../../learner/progress/progress-state.ts';
-import { completeCloneHere } from '../../learner/session.ts';
-import { tryFindWorkspace } from '../../learner/workspace.ts';
+import {
+  courseOutline,
+  followAssignment,
+  isDone,
+  noProgress,
+  type Outline,
+  type OutlineItem,
+  openProgress,
+  type Progress,
+  shortWay,
+  tryFindWorkspace,
+} from '../../learner/index.ts';
 import { languageHere } from '../choose-language.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
+import { completeCloneHere } from '../session.ts';
 import { printText } from '../terminal.ts';
 
 interface LaunchOptions {

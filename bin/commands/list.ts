@@ -1,24 +1,23 @@
 import { ansiPaint, courseRoot, plainPaint } from '../../grader/index.ts';
-import { showsAll } from '../../learner/outline/active-path.ts';
-import { courseOutline } from '../../learner/outline/course-outline.ts';
 import {
+  courseOutline,
+  exerciseProgress,
+  followAssignment,
   isDone,
+  lastVerdict,
   listLeft,
   maxPoints,
   nextItem,
+  noProgress,
   type Outline,
   type OutlineItem,
-} from '../../learner/outline/outline.ts';
-import { scoreAssignment, type VerdictOf } from '../../learner/plan/assignment-standing.ts';
-import { followAssignment } from '../../learner/plan/follow-assignment.ts';
-import { openProgress } from '../../learner/progress/progress.ts';
-import {
-  exerciseProgress,
-  noProgress,
+  openProgress,
   type Progress,
-} from '../../learner/progress/progress-state.ts';
-import { lastVerdict } from '../../learner/progress/verdicts.ts';
-import { tryFindWorkspace } from '../../learner/workspace.ts';
+  scoreAssignment,
+  showsAll,
+  tryFindWorkspace,
+  type VerdictOf,
+} from '../../learner/index.ts';
 import { languageHere } from '../choose-language.ts';
 import { printJson, printPainted, wantsColor } from '../terminal.ts';
 import { outlineText } from './outline-text.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { courseRoot } from '../../grader/index.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { UsageError } from '../../platform/index.ts';
 
 /** Throws UsageError in an installed copy: suites and mutants do not ship, and what one writes there is lost with the next install. */
 export function needsClone(): void {

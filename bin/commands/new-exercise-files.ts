@@ -1,4 +1,4 @@
-import { publicFiles, secretFiles } from '../../exercises/catalog.ts';
+import { publicFiles, secretFiles } from '../../exercises/index.ts';
 
 interface NewExercise {
   readonly id: string;

@@ -1,12 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { stepsOf } from '../../grader/index.ts';
-import { lineToEdit } from '../../learner/definition-line.ts';
-import { chooseEditor, openInEditor } from '../../learner/editor.ts';
-import { restoreEditor } from '../../learner/npm-editor.ts';
-import { findOpenStep, setCurrent, setPlace } from '../../learner/progress/progress-state.ts';
-import { openSession } from '../../learner/session.ts';
-import { checkLearnerFile, learnerFile } from '../../learner/workspace.ts';
+import {
+  checkLearnerFile,
+  chooseEditor,
+  findOpenStep,
+  learnerFile,
+  lineToEdit,
+  openInEditor,
+  restoreEditor,
+  setCurrent,
+  setPlace,
+} from '../../learner/index.ts';
 import { findExercise } from '../find-exercise.ts';
+import { openSession } from '../session.ts';
 
 interface OpenOptions {
   readonly workspace?: string;

@@ -1,24 +1,22 @@
-import { makeVisible, type Paint } from '../../grader/index.ts';
-import { wayText } from '../../learner/outline/active-path.ts';
-import { listMilestones } from '../../learner/outline/milestones.ts';
+import type { Paint } from '../../grader/index.ts';
 import {
+  assignmentLines,
+  exerciseProgress,
   isDone,
+  listMilestones,
   maxPoints,
   nextItem,
   type Outline,
   type OutlineItem,
-  shortWay,
-} from '../../learner/outline/outline.ts';
-import {
-  assignmentLines,
+  type Progress,
   scoreAssignment,
   scoreText,
+  shortWay,
   type VerdictOf,
-} from '../../learner/plan/assignment-standing.ts';
-import { words } from '../../learner/plan/wording.ts';
-import { exerciseProgress, type Progress } from '../../learner/progress/progress-state.ts';
-import { cutLine } from '../../text/fill.ts';
-import { plainText, span } from '../../text/line.ts';
+  wayText,
+  words,
+} from '../../learner/index.ts';
+import { cutLine, makeVisible, plainText, span } from '../../text/index.ts';
 import { findDueEnd } from '../built/built.ts';
 import { builtWords } from '../built/wording.ts';
 

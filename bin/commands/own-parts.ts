@@ -1,10 +1,8 @@
 import { storyId } from '../../cluster/index.ts';
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import { courseVersion, simulationParts } from '../../grader/index.ts';
-import { openProgress } from '../../learner/progress/progress.ts';
-import { hasPassed } from '../../learner/progress/progress-state.ts';
-import { findWorkspace, tryFindWorkspace } from '../../learner/workspace.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { findWorkspace, hasPassed, openProgress, tryFindWorkspace } from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../find-exercise.ts';
 
 /** How a learner says whose parts are to play. */

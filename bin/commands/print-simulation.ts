@@ -1,5 +1,5 @@
 import { PartMissing } from '../../grader/index.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { UsageError } from '../../platform/index.ts';
 import { pageStyle, printData, printPainted, printText, terminalFacts } from '../terminal.ts';
 import {
   type Played,

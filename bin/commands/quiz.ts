@@ -1,23 +1,25 @@
 import { createInterface } from 'node:readline/promises';
-import { findLesson } from '../../content/find-lesson.ts';
-import { readGlossary } from '../../content/glossary.ts';
-import { type Lesson, type Question, questionsOf } from '../../content/lesson.ts';
-import { readLessonHeads } from '../../content/lesson-heads.ts';
-import { readLesson } from '../../content/lessons.ts';
 import {
   answerText,
+  findLesson,
+  type Lesson,
   letterOf,
+  type Question,
+  questionsOf,
   questionText,
   quizAnswersText,
   quizText,
-} from '../../content/print/quiz-text.ts';
+  readGlossary,
+  readLesson,
+  readLessonHeads,
+} from '../../content/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import type { ProgressFile } from '../../learner/progress/progress.ts';
-import { answerQuestion } from '../../learner/progress/progress-state.ts';
-import { openSession } from '../../learner/session.ts';
-import { UsageError } from '../../platform/usage-error.ts';
-import type { PageStyle } from '../../text/print-lines.ts';
+import type { ProgressFile } from '../../learner/index.ts';
+import { answerQuestion } from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
+import type { PageStyle } from '../../text/index.ts';
 import { languageHere } from '../choose-language.ts';
+import { openSession } from '../session.ts';
 import { handleSuspend } from '../suspend-prompt.ts';
 import { pageStyle, printPainted, printText } from '../terminal.ts';
 

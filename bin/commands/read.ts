@@ -1,11 +1,13 @@
 import { readGoals } from '../../cluster/index.ts';
-import { findLesson } from '../../content/find-lesson.ts';
-import { readGlossary } from '../../content/glossary.ts';
-import { readLessonHeads } from '../../content/lesson-heads.ts';
-import { readLesson } from '../../content/lessons.ts';
-import { lessonText } from '../../content/print/lesson-text.ts';
+import {
+  findLesson,
+  lessonText,
+  readGlossary,
+  readLesson,
+  readLessonHeads,
+} from '../../content/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { formatCd } from '../../learner/command-folder.ts';
+import { formatCd } from '../../learner/index.ts';
 import { languageHere } from '../choose-language.ts';
 import { pageStyle, printPainted } from '../terminal.ts';
 

@@ -1,5 +1,5 @@
-import type { Exercise } from '../../exercises/catalog.ts';
-import { readTextFile } from '../../exercises/translations.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import { readTextFile } from '../../exercises/index.ts';
 import {
   ansiPaint,
   classView,
@@ -13,9 +13,8 @@ import {
   textReport,
   translateRules,
 } from '../../grader/index.ts';
-import { type Progress, workedSteps } from '../../learner/progress/progress-state.ts';
-import { line, plainText } from '../../text/line.ts';
-import { wrapLine } from '../../text/wrap.ts';
+import { type Progress, workedSteps } from '../../learner/index.ts';
+import { line, plainText, wrapLine } from '../../text/index.ts';
 import { chooseLanguage } from '../choose-language.ts';
 import { wantsColor } from '../terminal.ts';
 import type { GradeCommandOptions } from './grade-options.ts';

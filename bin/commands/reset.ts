@@ -1,7 +1,7 @@
-import { resetExercise } from '../../learner/backups/backups.ts';
-import { openSession } from '../../learner/session.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { resetExercise } from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../find-exercise.ts';
+import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
 import { confirm } from './confirm.ts';
 

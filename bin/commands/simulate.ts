@@ -1,4 +1,4 @@
-import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
+import { type Exercise, readCatalog } from '../../exercises/index.ts';
 import {
   courseRoot,
   type Input,
@@ -6,7 +6,7 @@ import {
   openSimulation,
   type Simulator,
 } from '../../grader/index.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { UsageError } from '../../platform/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
 import { chooseOwnParts, type OwnParts, type OwnPartsOptions } from './own-parts.ts';

@@ -1,9 +1,14 @@
 import type { Moment } from '../../grader/index.ts';
-import { type Line, line, plainText } from '../../text/line.ts';
-import { numberLines } from '../../text/number-lines.ts';
-import { type PageStyle, printLines } from '../../text/print-lines.ts';
+import {
+  type Line,
+  line,
+  numberLines,
+  type PageStyle,
+  plainText,
+  printLines,
+  wrapLine,
+} from '../../text/index.ts';
 import { listNames } from '../../text/words.ts';
-import { wrapLine } from '../../text/wrap.ts';
 import { pictureLines } from '../pictures/picture-lines.ts';
 
 /** One moment as it was played: after which step, and what the reader did, if that led to it. */

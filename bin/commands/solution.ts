@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, secretFiles } from '../../exercises/catalog.ts';
-import { hasPassed, markSolutionSeen } from '../../learner/progress/progress-state.ts';
-import { openSession } from '../../learner/session.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { type Exercise, secretFiles } from '../../exercises/index.ts';
+import { hasPassed, markSolutionSeen } from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../find-exercise.ts';
+import { openSession } from '../session.ts';
 
 interface SolutionOptions {
   readonly unlock?: boolean;

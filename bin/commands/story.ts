@@ -1,5 +1,5 @@
 import { storyOf } from '../../cluster/index.ts';
-import { readCatalog } from '../../exercises/catalog.ts';
+import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { printText } from '../terminal.ts';

@@ -1,12 +1,10 @@
 import { openGrader, type ResultRecord, textReport } from '../../grader/index.ts';
-import { type Trace, traceTest } from '../../learner/grading/trace-test.ts';
-import { openSession } from '../../learner/session.ts';
-import { UsageError } from '../../platform/usage-error.ts';
-import { indentLines, type Line, line } from '../../text/line.ts';
-import { numberLines } from '../../text/number-lines.ts';
-import { printLines } from '../../text/print-lines.ts';
+import { type Trace, traceTest } from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
+import { indentLines, type Line, line, numberLines, printLines } from '../../text/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
+import { openSession } from '../session.ts';
 import { printData, printPainted, printText, terminalFacts, wantsColor } from '../terminal.ts';
 
 interface TraceOptions {

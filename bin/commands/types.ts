@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { closest } from 'fastest-levenshtein';
-import { type Exercise, publicFiles, readCatalog } from '../../exercises/catalog.ts';
+import { type Exercise, publicFiles, readCatalog } from '../../exercises/index.ts';
 import { courseRoot, kitTypes } from '../../grader/index.ts';
-import { findCurrentExercise, openSession } from '../../learner/session.ts';
-import { UsageError } from '../../platform/usage-error.ts';
-import { type Line, line } from '../../text/line.ts';
-import { printLines } from '../../text/print-lines.ts';
+import { findCurrentExercise } from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
+import { type Line, line, printLines } from '../../text/index.ts';
 import { findExercise } from '../find-exercise.ts';
 import { type KitType, type KitTypes, listKitImports, searchKit } from '../kit-types/kit-type.ts';
 import { readKitTypes } from '../kit-types/read-kit-types.ts';
 import { declarationLines, listLines } from '../kit-types/type-lines.ts';
+import { openSession } from '../session.ts';
 import { pageStyle, printJson, printPainted } from '../terminal.ts';
 
 interface TypesOptions {

@@ -1,6 +1,6 @@
-import { redo, undo as undoReset } from '../../learner/backups/backups.ts';
-import { openSession } from '../../learner/session.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { redo, undo as undoReset } from '../../learner/index.ts';
+import { UsageError } from '../../platform/index.ts';
+import { openSession } from '../session.ts';
 import { printText } from '../terminal.ts';
 
 interface UndoOptions {

@@ -1,14 +1,13 @@
 import { courseRoot, courseVersion } from '../../grader/index.ts';
-import { courseOutline } from '../../learner/outline/course-outline.ts';
-import { courseContents } from '../../learner/session.ts';
-import type { LineRange } from '../../learner/update/three-way-merge.ts';
-import type { UpdateStep } from '../../learner/update/update-plan.ts';
+import type { LineRange, UpdateStep } from '../../learner/index.ts';
 import {
+  courseContents,
+  courseOutline,
   type ExerciseUpdate,
+  findWorkspace,
   planUpdate,
   updateWorkspace,
-} from '../../learner/update/update-workspace.ts';
-import { findWorkspace } from '../../learner/workspace.ts';
+} from '../../learner/index.ts';
 import { printText } from '../terminal.ts';
 
 interface UpdateOptions {

@@ -1,4 +1,4 @@
-import { quoteWord } from '../../platform/shell-quote.ts';
+import { quoteWord } from '../../platform/index.ts';
 
 /** The shells that have a script. */
 export const shells = ['bash', 'zsh', 'fish'] as const;

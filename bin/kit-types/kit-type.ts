@@ -1,4 +1,4 @@
-import { foldForSearch } from '../../text/fold-width.ts';
+import { foldForSearch } from '../../text/index.ts';
 
 /** A name that `course/kit` exports: a type, a class, a function or a constant. */
 export interface KitType {

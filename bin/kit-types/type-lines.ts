@@ -1,6 +1,4 @@
-import { cutAtWord, fillLine } from '../../text/fill.ts';
-import { indentLines, type Line, span } from '../../text/line.ts';
-import { wrapLine } from '../../text/wrap.ts';
+import { cutAtWord, fillLine, indentLines, type Line, span, wrapLine } from '../../text/index.ts';
 import type { KitType } from './kit-type.ts';
 
 /** A comment with its indentation, or a line of code. */

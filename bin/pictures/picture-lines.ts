@@ -1,6 +1,6 @@
 import type { Moment } from '../../grader/index.ts';
-import { type Line, span } from '../../text/line.ts';
-import type { Meaning } from '../../text/meaning.ts';
+import type { Meaning } from '../../text/index.ts';
+import { type Line, span } from '../../text/index.ts';
 
 type Tone = Moment['picture'][number][number]['tone'];
 

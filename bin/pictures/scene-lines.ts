@@ -1,8 +1,7 @@
 import { type ClusterPicture, drawCluster, tellCluster } from '#simulation';
 import type { SceneEvent } from '../../cluster/index.ts';
-import { breakCommand } from '../../content/typeset/break-command.ts';
-import { indentLines, type Line, line, span } from '../../text/line.ts';
-import { wrapLine } from '../../text/wrap.ts';
+import { breakCommand } from '../../content/index.ts';
+import { indentLines, type Line, line, span, wrapLine } from '../../text/index.ts';
 import { pictureLines } from './picture-lines.ts';
 
 /** The words of one event of a scene, for the plain command and for the screen. */

@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { exportFormats } from '../../grader/index.ts';
+import { exportFormats } from '../../classroom/index.ts';
 import type { EndWith } from '../exit-code.ts';
 import { addFillOptions } from './fill-options.ts';
 import { classGroups, groups } from './help-groups.ts';

@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { clusterPort } from '../../learner/editor-launch.ts';
+import { clusterPort } from '../../learner/index.ts';
 import type { EndWith } from '../exit-code.ts';
 import { clusterGroups, groups } from './help-groups.ts';
 import { workspace } from './options.ts';

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { type TermRequest, termFormats } from '../../grader/index.ts';
+import { type TermRequest, termFormats } from '../../classroom/index.ts';
 import type { EndWith } from '../exit-code.ts';
 import { addFillOptions } from './fill-options.ts';
 import { classGroups } from './help-groups.ts';

@@ -1,5 +1,4 @@
-import { cutAtWord, fillLine, headerLine } from '../../text/fill.ts';
-import { type Line, lineWidth, span } from '../../text/line.ts';
+import { cutAtWord, fillLine, headerLine, type Line, lineWidth, span } from '../../text/index.ts';
 import {
   type AppState,
   activeScreen,

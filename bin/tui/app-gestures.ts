@@ -1,4 +1,4 @@
-import { type Click, type Span, spanAt } from '../../text/line.ts';
+import { type Click, type Span, spanAt } from '../../text/index.ts';
 import { drawFrame } from './app-frame.ts';
 import {
   type AppState,

@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import { isWindows } from '../../platform/windows/windows.ts';
+import { isWindows } from '../../platform/index.ts';
 import { isScreenReader } from '../terminal.ts';
 import type { Ports, ResultRecord } from './ports.ts';
 import type { Destination } from './session/addresses.ts';

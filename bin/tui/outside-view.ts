@@ -1,6 +1,6 @@
 // What a page around the terminal can know of the screens. All of it is asked of the screens themselves.
-import { scoreRecord, scoreText } from '../../learner/plan/assignment-standing.ts';
-import { plainText } from '../../text/line.ts';
+import { scoreRecord, scoreText } from '../../learner/index.ts';
+import { plainText } from '../../text/index.ts';
 import { drawFrame } from './app-frame.ts';
 import {
   type AppState,

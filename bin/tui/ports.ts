@@ -11,9 +11,8 @@ import type {
   ObjectView,
   SceneEvent,
 } from '../../cluster/index.ts';
-import type { Lesson, Block as LessonBlock, Question } from '../../content/lesson.ts';
-import type { Wording } from '../../content/wording.ts';
-import type { Guide } from '../../exercises/guide.ts';
+import type { Lesson, LessonBlock, Question, Wording } from '../../content/index.ts';
+import type { Guide } from '../../exercises/index.ts';
 import type {
   Difference,
   Place as FilePlace,
@@ -22,13 +21,15 @@ import type {
   Moment as SimulationMoment,
   TestResult,
 } from '../../grader/index.ts';
-import type { ExerciseItem, Outline, OutlineItem } from '../../learner/outline/outline.ts';
 import type {
+  ExerciseItem,
   LessonProgress,
+  Outline,
+  OutlineItem,
   Place,
   Position,
   Progress,
-} from '../../learner/progress/progress-state.ts';
+} from '../../learner/index.ts';
 import type { Figures } from '../built/built.ts';
 import type { KitTypes } from '../kit-types/kit-type.ts';
 

@@ -1,4 +1,4 @@
-import type { Meaning } from '../../text/meaning.ts';
+import type { Meaning } from '../../text/index.ts';
 import { knowsOnlyAscii } from '../terminal.ts';
 
 /** A color: its place in the 256-color palette, and the one of the 16 basic colors that comes closest. */

@@ -1,4 +1,4 @@
-import { resolveGroup } from '../../exercises/renamed-groups.ts';
+import { resolveGroup } from '../../exercises/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import { roundPoints, scalePoints, unscalePoints } from '../gradebook/points.ts';

@@ -1,6 +1,6 @@
 import { distance } from 'fastest-levenshtein';
-import { quoteWord } from '../../platform/shell-quote.ts';
-import { makeVisible } from '../../text/visible.ts';
+import { quoteWord } from '../../platform/index.ts';
+import { makeVisible } from '../../text/index.ts';
 import { ClassInputError } from './class-input-error.ts';
 
 /** What a teacher can answer, each with what it then means: `{ ignore: 'it changes no grade' }`. */

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import * as v from 'valibot';
-import { type Exercise, secretFiles } from '../../exercises/catalog.ts';
-import { type Count, counts } from '../../grader/verdict/rules/count.ts';
+import { type Exercise, secretFiles } from '../../exercises/index.ts';
+import { type Count, counts } from '../../grader/index.ts';
 import { askMeant, readCheckedJson } from './checked-json.ts';
 import { ClassInputError } from './class-input-error.ts';
 import { isTimeZone, zoneOfDue } from './time-zone.ts';

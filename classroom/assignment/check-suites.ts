@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { type Exercise, secretFiles } from '../../exercises/catalog.ts';
-import { suiteCode } from '../../grader/engine/suite/suite-code.ts';
+import { type Exercise, secretFiles } from '../../exercises/index.ts';
+import { suiteCode } from '../../grader/hosting.ts';
 import type { Assignment } from './assignment.ts';
 import { ClassInputError } from './class-input-error.ts';
 

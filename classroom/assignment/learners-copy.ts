@@ -1,4 +1,4 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import { parseAssignment } from './assignment.ts';
 
 /** What concerns only the teacher. */

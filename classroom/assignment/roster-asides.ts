@@ -1,4 +1,4 @@
-import { addTo } from '../../platform/group-by.ts';
+import { addTo } from '../../platform/index.ts';
 import { NameSearch } from '../matching/name-search.ts';
 import type { TableRow } from '../tables/table.ts';
 import type { CellAnnotation, Sheet } from '../tables/workbook.ts';

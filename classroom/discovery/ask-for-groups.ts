@@ -1,4 +1,4 @@
-import { groupBy } from '../../platform/group-by.ts';
+import { groupBy } from '../../platform/index.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import type { Question } from '../gradebook/questions.ts';
 import type { Seat } from '../matching/seat-learners.ts';

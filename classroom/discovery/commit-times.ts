@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
-import { listModulePaths } from '../../grader/module-paths.ts';
-import { listBareTokens } from '../../text/code-tokens.ts';
+import { listModulePaths } from '../../grader/index.ts';
+import { listBareTokens } from '../../text/index.ts';
 import type { FileCommit } from '../intake/collected-files.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { TakenIn } from '../intake/take-in.ts';

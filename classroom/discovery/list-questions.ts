@@ -1,4 +1,4 @@
-import { quoteWord } from '../../platform/shell-quote.ts';
+import { quoteWord } from '../../platform/index.ts';
 import { tellHowToAnswer } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';

@@ -1,5 +1,5 @@
 import { basename, dirname, relative } from 'node:path';
-import { groupBy } from '../../platform/group-by.ts';
+import { groupBy } from '../../platform/index.ts';
 import { type Answers, tellHowToAnswer } from '../assignment/answers.ts';
 import type { Question } from '../gradebook/questions.ts';
 import type { Label } from '../intake/downloads/label.ts';

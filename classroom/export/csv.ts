@@ -1,5 +1,5 @@
 import { stringify } from 'csv-stringify/sync';
-import { makeVisible } from '../../text/visible.ts';
+import { makeVisible } from '../../text/index.ts';
 
 /** A cell of Excel holds 32,767 characters. */
 const longest = 30_000;

@@ -1,4 +1,4 @@
-import { type JunitSection, junitXml } from '../../grader/report/junit.ts';
+import { type JunitSection, junitXml } from '../../grader/index.ts';
 import { findRow } from '../adjustments/find-named.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';

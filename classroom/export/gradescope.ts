@@ -1,4 +1,4 @@
-import { gradescopeResults } from '../../grader/report/gradescope.ts';
+import { gradescopeResults } from '../../grader/index.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { generalNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';

@@ -1,4 +1,4 @@
-import type { Graded } from '../../grader/report/graded.ts';
+import type { Graded } from '../../grader/index.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';

@@ -1,5 +1,4 @@
-import type { ResultRecord } from '../../grader/verdict/record.ts';
-import type { Count } from '../../grader/verdict/rules/count.ts';
+import type { Count, ResultRecord } from '../../grader/index.ts';
 import { dueFor, type Lateness, lateness } from '../assignment/late.ts';
 import type { Override } from '../store/by-hand.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';

@@ -1,5 +1,5 @@
-import type { ResultRecord, TestResult } from '../../grader/verdict/record.ts';
-import { isFailure, stepWaitedFor } from '../../grader/verdict/rules/judge-tests.ts';
+import type { ResultRecord, TestResult } from '../../grader/index.ts';
+import { isFailure, stepWaitedFor } from '../../grader/index.ts';
 import { isDecided } from './cell.ts';
 import { type Gradebook, hasGrade } from './gradebook.ts';
 import type { GradebookColumn } from './grading-rules.ts';

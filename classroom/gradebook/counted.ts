@@ -1,8 +1,6 @@
-import type { ExerciseFacts } from '../../exercises/exercise-facts.ts';
-import type { ResultRecord } from '../../grader/verdict/record.ts';
-import { countGroups } from '../../grader/verdict/rules/count.ts';
-import { listGroupPoints } from '../../grader/verdict/rules/group-points.ts';
-import { type Step, stepsOf } from '../../grader/verdict/rules/steps.ts';
+import type { ExerciseFacts } from '../../exercises/index.ts';
+import type { ResultRecord } from '../../grader/index.ts';
+import { countGroups, listGroupPoints, type Step, stepsOf } from '../../grader/index.ts';
 import type { Cell } from './cell.ts';
 import { scalePoints } from './points.ts';
 

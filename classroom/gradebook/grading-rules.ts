@@ -1,4 +1,4 @@
-import type { Count } from '../../grader/verdict/rules/count.ts';
+import type { Count } from '../../grader/index.ts';
 import type { LateRule } from '../assignment/assignment.ts';
 import type { AttemptRule } from './attempts.ts';
 

@@ -1,4 +1,4 @@
-import { groupBy } from '../../platform/group-by.ts';
+import { groupBy } from '../../platform/index.ts';
 import { countNoun, listNames } from '../../text/words.ts';
 import { dueFor } from '../assignment/late.ts';
 import { tellMoment } from '../assignment/tell-moment.ts';

@@ -1,4 +1,4 @@
-import type { ResultRecord } from '../../grader/verdict/record.ts';
+import type { ResultRecord } from '../../grader/index.ts';
 import type { ClassBook } from '../store/class-book.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import type { Exercise } from '../../exercises/catalog.ts';
-import type { SandboxDemand } from '../../grader/sandbox/box-supply.ts';
-import { listProcessors } from '../../grader/sandbox/processors.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import { listProcessors } from '../../grader/hosting.ts';
+import type { SandboxDemand } from '../../grader/index.ts';
 import type { Job, JobQueue, Settled } from '../store/job-queue.ts';
 import { Lane } from './lane.ts';
 import { ownOwner } from './owner.ts';

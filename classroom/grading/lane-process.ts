@@ -1,5 +1,5 @@
 // A lane's own process: grades what it is told, one file at a time, until the parent is gone.
-import { Grader } from '../../grader/engine/grader.ts';
+import { Grader } from '../../grader/hosting.ts';
 import type { TryResult } from '../store/job-queue.ts';
 import type { LaneOrder, LaneStart } from './lane-protocol.ts';
 

@@ -1,5 +1,5 @@
-import type { Exercise } from '../../exercises/catalog.ts';
-import type { SandboxDemand } from '../../grader/sandbox/box-supply.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import type { SandboxDemand } from '../../grader/index.ts';
 
 /** Parent -> lane: one file to grade. The lane answers with a TryResult. */
 export interface LaneOrder {

@@ -1,5 +1,5 @@
 import { type ChildProcess, fork } from 'node:child_process';
-import { builtFile } from '../../grader/bundle/built-file.ts';
+import { builtFile } from '../../grader/hosting.ts';
 import type { TryResult } from '../store/job-queue.ts';
 import type { LaneOrder, LaneStart } from './lane-protocol.ts';
 

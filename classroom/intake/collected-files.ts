@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { makeVisible } from '../../text/visible.ts';
+import { makeVisible } from '../../text/index.ts';
 import { caps } from './caps.ts';
 import { kindOfFile } from './entry.ts';
 import type { HandInTime } from './hand-in-time.ts';

@@ -1,5 +1,5 @@
 import { lstatSync, readFileSync } from 'node:fs';
-import { addTo } from '../../platform/group-by.ts';
+import { addTo } from '../../platform/index.ts';
 import { caps } from './caps.ts';
 import type { ClassEntry } from './entry.ts';
 import { decodeName, encodePath } from './file-name.ts';

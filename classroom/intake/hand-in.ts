@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import { groupBy } from '../../platform/group-by.ts';
+import { groupBy } from '../../platform/index.ts';
 import type { AttemptPart, FoundAttempt } from './attempt.ts';
 import { keyOfOwner, type Label, type Owner } from './downloads/label.ts';
 import { bareName } from './find-work/bare-name.ts';

@@ -1,4 +1,4 @@
-import { makeVisible } from '../../text/visible.ts';
+import { makeVisible } from '../../text/index.ts';
 
 /** The note that `course hand-in` puts into its archive. */
 export const handInNote = 'hand-in.txt';

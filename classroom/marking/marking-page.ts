@@ -1,4 +1,4 @@
-import { markup } from '../../text/markup.ts';
+import { markup } from '../../text/index.ts';
 import { page } from '../pages/page.ts';
 import { markingStyle } from './marking-style.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import * as v from 'valibot';
-import { builtFile } from '../../grader/bundle/built-file.ts';
+import { builtFile } from '../../grader/hosting.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { CourseClass } from '../class.ts';
 import type { ClassPages } from '../class-pages.ts';

@@ -1,9 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { publicFiles } from '../../exercises/catalog.ts';
-import { failureText } from '../../grader/report/failure-text.ts';
-import { groupRows } from '../../grader/report/graded.ts';
-import { isFailure } from '../../grader/verdict/rules/judge-tests.ts';
+import { publicFiles } from '../../exercises/index.ts';
+import { failureText, groupRows, isFailure } from '../../grader/index.ts';
 import { nameUpload, needsMarking } from '../adjustments/add-marking.ts';
 import { listAttempts } from '../adjustments/choose-attempt.ts';
 import { CommentedFiles } from '../adjustments/commented-files.ts';

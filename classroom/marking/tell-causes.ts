@@ -1,5 +1,5 @@
-import { words as reportWords } from '../../grader/report/wording.ts';
-import type { ResultRecord } from '../../grader/verdict/record.ts';
+import type { ResultRecord } from '../../grader/index.ts';
+import { words as reportWords } from '../../grader/index.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 

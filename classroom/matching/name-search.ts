@@ -1,4 +1,4 @@
-import { addTo } from '../../platform/group-by.ts';
+import { addTo } from '../../platform/index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import type { HandIn } from '../intake/hand-in.ts';

@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../text/markup.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import { countNoun } from '../../text/words.ts';
 import { tellMoment } from '../assignment/tell-moment.ts';
 import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';

@@ -1,10 +1,14 @@
-import { failureText } from '../../grader/report/failure-text.ts';
-import { groupRows, isOnlyWaiting } from '../../grader/report/graded.ts';
-import { notRunText, waitingText } from '../../grader/report/not-decided.ts';
-import { words as reportWords } from '../../grader/report/wording.ts';
-import type { ResultRecord } from '../../grader/verdict/record.ts';
-import { isFailure } from '../../grader/verdict/rules/judge-tests.ts';
-import { type Markup, markup } from '../../text/markup.ts';
+import type { ResultRecord } from '../../grader/index.ts';
+import {
+  failureText,
+  groupRows,
+  isFailure,
+  isOnlyWaiting,
+  notRunText,
+  words as reportWords,
+  waitingText,
+} from '../../grader/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import type { PlacedComment } from '../adjustments/place-comments.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import {

@@ -1,10 +1,13 @@
-import type { ExerciseFacts } from '../../exercises/exercise-facts.ts';
-import { exerciseMarkdown } from '../../grader/report/exercise-markdown.ts';
-import type { ReportedExercise } from '../../grader/report/graded.ts';
-import { markdownCode, markdownQuote, markdownText } from '../../grader/report/markdown-text.ts';
-import type { ResultRecord } from '../../grader/verdict/record.ts';
-import { findBlockingTests } from '../../grader/verdict/rules/group-points.ts';
-import { isFailure } from '../../grader/verdict/rules/judge-tests.ts';
+import type { ExerciseFacts } from '../../exercises/index.ts';
+import type { ReportedExercise, ResultRecord } from '../../grader/index.ts';
+import {
+  exerciseMarkdown,
+  findBlockingTests,
+  isFailure,
+  markdownCode,
+  markdownQuote,
+  markdownText,
+} from '../../grader/index.ts';
 import type { PlacedComment } from '../adjustments/place-comments.ts';
 import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { countRecord, listHeldSteps } from '../gradebook/counted.ts';

@@ -1,4 +1,4 @@
-import { isDeviceName, isWindows } from '../../platform/windows/windows.ts';
+import { isDeviceName, isWindows } from '../../platform/index.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 
 const longest = 100;

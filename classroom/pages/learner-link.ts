@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../text/markup.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 
 /** A learner as a teacher knows them. */

@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../text/markup.ts';
+import { type Markup, markup } from '../../text/index.ts';
 
 /** What a page has besides its body. */
 export interface PageParts {

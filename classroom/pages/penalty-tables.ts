@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../text/markup.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import type { Penalties, Penalty } from '../gradebook/penalties.ts';
 import { learnerLink } from './learner-link.ts';
 import { withCode } from './question-item.ts';

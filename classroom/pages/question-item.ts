@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../text/markup.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import type { Question } from '../gradebook/questions.ts';
 
 /** An indented line of a remedy: what to type, two spaces, and what that means. */

@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../text/markup.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import type { Lines } from '../similarity/likeness.ts';
 import type { Similarities, SimilarPair } from '../similarity/similar.ts';
 import { page } from './page.ts';

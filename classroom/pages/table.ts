@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../text/markup.ts';
+import { type Markup, markup } from '../../text/index.ts';
 
 /** A table that can be sorted by its heads; a head that begins with # is a number's. */
 export function table(heads: readonly string[], body: readonly Markup[]): Markup {

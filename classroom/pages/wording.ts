@@ -1,4 +1,4 @@
-import { words as reportWords } from '../../grader/report/wording.ts';
+import { words as reportWords } from '../../grader/index.ts';
 import { type Cell, type CellStatus, type GroupOverride, takesPenalty } from '../gradebook/cell.ts';
 import type { HeldStep } from '../gradebook/counted.ts';
 import { scalePoints } from '../gradebook/points.ts';

@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import { groupBy } from '../../platform/group-by.ts';
+import { groupBy } from '../../platform/index.ts';
 import {
   checkSubmissionCount,
   downloadLimits,

@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import { Answers, type GivenAnswers } from '../assignment/answers.ts';
 import { type Assignment, parseAssignment, wholeCourse } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';

@@ -1,5 +1,5 @@
-import { courseVersion } from '../../grader/course-version.ts';
-import { addTo } from '../../platform/group-by.ts';
+import { courseVersion } from '../../grader/index.ts';
+import { addTo } from '../../platform/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { StoredLearner } from '../store/read-rows.ts';

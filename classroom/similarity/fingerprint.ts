@@ -1,9 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles, secretFiles } from '../../exercises/catalog.ts';
-import { readBuilt, writeBuilt } from '../../grader/bundle/built-file.ts';
-import { hashText } from '../../grader/bundle/hash.ts';
-import { listBareTokens } from '../../text/code-tokens.ts';
+import { type Exercise, publicFiles, secretFiles } from '../../exercises/index.ts';
+import { hashText, readBuilt, writeBuilt } from '../../grader/hosting.ts';
+import { listBareTokens } from '../../text/index.ts';
 
 /** Equal for files with equal tokens. Null for a file that has too little beyond its stub to say anything. */
 export type Fingerprint = string | null;

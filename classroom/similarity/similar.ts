@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { publicFiles, secretFiles } from '../../exercises/catalog.ts';
-import { addTo } from '../../platform/group-by.ts';
-import { listBareTokens } from '../../text/code-tokens.ts';
+import { publicFiles, secretFiles } from '../../exercises/index.ts';
+import { addTo } from '../../platform/index.ts';
+import { listBareTokens } from '../../text/index.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { countTeams } from './copies.ts';

@@ -1,4 +1,4 @@
-import { resolveGroup } from '../../exercises/renamed-groups.ts';
+import { resolveGroup } from '../../exercises/index.ts';
 import type { Extension } from '../assignment/late.ts';
 import { nameAuthor } from './author.ts';
 import type { Database, Row } from './database.ts';

@@ -1,5 +1,5 @@
-import { parseResultRecord, type ResultRecord } from '../../grader/verdict/record.ts';
-import type { Countable } from '../../grader/verdict/rules/count.ts';
+import type { Countable } from '../../grader/index.ts';
+import { parseResultRecord, type ResultRecord } from '../../grader/index.ts';
 import type { JobFacts } from '../gradebook/job-change.ts';
 import { ByHand } from './by-hand.ts';
 import { type Database, insertRows } from './database.ts';

@@ -1,4 +1,4 @@
-import type { ResultRecord } from '../../grader/verdict/record.ts';
+import type { ResultRecord } from '../../grader/index.ts';
 
 /** One file to be graded by one suite; equal work of several learners is one job. */
 export interface NewJob {

@@ -1,5 +1,5 @@
-import { type ResultRecord, withCurrentGroups } from '../../grader/verdict/record.ts';
-import type { Countable } from '../../grader/verdict/rules/count.ts';
+import type { Countable } from '../../grader/index.ts';
+import { type ResultRecord, withCurrentGroups } from '../../grader/index.ts';
 import type { Extension } from '../assignment/late.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { Row } from './database.ts';

@@ -1,4 +1,4 @@
-import type { ResultRecord } from '../../grader/verdict/record.ts';
+import type { ResultRecord } from '../../grader/index.ts';
 import type { TryResult } from './job-queue.ts';
 
 /** So often a job is tried before it is set aside. */

@@ -1,5 +1,5 @@
 import type Database from 'libsql';
-import { requirePackage } from '../../grader/require-package.ts';
+import { requirePackage } from '../../grader/hosting.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Row } from './database.ts';
 import { firstTables, steps } from './schema.ts';

@@ -1,5 +1,5 @@
 import { zipSync } from 'fflate';
-import { addTo } from '../../platform/group-by.ts';
+import { addTo } from '../../platform/index.ts';
 import { contains, formatAddress, parseRange, type Range } from './cell-references.ts';
 import { type CellStyle, parseStyles } from './cell-styles.ts';
 import { findDependentCells } from './dependent-cells.ts';

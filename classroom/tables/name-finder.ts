@@ -1,4 +1,4 @@
-import { addTo } from '../../platform/group-by.ts';
+import { addTo } from '../../platform/index.ts';
 
 /** Finds whom a name means: nobody, one, or several when it is in doubt. */
 export type NameFinder<T> = (name: string) => readonly T[];

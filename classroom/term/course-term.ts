@@ -1,4 +1,4 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import { countNoun } from '../../text/words.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { ExportOptions } from '../export/export.ts';

@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../text/markup.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import { factsMarkup, page } from '../pages/page.ts';
 import { questionItem } from '../pages/question-item.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../platform/group-by.ts';
+import { groupBy } from '../../platform/index.ts';
 import { abbreviate } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Arrival, Arrivals } from '../discovery/arrival.ts';

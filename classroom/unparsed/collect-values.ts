@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { groupBy } from '../../platform/group-by.ts';
+import { groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { dueFor } from '../assignment/late.ts';

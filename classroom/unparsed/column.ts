@@ -1,4 +1,4 @@
-import { groupBy } from '../../platform/group-by.ts';
+import { groupBy } from '../../platform/index.ts';
 import { isNoGroup, isNothing } from '../assignment/roster-cells.ts';
 import type { Arrival } from '../discovery/arrival.ts';
 import { thresholds } from './thresholds.ts';

@@ -1,5 +1,5 @@
-import { groupBy } from '../../platform/group-by.ts';
-import { makeVisible } from '../../text/visible.ts';
+import { groupBy } from '../../platform/index.ts';
+import { makeVisible } from '../../text/index.ts';
 import { type Choices, tellHowToAnswer } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Arrival } from '../discovery/arrival.ts';

@@ -1,5 +1,5 @@
-import { groupBy } from '../../platform/group-by.ts';
-import { makeVisible } from '../../text/visible.ts';
+import { groupBy } from '../../platform/index.ts';
+import { makeVisible } from '../../text/index.ts';
 import { isNothing } from '../assignment/roster-cells.ts';
 import type { Arrivals } from '../discovery/arrival.ts';
 import { missesAll } from '../discovery/find-file.ts';

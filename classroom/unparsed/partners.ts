@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { addTo } from '../../platform/group-by.ts';
+import { addTo } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Arrival, Arrivals, Partner } from '../discovery/arrival.ts';
 import { nameLearner } from '../discovery/name-learner.ts';

@@ -1,7 +1,7 @@
-import type { Exercise } from '../../exercises/catalog.ts';
-import { courseVersion } from '../../grader/course-version.ts';
-import { suiteCode } from '../../grader/engine/suite/suite-code.ts';
-import type { Strength } from '../../grader/sandbox/command.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import type { Strength } from '../../grader/hosting.ts';
+import { suiteCode } from '../../grader/hosting.ts';
+import { courseVersion } from '../../grader/index.ts';
 import type { Job } from '../store/job-queue.ts';
 
 /** What a class asks of all who grade it, so that they come to the same verdicts. */

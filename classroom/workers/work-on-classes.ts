@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
-import type { Exercise } from '../../exercises/catalog.ts';
-import type { SandboxDemand } from '../../grader/sandbox/box-supply.ts';
-import { sandboxReport } from '../../grader/sandbox/strength.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import { sandboxReport } from '../../grader/hosting.ts';
+import type { SandboxDemand } from '../../grader/index.ts';
 import { fetchTree } from '../grading/fetch-tree.ts';
 import { followProgress } from '../grading/follow-progress.ts';
 import { gradeJobs } from '../grading/grade-jobs.ts';

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { readCatalog } from '../../exercises/catalog.ts';
+import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { deleteCluster } from '../daemon/delete-cluster.ts';
 import { startInBackground } from '../daemon/start-cluster.ts';

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { personalFolder } from '../../platform/user-directory.ts';
+import { personalFolder } from '../../platform/index.ts';
 import { mostNetworks } from '../kubernetes/live/addresses.ts';
 
 /**

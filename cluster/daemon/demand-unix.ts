@@ -1,5 +1,5 @@
 import { MachineFault } from '../../grader/index.ts';
-import { installWsl, isWindows } from '../../platform/windows/windows.ts';
+import { installWsl, isWindows } from '../../platform/index.ts';
 
 /** Throws MachineFault on Windows, which has neither the sockets nor the signals that the daemon and the Pods need. */
 export function demandUnix(): void {

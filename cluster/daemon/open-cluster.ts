@@ -2,7 +2,7 @@ import { createHash, createPrivateKey, createPublicKey } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import type { PrivateJwk } from 'course/kit';
 import { partNames } from '#cluster';
-import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
+import { type Exercise, readCatalog } from '../../exercises/index.ts';
 import type { DebugPort } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { addons } from '../addons/addons.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { personalFolder } from '../../platform/user-directory.ts';
+import { personalFolder } from '../../platform/index.ts';
 import { controlSocket, removeRunFolder } from './running-record.ts';
 
 /** Everywhere, the path of a socket can have so many bytes. */

@@ -1,5 +1,5 @@
 import { partNames } from '#cluster';
-import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
+import { type Exercise, readCatalog } from '../../exercises/index.ts';
 import type { Place } from '../../grader/hosting.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';

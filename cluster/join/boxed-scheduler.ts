@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import type { Change } from '../kubernetes/joined/turn.ts';
 import { type CoreCast, castCore } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';

@@ -1,5 +1,5 @@
 import { ApiError } from 'course/kit';
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import { sandboxReport } from '../../grader/hosting.ts';
 import { component } from '../kubernetes/components/scheduler/component.ts';
 import { followParts } from '../supervisor/saves/follow-parts.ts';

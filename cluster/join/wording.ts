@@ -1,4 +1,4 @@
-import { quoteWord } from '../../platform/shell-quote.ts';
+import { quoteWord } from '../../platform/index.ts';
 import { consentLabel } from './fence.ts';
 
 /** What `cluster join` says while it runs. */

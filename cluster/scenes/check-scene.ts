@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { partNames } from '#cluster';
 import type { Scene } from '#scene';
-import { type Exercise, publicFiles } from '../../exercises/catalog.ts';
-import { AuthorError } from '../../exercises/checked.ts';
+import { AuthorError, type Exercise, publicFiles } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { finaleId, loadScene } from './load-scene.ts';
 import { rehearseScene } from './rehearse-scene.ts';

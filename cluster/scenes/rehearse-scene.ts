@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Scene } from '#scene';
-import { readCatalog, secretFiles } from '../../exercises/catalog.ts';
+import { readCatalog, secretFiles } from '../../exercises/index.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
 import { courseRoot, simulationParts } from '../../grader/index.ts';
 import { adminToken, beginDiagnosis } from '../diagnosis/begin-diagnosis.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { publicFiles, readCatalog } from '../../exercises/catalog.ts';
+import { publicFiles, readCatalog } from '../../exercises/index.ts';
 import { referenceCode, transformLearnerFile } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { type CoreCast, castCore, stageFile } from '../supervisor/core-cast.ts';

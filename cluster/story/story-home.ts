@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { SimulationHome } from '../../exercises/catalog.ts';
+import type { SimulationHome } from '../../exercises/index.ts';
 
 /** The id of the simulation that belongs to no exercise: the whole cluster, made of the parts of them all. */
 export const storyId = 'course/story';

@@ -1,4 +1,4 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import type { EntryFile, ModuleAnswer, Place, Submission } from '../../grader/hosting.ts';
 import { referenceCode } from '../../grader/hosting.ts';
 import { readCoreCode } from './core-code.ts';

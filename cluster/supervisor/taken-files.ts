@@ -1,4 +1,4 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import type { EntryFile } from '../../grader/hosting.ts';
 import { declaredTypes, Submission } from '../../grader/hosting.ts';
 

@@ -1,5 +1,5 @@
-import { AuthorError } from '../../exercises/checked.ts';
-import { widthOf } from '../../text/width.ts';
+import { AuthorError } from '../../exercises/index.ts';
+import { widthOf } from '../../text/index.ts';
 import type { DiagramBlock } from '../lesson.ts';
 
 /** The most columns a diagram may take: it must fit a terminal of 80 with its margins. */

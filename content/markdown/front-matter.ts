@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { AuthorError, checkValue } from '../../exercises/checked.ts';
+import { AuthorError, checkValue } from '../../exercises/index.ts';
 import { readYaml, text } from '../yaml.ts';
 
 const source = v.union(

@@ -1,5 +1,5 @@
 import { Marked, type Token, type TokenizerAndRendererExtension } from 'marked';
-import { AuthorError } from '../../exercises/checked.ts';
+import { AuthorError } from '../../exercises/index.ts';
 import { checkTerm } from '../check-term.ts';
 import type { Glossary } from '../glossary.ts';
 import { moreTitle } from '../lesson.ts';

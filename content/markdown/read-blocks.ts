@@ -1,16 +1,16 @@
 import type { Token } from 'marked';
-import { AuthorError } from '../../exercises/checked.ts';
+import { AuthorError } from '../../exercises/index.ts';
 import type { Glossary } from '../glossary.ts';
-import type { Block } from '../lesson.ts';
+import type { LessonBlock } from '../lesson.ts';
 import { readDiagram } from './diagram.ts';
 import { checkMarkdown, fenceOf, isMoreHeading, lex, specialFences } from './markdown.ts';
 import { checkQuestionIds, readQuiz } from './quiz.ts';
 import { readTry } from './try.ts';
 
 /** Cuts a lesson's body into blocks and checks them all. Throws AuthorError. */
-export function readBlocks(body: string, glossary: Glossary, file: string): Block[] {
+export function readBlocks(body: string, glossary: Glossary, file: string): LessonBlock[] {
   const seen: Record<string, number> = {};
-  const blocks = piecesOf(lex(body)).map((piece): Block => {
+  const blocks = piecesOf(lex(body)).map((piece): LessonBlock => {
     const fence = fenceOf(piece[0]!);
     if (!specialFences.includes(fence)) return markdownBlock(piece, glossary, file);
     seen[fence] = (seen[fence] ?? 0) + 1;
@@ -25,7 +25,7 @@ export function readBlocks(body: string, glossary: Glossary, file: string): Bloc
 }
 
 /** What stands under More is folded, so nothing that the reader has to do may be there. */
-function checkMoreIsLast(blocks: readonly Block[], file: string): void {
+function checkMoreIsLast(blocks: readonly LessonBlock[], file: string): void {
   const at = blocks.findIndex(
     (block) => block.type === 'markdown' && block.tokens.some(isMoreHeading),
   );
@@ -47,7 +47,7 @@ function piecesOf(tokens: readonly Token[]): Token[][] {
   return pieces;
 }
 
-function markdownBlock(tokens: readonly Token[], glossary: Glossary, file: string): Block {
+function markdownBlock(tokens: readonly Token[], glossary: Glossary, file: string): LessonBlock {
   checkMarkdown(tokens, glossary, file);
   return {
     type: 'markdown',
@@ -65,7 +65,7 @@ function specialBlock(
   file: string,
   part: string,
   glossary: Glossary,
-): Block {
+): LessonBlock {
   const text = String('text' in token ? token.text : '');
   if (fence === 'diagram') return readDiagram(text, file, part);
   if (fence === 'try') return readTry(text, file, part);
@@ -81,7 +81,7 @@ function specialBlock(
   return { type: 'simulation', name };
 }
 
-function quizBlock(yaml: string, glossary: Glossary, file: string, part: string): Block {
+function quizBlock(yaml: string, glossary: Glossary, file: string, part: string): LessonBlock {
   const questions = readQuiz(yaml, file, part);
   for (const { question, choices } of questions)
     for (const text of [question, ...choices.flatMap((choice) => [choice.text, choice.why])])

@@ -1,4 +1,4 @@
-import { AuthorError } from '../../exercises/checked.ts';
+import { AuthorError } from '../../exercises/index.ts';
 import type { TryBlock } from '../lesson.ts';
 
 /** What a reader is asked to type. Everything else is a shell's, and not the same on every machine. */

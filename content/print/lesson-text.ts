@@ -1,6 +1,5 @@
-import { type Line, line, separatePieces } from '../../text/line.ts';
-import { type PageStyle, printLines } from '../../text/print-lines.ts';
-import { type Block, type Lesson, type Question, questionsOf } from '../lesson.ts';
+import { type Line, line, type PageStyle, printLines, separatePieces } from '../../text/index.ts';
+import { type Lesson, type LessonBlock, type Question, questionsOf } from '../lesson.ts';
 import { lessonBlocks } from '../typeset/lesson-blocks.ts';
 import { withNotice } from '../typeset/notice.ts';
 import { inlineMarkdown, parseMarkdown } from '../typeset/parse.ts';
@@ -37,7 +36,7 @@ function headingLines(title: string, level: number, setting: Setting): Line[] {
 }
 
 function blockLines(
-  block: Block,
+  block: LessonBlock,
   lesson: Lesson,
   questions: readonly Question[],
   setting: Setting,

@@ -1,5 +1,10 @@
-import { indentLines, type Line, separatePieces } from '../../text/line.ts';
-import { type PageStyle, printLines } from '../../text/print-lines.ts';
+import {
+  indentLines,
+  type Line,
+  type PageStyle,
+  printLines,
+  separatePieces,
+} from '../../text/index.ts';
 import { type Lesson, type Question, questionsOf } from '../lesson.ts';
 import { withNotice } from '../typeset/notice.ts';
 import { parseMarkdown } from '../typeset/parse.ts';

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, sep } from 'node:path';
-import { AuthorError } from '../../exercises/checked.ts';
-import { listLanguages } from '../../exercises/translations.ts';
-import { originalLanguage } from '../../text/language.ts';
+import { AuthorError, listLanguages } from '../../exercises/index.ts';
+import { originalLanguage } from '../../text/index.ts';
 import { type Glossary, readGlossary } from '../glossary.ts';
 import { readWording } from '../read-wording.ts';
 import { comparePieces } from './compare-pieces.ts';

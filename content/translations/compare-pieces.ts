@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { diffArrays } from 'diff';
-import { AuthorError } from '../../exercises/checked.ts';
+import { AuthorError } from '../../exercises/index.ts';
 import { listNames } from '../../text/words.ts';
 import type { Translation } from './find-translations.ts';
 import type { Piece } from './read-pieces.ts';

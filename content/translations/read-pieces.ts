@@ -1,5 +1,5 @@
 import type { Token, Tokens } from 'marked';
-import { AuthorError } from '../../exercises/checked.ts';
+import { AuthorError } from '../../exercises/index.ts';
 import type { Glossary } from '../glossary.ts';
 import { readDiagram } from '../markdown/diagram.ts';
 import { readFrontMatter, readTranslatedFrontMatter } from '../markdown/front-matter.ts';

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { execaSync } from 'execa';
-import { AuthorError } from '../../exercises/checked.ts';
-import { quoteWord } from '../../platform/shell-quote.ts';
+import { AuthorError } from '../../exercises/index.ts';
+import { quoteWord } from '../../platform/index.ts';
 import type { Translation } from './find-translations.ts';
 
 /** A text with the line ends that Git stores, whatever the system has made of them. */

@@ -1,5 +1,5 @@
-import type { TryStep } from '../../content/lesson.ts';
-import type { Line } from '../../text/line.ts';
+import type { Line } from '../../text/index.ts';
+import type { TryStep } from '../lesson.ts';
 
 /** What a callout is about; it decides its word and its color. */
 export type Tone = 'note' | 'warning' | 'history';

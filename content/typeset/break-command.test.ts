@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { readLessons } from '../../content/lessons.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { readLessons } from '../lessons.ts';
 import { breakCommand } from './break-command.ts';
 
 it('a short command keeps its row', () => {

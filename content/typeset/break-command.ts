@@ -1,4 +1,4 @@
-import { widthOf } from '../../text/width.ts';
+import { widthOf } from '../../text/index.ts';
 
 /** A place where a command can go on in the next row: the text before it, and what the shell needs there. */
 interface Piece {

@@ -5,10 +5,9 @@ import go from 'highlight.js/lib/languages/go';
 import json from 'highlight.js/lib/languages/json';
 import typescript from 'highlight.js/lib/languages/typescript';
 import yaml from 'highlight.js/lib/languages/yaml';
-import { unescapeEntities } from '../../content/markdown/prose.ts';
-import { type Line, type Span, span } from '../../text/line.ts';
-import type { Meaning } from '../../text/meaning.ts';
-import { hardLines } from '../../text/wrap.ts';
+import type { Meaning } from '../../text/index.ts';
+import { hardLines, type Line, type Span, span } from '../../text/index.ts';
+import { unescapeEntities } from '../markdown/prose.ts';
 
 const api: HLJSApi = hljs;
 for (const [name, language] of Object.entries({ bash, go, json, typescript, yaml }))

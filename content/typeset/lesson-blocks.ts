@@ -1,4 +1,4 @@
-import type { Block as LessonBlock } from '../../content/lesson.ts';
+import type { LessonBlock } from '../lesson.ts';
 import type { Block } from './block.ts';
 import { blocksOf } from './parse.ts';
 

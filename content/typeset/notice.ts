@@ -1,4 +1,4 @@
-import { type Line, line } from '../../text/line.ts';
+import { type Line, line } from '../../text/index.ts';
 import type { Setting } from './setting.ts';
 import { typesetText } from './typeset-text.ts';
 

@@ -1,6 +1,6 @@
 import type { Token, Tokens } from 'marked';
-import { fenceOf, lex } from '../../content/markdown/markdown.ts';
-import type { Line } from '../../text/line.ts';
+import type { Line } from '../../text/index.ts';
+import { fenceOf, lex } from '../markdown/markdown.ts';
 import type { Align, Block, Item, Tone } from './block.ts';
 import { readSpans } from './read-spans.ts';
 

@@ -1,7 +1,7 @@
 import type { Token } from 'marked';
-import { unescapeEntities } from '../../content/markdown/prose.ts';
-import { type Line, pickable, type Span } from '../../text/line.ts';
-import type { Meaning } from '../../text/meaning.ts';
+import type { Meaning } from '../../text/index.ts';
+import { type Line, pickable, type Span } from '../../text/index.ts';
+import { unescapeEntities } from '../markdown/prose.ts';
 
 /** The text of a paragraph, a heading or a cell, as spans. */
 export function readSpans(

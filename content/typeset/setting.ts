@@ -1,6 +1,5 @@
-import type { Wording } from '../../content/wording.ts';
-import type { Line } from '../../text/line.ts';
-import type { PageStyle } from '../../text/print-lines.ts';
+import type { Line, PageStyle } from '../../text/index.ts';
+import type { Wording } from '../wording.ts';
 import { printedSigns, screenSigns } from './signs.ts';
 
 /** What typesetting depends on beside the text. */

@@ -1,5 +1,4 @@
-import { type Line, line, lineWidth, span } from '../../text/line.ts';
-import { wrapLine } from '../../text/wrap.ts';
+import { type Line, line, lineWidth, span, wrapLine } from '../../text/index.ts';
 import { type Setting, signsOf } from './setting.ts';
 
 const again = span('↪ ', 'muted');

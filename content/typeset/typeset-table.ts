@@ -1,7 +1,5 @@
-import { sum } from '../../platform/sum.ts';
-import { fillLine } from '../../text/fill.ts';
-import { type Line, line, lineWidth, meaning, span } from '../../text/line.ts';
-import { wrapLine } from '../../text/wrap.ts';
+import { sum } from '../../platform/index.ts';
+import { fillLine, type Line, line, lineWidth, meaning, span, wrapLine } from '../../text/index.ts';
 import type { Align, Block } from './block.ts';
 import { type Setting, signsOf } from './setting.ts';
 import { spellOut } from './typeset-text.ts';

@@ -1,5 +1,4 @@
-import { type Line, span } from '../../text/line.ts';
-import { wrapLine } from '../../text/wrap.ts';
+import { type Line, span, wrapLine } from '../../text/index.ts';
 import type { Setting } from './setting.ts';
 
 /** The lines of one paragraph. Where text is copied no address is broken. */

@@ -1,6 +1,6 @@
-import type { TryStep } from '../../content/lesson.ts';
-import { phrase } from '../../content/wording.ts';
-import { type Line, plainText, span } from '../../text/line.ts';
+import { type Line, plainText, span } from '../../text/index.ts';
+import type { TryStep } from '../lesson.ts';
+import { phrase } from '../wording.ts';
 import { breakCommand } from './break-command.ts';
 import type { Setting } from './setting.ts';
 import { typesetCode } from './typeset-code.ts';

@@ -1,7 +1,6 @@
 import { storyId } from '../../cluster/index.ts';
-import { phrase } from '../../content/wording.ts';
-import { fillLine } from '../../text/fill.ts';
 import {
+  fillLine,
   indentLines,
   type Line,
   line,
@@ -11,8 +10,9 @@ import {
   plainText,
   separatePieces,
   span,
-} from '../../text/line.ts';
-import { widthOf } from '../../text/width.ts';
+  widthOf,
+} from '../../text/index.ts';
+import { phrase } from '../wording.ts';
 import type { Block, Item, Tone } from './block.ts';
 import { toneWords } from './block.ts';
 import { narrowSetting, type Setting, signsOf } from './setting.ts';

@@ -1,12 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { buildFingerprints } from '../../classroom/similarity/fingerprint.ts';
 import {
   publicFiles,
   readCatalog,
   type SimulationHome,
   secretFiles,
-} from '../../exercises/catalog.ts';
+} from '../../exercises/index.ts';
 import { writeBuilt } from '../bundle/built-file.ts';
 import { courseRoot } from '../course-root.ts';
 import { buildDeclaredTypes } from '../engine/declared/declared-types.ts';
@@ -18,7 +17,6 @@ import { compileSimulation } from '../simulation/simulation-code.ts';
 export async function buildBundles(): Promise<void> {
   const exercises = readCatalog(courseRoot);
   buildDeclaredTypes(exercises);
-  buildFingerprints(exercises);
   await Promise.all(
     exercises.flatMap((exercise) => [
       buildBundle(

@@ -1,9 +1,13 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles, secretFiles } from '../../exercises/catalog.ts';
-import { AuthorError } from '../../exercises/checked.ts';
-import { guideSections } from '../../exercises/guide.ts';
-import { readHints } from '../../exercises/hints.ts';
+import {
+  AuthorError,
+  type Exercise,
+  guideSections,
+  publicFiles,
+  readHints,
+  secretFiles,
+} from '../../exercises/index.ts';
 import { sourceFindings } from './source-links.ts';
 
 /** What is wrong with an exercise's files before anything runs: missing, empty, stray, hints or a guide of the wrong form. */

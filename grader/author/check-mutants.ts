@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, secretFiles } from '../../exercises/catalog.ts';
-import { AuthorError } from '../../exercises/checked.ts';
+import { AuthorError, type Exercise, secretFiles } from '../../exercises/index.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { feedbackFindings, firstFailure, recordFeedback } from './feedback.ts';
 import { needsRandomInput } from './find-survivors.ts';

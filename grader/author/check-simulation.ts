@@ -1,8 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import stringWidth from 'string-width';
-import { type Exercise, publicFiles, type SimulationHome } from '../../exercises/catalog.ts';
-import { AuthorError } from '../../exercises/checked.ts';
+import {
+  AuthorError,
+  type Exercise,
+  publicFiles,
+  type SimulationHome,
+} from '../../exercises/index.ts';
 import { type Choice, type Frame, pictureSize } from '../../exercises/simulation/index.ts';
 import { type AnySimulation, loadSimulation, loadTrusted } from '../simulation/load-simulation.ts';
 import { referenceCode } from '../simulation/reference-code.ts';

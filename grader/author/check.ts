@@ -1,7 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles, readCatalog, secretFiles } from '../../exercises/catalog.ts';
-import { AuthorError } from '../../exercises/checked.ts';
+import {
+  AuthorError,
+  type Exercise,
+  publicFiles,
+  readCatalog,
+  secretFiles,
+} from '../../exercises/index.ts';
 import { courseRoot } from '../course-root.ts';
 import type { Grader } from '../engine/grader.ts';
 import type { ResultRecord } from '../verdict/record.ts';

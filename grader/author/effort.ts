@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles, secretFiles } from '../../exercises/catalog.ts';
-import { AuthorError } from '../../exercises/checked.ts';
+import { AuthorError, type Exercise, publicFiles, secretFiles } from '../../exercises/index.ts';
 import { findOwnLines } from './own-lines.ts';
 
 /** What an exercise asks of a learner. */

@@ -1,4 +1,4 @@
-import { AuthorError } from '../../exercises/checked.ts';
+import { AuthorError } from '../../exercises/index.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 
 /** What to tell an author whose reference or accepted solution the suite refuses: the first test that fails. */

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, secretFiles } from '../../exercises/catalog.ts';
-import { AuthorError } from '../../exercises/checked.ts';
+import { AuthorError, type Exercise, secretFiles } from '../../exercises/index.ts';
 import { failureText } from '../report/failure-text.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';

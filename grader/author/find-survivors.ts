@@ -1,4 +1,4 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import type { MachineMutant } from './machine-mutants.ts';
 import { VariantBench } from './variant-bench.ts';

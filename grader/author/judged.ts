@@ -1,8 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { type Exercise, secretFiles } from '../../exercises/catalog.ts';
-import { checkJson } from '../../exercises/checked.ts';
+import { checkJson, type Exercise, secretFiles } from '../../exercises/index.ts';
 
 const judgedSchema = v.record(
   v.string(),

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles, secretFiles } from '../../exercises/catalog.ts';
+import { type Exercise, publicFiles, secretFiles } from '../../exercises/index.ts';
 import { namePartsByLine } from './code-parts.ts';
 import { findSurvivors } from './find-survivors.ts';
 import { readJudged } from './judged.ts';

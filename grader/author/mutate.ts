@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles, secretFiles } from '../../exercises/catalog.ts';
+import { type Exercise, publicFiles, secretFiles } from '../../exercises/index.ts';
 import { explainRefusal } from './explain-refusal.ts';
 import { findSurvivors } from './find-survivors.ts';
 import { machineMutants } from './machine-mutants.ts';

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import * as v from 'valibot';
-import { AuthorError, checkValue } from '../../exercises/checked.ts';
+import { AuthorError, checkValue } from '../../exercises/index.ts';
 import { bundleSource } from '../bundle/bundle-source.ts';
 import { runCode } from '../bundle/run-code.ts';
 import type { Mutant } from './mutant.ts';

@@ -1,8 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { type Exercise, secretFiles } from '../../exercises/catalog.ts';
-import { AuthorError, checkJson } from '../../exercises/checked.ts';
+import { AuthorError, checkJson, type Exercise, secretFiles } from '../../exercises/index.ts';
 import { hashText } from '../bundle/hash.ts';
 import { suiteCode } from '../engine/suite/suite-code.ts';
 import { scoreMark } from './score-mark.ts';

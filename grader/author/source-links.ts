@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { AuthorError } from '../../exercises/checked.ts';
+import { AuthorError } from '../../exercises/index.ts';
 import { upstreamTags } from './upstream-tags.ts';
 
 const sourceFile = /\w[\w./-]*\.(?:go|c|rb|proto)(?![\w(-])/g;

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import { type GradeRequest, Grader } from '../engine/grader.ts';
 import { typeErrors } from '../type-check.ts';
 import type { ResultRecord } from '../verdict/record.ts';

@@ -1,4 +1,4 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import { builtFile } from '../bundle/built-file.ts';
 import { declaredTypes } from '../engine/declared/declared-types.ts';
 import { readExerciseTexts } from '../engine/exercise-texts.ts';

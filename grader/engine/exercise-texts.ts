@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles } from '../../exercises/catalog.ts';
+import { type Exercise, publicFiles } from '../../exercises/index.ts';
 import type { ExerciseTexts } from '../verdict/short-form/glossary.ts';
 
 /** The stub and the brief, from which a failure takes its words. An exercise is graded without them, too. */

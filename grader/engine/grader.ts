@@ -1,4 +1,4 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import type { BoxSupply, SandboxDemand } from '../sandbox/box-supply.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { defaultSeed, type GradingOutcome, recordOf } from '../verdict/result.ts';

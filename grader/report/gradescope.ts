@@ -1,4 +1,4 @@
-import { makeVisible } from '../../text/visible.ts';
+import { makeVisible } from '../../text/index.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
 import { failureText } from './failure-text.ts';
 import { type Graded, groupRows, isTrouble } from './graded.ts';

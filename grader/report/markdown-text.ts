@@ -1,4 +1,4 @@
-import { makeVisible } from '../../text/visible.ts';
+import { makeVisible } from '../../text/index.ts';
 
 const longest = 20_000;
 

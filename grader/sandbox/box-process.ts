@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { isWindows } from '../../platform/windows/windows.ts';
+import { isWindows } from '../../platform/index.ts';
 import type { Ends } from '../boundary/frame.ts';
 import type { BoxEnd, BoxOptions, BoxWays, Channel } from './box-ways.ts';
 import { channelSocket } from './channel-socket.ts';

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { isWindows } from '../../platform/windows/windows.ts';
+import { isWindows } from '../../platform/index.ts';
 import { boxRefusal } from './box-refusal.ts';
 import { expectOldBubblewrap, type Strength } from './command.ts';
 import { hasSetpriv, isNodeOpenToAll, isRoot, onPath } from './host.ts';

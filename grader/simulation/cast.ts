@@ -1,4 +1,4 @@
-import type { Exercise, SimulationHome } from '../../exercises/catalog.ts';
+import type { Exercise, SimulationHome } from '../../exercises/index.ts';
 import type { EntryFile } from '../boundary/session.ts';
 import { declaredTypes } from '../engine/declared/declared-types.ts';
 import { Submission } from '../engine/submission/submission.ts';

@@ -5,7 +5,7 @@ import {
   pictureSize,
   type SimulationRun,
 } from '../../exercises/simulation/index.ts';
-import { makeVisible } from '../../text/visible.ts';
+import { makeVisible } from '../../text/index.ts';
 
 /** What is done to a run. */
 export type Input = { readonly do: 'step' } | { readonly do: 'choose'; readonly id: string };

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, secretFiles } from '../../exercises/catalog.ts';
+import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { transformLearnerFile } from '../engine/submission/learner-code.ts';
 import { PartMissing } from './part-missing.ts';
 

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { publicFiles, type SimulationHome } from '../../exercises/catalog.ts';
+import { publicFiles, type SimulationHome } from '../../exercises/index.ts';
 import { bundleSource } from '../bundle/bundle-source.ts';
 import { isBuiltFrom, isUpToDate } from '../bundle/up-to-date.ts';
 import { courseRoot } from '../course-root.ts';

@@ -1,4 +1,4 @@
-import type { Exercise, SimulationHome } from '../../exercises/catalog.ts';
+import type { Exercise, SimulationHome } from '../../exercises/index.ts';
 import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
 import type { SimulationCode } from './built-simulation.ts';
 import { type Cast, type Own, partsOf, placeParts } from './cast.ts';

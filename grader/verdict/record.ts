@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { resolveGroups } from '../../exercises/renamed-groups.ts';
+import { resolveGroups } from '../../exercises/index.ts';
 
 const place = v.object({ file: v.string(), line: v.number(), column: v.number() });
 

@@ -1,6 +1,6 @@
-import type { Exercise } from '../../exercises/catalog.ts';
-import { resolveGroups } from '../../exercises/renamed-groups.ts';
-import { makeVisible } from '../../text/visible.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import { resolveGroups } from '../../exercises/index.ts';
+import { makeVisible } from '../../text/index.ts';
 import { courseVersion } from '../course-version.ts';
 import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
 import { blameOldNode } from './newer-node.ts';

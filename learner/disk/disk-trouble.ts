@@ -1,4 +1,4 @@
-import { UsageError } from '../../platform/usage-error.ts';
+import { UsageError } from '../../platform/index.ts';
 import { commandForRights } from './rights.ts';
 
 type Advice = (dir: string, path: string) => { problem: string; fix: string };

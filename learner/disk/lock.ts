@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { lstatSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { sleep } from '../../platform/sleep.ts';
+import { sleep } from '../../platform/index.ts';
 import { unlessMissing } from './disk-trouble.ts';
 
 /** Between two looks at a lock that is held, in milliseconds. */

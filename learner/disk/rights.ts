@@ -1,8 +1,6 @@
 import { accessSync, constants, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { quoteWord } from '../../platform/shell-quote.ts';
-import { windowsAdvice } from '../../platform/windows/advice.ts';
-import { isWindows } from '../../platform/windows/windows.ts';
+import { isWindows, quoteWord, windowsAdvice } from '../../platform/index.ts';
 
 /**
  * The command that lets somebody write to a path again, given for all of `dir`. It may belong to another, as after one

@@ -1,7 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { longestFile } from '../../grader/max-file-size.ts';
-import { listModulePaths } from '../../grader/module-paths.ts';
+import { listModulePaths, longestFile } from '../../grader/index.ts';
 
 /** Tells one content of a file from the next without reading it; '' while there is no file. */
 export function stampOf(path: string): string {

@@ -1,4 +1,4 @@
-import type { Exercise } from '../../exercises/catalog.ts';
+import type { Exercise } from '../../exercises/index.ts';
 import type { Grader, ResultRecord, TestResult } from '../../grader/index.ts';
 
 /** A failing test replayed: what came of it, and the steps of it. */

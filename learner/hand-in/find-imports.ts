@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { listModulePaths } from '../../grader/module-paths.ts';
+import { listModulePaths } from '../../grader/index.ts';
 
 const specifiers = /(?:\bfrom|\bimport|\brequire\()\s*\(?\s*(['"])(\.{1,2}\/[^'"\n]+)\1/g;
 

@@ -1,5 +1,6 @@
-import type { Exercise } from '../../exercises/catalog.ts';
-import { type Assignment, type ResultRecord, writeSignature } from '../../grader/index.ts';
+import { type Assignment, writeSignature } from '../../classroom/index.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import type { ResultRecord } from '../../grader/index.ts';
 import { type Score, scoreAssignment, scoreText } from '../plan/assignment-standing.ts';
 import { words } from '../plan/wording.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
-import { longestSignature } from '../../grader/index.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { longestSignature } from '../../classroom/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import { onDisk, unlessMissing } from '../disk/disk-trouble.ts';
 import { replaceOwnFile } from '../disk/replace-file.ts';
 import { statePath, type Workspace } from '../workspace.ts';

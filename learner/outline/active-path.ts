@@ -1,5 +1,5 @@
-import { warmUp } from '../../content/components.ts';
-import { sum } from '../../platform/sum.ts';
+import { warmUp } from '../../content/index.ts';
+import { sum } from '../../platform/index.ts';
 import { exerciseProgress, type Progress } from '../progress/progress-state.ts';
 import { nextMilestone } from './milestones.ts';
 import {

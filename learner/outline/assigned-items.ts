@@ -1,4 +1,4 @@
-import { warmUp } from '../../content/components.ts';
+import { warmUp } from '../../content/index.ts';
 import { itemsOf, type Outline, type OutlineItem } from './outline.ts';
 
 /** Ids, as an assignment or a week of the plan names them. */

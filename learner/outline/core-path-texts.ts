@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { WayText } from '../../content/early-terms.ts';
-import type { Lesson } from '../../content/lesson.ts';
-import { lex } from '../../content/markdown/markdown.ts';
-import { publicFiles } from '../../exercises/catalog.ts';
+import type { Lesson, WayText } from '../../content/index.ts';
+import { lex } from '../../content/index.ts';
+import { publicFiles } from '../../exercises/index.ts';
 import type { OutlineItem } from './outline.ts';
 
 /** What people read on a way through the course: its lessons, and what its exercises ask for. */

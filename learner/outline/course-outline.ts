@@ -1,7 +1,12 @@
-import { readIndexedHeads } from '../../content/read-indexed-heads.ts';
-import { phrase, type Wording } from '../../content/wording.ts';
-import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
-import { originalLanguage } from '../../text/language.ts';
+import {
+  importLessonHeads,
+  importWording,
+  phrase,
+  readIndexedHeads,
+  type Wording,
+} from '../../content/index.ts';
+import { type Exercise, readCatalog } from '../../exercises/index.ts';
+import { originalLanguage } from '../../text/index.ts';
 import { buildOutline, type Outline } from './outline.ts';
 
 /** What the course has: its exercises, and everything in teaching order. */
@@ -19,11 +24,10 @@ export async function courseOutline(
 ): Promise<CourseOutline> {
   const catalog = readCatalog(root);
   const indexed = language === originalLanguage ? readIndexedHeads(root) : null;
-  const heads =
-    indexed ?? (await import('../../content/lesson-heads.ts')).readLessonHeads(root, language);
+  const heads = indexed ?? (await importLessonHeads()).readLessonHeads(root, language);
   const outline = buildOutline(heads, catalog);
   if (language === originalLanguage) return { catalog, outline };
-  const wording = (await import('../../content/read-wording.ts')).readWording(root, language);
+  const wording = (await importWording()).readWording(root, language);
   const components = outline.components.map((part) => ({
     ...part,
     title: phrase(part.title, wording),

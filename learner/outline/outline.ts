@@ -1,9 +1,9 @@
+import type { Assignment } from '../../classroom/index.ts';
 import { storyId } from '../../cluster/index.ts';
-import { componentPlace, components, warmUp } from '../../content/components.ts';
-import type { Lesson, LessonHead } from '../../content/lesson.ts';
-import type { Exercise } from '../../exercises/catalog.ts';
-import type { Assignment } from '../../grader/index.ts';
-import { sum } from '../../platform/sum.ts';
+import type { Lesson, LessonHead } from '../../content/index.ts';
+import { componentPlace, components, warmUp } from '../../content/index.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import { sum } from '../../platform/index.ts';
 import { exerciseProgress, hasPassed, isRead, type Progress } from '../progress/progress-state.ts';
 
 /** The whole course in teaching order. */

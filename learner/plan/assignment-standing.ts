@@ -1,5 +1,6 @@
-import { type Assignment, countShare, type ResultRecord, roundPoints } from '../../grader/index.ts';
-import { sum } from '../../platform/sum.ts';
+import { type Assignment, roundPoints } from '../../classroom/index.ts';
+import { countShare, type ResultRecord } from '../../grader/index.ts';
+import { sum } from '../../platform/index.ts';
 import { durationText, minutesLeft } from '../outline/active-path.ts';
 import { type Assigned, listLeft, type Outline } from '../outline/outline.ts';
 import type { Progress } from '../progress/progress-state.ts';

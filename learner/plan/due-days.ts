@@ -1,4 +1,4 @@
-import { UsageError } from '../../platform/usage-error.ts';
+import { UsageError } from '../../platform/index.ts';
 
 const dayMs = 24 * 3_600_000;
 const weekMs = 7 * dayMs;

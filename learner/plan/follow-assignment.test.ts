@@ -10,8 +10,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { courseHere } from '../../bin/testing/course-here.ts';
+import { readAssignment } from '../../classroom/index.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
-import { courseRoot, readAssignment } from '../../grader/index.ts';
+import { courseRoot } from '../../grader/index.ts';
 
 const catalog = readCatalog(courseRoot);
 const taints = catalog.find(({ id }) => id === 'scheduler/taints-tolerations')!;

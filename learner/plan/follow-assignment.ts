@@ -1,7 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readAssignmentFile } from '../../bin/commands/class/class-files.ts';
-import { type Assignment, ClassInputError, readAssignment } from '../../grader/index.ts';
+import {
+  type Assignment,
+  ClassInputError,
+  readAssignment,
+  readAssignmentFile,
+} from '../../classroom/index.ts';
 import { listAssignedItems } from '../outline/assigned-items.ts';
 import type { CourseOutline } from '../outline/course-outline.ts';
 import type { Outline } from '../outline/outline.ts';

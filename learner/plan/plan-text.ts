@@ -1,7 +1,5 @@
-import { sum } from '../../platform/sum.ts';
-import { line } from '../../text/line.ts';
-import { printLines } from '../../text/print-lines.ts';
-import { wrapLine } from '../../text/wrap.ts';
+import { sum } from '../../platform/index.ts';
+import { line, printLines, wrapLine } from '../../text/index.ts';
 import { estimateHours, type Week } from './plan.ts';
 
 /** The plan for a teacher to read, in 80 columns. */

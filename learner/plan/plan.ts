@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import type { Goal } from '../../cluster/index.ts';
-import { checkJson } from '../../exercises/checked.ts';
+import { checkJson } from '../../exercises/index.ts';
 import { minutesLeft } from '../outline/active-path.ts';
 import { type AssignedIds, listAssignedItems } from '../outline/assigned-items.ts';
 import type { Outline, OutlineItem } from '../outline/outline.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { resolveGroup, resolveGroupKeys } from '../../exercises/renamed-groups.ts';
-import { UsageError } from '../../platform/usage-error.ts';
+import { resolveGroup, resolveGroupKeys } from '../../exercises/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import type { Progress } from './progress-state.ts';
 
 const format = 'course/progress/v1';

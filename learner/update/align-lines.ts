@@ -1,5 +1,5 @@
 import { diffArrays } from 'diff';
-import { type CodeToken, listCodeTokens } from '../../text/code-tokens.ts';
+import { type CodeToken, listCodeTokens } from '../../text/index.ts';
 
 /** How many lines stand before the same place in two texts. */
 type Cut = readonly [number, number];

@@ -1,4 +1,4 @@
-import { isSameIgnoringComments } from '../../text/code-tokens.ts';
+import { isSameIgnoringComments } from '../../text/index.ts';
 import { applyChanges, type Change, changesOf, linesOf } from './line-changes.ts';
 import { type Merge, mergeThreeWay } from './three-way-merge.ts';
 

@@ -1,4 +1,4 @@
-import { isSameCode } from '../../text/code-tokens.ts';
+import { isSameCode } from '../../text/index.ts';
 import { alignLines } from './align-lines.ts';
 import { applyChanges, type Change, changesOf, linesOf } from './line-changes.ts';
 

@@ -1,4 +1,4 @@
-import { isSameCode } from '../../text/code-tokens.ts';
+import { isSameCode } from '../../text/index.ts';
 import { mergeStub } from './merge-stub.ts';
 import type { LineRange } from './three-way-merge.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { publicFiles } from '../../exercises/catalog.ts';
+import { publicFiles } from '../../exercises/index.ts';
 import { replaceLearnerFile } from '../backups/backups.ts';
 import {
   type CourseContents,

@@ -48,7 +48,14 @@ export const left = test.you.list('services').items.length;`;
 
 it('a new component is a new folder: it runs, has its own rights and is told of, and nothing else was touched', async () => {
   const withoutTests = (path: string) => !path.endsWith('.test.ts') && !path.includes('accepted');
-  for (const dir of ['cluster', 'exercises', 'grader/answer-keys', 'package.json'])
+  for (const dir of [
+    'cluster',
+    'exercises',
+    'grader/answer-keys',
+    'platform',
+    'text',
+    'package.json',
+  ])
     cpSync(join(root, dir), join(copy, dir), { recursive: true, filter: withoutTests });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
   const folder = join(copy, 'cluster', 'kubernetes', 'components', 'greeting');

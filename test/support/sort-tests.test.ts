@@ -16,5 +16,5 @@ it.each([
   ['unit', 'import { Class }', './class.ts'],
 ])('a test is of the kind %s with %j of %s', (kind, names, file) => {
   const text = `${names} from '${file}';\n`;
-  expect(sortTest('grader/classroom/pages/page.test.ts', text).kind).toBe(kind);
+  expect(sortTest('classroom/pages/page.test.ts', text).kind).toBe(kind);
 });

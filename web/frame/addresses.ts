@@ -1,5 +1,5 @@
 // Where things are, as seen from a language's folder. People keep these addresses, so they do not change.
-import { originalLanguage } from '../../text/language.ts';
+import { originalLanguage } from '../../text/index.ts';
 
 export const frontAddress = './';
 export const contentsAddress = './#contents';

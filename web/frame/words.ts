@@ -1,13 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { readWording } from '../../content/read-wording.ts';
-import { phrase, type Wording } from '../../content/wording.ts';
-import { readYaml } from '../../content/yaml.ts';
-import { checkValue } from '../../exercises/checked.ts';
-import { durationText } from '../../learner/outline/active-path.ts';
-import { originalLanguage } from '../../text/language.ts';
-import { Markup, markup } from '../../text/markup.ts';
+import { phrase, readWording, readYaml, type Wording } from '../../content/index.ts';
+import { checkValue } from '../../exercises/index.ts';
+import { durationText } from '../../learner/index.ts';
+import { Markup, markup, originalLanguage } from '../../text/index.ts';
 import { fill } from './fill.ts';
 
 type Values = Parameters<typeof fill>[1] & object;

@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
 import { tellCluster } from '#simulation';
-import { originalLanguage } from '../../text/language.ts';
+import { originalLanguage } from '../../text/index.ts';
 import { say } from '../frame/say.ts';
 import { PictureView } from '../picture/picture-view.ts';
 import { openFunctionEditor } from './function-editor.ts';

@@ -1,5 +1,4 @@
-import { originalLanguage } from '../../text/language.ts';
-import { type Markup, markup } from '../../text/markup.ts';
+import { type Markup, markup, originalLanguage } from '../../text/index.ts';
 import { exerciseAddress, frontAddress, lessonAddress } from '../frame/addresses.ts';
 import type { Link, Page } from '../frame/layout.ts';
 import type { Words } from '../frame/words.ts';

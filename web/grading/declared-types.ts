@@ -1,10 +1,9 @@
 // Stands for grader/engine/declared/declared-types.ts: the site has only stubs that the build has seen.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles } from '../../exercises/catalog.ts';
-import type { DeclaredExports } from '../../grader/boundary/declared/declared-type.ts';
-import { readBuilt } from '../../grader/bundle/built-file.ts';
-import { hashText } from '../../grader/bundle/hash.ts';
+import { type Exercise, publicFiles } from '../../exercises/index.ts';
+import type { DeclaredExports } from '../../grader/browser.ts';
+import { hashText, readBuilt } from '../../grader/browser.ts';
 
 let byStub: Readonly<Record<string, DeclaredExports>> | undefined;
 

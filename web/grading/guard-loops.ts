@@ -1,7 +1,7 @@
 import { decodedMap, encodedMap, type SourceMapSegment, TraceMap } from '@jridgewell/trace-mapping';
 import { parser } from '@lezer/javascript';
-import { findLoopBodies } from '../../cluster/scenes/loop-bodies.ts';
-import type { MappedCode } from '../../grader/engine/submission/keep-lines.ts';
+import { findLoopBodies } from '../../cluster/browser.ts';
+import type { MappedCode } from '../../grader/browser.ts';
 import { loopGuard } from '../worker/protocol.ts';
 
 /** It fits before any statement, and takes no `else` that belongs to another `if`. */

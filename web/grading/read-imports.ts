@@ -1,5 +1,4 @@
-import type { ModuleAnswer, ModuleFile } from '../../grader/boundary/protocol.ts';
-import type { BoxFiles } from '../../grader/simulation/one-box.ts';
+import type { BoxFiles, ModuleAnswer, ModuleFile } from '../../grader/browser.ts';
 import type { Imports } from '../worker/protocol.ts';
 
 const requireCall = /\brequire\((['"])([^'"\n]*)\1\)/g;

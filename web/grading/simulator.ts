@@ -1,14 +1,22 @@
 // Stands for grader/simulation/simulator.ts.
-import { BoxLost } from '../../grader/boundary/lost.ts';
-import type { SimulationCode } from '../../grader/simulation/built-simulation.ts';
-import { type Cast, partsOf, placeParts } from '../../grader/simulation/cast.ts';
-import { addPlace, endOf, type Input, type Moment } from '../../grader/simulation/moment.ts';
-import type { PlayOrder } from '../../grader/simulation/play-protocol.ts';
-import { SimulationBroke, SimulationClosed } from '../../grader/simulation/simulation-errors.ts';
+
 import type {
   Simulator as InThread,
+  PlayOrder,
+  SimulationCode,
   SimulationRequest,
-} from '../../grader/simulation/simulator.ts';
+} from '../../grader/browser.ts';
+import {
+  addPlace,
+  BoxLost,
+  type Cast,
+  endOf,
+  partsOf,
+  placeParts,
+  SimulationBroke,
+  SimulationClosed,
+} from '../../grader/browser.ts';
+import type { Input, Moment } from '../../grader/index.ts';
 import type { PartOrder } from '../worker/protocol.ts';
 import { fetchBuilt } from './fetch-built.ts';
 import { FreshWorker } from './fresh-worker.ts';

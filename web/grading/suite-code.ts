@@ -1,6 +1,6 @@
 // Stands for grader/engine/suite/suite-code.ts.
 
-import type { SuiteCode } from '../../grader/engine/thread/protocol.ts';
+import type { SuiteCode } from '../../grader/browser.ts';
 import { fetchBuilt } from './fetch-built.ts';
 
 /** A suite, and why it cannot run here, if it cannot. */

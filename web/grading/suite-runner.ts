@@ -1,9 +1,12 @@
 // Stands for grader/engine/suite-runner.ts.
-import type { RunOptions, RunOutcome } from '../../grader/engine/grading-run.ts';
-import type { Submission } from '../../grader/engine/submission/submission.ts';
-import type { SuiteRunner as InProcesses } from '../../grader/engine/suite-runner.ts';
-import type { GradeOrder } from '../../grader/engine/thread/protocol.ts';
-import type { RawRun } from '../../grader/engine/thread/raw-run.ts';
+import type {
+  GradeOrder,
+  SuiteRunner as InProcesses,
+  RawRun,
+  RunOptions,
+  RunOutcome,
+  Submission,
+} from '../../grader/browser.ts';
 import type { Grading, Progress } from '../worker/protocol.ts';
 import { FreshWorker } from './fresh-worker.ts';
 import { readImports } from './read-imports.ts';

@@ -1,7 +1,7 @@
 // Stands for grader/type-check.ts, whose checker is a native program.
 import { join } from 'node:path';
-import { nameFunctions, type TypeErrors } from '../../grader/name-functions.ts';
-import { makeVisible } from '../../text/visible.ts';
+import { nameFunctions, type TypeErrors } from '../../grader/browser.ts';
+import { makeVisible } from '../../text/index.ts';
 import { typeWorker } from '../types/type-worker.ts';
 
 /** A verdict that is asked for with `r` waits for its type errors, so a slow connection must not hold it up. */

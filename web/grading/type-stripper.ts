@@ -1,7 +1,7 @@
 // Stands for grader/engine/submission/type-stripper.ts. esbuild would be a download of 4 MB, and sucrase is a fiftieth of that.
 import type { TransformOptions } from 'esbuild';
 import { transform } from 'sucrase';
-import type { MappedCode } from '../../grader/engine/submission/keep-lines.ts';
+import type { MappedCode } from '../../grader/browser.ts';
 import { guardLoops } from './guard-loops.ts';
 
 /** Never thrown here. */

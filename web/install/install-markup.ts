@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../text/markup.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import type { Link } from '../frame/layout.ts';
 import type { Words } from '../frame/words.ts';
 

@@ -9,7 +9,7 @@ import {
   podSigns,
   shortName,
 } from '#simulation';
-import { type Markup, markup } from '../../text/markup.ts';
+import { type Markup, markup } from '../../text/index.ts';
 
 /** With these, each Pod is a button and each node has a switch. Whoever shows the picture listens for their clicks. */
 export interface Controls {

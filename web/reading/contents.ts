@@ -1,16 +1,16 @@
-import { minutesLeft } from '../../learner/outline/active-path.ts';
-import { listMilestones, type Milestone } from '../../learner/outline/milestones.ts';
 import {
   itemsOf,
+  listMilestones,
+  type Milestone,
+  minutesLeft,
   minutesOf,
+  noProgress,
   type OutlineComponent,
   type OutlineItem,
   shortWay,
   titleOf,
-} from '../../learner/outline/outline.ts';
-import { noProgress } from '../../learner/progress/progress-state.ts';
-import { originalLanguage } from '../../text/language.ts';
-import { type Markup, markup } from '../../text/markup.ts';
+} from '../../learner/index.ts';
+import { type Markup, markup, originalLanguage } from '../../text/index.ts';
 import type { Link } from '../frame/layout.ts';
 import type { Words } from '../frame/words.ts';
 import type { Course } from './course.ts';

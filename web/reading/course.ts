@@ -1,11 +1,9 @@
 import { readGoals } from '../../cluster/index.ts';
-import { type Glossary, readGlossary } from '../../content/glossary.ts';
-import type { Lesson } from '../../content/lesson.ts';
-import { readLesson } from '../../content/lessons.ts';
+import type { Lesson } from '../../content/index.ts';
+import { type Glossary, readGlossary, readLesson } from '../../content/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { courseOutline } from '../../learner/outline/course-outline.ts';
-import { itemsOf, type Outline } from '../../learner/outline/outline.ts';
-import { originalLanguage } from '../../text/language.ts';
+import { courseOutline, itemsOf, type Outline } from '../../learner/index.ts';
+import { originalLanguage } from '../../text/index.ts';
 import { Words } from '../frame/words.ts';
 
 /** All that the pages are made of. */

@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 
-import { resumeQuiz } from '../../bin/tui/screens/lesson/quiz-state.ts';
-import { isRead, lessonProgress, noProgress } from '../../learner/progress/progress-state.ts';
+import { resumeQuiz } from '../../bin/index.ts';
+import { isRead, lessonProgress, noProgress } from '../../learner/index.ts';
 import { say } from '../frame/say.ts';
 import { applyNotes, leaveNote, type Note } from '../storage/page-notes.ts';
 import { watchProgress } from '../storage/page-progress.ts';

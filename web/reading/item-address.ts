@@ -1,4 +1,4 @@
-import type { OutlineItem } from '../../learner/outline/outline.ts';
+import type { OutlineItem } from '../../learner/index.ts';
 import { exerciseAddress, lessonAddress } from '../frame/addresses.ts';
 
 /** Where a lesson is read, or an exercise is solved. */

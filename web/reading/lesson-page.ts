@@ -1,7 +1,7 @@
-import type { GlossaryEntry } from '../../content/glossary.ts';
-import { type Lesson, questionsOf } from '../../content/lesson.ts';
-import { itemsOf } from '../../learner/outline/outline.ts';
-import { type Markup, markup } from '../../text/markup.ts';
+import type { GlossaryEntry } from '../../content/index.ts';
+import { type Lesson, questionsOf } from '../../content/index.ts';
+import { itemsOf } from '../../learner/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import { glossaryAddress, lessonAddress } from '../frame/addresses.ts';
 import type { Link, Page } from '../frame/layout.ts';
 import type { Course } from './course.ts';

@@ -4,8 +4,8 @@ import {
   type OutlineComponent,
   type OutlineItem,
   shortWay,
-} from '../../learner/outline/outline.ts';
-import { type Markup, markup } from '../../text/markup.ts';
+} from '../../learner/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import { glossaryAddress } from '../frame/addresses.ts';
 import type { Link } from '../frame/layout.ts';
 import type { Words } from '../frame/words.ts';

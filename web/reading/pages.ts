@@ -1,5 +1,5 @@
-import type { GlossaryEntry } from '../../content/glossary.ts';
-import { type Markup, markup } from '../../text/markup.ts';
+import type { GlossaryEntry } from '../../content/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import {
   contentsAddress,
   glossaryAddress,

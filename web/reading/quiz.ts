@@ -6,7 +6,7 @@ import {
   type QuizState,
   rightAnswers,
   wasTaken,
-} from '../../bin/tui/screens/lesson/quiz-state.ts';
+} from '../../bin/index.ts';
 import { say } from '../frame/say.ts';
 
 interface ShownQuestion extends AnswerKey {

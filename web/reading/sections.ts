@@ -1,10 +1,13 @@
-import { lookUps, moreHeading } from '../../bin/tui/screens/lesson/lesson-ends.ts';
-import type { GlossaryEntry } from '../../content/glossary.ts';
-import { type Lesson, moreTitle, type Question } from '../../content/lesson.ts';
-import type { Block } from '../../content/typeset/block.ts';
-import { lessonBlocks } from '../../content/typeset/lesson-blocks.ts';
-import { phrase } from '../../content/wording.ts';
-import { line, plainText } from '../../text/line.ts';
+import { lookUps, moreHeading } from '../../bin/index.ts';
+import type { Block, GlossaryEntry } from '../../content/index.ts';
+import {
+  type Lesson,
+  lessonBlocks,
+  moreTitle,
+  phrase,
+  type Question,
+} from '../../content/index.ts';
+import { line, plainText } from '../../text/index.ts';
 import type { Course } from './course.ts';
 
 export type Part = Block | { readonly kind: 'questions'; readonly questions: readonly Question[] };

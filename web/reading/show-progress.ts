@@ -1,7 +1,5 @@
 /// <reference lib="dom" />
-import { isMilestoneReached } from '../../learner/outline/milestones.ts';
-import { isDone, nextItem } from '../../learner/outline/outline.ts';
-import { isNew, type Progress } from '../../learner/progress/progress-state.ts';
+import { isDone, isMilestoneReached, isNew, nextItem, type Progress } from '../../learner/index.ts';
 import { say } from '../frame/say.ts';
 import { watchProgress } from '../storage/page-progress.ts';
 import { itemAddress } from './item-address.ts';

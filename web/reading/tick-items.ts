@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
-import { isDone, type OutlineItem } from '../../learner/outline/outline.ts';
-import type { Progress } from '../../learner/progress/progress-state.ts';
+
+import type { Progress } from '../../learner/index.ts';
+import { isDone, type OutlineItem } from '../../learner/index.ts';
 import { say } from '../frame/say.ts';
 
 /** Ticks each link of the page that leads to something done. */

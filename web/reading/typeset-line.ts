@@ -1,9 +1,7 @@
-import type { GlossaryEntry } from '../../content/glossary.ts';
-import type { Wording } from '../../content/wording.ts';
-import { itemsOf } from '../../learner/outline/outline.ts';
-import type { Line, Span } from '../../text/line.ts';
-import { Markup, markup } from '../../text/markup.ts';
-import type { Meaning } from '../../text/meaning.ts';
+import type { GlossaryEntry, Wording } from '../../content/index.ts';
+import { itemsOf } from '../../learner/index.ts';
+import type { Line, Meaning, Span } from '../../text/index.ts';
+import { Markup, markup } from '../../text/index.ts';
 import type { Link } from '../frame/layout.ts';
 import type { Words } from '../frame/words.ts';
 import type { Course } from './course.ts';

@@ -1,6 +1,6 @@
-import type { Choice, Question } from '../../content/lesson.ts';
-import { inlineMarkdown } from '../../content/typeset/parse.ts';
-import { type Markup, markup } from '../../text/markup.ts';
+import type { Choice, Question } from '../../content/index.ts';
+import { inlineMarkdown } from '../../content/index.ts';
+import { type Markup, markup } from '../../text/index.ts';
 import { type Setting, typesetLine } from './typeset-line.ts';
 
 /**

@@ -1,15 +1,10 @@
 // The typesetter for pages. That for terminals is content/typeset/typeset.ts, and both take the same blocks.
 
 import stringWidth from 'string-width';
-import type { TryStep } from '../../content/lesson.ts';
-import type { Block, Item } from '../../content/typeset/block.ts';
-import { toneWords } from '../../content/typeset/block.ts';
-import { highlight } from '../../content/typeset/highlight.ts';
-import { showLate } from '../../content/typeset/typeset-try.ts';
-import { phrase } from '../../content/wording.ts';
+import type { Block, Item, TryStep } from '../../content/index.ts';
+import { highlight, phrase, showLate, toneWords } from '../../content/index.ts';
 import { simulationTitle } from '../../grader/index.ts';
-import { type Line, plainText } from '../../text/line.ts';
-import { Markup, markup } from '../../text/markup.ts';
+import { type Line, Markup, markup, plainText } from '../../text/index.ts';
 import { installAddress, simulationAddress } from '../frame/addresses.ts';
 import { type Setting, typesetLine, typesetSpan } from './typeset-line.ts';
 

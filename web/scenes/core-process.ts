@@ -1,8 +1,7 @@
 // Stands for cluster/supervisor/core-process.ts.
 
-import type { Input, Output } from '../../cluster/kubernetes/live/exchange.ts';
-import type { Beginning } from '../../cluster/kubernetes/live/live-cluster.ts';
-import { type CoreCast, stageFile } from '../../cluster/supervisor/core-cast.ts';
+import type { Beginning, Input, Output } from '../../cluster/browser.ts';
+import { type CoreCast, stageFile } from '../../cluster/browser.ts';
 import { FreshWorker } from '../grading/fresh-worker.ts';
 import { readImports } from '../grading/read-imports.ts';
 import type { CoreOrder } from '../worker/protocol.ts';

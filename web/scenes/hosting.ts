@@ -1,11 +1,13 @@
 // Stands for grader/hosting.ts: what of it needs no processes.
-import type { Exercise } from '../../exercises/catalog.ts';
-import { referenceCode as compileReference } from '../../grader/simulation/reference-code.ts';
+import type { Exercise } from '../../exercises/index.ts';
+import { referenceCode as compileReference } from '../../grader/browser.ts';
 
-export { declaredTypes } from '../../grader/engine/declared/declared-types.ts';
-export { transformLearnerFile } from '../../grader/engine/submission/learner-code.ts';
-export { Submission } from '../../grader/engine/submission/submission.ts';
-export { SubmissionProblem } from '../../grader/engine/submission/submission-problem.ts';
+export {
+  declaredTypes,
+  Submission,
+  SubmissionProblem,
+  transformLearnerFile,
+} from '../../grader/browser.ts';
 
 const references = new Map<string, string>();
 

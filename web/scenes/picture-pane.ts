@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
-import type { PicturePort, ShownCluster } from '../../bin/tui/ports.ts';
-import { markup } from '../../text/markup.ts';
+import type { PicturePort, ShownCluster } from '../../bin/index.ts';
+import { markup } from '../../text/index.ts';
 import { PictureView } from '../picture/picture-view.ts';
 
 const content = markup`<p class="bar"><span>This cluster and its machines are simulated.</span><button type="button">Edit your file</button></p>

@@ -1,10 +1,8 @@
-import { findFailing } from '../../bin/commands/scene/find-failing.ts';
-import { makeHarmless } from '../../bin/commands/scene/make-harmless.ts';
-import { checking } from '../../bin/commands/scene/wording.ts';
-import { loadScene } from '../../cluster/scenes/load-scene.ts';
-import { playPassed, playUnfinished } from '../../cluster/scenes/rehearse-scene.ts';
-import type { SceneEvent } from '../../cluster/scenes/scene-event.ts';
-import { readCatalog } from '../../exercises/catalog.ts';
+import { checking, findFailing, makeHarmless } from '../../bin/index.ts';
+import { playPassed, playUnfinished } from '../../cluster/browser.ts';
+import type { SceneEvent } from '../../cluster/index.ts';
+import { loadScene } from '../../cluster/index.ts';
+import { readCatalog } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 
 /** Plays a scene with the files of the workspace `root`. Also those that pass play on a simulated cluster. The signal ends the workers. */

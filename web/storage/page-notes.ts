@@ -1,11 +1,7 @@
 // Only the workbench writes the workspace. So a page leaves a note in localStorage, and the workbench takes it in.
 /// <reference lib="dom" />
 import * as v from 'valibot';
-import {
-  answerQuestion,
-  markLessonRead,
-  type Progress,
-} from '../../learner/progress/progress-state.ts';
+import { answerQuestion, markLessonRead, type Progress } from '../../learner/index.ts';
 import { storageName } from './database.ts';
 
 const NoteSchema = v.object({

@@ -1,6 +1,5 @@
 /// <reference lib="dom" />
-import { parseProgress } from '../../learner/progress/progress-format.ts';
-import { noProgress, type Progress } from '../../learner/progress/progress-state.ts';
+import { noProgress, type Progress, parseProgress } from '../../learner/index.ts';
 import { Database, storageName } from './database.ts';
 import { applyNotes, listNotes, watchNotes } from './page-notes.ts';
 

@@ -1,5 +1,4 @@
-import type { LearnerDesk } from '../../bin/commands/launch/learner-desk.ts';
-import type { ProgressPort } from '../../bin/tui/ports.ts';
+import type { LearnerDesk, ProgressPort } from '../../bin/index.ts';
 import { applyNotes, type KeptNote, listNotes, watchNotes } from './page-notes.ts';
 import { readStoredProgress } from './page-progress.ts';
 

@@ -1,6 +1,5 @@
-import type { LearnerDesk } from '../../bin/commands/launch/learner-desk.ts';
-import { courseContents } from '../../learner/session.ts';
-import { updateWorkspace } from '../../learner/update/update-workspace.ts';
+import type { LearnerDesk } from '../../bin/index.ts';
+import { courseContents, updateWorkspace } from '../../learner/index.ts';
 
 /** Does what `course update` does, because the page has no commands. Gives what the learner should know of it. */
 export function updateStubs({ session }: Pick<LearnerDesk, 'session'>): string | null {

@@ -1,11 +1,6 @@
-import {
-  type Destination,
-  findDestination,
-  listDestinations,
-} from '../../bin/tui/session/addresses.ts';
-import type { Session } from '../../bin/tui/session/session.ts';
-import type { World } from '../../bin/tui/session/world.ts';
-import { closestId } from '../../text/closest-id.ts';
+import type { Session, World } from '../../bin/index.ts';
+import { type Destination, findDestination, listDestinations } from '../../bin/index.ts';
+import { closestId } from '../../text/index.ts';
 import { element } from './frame.ts';
 import { words } from './wording.ts';
 

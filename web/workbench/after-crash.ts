@@ -1,5 +1,5 @@
-import type { GraderPort, Ports } from '../../bin/tui/ports.ts';
-import { stampOf } from '../../learner/grading/stamp.ts';
+import type { GraderPort, Ports } from '../../bin/index.ts';
+import { stampOf } from '../../learner/index.ts';
 import type { CrashNote } from '../storage/crash-note.ts';
 import { watchDisk } from '../storage/workspace-files.ts';
 import type { Editor } from './editor.ts';

@@ -1,8 +1,14 @@
 // What the page shows and says of the screens: the strip below the panes, and the text for screen readers.
-import { type AppState, frontScreen } from '../../bin/tui/app-state.ts';
-import { describeVerdict, findNext, listSpokenLines } from '../../bin/tui/outside-view.ts';
-import type { Session } from '../../bin/tui/session/session.ts';
-import { SpokenWriter } from '../../bin/tui/terminal/spoken-writer.ts';
+
+import type { Session } from '../../bin/index.ts';
+import {
+  type AppState,
+  describeVerdict,
+  findNext,
+  frontScreen,
+  listSpokenLines,
+  SpokenWriter,
+} from '../../bin/index.ts';
 import { lessonAddress } from '../frame/addresses.ts';
 import { say } from '../frame/say.ts';
 import { pageUrl } from '../frame/site-url.ts';

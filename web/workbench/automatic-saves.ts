@@ -1,4 +1,4 @@
-import type { ProgressPort, ResultRecord } from '../../bin/tui/ports.ts';
+import type { ProgressPort, ResultRecord } from '../../bin/index.ts';
 
 /** What knows whether the learner asked for the last save. */
 interface Saving {

@@ -5,7 +5,7 @@ import { lintGutter } from '@codemirror/lint';
 import { EditorState, type Extension, type Line } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { basicSetup } from 'codemirror';
-import type { PlaceInFile } from '../../bin/tui/ports.ts';
+import type { PlaceInFile } from '../../bin/index.ts';
 import type { Draft } from '../storage/crash-note.ts';
 import { workspacePath } from '../storage/index.ts';
 import { watchDisk } from '../storage/workspace-files.ts';

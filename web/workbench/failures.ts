@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { LearnerDesk } from '../../bin/commands/launch/learner-desk.ts';
+import type { LearnerDesk } from '../../bin/index.ts';
 import {
   holdBackLaterTests,
   isFailure,
@@ -7,7 +7,7 @@ import {
   type ResultRecord,
   stepsOf,
 } from '../../grader/index.ts';
-import { workedSteps } from '../../learner/progress/progress-state.ts';
+import { workedSteps } from '../../learner/index.ts';
 
 /** Something that went wrong on a line of a file. */
 export interface Failure {

@@ -1,7 +1,6 @@
-import { LearnerDesk } from '../../bin/commands/launch/learner-desk.ts';
-import { openCourse } from '../../bin/tui/launch.tsx';
+import { LearnerDesk, openCourse } from '../../bin/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { courseOutline } from '../../learner/outline/course-outline.ts';
+import { courseOutline } from '../../learner/index.ts';
 import { CrashNote } from '../storage/crash-note.ts';
 import { followAddress, readAddress } from './address-bar.ts';
 import { surroundScreens } from './around-screens.ts';

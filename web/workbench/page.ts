@@ -1,5 +1,4 @@
-import { originalLanguage } from '../../text/language.ts';
-import { markup } from '../../text/markup.ts';
+import { markup, originalLanguage } from '../../text/index.ts';
 import { contentsAddress, installAddress, workbenchPath } from '../frame/addresses.ts';
 import type { Page } from '../frame/layout.ts';
 import type { Words } from '../frame/words.ts';

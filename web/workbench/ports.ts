@@ -1,11 +1,18 @@
 import { basename } from 'node:path';
-import { contentPort } from '../../bin/commands/launch/content-port.ts';
-import { graderPort } from '../../bin/commands/launch/grader-port.ts';
-import type { LearnerDesk } from '../../bin/commands/launch/learner-desk.ts';
-import { progressPort } from '../../bin/commands/launch/progress-port.ts';
-import { simulatorPort } from '../../bin/commands/launch/simulator-port.ts';
-import { workspacePort } from '../../bin/commands/launch/workspace-port.ts';
-import type { GraderPort, Ports, ResultRecord, WorkspacePort } from '../../bin/tui/ports.ts';
+import type {
+  GraderPort,
+  LearnerDesk,
+  Ports,
+  ResultRecord,
+  WorkspacePort,
+} from '../../bin/index.ts';
+import {
+  contentPort,
+  graderPort,
+  progressPort,
+  simulatorPort,
+  workspacePort,
+} from '../../bin/index.ts';
 import { PicturePane } from '../scenes/picture-pane.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import type { CrashNote } from '../storage/crash-note.ts';

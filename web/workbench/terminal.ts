@@ -2,8 +2,7 @@ import { EventEmitter } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal } from '@xterm/xterm';
-import { floor } from '../../bin/tui/components/layout.ts';
-import { notchLines } from '../../bin/tui/input/gesture.ts';
+import { floor, notchLines } from '../../bin/index.ts';
 import { element } from './frame.ts';
 import { words } from './wording.ts';
 

@@ -1,5 +1,5 @@
-import type { ContentPort, SearchText, SimulatorPort } from '../../bin/tui/ports.ts';
-import { rememberLast } from '../../bin/tui/text/remember-last.ts';
+import type { ContentPort, SearchText, SimulatorPort } from '../../bin/index.ts';
+import { rememberLast } from '../../bin/index.ts';
 import { say } from '../frame/say.ts';
 
 /** Commands that texts name, and the keys that do the same on the screens. */

@@ -1,13 +1,17 @@
 import { compileFunction } from 'node:vm';
-import { answerer, type Frame } from '../../grader/boundary/box-answers.ts';
-import { capturePrinting } from '../../grader/boundary/box-console.ts';
-import { answer, type Host, type Received, type Way } from '../../grader/boundary/channel.ts';
-import { ChannelClosed } from '../../grader/boundary/frame.ts';
-import { BoxRefused } from '../../grader/boundary/lost.ts';
-import type { Question, Reply } from '../../grader/boundary/protocol.ts';
-import type { Compiled } from '../../grader/boundary/realm/outside.ts';
-import type { BoxKeeper } from '../../grader/boundary/session.ts';
-import { markInText } from '../../grader/boundary/wire.ts';
+import type { BoxKeeper, Compiled, Question, Reply } from '../../grader/browser.ts';
+import {
+  answer,
+  answerer,
+  BoxRefused,
+  ChannelClosed,
+  capturePrinting,
+  type Frame,
+  type Host,
+  markInText,
+  type Received,
+  type Way,
+} from '../../grader/browser.ts';
 import { formatPrinted, learnerGlobals } from './learner-globals.ts';
 import { charge, type LearnerTime } from './learner-time.ts';
 import type { Imports } from './protocol.ts';

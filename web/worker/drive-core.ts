@@ -1,6 +1,5 @@
-import type { Stage } from '../../cluster/kubernetes/live/stage.ts';
-import { capturePrinting } from '../../grader/boundary/box-console.ts';
-import { boxModules } from '../../grader/boundary/box-modules.ts';
+import type { Stage } from '../../cluster/browser.ts';
+import { boxModules, capturePrinting } from '../../grader/browser.ts';
 import { compile, makeDirectKeeper } from './direct-box.ts';
 import { charge, LearnerTime } from './learner-time.ts';
 import type { CoreOrder, Result } from './protocol.ts';

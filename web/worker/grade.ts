@@ -1,6 +1,5 @@
-import { gradeOrder } from '../../grader/engine/thread/grade-order.ts';
-import type { RawRun } from '../../grader/engine/thread/raw-run.ts';
-import { totalLimitFactor } from '../../grader/engine/time/time-account.ts';
+import type { RawRun } from '../../grader/browser.ts';
+import { gradeOrder, totalLimitFactor } from '../../grader/browser.ts';
 import { makeDirectKeeper } from './direct-box.ts';
 import { LearnerTime } from './learner-time.ts';
 import type { Grading, Result } from './protocol.ts';

@@ -1,6 +1,4 @@
-import { printedStream } from '../../grader/boundary/box-console.ts';
-import { timers } from '../../grader/boundary/realm/inside/timers.ts';
-import { printValue } from '../../grader/verdict/print-value.ts';
+import { printedStream, printValue, timers } from '../../grader/browser.ts';
 
 /** What a learner's file has in a box, where a worker has something else or nothing. */
 export const learnerGlobals: Readonly<Record<string, unknown>> = {

@@ -1,4 +1,4 @@
-import type { Loss } from '../../grader/boundary/lost.ts';
+import type { Loss } from '../../grader/browser.ts';
 import { say } from './say.ts';
 
 const now = performance.now.bind(performance);

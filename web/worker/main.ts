@@ -1,5 +1,5 @@
 // One grading, one run of a simulation, or one cluster of a scene. Then the page ends this worker, and what a learner's file did to the globals goes with it.
-import { installPolyfills } from '../../grader/boundary/realm/polyfills/install.ts';
+import { installPolyfills } from '../../grader/browser.ts';
 import { driveCore } from './drive-core.ts';
 import { grade } from './grade.ts';
 import { guardLoop } from './learner-time.ts';

@@ -1,10 +1,5 @@
-import { remoteModule } from '../../grader/boundary/remote-module.ts';
-import { Session } from '../../grader/boundary/session.ts';
-import { loadTrusted } from '../../grader/simulation/load-simulation.ts';
-import type { Part } from '../../grader/simulation/part.ts';
-import type { PlayOrder } from '../../grader/simulation/play-protocol.ts';
-import { Stage } from '../../grader/simulation/stage.ts';
-import { printBriefly } from '../../grader/verdict/print-briefly.ts';
+import type { Part, PlayOrder } from '../../grader/browser.ts';
+import { loadTrusted, printBriefly, remoteModule, Session, Stage } from '../../grader/browser.ts';
 import { makeDirectKeeper } from './direct-box.ts';
 import { LearnerTime } from './learner-time.ts';
 import type { PartOrder, Result } from './protocol.ts';

@@ -1,8 +1,12 @@
-import type { ModuleAnswer, ModuleFile } from '../../grader/boundary/protocol.ts';
-import type { EntryFile } from '../../grader/boundary/session.ts';
-import type { GradeOrder } from '../../grader/engine/thread/protocol.ts';
-import type { RawRun } from '../../grader/engine/thread/raw-run.ts';
-import type { PlayNotice, PlayOrder } from '../../grader/simulation/play-protocol.ts';
+import type {
+  EntryFile,
+  GradeOrder,
+  ModuleAnswer,
+  ModuleFile,
+  PlayNotice,
+  PlayOrder,
+  RawRun,
+} from '../../grader/browser.ts';
 
 /** The function that each turn of a loop in a learner's file calls. */
 export const loopGuard = '__inTime';

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
-import { readCatalog } from '../../../exercises/catalog.ts';
-import { type CourseClass, courseRoot, openClass } from '../../../grader/index.ts';
+import { type CourseClass, openClass } from '../../../classroom/index.ts';
+import { readCatalog } from '../../../exercises/index.ts';
+import { courseRoot } from '../../../grader/index.ts';
 import { tellLine } from './tell-line.ts';
 
 /** Opens the graded class in the folder `out` for as long as `use` takes. */

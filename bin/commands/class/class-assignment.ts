@@ -1,14 +1,13 @@
-import { readGoals } from '../../../cluster/index.ts';
 import {
   ClassInputError,
   copyForLearners,
-  courseRoot,
   readAssignment,
-} from '../../../grader/index.ts';
-import { courseOutline } from '../../../learner/outline/course-outline.ts';
-import { itemsOf } from '../../../learner/outline/outline.ts';
+  readAssignmentFile,
+} from '../../../classroom/index.ts';
+import { readGoals } from '../../../cluster/index.ts';
+import { courseRoot } from '../../../grader/index.ts';
+import { courseOutline, itemsOf } from '../../../learner/index.ts';
 import { printData } from '../../terminal.ts';
-import { readAssignmentFile } from './class-files.ts';
 
 /** Prints an assignment as learners can have it. */
 export async function classAssignment(path: string): Promise<void> {

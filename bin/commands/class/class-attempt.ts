@@ -1,4 +1,4 @@
-import { ClassInputError } from '../../../grader/index.ts';
+import { ClassInputError } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, tellTotal } from './change-class.ts';
 

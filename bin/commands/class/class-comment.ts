@@ -1,5 +1,6 @@
-import { readCatalog } from '../../../exercises/catalog.ts';
-import { ClassInputError, courseRoot } from '../../../grader/index.ts';
+import { ClassInputError } from '../../../classroom/index.ts';
+import { readCatalog } from '../../../exercises/index.ts';
+import { courseRoot } from '../../../grader/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass } from './change-class.ts';
 

@@ -1,5 +1,6 @@
-import { exportFormats, makeVisible } from '../../../grader/index.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+import { exportFormats } from '../../../classroom/index.ts';
+import { UsageError } from '../../../platform/index.ts';
+import { makeVisible } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { withClass } from './change-class.ts';

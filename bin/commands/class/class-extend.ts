@@ -1,4 +1,4 @@
-import { quoteWord } from '../../../platform/shell-quote.ts';
+import { quoteWord } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, tellTotal } from './change-class.ts';
 

@@ -1,11 +1,6 @@
 import { lstatSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { ClassInputError, decodeFile, readGivenBytes } from '../../../grader/index.ts';
-
-/** The assignment that the teacher named, in any encoding. Throws ClassInputError when it cannot be read. */
-export function readAssignmentFile(path: string): { text: string; path: string } {
-  return { text: decodeFile(readGivenBytes(path, 'assignment'), path), path };
-}
+import { ClassInputError } from '../../../classroom/index.ts';
 
 /** Throws ClassInputError where no folder can be made, because something else has its name or that of a folder above it. */
 export function requireRoomForFolder(path: string): void {

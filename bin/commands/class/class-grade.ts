@@ -1,19 +1,18 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
-import { readCatalog } from '../../../exercises/catalog.ts';
 import {
   type Assignment,
   beginClass,
   type CourseClass,
-  courseRoot,
   type Gradebook,
-  makeVisible,
   prepareRun,
-  proveCompiler,
   type Run,
   type RunRequest,
   tryClass,
-} from '../../../grader/index.ts';
+} from '../../../classroom/index.ts';
+import { readCatalog } from '../../../exercises/index.ts';
+import { courseRoot, proveCompiler } from '../../../grader/index.ts';
+import { makeVisible } from '../../../text/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { openMarking } from '../../../grader/index.ts';
+import { openMarking } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
 import { orPortTaken } from '../debugger-words.ts';
 import { withClass } from './change-class.ts';

@@ -1,4 +1,4 @@
-import { ClassInputError, scalePoints } from '../../../grader/index.ts';
+import { ClassInputError, scalePoints } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
 import { changeClass, tellTotal } from './change-class.ts';
 

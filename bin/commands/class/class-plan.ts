@@ -1,15 +1,19 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readAssignmentFile } from '../../../classroom/index.ts';
 import { readGoals } from '../../../cluster/index.ts';
 import { type Count, courseRoot } from '../../../grader/index.ts';
-import { courseOutline } from '../../../learner/outline/course-outline.ts';
-import { listDueDays } from '../../../learner/plan/due-days.ts';
-import { readPlan, type Week } from '../../../learner/plan/plan.ts';
-import { planText } from '../../../learner/plan/plan-text.ts';
-import { formatAssignment } from '../../../learner/plan/week-assignment.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+import {
+  courseOutline,
+  formatAssignment,
+  listDueDays,
+  planText,
+  readPlan,
+  type Week,
+} from '../../../learner/index.ts';
+import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
-import { readAssignmentFile, requireRoomForFolder } from './class-files.ts';
+import { requireRoomForFolder } from './class-files.ts';
 
 interface PlanOptions {
   readonly start?: string;

@@ -1,4 +1,4 @@
-import type { ClassProgress } from '../../../grader/index.ts';
+import type { ClassProgress } from '../../../classroom/index.ts';
 
 const plainEveryMs = 10_000;
 /** On a terminal: removes the line in which the progress is. */

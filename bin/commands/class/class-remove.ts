@@ -1,4 +1,4 @@
-import { ClassInputError, openClassDatabase } from '../../../grader/index.ts';
+import { ClassInputError, openClassDatabase } from '../../../classroom/index.ts';
 import { printText } from '../../terminal.ts';
 import { tellLine } from './tell-line.ts';
 

@@ -1,4 +1,4 @@
-import { type ClassStatus, openClassDatabase } from '../../../grader/index.ts';
+import { type ClassStatus, openClassDatabase } from '../../../classroom/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { printJson, printText } from '../../terminal.ts';
 import { tellDuration } from './class-progress.ts';

@@ -1,12 +1,8 @@
 import { resolve } from 'node:path';
-import { readCatalog } from '../../../exercises/catalog.ts';
-import {
-  courseRoot,
-  makeVisible,
-  sumUpTerm,
-  type TermRequest,
-  termFormats,
-} from '../../../grader/index.ts';
+import { sumUpTerm, type TermRequest, termFormats } from '../../../classroom/index.ts';
+import { readCatalog } from '../../../exercises/index.ts';
+import { courseRoot } from '../../../grader/index.ts';
+import { makeVisible } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { requireRoomForFolder } from './class-files.ts';

@@ -1,10 +1,10 @@
 import { availableParallelism } from 'node:os';
-import { readCatalog } from '../../../exercises/catalog.ts';
-import { courseRoot, proveCompiler, readAssignment, workOnClasses } from '../../../grader/index.ts';
+import { readAssignment, readAssignmentFile, workOnClasses } from '../../../classroom/index.ts';
+import { readCatalog } from '../../../exercises/index.ts';
+import { courseRoot, proveCompiler } from '../../../grader/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
-import { readAssignmentFile } from './class-files.ts';
 import { classProgress } from './class-progress.ts';
 import { demandBox } from './demand-box.ts';
 import { listenForStop } from './stop-signal.ts';

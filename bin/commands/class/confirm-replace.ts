@@ -1,5 +1,6 @@
-import { type Assignment, type CourseClass, makeVisible } from '../../../grader/index.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+import type { Assignment, CourseClass } from '../../../classroom/index.ts';
+import { UsageError } from '../../../platform/index.ts';
+import { makeVisible } from '../../../text/index.ts';
 import { printText } from '../../terminal.ts';
 import { confirm } from '../confirm.ts';
 

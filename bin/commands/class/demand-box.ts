@@ -1,4 +1,5 @@
-import { ClassInputError, sandboxReport } from '../../../grader/index.ts';
+import { ClassInputError } from '../../../classroom/index.ts';
+import { sandboxReport } from '../../../grader/index.ts';
 
 /** A class is graded in a real box, unless the teacher says otherwise. Throws ClassInputError. */
 export async function demandBox(sandbox: 'required' | 'auto'): Promise<void> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { exportFormats } from '../../../grader/index.ts';
+import { exportFormats } from '../../../classroom/index.ts';
 import { type OutputOptions, refuseIdleOptions } from './export-options.ts';
 
 it.each<[OutputOptions, string]>([

@@ -7,8 +7,8 @@ import {
   exportFormats,
   isXlsx,
   readGivenBytes,
-} from '../../../grader/index.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+} from '../../../classroom/index.ts';
+import { UsageError } from '../../../platform/index.ts';
 
 /** The options of `class export` and `class term` that say what is written, and where. */
 export interface OutputOptions {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Penalties, Penalty } from '../../../grader/index.ts';
+import type { Penalties, Penalty } from '../../../classroom/index.ts';
 import { formatPenalties } from './print-penalties.ts';
 
 function makePenalties(count: number): Penalties {

@@ -1,5 +1,7 @@
 import { pathToFileURL } from 'node:url';
-import { groupBy, makeVisible, type Penalties, type Penalty } from '../../../grader/index.ts';
+import type { Penalties, Penalty } from '../../../classroom/index.ts';
+import { groupBy } from '../../../platform/index.ts';
+import { makeVisible } from '../../../text/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { printWrapped } from './print-wrapped.ts';
 

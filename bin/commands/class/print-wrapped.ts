@@ -1,5 +1,4 @@
-import { line, plainText } from '../../../text/line.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+import { line, plainText, wrapLine } from '../../../text/index.ts';
 import { printText, terminalFacts } from '../../terminal.ts';
 
 /** Prints indented lines. On a terminal, long ones wrap below their own indentation; in a pipe they stay whole for `grep`. */

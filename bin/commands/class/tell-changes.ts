@@ -1,4 +1,4 @@
-import { type CourseClass, type GradeChange, tellMoment } from '../../../grader/index.ts';
+import { type CourseClass, type GradeChange, tellMoment } from '../../../classroom/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { printText } from '../../terminal.ts';
 import { printWrapped } from './print-wrapped.ts';

@@ -1,5 +1,5 @@
-import type { Findings } from '../../../grader/index.ts';
-import { quoteWord } from '../../../platform/shell-quote.ts';
+import type { Findings } from '../../../classroom/index.ts';
+import { quoteWord } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 
 const maxAnswers = 10;

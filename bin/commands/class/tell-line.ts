@@ -1,4 +1,4 @@
-import { makeVisible } from '../../../grader/index.ts';
+import { makeVisible } from '../../../text/index.ts';
 import { clearLine } from './class-progress.ts';
 
 /** Says what people should know while a command runs, such as that it waits for the database; never among the results. */

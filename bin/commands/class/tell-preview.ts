@@ -1,4 +1,4 @@
-import type { Preview } from '../../../grader/index.ts';
+import type { Preview } from '../../../classroom/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
 import { tell, tellFindings } from './tell-findings.ts';

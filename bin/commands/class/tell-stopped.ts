@@ -1,4 +1,4 @@
-import type { CourseClass, Gradebook } from '../../../grader/index.ts';
+import type { CourseClass, Gradebook } from '../../../classroom/index.ts';
 import { tell } from './tell-findings.ts';
 
 const maxLines = 8;

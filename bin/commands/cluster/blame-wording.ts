@@ -1,6 +1,6 @@
 import type { ClusterView, DiagnosisReport } from '../../../cluster/index.ts';
 import type { ResultRecord } from '../../../grader/index.ts';
-import { sum } from '../../../platform/sum.ts';
+import { sum } from '../../../platform/index.ts';
 import { countNoun, listNames } from '../../../text/words.ts';
 
 /** Parts that are to blame, and what showed it. */

@@ -1,5 +1,5 @@
 import { type ClusterView, findCluster, listDiagnosisChecks } from '../../../cluster/index.ts';
-import { readCatalog } from '../../../exercises/catalog.ts';
+import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printJson, printText } from '../../terminal.ts';

@@ -1,6 +1,6 @@
 import type { AreaReport } from '../../../cluster/index.ts';
-import type { Exercise } from '../../../exercises/catalog.ts';
-import { sum } from '../../../platform/sum.ts';
+import type { Exercise } from '../../../exercises/index.ts';
+import { sum } from '../../../platform/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { type Blame, blameText } from './blame-wording.ts';
 

@@ -6,8 +6,8 @@ import {
   throwawayOf,
 } from '../../../cluster/index.ts';
 import { courseVersion, MachineFault } from '../../../grader/index.ts';
-import { findWorkspace, quotePath } from '../../../learner/workspace.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+import { findWorkspace, quotePath } from '../../../learner/index.ts';
+import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 
 /** How a command says whose cluster it means. */

@@ -1,4 +1,4 @@
-import { quoteWord } from '../../../platform/shell-quote.ts';
+import { quoteWord } from '../../../platform/index.ts';
 import { type ClusterOptions, requireCluster } from './cluster-here.ts';
 import { clusterEnvironment, prependPath } from './environment.ts';
 import { proxyExceptions } from './proxy-exceptions.ts';

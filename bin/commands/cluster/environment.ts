@@ -1,5 +1,5 @@
 import type { RunningCluster } from '../../../cluster/index.ts';
-import { quoteWord } from '../../../platform/shell-quote.ts';
+import { quoteWord } from '../../../platform/index.ts';
 import { needsApiVersion } from './etcdctl-here.ts';
 
 /** What kubectl, etcdctl and curl look at to find the cluster, and to enter it. */

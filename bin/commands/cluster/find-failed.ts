@@ -1,4 +1,4 @@
-import { readCatalog } from '../../../exercises/catalog.ts';
+import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot, openGrader, type ResultRecord } from '../../../grader/index.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { RunningCluster } from '../../../cluster/index.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
-import { closestId } from '../../../text/closest-id.ts';
+import { UsageError } from '../../../platform/index.ts';
+import { closestId } from '../../../text/index.ts';
 
 /** A resource as the apiserver's discovery tells it. */
 export interface FoundResource {

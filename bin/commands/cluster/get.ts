@@ -1,6 +1,6 @@
 import { printTable, type Table } from '../../../cluster/index.ts';
-import { makeVisible } from '../../../grader/index.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+import { UsageError } from '../../../platform/index.ts';
+import { makeVisible } from '../../../text/index.ts';
 import { printData } from '../../terminal.ts';
 import { type ClusterOptions, requireCluster } from './cluster-here.ts';
 import { type FoundResource, findResources } from './find-resources.ts';

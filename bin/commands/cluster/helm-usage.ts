@@ -1,4 +1,4 @@
-import { UsageError } from '../../../platform/usage-error.ts';
+import { UsageError } from '../../../platform/index.ts';
 
 /** Tells a mistake in a chart or its values as wrong usage; anything else is the course's own. */
 export function orUsageError(error: Error & { readonly fix?: string }): never {

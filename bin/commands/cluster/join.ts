@@ -1,7 +1,7 @@
 import { joinCluster } from '../../../cluster/index.ts';
-import { readCatalog } from '../../../exercises/catalog.ts';
+import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+import { UsageError } from '../../../platform/index.ts';
 import { pageStyle, printText } from '../../terminal.ts';
 import { chooseOwnParts, type OwnPartsOptions, theCluster } from '../own-parts.ts';
 import { wrapOutput } from './wrap-output.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { type CollectedLine, findCollectedLines } from '../../../cluster/index.ts';
-import { makeVisible } from '../../../grader/index.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+import { UsageError } from '../../../platform/index.ts';
+import { makeVisible } from '../../../text/index.ts';
 import { printData, printText } from '../../terminal.ts';
 import { type ClusterOptions, findClusterRoot } from './cluster-here.ts';
 

@@ -1,6 +1,6 @@
 import { type RealApiserver, startRealApiserver } from '../../../cluster/index.ts';
-import { quotePath } from '../../../learner/workspace.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+import { quotePath } from '../../../learner/index.ts';
+import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 import { aimFault, type ClusterOptions, findRoot, requireCluster } from './cluster-here.ts';
 import { isInstalled } from './kubectl-here.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { readSnapshotFile, restoreCluster } from '../../../cluster/index.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 import { confirm } from '../confirm.ts';
 import { type ClusterOptions, findRoot, findThrowaway, requireCluster } from './cluster-here.ts';

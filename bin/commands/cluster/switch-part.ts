@@ -1,4 +1,4 @@
-import { UsageError } from '../../../platform/usage-error.ts';
+import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
 import { aimCommands, type ClusterOptions, requireCluster } from './cluster-here.ts';
 import { listSwitches, type Switch } from './switches.ts';

@@ -1,8 +1,8 @@
 import { examinePods, findCluster, startCluster } from '../../../cluster/index.ts';
-import { readCatalog } from '../../../exercises/catalog.ts';
+import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { clusterPort } from '../../../learner/editor-launch.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+import { clusterPort } from '../../../learner/index.ts';
+import { UsageError } from '../../../platform/index.ts';
 import { tellMachineTrouble } from '../../machine-trouble.ts';
 import { printText } from '../../terminal.ts';
 import { clusterDebuggerText, downFirst } from '../debugger-words.ts';

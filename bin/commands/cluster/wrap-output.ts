@@ -1,8 +1,5 @@
-import { breakOutsideQuotes } from '../../../content/typeset/break-command.ts';
-import { line } from '../../../text/line.ts';
-import { printLines } from '../../../text/print-lines.ts';
-import { widthOf } from '../../../text/width.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+import { breakOutsideQuotes } from '../../../content/index.ts';
+import { line, printLines, widthOf, wrapLine } from '../../../text/index.ts';
 
 /**
  * Breaks each line of a text between its words. A line that begins with blanks is a command, and stays one for a shell.

@@ -1,5 +1,5 @@
 import { connectCluster, readScore, startCluster, throwawayOf } from '../../../cluster/index.ts';
-import { readCatalog } from '../../../exercises/catalog.ts';
+import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import type { ClusterPort } from '../../tui/ports.ts';
 import { chooseOwnParts, theCluster } from '../own-parts.ts';

@@ -1,17 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readGoals } from '../../../cluster/index.ts';
-import { findLesson } from '../../../content/find-lesson.ts';
-import type { Glossary } from '../../../content/glossary.ts';
-import type { Lesson } from '../../../content/lesson.ts';
-import type { Wording } from '../../../content/wording.ts';
-import { type Exercise, publicFiles } from '../../../exercises/catalog.ts';
-import { readGuide } from '../../../exercises/guide.ts';
-import { readHints } from '../../../exercises/hints.ts';
-import { readTextFile } from '../../../exercises/translations.ts';
+import type { Glossary, Lesson, readLesson, Wording } from '../../../content/index.ts';
+import { findLesson, importGlossary, importLessons } from '../../../content/index.ts';
+import {
+  type Exercise,
+  publicFiles,
+  readGuide,
+  readHints,
+  readTextFile,
+} from '../../../exercises/index.ts';
 import { courseRoot, kitTypes, simulationTitle } from '../../../grader/index.ts';
-import type { CourseOutline } from '../../../learner/outline/course-outline.ts';
-import { itemsOf } from '../../../learner/outline/outline.ts';
+import type { CourseOutline } from '../../../learner/index.ts';
+import { itemsOf } from '../../../learner/index.ts';
 import { listKitImports } from '../../kit-types/kit-type.ts';
 import { readKitTypes } from '../../kit-types/read-kit-types.ts';
 import type { ContentPort, ExerciseText } from '../../tui/ports.ts';
@@ -67,7 +68,7 @@ function readExerciseText(exercise: Exercise, wording: Wording | undefined): Exe
 /** The lessons and the glossary. They are YAML in part, and its parser is larger than all of our own screens. */
 class Shelf {
   private readonly read = new Map<string, Lesson>();
-  private readLesson: typeof import('../../../content/lessons.ts').readLesson | undefined;
+  private readLesson: typeof readLesson | undefined;
   glossary: Glossary | undefined;
 
   constructor(private readonly course: CourseOutline) {}
@@ -75,8 +76,8 @@ class Shelf {
   async prepare(): Promise<void> {
     if (this.readLesson) return;
     const [{ readLesson }, { readGlossary }] = await Promise.all([
-      import('../../../content/lessons.ts'),
-      import('../../../content/glossary.ts'),
+      importLessons(),
+      importGlossary(),
     ]);
     this.glossary = readGlossary(courseRoot, this.course.wording?.language);
     this.readLesson = readLesson;

@@ -1,5 +1,5 @@
-import { chooseEditor, type Editor, openInEditor } from '../../../learner/editor.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+import { chooseEditor, type Editor, openInEditor } from '../../../learner/index.ts';
+import { UsageError } from '../../../platform/index.ts';
 import type { EditorPort } from '../../tui/ports.ts';
 
 /** The learner's editor for the screens; looked for when it is first asked about. */

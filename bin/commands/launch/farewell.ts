@@ -1,20 +1,18 @@
 import { constants } from 'node:os';
 import { findCluster } from '../../../cluster/index.ts';
 import type { ResultRecord } from '../../../grader/index.ts';
-import { nextFromPlace, wayText } from '../../../learner/outline/active-path.ts';
-import type { Outline } from '../../../learner/outline/outline.ts';
-import { titleOf } from '../../../learner/outline/outline.ts';
+import type { Outline, Progress } from '../../../learner/index.ts';
 import {
   assignmentLines,
   isReadyToHandIn,
+  lastVerdict as keptVerdict,
+  nextFromPlace,
   scoreRecord,
   scoreText,
-} from '../../../learner/plan/assignment-standing.ts';
-import type { Progress } from '../../../learner/progress/progress-state.ts';
-import { lastVerdict as keptVerdict } from '../../../learner/progress/verdicts.ts';
-import { line } from '../../../text/line.ts';
-import { printLines } from '../../../text/print-lines.ts';
-import { wrapLine } from '../../../text/wrap.ts';
+  titleOf,
+  wayText,
+} from '../../../learner/index.ts';
+import { line, printLines, wrapLine } from '../../../text/index.ts';
 import { findDueEnd } from '../../built/built.ts';
 import { builtWords } from '../../built/wording.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';

@@ -1,5 +1,5 @@
-import { formatCd } from '../../../learner/command-folder.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
+import { formatCd } from '../../../learner/index.ts';
+import { UsageError } from '../../../platform/index.ts';
 import { printPainted } from '../../terminal.ts';
 import type { GoalPort } from '../../tui/ports.ts';
 import type { GoalGame } from './goal-game.ts';

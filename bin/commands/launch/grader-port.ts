@@ -1,6 +1,5 @@
 import { type Grader, openGrader, type ResultRecord } from '../../../grader/index.ts';
-import { traceTest } from '../../../learner/grading/trace-test.ts';
-import { learnerFile } from '../../../learner/workspace.ts';
+import { importWatcher, learnerFile, traceTest } from '../../../learner/index.ts';
 import type { GraderPort, OnEarly } from '../../tui/ports.ts';
 import { typeCheck, withTypeErrors } from '../grade-exercise.ts';
 import type { LearnerDesk } from './learner-desk.ts';
@@ -29,7 +28,7 @@ export function graderPort(desk: LearnerDesk): ClosableGraderPort {
         withTypeErrors: (record: ResultRecord) => withTypes(id, record),
       };
       return startOnceLoaded(
-        import('../../../learner/grading/watch-grading.ts'),
+        importWatcher(),
         ({ watchGrading }) => watchGrading(path, work, { ...listener, typed: listener.graded }),
         listener.failed,
       );

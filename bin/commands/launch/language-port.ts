@@ -1,8 +1,7 @@
-import { listLanguages } from '../../../exercises/translations.ts';
+import { listLanguages } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { courseOutline } from '../../../learner/outline/course-outline.ts';
-import { setLanguage } from '../../../learner/progress/progress-state.ts';
-import { originalLanguage } from '../../../text/language.ts';
+import { courseOutline, setLanguage } from '../../../learner/index.ts';
+import { originalLanguage } from '../../../text/index.ts';
 import { findScriptTrouble } from '../../locale.ts';
 import type { LanguagePort } from '../../tui/ports.ts';
 import type { PreparedContentPort } from './content-port.ts';

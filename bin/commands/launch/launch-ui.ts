@@ -1,8 +1,5 @@
 import { courseRoot } from '../../../grader/index.ts';
-import { restoreEditor } from '../../../learner/npm-editor.ts';
-import { courseOutline } from '../../../learner/outline/course-outline.ts';
-import { nextItem } from '../../../learner/outline/outline.ts';
-import { noProgress } from '../../../learner/progress/progress-state.ts';
+import { courseOutline, nextItem, noProgress, restoreEditor } from '../../../learner/index.ts';
 import { languageHere } from '../../choose-language.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';

@@ -1,16 +1,18 @@
 import { resolve } from 'node:path';
-import type { Exercise } from '../../../exercises/catalog.ts';
+import type { Exercise } from '../../../exercises/index.ts';
 import { courseVersion } from '../../../grader/index.ts';
-import { createWorkspace } from '../../../learner/create-workspace.ts';
-import type { CourseOutline } from '../../../learner/outline/course-outline.ts';
-import { followAssignment } from '../../../learner/plan/follow-assignment.ts';
+import type { CourseOutline } from '../../../learner/index.ts';
 import {
   completeClone,
   courseContents,
+  createWorkspace,
+  defaultWorkspace,
+  followAssignment,
   type LearnerSession,
   sessionWith,
-} from '../../../learner/session.ts';
-import { defaultWorkspace, tryFindWorkspace, type Workspace } from '../../../learner/workspace.ts';
+  tryFindWorkspace,
+  type Workspace,
+} from '../../../learner/index.ts';
 import { findExercise } from '../../find-exercise.ts';
 
 /** What every port of the terminal UI works on: the course, and the learner's session once there is a workspace. */

@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { statePath } from '../../../learner/workspace.ts';
+import { statePath } from '../../../learner/index.ts';
 import type { LogPort } from '../../tui/ports.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import type { Glossary } from '../../../content/glossary.ts';
-import { readTextFile } from '../../../exercises/translations.ts';
-import { itemsOf, type Outline, type OutlineItem } from '../../../learner/outline/outline.ts';
+import type { Glossary } from '../../../content/index.ts';
+import { readTextFile } from '../../../exercises/index.ts';
+import { itemsOf, type Outline, type OutlineItem } from '../../../learner/index.ts';
 import type { SearchText } from '../../tui/ports.ts';
 
 /** All that can be searched: the glossary, then lessons and briefs in the course's order. */

@@ -1,13 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { canUndo, resetExercise, undo } from '../../../learner/backups/backups.ts';
-import { formatCd } from '../../../learner/command-folder.ts';
-import { lineToEdit } from '../../../learner/definition-line.ts';
-import { diffWithStub, diffWithText } from '../../../learner/diff.ts';
-import { isUntouched } from '../../../learner/given-stub.ts';
-import { courseContents } from '../../../learner/session.ts';
-import { planUpdate } from '../../../learner/update/update-workspace.ts';
-import { learnerFile } from '../../../learner/workspace.ts';
+import {
+  canUndo,
+  courseContents,
+  diffWithStub,
+  diffWithText,
+  formatCd,
+  isUntouched,
+  learnerFile,
+  lineToEdit,
+  planUpdate,
+  resetExercise,
+  undo,
+} from '../../../learner/index.ts';
 import { builtPage, measureBuilt, savePage } from '../../built/built-page.ts';
 import type { WorkspacePort } from '../../tui/ports.ts';
 import { referenceText } from '../solution.ts';

@@ -1,4 +1,4 @@
-import type { Exercise } from '../../../exercises/catalog.ts';
+import type { Exercise } from '../../../exercises/index.ts';
 import { openGrader } from '../../../grader/index.ts';
 
 /** A file can have changed since it passed, so only a new grading tells. */

@@ -1,5 +1,5 @@
 import type { SceneEvent } from '../../../cluster/index.ts';
-import { makeVisible } from '../../../grader/index.ts';
+import { makeVisible } from '../../../text/index.ts';
 
 /** What a file answers can have any length. */
 const longestText = 400;

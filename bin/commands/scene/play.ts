@@ -7,7 +7,7 @@ import {
   type SceneEvent,
   startCluster,
 } from '../../../cluster/index.ts';
-import { readCatalog } from '../../../exercises/catalog.ts';
+import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { chooseOwnParts, theCluster } from '../own-parts.ts';
 import { findFailing } from './find-failing.ts';

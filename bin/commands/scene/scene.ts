@@ -1,14 +1,12 @@
 import { setTimeout } from 'node:timers/promises';
 import { finaleId, type SceneEvent } from '../../../cluster/index.ts';
-import { makeVisible } from '../../../grader/index.ts';
-import { exerciseProgress } from '../../../learner/progress/progress-state.ts';
-import { type LearnerSession, openSession } from '../../../learner/session.ts';
-import { UsageError } from '../../../platform/usage-error.ts';
-import { type Line, plainText } from '../../../text/line.ts';
-import { printLines } from '../../../text/print-lines.ts';
+import { exerciseProgress, type LearnerSession } from '../../../learner/index.ts';
+import { UsageError } from '../../../platform/index.ts';
+import { type Line, makeVisible, plainText, printLines } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { findExercise } from '../../find-exercise.ts';
 import { commandLines, sceneLines, scenePictureLines } from '../../pictures/scene-lines.ts';
+import { openSession } from '../../session.ts';
 import { pageStyle, printData, printPainted, terminalFacts } from '../../terminal.ts';
 import { playScene } from './play.ts';
 

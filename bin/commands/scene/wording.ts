@@ -1,5 +1,5 @@
 import type { SceneEvent } from '../../../cluster/index.ts';
-import type { Exercise } from '../../../exercises/catalog.ts';
+import type { Exercise } from '../../../exercises/index.ts';
 
 /** The files of a scene are graded. */
 export function checking(exercises: readonly Exercise[]): SceneEvent {

@@ -1,5 +1,5 @@
 import { storyOf } from '../../../cluster/index.ts';
-import type { Exercise } from '../../../exercises/catalog.ts';
+import type { Exercise } from '../../../exercises/index.ts';
 import { courseRoot, type Input, type Moment, openSimulation } from '../../../grader/index.ts';
 
 /** With whose parts the story is played. */

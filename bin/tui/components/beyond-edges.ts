@@ -1,4 +1,4 @@
-import { type Line, span } from '../../../text/line.ts';
+import { type Line, span } from '../../../text/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { clampTop, type Page } from '../text/page.ts';
 

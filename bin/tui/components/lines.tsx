@@ -1,5 +1,5 @@
 import { createContext, useContext, useLayoutEffect } from 'react';
-import type { Line } from '../../../text/line.ts';
+import type { Line } from '../../../text/index.ts';
 import { paintLine } from '../text/paint.ts';
 import { type Theme, themeFor } from '../theme.ts';
 import { PaperContext } from './paper.ts';

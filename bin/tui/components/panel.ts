@@ -1,5 +1,4 @@
-import { cutLine, fillLine } from '../../../text/fill.ts';
-import { type Line, lineWidth, span } from '../../../text/line.ts';
+import { cutLine, fillLine, type Line, lineWidth, span } from '../../../text/index.ts';
 
 export interface PanelFacts {
   readonly title: Line;

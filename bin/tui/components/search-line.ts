@@ -1,4 +1,4 @@
-import { type Line, span } from '../../../text/line.ts';
+import { type Line, span } from '../../../text/index.ts';
 import type { Search } from '../text/search.ts';
 
 /** The search as it is typed, and which of how many matches is shown: lines of a text, or items. */

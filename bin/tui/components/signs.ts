@@ -1,5 +1,5 @@
-import { type Line, type Span, span } from '../../../text/line.ts';
-import type { Meaning } from '../../../text/meaning.ts';
+import type { Meaning } from '../../../text/index.ts';
+import { type Line, type Span, span } from '../../../text/index.ts';
 import type { Standing } from '../session/world.ts';
 
 interface Sign {

@@ -1,4 +1,4 @@
-import { clickable, type Line, lineWidth, span } from '../../../text/line.ts';
+import { clickable, type Line, lineWidth, span } from '../../../text/index.ts';
 import { keyTables } from '../keys.ts';
 import type { ScreenState } from '../screens/screen-state.ts';
 import type { Footer, Key, KeyTable } from './key.ts';

@@ -1,5 +1,5 @@
 import type { Key } from 'ink';
-import { charactersOf } from '../../../text/width.ts';
+import { charactersOf } from '../../../text/index.ts';
 
 const named: readonly [keyof Key, string][] = [
   ['upArrow', 'up'],

@@ -1,5 +1,5 @@
 import { storyId } from '../../../cluster/index.ts';
-import { warmUp } from '../../../content/components.ts';
+import { warmUp } from '../../../content/index.ts';
 import type { ItemName } from '../ports.ts';
 import { openedCluster } from '../screens/cluster/cluster-state.ts';
 import { openedFind } from '../screens/find/find-state.ts';

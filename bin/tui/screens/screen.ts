@@ -1,4 +1,4 @@
-import type { Line } from '../../../text/line.ts';
+import type { Line } from '../../../text/index.ts';
 import type { KeyTable } from '../input/key.ts';
 import type { Goal, ItemName, Place, ShownCluster } from '../ports.ts';
 import type { Action } from '../session/action.ts';

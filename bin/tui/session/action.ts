@@ -1,4 +1,4 @@
-import type { Setting } from '../../../content/typeset/setting.ts';
+import type { Setting } from '../../../content/index.ts';
 import type { Figures } from '../../built/built.ts';
 import type {
   ClusterView,

@@ -1,5 +1,5 @@
 import { finaleId, storyId } from '../../../cluster/index.ts';
-import { itemsOf, titleOf } from '../../../learner/outline/outline.ts';
+import { itemsOf, titleOf } from '../../../learner/index.ts';
 import { createSceneState } from '../screens/scene/scene-state.ts';
 import { words as sceneWords } from '../screens/scene/wording.ts';
 import type { ScreenState } from '../screens/screen-state.ts';

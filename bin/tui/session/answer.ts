@@ -1,3 +1,4 @@
+import { importHighlighter } from '../../../content/index.ts';
 import { builtWords } from '../../built/wording.ts';
 import type { Lesson } from '../ports.ts';
 import { words } from '../screens/exercise/wording.ts';
@@ -161,7 +162,7 @@ async function replayTest(
 
 /** The highlighter is large: it comes when the first text opens. Without it code has no colors. */
 function loadHighlighter({ ports, tell }: Pick<Helpers, 'ports' | 'tell'>): void {
-  import('../../../content/typeset/highlight.ts').then(
+  importHighlighter().then(
     ({ highlight }) => tell({ type: 'highlighter-loaded', highlight }),
     (error: Error) => void troubleText(error, ports.log),
   );

@@ -1,4 +1,4 @@
-import { warmUp } from '../../../content/components.ts';
+import { warmUp } from '../../../content/index.ts';
 import { findEnd, isBuilt } from '../../built/built.ts';
 import type { Outline, OutlineItem, Progress } from '../ports.ts';
 

@@ -1,5 +1,4 @@
-import { isJustFinished } from '../../../learner/outline/active-path.ts';
-import { isNew } from '../../../learner/progress/progress-state.ts';
+import { isJustFinished, isNew } from '../../../learner/index.ts';
 import type { ItemName, Place } from '../ports.ts';
 import { createHomeState, type HomeState } from '../screens/home/home-state.ts';
 import { showSelection } from '../screens/home/home-ways.ts';

@@ -1,4 +1,4 @@
-import { UsageError } from '../../../platform/usage-error.ts';
+import { UsageError } from '../../../platform/index.ts';
 import type { LogPort } from '../ports.ts';
 import type { Action } from './action.ts';
 

@@ -1,25 +1,25 @@
 import { storyId } from '../../../cluster/index.ts';
-import { warmUp } from '../../../content/components.ts';
-import type { Setting } from '../../../content/typeset/setting.ts';
+import type { Setting } from '../../../content/index.ts';
+import { warmUp } from '../../../content/index.ts';
 import { stepsOf } from '../../../grader/index.ts';
-import { durationText, itemAfter, minutesLeft } from '../../../learner/outline/active-path.ts';
+import type { VerdictOf } from '../../../learner/index.ts';
 import {
   clusterItems,
-  isDone,
-  itemsOf,
-  maxPoints,
-  nextItem,
-  wayThrough,
-} from '../../../learner/outline/outline.ts';
-import type { VerdictOf } from '../../../learner/plan/assignment-standing.ts';
-import {
+  durationText,
   exerciseProgress,
   hasPassed,
+  isDone,
   isRead,
+  itemAfter,
+  itemsOf,
   lessonProgress,
+  maxPoints,
+  minutesLeft,
+  nextItem,
+  wayThrough,
   workedSteps,
-} from '../../../learner/progress/progress-state.ts';
-import { sum } from '../../../platform/sum.ts';
+} from '../../../learner/index.ts';
+import { sum } from '../../../platform/index.ts';
 import type { KitTypes } from '../../kit-types/kit-type.ts';
 import type {
   ConformanceScore,

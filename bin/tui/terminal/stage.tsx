@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { type Instance, render } from 'ink';
-import { isWindows } from '../../../platform/windows/windows.ts';
+import { isWindows } from '../../../platform/index.ts';
 import { isInBackground, stopJob, waitForForeground } from '../../job-control.ts';
 import { App, type AppSource } from '../app.tsx';
 import type { Paper } from '../components/paper.ts';

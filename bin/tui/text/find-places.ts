@@ -1,6 +1,4 @@
-import { foldWidth } from '../../../text/fold-width.ts';
-import { type Line, plainText } from '../../../text/line.ts';
-import { hasWide } from '../../../text/width.ts';
+import { foldWidth, hasWide, type Line, plainText } from '../../../text/index.ts';
 
 /** Some letters of one row. */
 export interface Stretch {

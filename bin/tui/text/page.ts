@@ -1,4 +1,4 @@
-import type { Line } from '../../../text/line.ts';
+import type { Line } from '../../../text/index.ts';
 import type { Position } from '../ports.ts';
 
 /** A long text with a width: its lines, the line where each block starts, and how many lines are visible. */

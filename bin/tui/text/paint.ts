@@ -1,6 +1,5 @@
-import { asciiText } from '../../../text/ascii.ts';
-import type { Line, Span } from '../../../text/line.ts';
-import type { Meaning } from '../../../text/meaning.ts';
+import type { Line, Meaning, Span } from '../../../text/index.ts';
+import { asciiText } from '../../../text/index.ts';
 import type { Style, Theme } from '../theme.ts';
 
 /** The line as the terminal takes it: letters with escape codes for looks and links. */

@@ -1,4 +1,4 @@
-import type { Line, Span } from '../../../text/line.ts';
+import type { Line, Span } from '../../../text/index.ts';
 import { findPlaces } from './find-places.ts';
 
 /** A search in progress or done. */

@@ -1,4 +1,4 @@
-import { addTo } from '../../../platform/group-by.ts';
+import { addTo } from '../../../platform/index.ts';
 import { CommentedFiles } from '../../adjustments/commented-files.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { type Gradebook, type GradebookRow, hasNothing } from '../../gradebook/gradebook.ts';

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { addTo } from '../../../platform/group-by.ts';
+import { addTo } from '../../../platform/index.ts';
 import type { Platform } from '../../assignment/account.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { labelCanvas } from '../../intake/downloads/canvas.ts';

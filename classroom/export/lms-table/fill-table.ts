@@ -1,4 +1,4 @@
-import { addTo } from '../../../platform/group-by.ts';
+import { addTo } from '../../../platform/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { isAboutColumns, isSum } from '../../assignment/roster-cells.ts';

@@ -1,4 +1,4 @@
-import { addTo } from '../../../platform/group-by.ts';
+import { addTo } from '../../../platform/index.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { readId, readIdentifier } from '../../assignment/roster-cells.ts';
 import type { RosterLearner } from '../../assignment/roster-learner.ts';

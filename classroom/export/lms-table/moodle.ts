@@ -1,4 +1,4 @@
-import { markup } from '../../../text/markup.ts';
+import { markup } from '../../../text/index.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import { nameSome } from '../../pages/name-some.ts';

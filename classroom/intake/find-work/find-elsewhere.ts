@@ -1,4 +1,4 @@
-import type { Exercise } from '../../../exercises/catalog.ts';
+import type { Exercise } from '../../../exercises/index.ts';
 import type { FileElsewhere } from '../collected-files.ts';
 import { type FoundWork, findWork } from './find-work.ts';
 

@@ -1,4 +1,4 @@
-import type { Exercise } from '../../../exercises/catalog.ts';
+import type { Exercise } from '../../../exercises/index.ts';
 import { bareName, fileName } from './bare-name.ts';
 import { exportedNames } from './exported-names.ts';
 import { isUntouched, stubOf } from './stubs.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles } from '../../../exercises/catalog.ts';
-import { isSameIgnoringComments } from '../../../text/code-tokens.ts';
+import { type Exercise, publicFiles } from '../../../exercises/index.ts';
+import { isSameIgnoringComments } from '../../../text/index.ts';
 import { exportedNames } from './exported-names.ts';
 
 /** What learners get of an exercise before they begin. */

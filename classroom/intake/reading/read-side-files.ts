@@ -1,6 +1,6 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { groupBy } from '../../../platform/group-by.ts';
+import { groupBy } from '../../../platform/index.ts';
 import { readSheets, type Sheet } from '../../tables/workbook.ts';
 import { caps } from '../caps.ts';
 import { drafts, isOutput, kindOf } from '../entry.ts';

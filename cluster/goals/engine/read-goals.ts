@@ -1,8 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { AuthorError, checkJson } from '../../../exercises/checked.ts';
-import { parseHints } from '../../../exercises/hints.ts';
+import { AuthorError, checkJson, parseHints } from '../../../exercises/index.ts';
 import { domainsOf, type Exam } from './domains.ts';
 import { type Goal, goalNeeds } from './goal.ts';
 

@@ -1,5 +1,5 @@
 import type { MountedFile } from '#small-cluster';
-import { quoteWord } from '../../../platform/shell-quote.ts';
+import { quoteWord } from '../../../platform/index.ts';
 import { nameVariable } from '../shim/web/agnhost-ports.ts';
 import type { Image } from './image.ts';
 

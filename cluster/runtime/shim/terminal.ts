@@ -1,6 +1,6 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, readlinkSync } from 'node:fs';
-import { quoteWord } from '../../../platform/shell-quote.ts';
+import { quoteWord } from '../../../platform/index.ts';
 import type { ProcessEntry } from './process-table.ts';
 
 /** BSD's `script` refuses a socket as its input, and on macOS a named pipe, too. So `cat` passes the input on. */

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { Exercise } from '../../../exercises/catalog.ts';
+import type { Exercise } from '../../../exercises/index.ts';
 import { Grader } from '../../../grader/hosting.ts';
 import type { LivingCore } from '../living-core.ts';
 import type { TakenFiles } from '../taken-files.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles, secretFiles } from '../../../exercises/catalog.ts';
+import { type Exercise, publicFiles, secretFiles } from '../../../exercises/index.ts';
 import type { Watching } from '../../boundary/protocol.ts';
 import { isFailure } from '../../verdict/rules/judge-tests.ts';
 import { Glossary } from '../../verdict/short-form/glossary.ts';

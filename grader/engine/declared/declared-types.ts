@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type * as ts from 'typescript/unstable/sync';
-import { type Exercise, publicFiles } from '../../../exercises/catalog.ts';
+import { type Exercise, publicFiles } from '../../../exercises/index.ts';
 import type { DeclaredExports } from '../../boundary/declared/declared-type.ts';
 import { readBuilt, writeBuilt } from '../../bundle/built-file.ts';
 import { hashText } from '../../bundle/hash.ts';

@@ -1,4 +1,4 @@
-import { makeVisible } from '../../../text/visible.ts';
+import { makeVisible } from '../../../text/index.ts';
 
 /** Characters of a long line that are kept, and how many of them before the place. */
 const kept = 48;

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles } from '../../../exercises/catalog.ts';
+import { type Exercise, publicFiles } from '../../../exercises/index.ts';
 
 const known = new Map<string, ReadonlySet<string>>();
 

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
-import { secretFiles } from '../../../exercises/catalog.ts';
+import { secretFiles } from '../../../exercises/index.ts';
 import { readBuilt } from '../../bundle/built-file.ts';
 import { bundleSource } from '../../bundle/bundle-source.ts';
 import { hashText } from '../../bundle/hash.ts';

@@ -1,4 +1,4 @@
-import type { ExerciseFacts } from '../../../exercises/exercise-facts.ts';
+import type { ExerciseFacts } from '../../../exercises/index.ts';
 import { groupPassed } from '../group-passed.ts';
 import { earnPoints, type GroupPoints, listGroupPoints } from './group-points.ts';
 import { stepsOf } from './steps.ts';

@@ -1,4 +1,4 @@
-import { resolveGroupKeys } from '../../../exercises/renamed-groups.ts';
+import { resolveGroupKeys } from '../../../exercises/index.ts';
 import { pointsBefore } from './points-before.ts';
 
 /** What one group of tests earned, of what it is worth. */

@@ -1,4 +1,4 @@
-import type { ExerciseFacts } from '../../../exercises/exercise-facts.ts';
+import type { ExerciseFacts } from '../../../exercises/index.ts';
 import { isFailure, type Outcome } from './judge-tests.ts';
 
 /** One step of an exercise, about ten minutes of work. Its groups of tests pass once the step is written. */

@@ -1,12 +1,14 @@
 import type { Node, Pod, ReplicaSet } from 'course/kit';
 import { webDeployment } from '#scene';
 import { countNoun, describeCluster, shortName } from '#simulation';
-import { ClusterClient } from '../../../cluster/client/cluster-client.ts';
-import { loadReferences } from '../../../cluster/client/load-references.ts';
-import { madeUpBeginning } from '../../../cluster/client/simulate-cluster.ts';
-import { SimulatedBackend } from '../../../cluster/client/simulated-backend.ts';
-import { LiveCluster } from '../../../cluster/kubernetes/live/live-cluster.ts';
-import { PaperMachine } from '../../../cluster/kubernetes/node/ordering/paper-machine.ts';
+import {
+  ClusterClient,
+  LiveCluster,
+  loadReferences,
+  madeUpBeginning,
+  PaperMachine,
+  SimulatedBackend,
+} from '../../../cluster/browser.ts';
 import { type Deed, type Moment, mostReplicas, writeFunction } from './moment.ts';
 import {
   listStaying,

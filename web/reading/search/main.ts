@@ -1,8 +1,6 @@
 /// <reference lib="dom" />
-import { type Found, findInTexts } from '../../../bin/tui/screens/find/find-in-texts.ts';
-import { markWords } from '../../../bin/tui/text/search.ts';
-import { originalLanguage } from '../../../text/language.ts';
-import { markup } from '../../../text/markup.ts';
+import { type Found, findInTexts, markWords } from '../../../bin/index.ts';
+import { markup, originalLanguage } from '../../../text/index.ts';
 import { say } from '../../frame/say.ts';
 import { assetUrl, pageUrl } from '../../frame/site-url.ts';
 import { watchProgress } from '../../storage/page-progress.ts';

@@ -1,8 +1,8 @@
-import type { SearchText } from '../../../bin/tui/ports.ts';
-import type { Lesson } from '../../../content/lesson.ts';
-import { readTextFile } from '../../../exercises/translations.ts';
-import { itemsOf } from '../../../learner/outline/outline.ts';
-import { plainText } from '../../../text/line.ts';
+import type { SearchText } from '../../../bin/index.ts';
+import type { Lesson } from '../../../content/index.ts';
+import { readTextFile } from '../../../exercises/index.ts';
+import { itemsOf } from '../../../learner/index.ts';
+import { plainText } from '../../../text/index.ts';
 import { exerciseAddress, glossaryAddress, lessonAddress } from '../../frame/addresses.ts';
 import type { Course } from '../course.ts';
 import { cutLesson, type Part, termAnchor } from '../sections.ts';

@@ -1,4 +1,4 @@
-import { foldForSearch } from '../../../text/fold-width.ts';
+import { foldForSearch } from '../../../text/index.ts';
 
 const most = { lettersBefore: 70, letters: 240 };
 

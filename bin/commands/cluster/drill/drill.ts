@@ -8,10 +8,12 @@ import {
   setUpGoal,
 } from '../../../../cluster/index.ts';
 import { courseRoot, courseVersion } from '../../../../grader/index.ts';
-import { formatCd } from '../../../../learner/command-folder.ts';
-import { openProgress } from '../../../../learner/progress/progress.ts';
-import { markGoalReached } from '../../../../learner/progress/progress-state.ts';
-import { findWorkspace } from '../../../../learner/workspace.ts';
+import {
+  findWorkspace,
+  formatCd,
+  markGoalReached,
+  openProgress,
+} from '../../../../learner/index.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { printPainted } from '../../../terminal.ts';
 import { aimCommands, type ClusterOptions, requireCluster } from '../cluster-here.ts';

@@ -6,7 +6,7 @@ import {
   type GoalNeed,
   isInDomain,
 } from '../../../../cluster/index.ts';
-import { UsageError } from '../../../../platform/usage-error.ts';
+import { UsageError } from '../../../../platform/index.ts';
 import { lacksOf } from '../goal/goal-list.ts';
 import { drawGoals } from './draw-goals.ts';
 import type { Drill, DrillWish } from './drill-state.ts';

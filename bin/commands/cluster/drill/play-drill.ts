@@ -1,5 +1,5 @@
 import type { Goal } from '../../../../cluster/index.ts';
-import { UsageError } from '../../../../platform/usage-error.ts';
+import { UsageError } from '../../../../platform/index.ts';
 import { type Look, type Pace, watchGoal } from '../goal/follow-goal.ts';
 import { hintText } from '../goal/wording.ts';
 import type { Outcome, Round, Turn } from './drill-state.ts';

@@ -1,6 +1,6 @@
 import { type Domain, type Exam, type Goal, isInDomain } from '../../../../cluster/index.ts';
-import { makeVisible } from '../../../../grader/index.ts';
-import type { UsageError } from '../../../../platform/usage-error.ts';
+import type { UsageError } from '../../../../platform/index.ts';
+import { makeVisible } from '../../../../text/index.ts';
 import { countNoun } from '../../../../text/words.ts';
 import { asCode, namespaceText, setPage, solutionOffer } from '../goal/wording.ts';
 import type { Drill, DrillWish, LeftOut, Outcome, Round, Turn } from './drill-state.ts';

@@ -6,7 +6,7 @@ import {
   type Throwaway,
   throwawayOf,
 } from '../../../../cluster/index.ts';
-import { UsageError } from '../../../../platform/usage-error.ts';
+import { UsageError } from '../../../../platform/index.ts';
 import { type ClusterOptions, findRoot, requireCluster } from '../cluster-here.ts';
 
 const pauseMs = 250;

@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
-import { UsageError } from '../../../../platform/usage-error.ts';
+import { UsageError } from '../../../../platform/index.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';
 
 /** Gives what is still missing; undefined when the goal is reached. */

@@ -1,9 +1,7 @@
 import { domains, exams, type Goal, type GoalNeed } from '../../../../cluster/index.ts';
-import { isReached, type Progress } from '../../../../learner/progress/progress-state.ts';
-import { UsageError } from '../../../../platform/usage-error.ts';
-import { cutAtWord } from '../../../../text/fill.ts';
-import { type Line, line } from '../../../../text/line.ts';
-import { type PageStyle, printLines } from '../../../../text/print-lines.ts';
+import { isReached, type Progress } from '../../../../learner/index.ts';
+import { UsageError } from '../../../../platform/index.ts';
+import { cutAtWord, type Line, line, type PageStyle, printLines } from '../../../../text/index.ts';
 import { setPage } from './wording.ts';
 
 /** For whom a list is made. */

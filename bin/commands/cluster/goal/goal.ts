@@ -9,17 +9,19 @@ import {
   throwawayOf,
 } from '../../../../cluster/index.ts';
 import { courseRoot, courseVersion } from '../../../../grader/index.ts';
-import { formatCd } from '../../../../learner/command-folder.ts';
-import { openProgress, type ProgressFile } from '../../../../learner/progress/progress.ts';
 import {
+  findWorkspace,
+  formatCd,
   goalProgress,
   markGoalReached,
   noProgress,
+  openProgress,
+  type ProgressFile,
   revealGoalHint,
-} from '../../../../learner/progress/progress-state.ts';
-import { findWorkspace, tryFindWorkspace } from '../../../../learner/workspace.ts';
-import { UsageError } from '../../../../platform/usage-error.ts';
-import { closestId } from '../../../../text/closest-id.ts';
+  tryFindWorkspace,
+} from '../../../../learner/index.ts';
+import { UsageError } from '../../../../platform/index.ts';
+import { closestId } from '../../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { pageStyle, printPainted } from '../../../terminal.ts';
 import { waitForInterrupt } from '../../grade-watch.ts';

@@ -1,5 +1,5 @@
 import { canIsolatePods, type Goal, type GoalNeed } from '../../../../cluster/index.ts';
-import { UsageError } from '../../../../platform/usage-error.ts';
+import { UsageError } from '../../../../platform/index.ts';
 import { isInstalled } from '../kubectl-here.ts';
 import { adviseInstall, type LessonTool } from '../lesson-tools.ts';
 

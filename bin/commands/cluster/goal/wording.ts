@@ -1,9 +1,6 @@
 import type { Goal } from '../../../../cluster/index.ts';
-import { parseMarkdown } from '../../../../content/typeset/parse.ts';
-import { printedSetting } from '../../../../content/typeset/setting.ts';
-import { typesetAll } from '../../../../content/typeset/typeset.ts';
-import { makeVisible } from '../../../../grader/index.ts';
-import { printLines } from '../../../../text/print-lines.ts';
+import { parseMarkdown, printedSetting, typesetAll } from '../../../../content/index.ts';
+import { makeVisible, printLines } from '../../../../text/index.ts';
 import { pageStyle } from '../../../terminal.ts';
 
 /** What is to be reached, and how. `stays`: the command goes on looking. `cd` takes a terminal to the workspace. */

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { type RunningCluster, throwawayOf } from '../../../../cluster/index.ts';
-import { quoteWord } from '../../../../platform/shell-quote.ts';
+import { quoteWord } from '../../../../platform/index.ts';
 import { isInstalled } from '../kubectl-here.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { quoteWord } from '../../../../platform/shell-quote.ts';
+import { quoteWord } from '../../../../platform/index.ts';
 import { prependPath } from '../environment.ts';
 
 /** How a shell is started. */

@@ -1,6 +1,7 @@
 import { drawCluster, tellCluster } from '../../../../exercises/simulation/index.ts';
-import { fillBlock, fillLine } from '../../../../text/fill.ts';
 import {
+  fillBlock,
+  fillLine,
   indentLines,
   inPane,
   type Line,
@@ -9,8 +10,8 @@ import {
   meaning,
   pickable,
   span,
-} from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+  wrapLine,
+} from '../../../../text/index.ts';
 import { pictureLines } from '../../../pictures/picture-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';

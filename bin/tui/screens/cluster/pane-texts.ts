@@ -1,6 +1,5 @@
-import { breakCommand } from '../../../../content/typeset/break-command.ts';
-import { type Line, span } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import { breakCommand } from '../../../../content/index.ts';
+import { type Line, span, wrapLine } from '../../../../text/index.ts';
 import type { ClusterState, Pane } from './cluster-state.ts';
 import { kindsOf } from './log/read-request.ts';
 import { words } from './wording.ts';

@@ -1,4 +1,4 @@
-import type { Line } from '../../../../text/line.ts';
+import type { Line } from '../../../../text/index.ts';
 import type { FilePlace, Interference } from '../../ports.ts';
 import type { AnsweredRequest } from './log/read-request.ts';
 

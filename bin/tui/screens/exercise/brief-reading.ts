@@ -1,5 +1,5 @@
 import type { JudgedStep } from '../../../../grader/index.ts';
-import { plainText } from '../../../../text/line.ts';
+import { plainText } from '../../../../text/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { World } from '../../session/world.ts';
 import { positionAt } from '../../text/page.ts';

@@ -1,11 +1,8 @@
-import type { Block } from '../../../../content/typeset/block.ts';
-import { withNotice } from '../../../../content/typeset/notice.ts';
-import { parseMarkdown } from '../../../../content/typeset/parse.ts';
-import { typeset } from '../../../../content/typeset/typeset.ts';
+import type { Block } from '../../../../content/index.ts';
+import { parseMarkdown, typeset, withNotice } from '../../../../content/index.ts';
 import { readRules, stepsOf, translateRules } from '../../../../grader/index.ts';
-import { announceMilestone } from '../../../../learner/outline/milestones.ts';
-import { findAssignmentOf } from '../../../../learner/plan/assignment-standing.ts';
-import { type Line, plainText, separatePieces } from '../../../../text/line.ts';
+import { announceMilestone, findAssignmentOf } from '../../../../learner/index.ts';
+import { type Line, plainText, separatePieces } from '../../../../text/index.ts';
 import type { ExerciseItem, ExerciseText, ResultRecord } from '../../ports.ts';
 import { findItem, lookUpExercise, type World } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';

@@ -1,14 +1,16 @@
-import { assignedWay, titleOf } from '../../../../learner/outline/outline.ts';
 import {
+  assignedWay,
+  words as assignmentWords,
   findAssignmentOf,
   isReadyToHandIn,
   scoreRecord,
   scoreText,
-} from '../../../../learner/plan/assignment-standing.ts';
-import { words as assignmentWords } from '../../../../learner/plan/wording.ts';
-import { fillBlock, fillLine } from '../../../../text/fill.ts';
+  titleOf,
+} from '../../../../learner/index.ts';
 import {
   clickable,
+  fillBlock,
+  fillLine,
   indentLines,
   inPane,
   type Line,
@@ -16,8 +18,8 @@ import {
   pickable,
   type Span,
   span,
-} from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+  wrapLine,
+} from '../../../../text/index.ts';
 import { beyondEdges } from '../../components/beyond-edges.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';

@@ -1,4 +1,4 @@
-import { isWindows, toAddressPath } from '../../../../platform/windows/windows.ts';
+import { isWindows, toAddressPath } from '../../../../platform/index.ts';
 
 /** Where a link to a file leads. */
 export function fileAddress(path: string): string {

@@ -1,5 +1,5 @@
 import { stepsOf, stepWaitedFor } from '../../../../grader/index.ts';
-import { findOpenStep } from '../../../../learner/progress/progress-state.ts';
+import { findOpenStep } from '../../../../learner/index.ts';
 import type { FilePlace, StepName, TestResult } from '../../ports.ts';
 import { lookUpExercise, type World } from '../../session/world.ts';
 import type { ExerciseState } from './exercise-state.ts';

@@ -4,7 +4,7 @@ import {
   judgeSteps,
   stepsOf,
 } from '../../../../grader/index.ts';
-import { workedSteps } from '../../../../learner/progress/progress-state.ts';
+import { workedSteps } from '../../../../learner/index.ts';
 import type { ResultRecord } from '../../ports.ts';
 import { lookUpExercise, type World } from '../../session/world.ts';
 

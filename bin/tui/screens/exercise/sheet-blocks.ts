@@ -1,11 +1,15 @@
-import { withNotice } from '../../../../content/typeset/notice.ts';
-import { parseMarkdown } from '../../../../content/typeset/parse.ts';
-import { typesetAll } from '../../../../content/typeset/typeset.ts';
-import type { Wording } from '../../../../content/wording.ts';
-import { clickable, indentLines, type Line, line, span } from '../../../../text/line.ts';
-import type { Meaning } from '../../../../text/meaning.ts';
-import { numberLines } from '../../../../text/number-lines.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import type { Wording } from '../../../../content/index.ts';
+import { parseMarkdown, typesetAll, withNotice } from '../../../../content/index.ts';
+import type { Meaning } from '../../../../text/index.ts';
+import {
+  clickable,
+  indentLines,
+  type Line,
+  line,
+  numberLines,
+  span,
+  wrapLine,
+} from '../../../../text/index.ts';
 import type { DiffLine, ExerciseText } from '../../ports.ts';
 import type { World } from '../../session/world.ts';
 import type { Sheet } from './exercise-state.ts';

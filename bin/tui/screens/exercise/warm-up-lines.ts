@@ -1,5 +1,4 @@
-import { type Line, span } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import { type Line, span, wrapLine } from '../../../../text/index.ts';
 import { pictureLines } from '../../../pictures/picture-lines.ts';
 import type { Pictured } from './exercise-state.ts';
 import { words } from './wording.ts';

@@ -1,5 +1,4 @@
-import { foldForSearch } from '../../../../text/fold-width.ts';
-import { hasWide } from '../../../../text/width.ts';
+import { foldForSearch, hasWide } from '../../../../text/index.ts';
 import type { ItemName, SearchText } from '../../ports.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 

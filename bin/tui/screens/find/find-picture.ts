@@ -1,16 +1,20 @@
-import { cutAtWord, cutLine, fillBlock, fillLine } from '../../../../text/fill.ts';
-import { foldForSearch } from '../../../../text/fold-width.ts';
 import {
+  cutAtWord,
+  cutLine,
+  fillBlock,
+  fillLine,
+  foldForSearch,
+  hasWide,
   indentLines,
   type Line,
   meaning,
   pickable,
   type Span,
   span,
-} from '../../../../text/line.ts';
-import { hasWide, widthOf } from '../../../../text/width.ts';
+  widthOf,
+  wrapLine,
+} from '../../../../text/index.ts';
 import { countNoun } from '../../../../text/words.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import { signOf } from '../../components/signs.ts';
 import { findItem, standingOf, type World } from '../../session/world.ts';

@@ -1,8 +1,13 @@
-import { countWay, durationText } from '../../../../learner/outline/active-path.ts';
-import { centerLine, fillBlock } from '../../../../text/fill.ts';
-import { indentLines, type Line, span } from '../../../../text/line.ts';
+import { countWay, durationText } from '../../../../learner/index.ts';
+import {
+  centerLine,
+  fillBlock,
+  indentLines,
+  type Line,
+  span,
+  wrapLine,
+} from '../../../../text/index.ts';
 import { countNoun } from '../../../../text/words.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys } from '../../input/app-keys.ts';
 import type { World } from '../../session/world.ts';

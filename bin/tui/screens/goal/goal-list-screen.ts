@@ -1,5 +1,13 @@
-import { fillBlock, fillLine, spreadLine } from '../../../../text/fill.ts';
-import { indentLines, type Line, meaning, pickable, span } from '../../../../text/line.ts';
+import {
+  fillBlock,
+  fillLine,
+  indentLines,
+  type Line,
+  meaning,
+  pickable,
+  span,
+  spreadLine,
+} from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { signOf } from '../../components/signs.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';

@@ -1,10 +1,15 @@
-import { parseMarkdown } from '../../../../content/typeset/parse.ts';
-import { typesetAll } from '../../../../content/typeset/typeset.ts';
-import { makeVisible } from '../../../../grader/index.ts';
-import { titleOf } from '../../../../learner/outline/outline.ts';
-import { fillBlock } from '../../../../text/fill.ts';
-import { indentLines, type Line, markCode, meaning, span } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import { parseMarkdown, typesetAll } from '../../../../content/index.ts';
+import { titleOf } from '../../../../learner/index.ts';
+import {
+  fillBlock,
+  indentLines,
+  type Line,
+  makeVisible,
+  markCode,
+  meaning,
+  span,
+  wrapLine,
+} from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { findItem, type World } from '../../session/world.ts';
 import { clampTop, type Page, pageOf, visibleLines } from '../../text/page.ts';

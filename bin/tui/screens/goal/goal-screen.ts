@@ -1,4 +1,4 @@
-import { span } from '../../../../text/line.ts';
+import { span } from '../../../../text/index.ts';
 import { edges } from '../../text/page.ts';
 import type { Screen } from '../screen.ts';
 import { type GoalFacts, goalKeys } from './goal-keys.ts';

@@ -1,4 +1,4 @@
-import { goalProgress, isReached } from '../../../../learner/progress/progress-state.ts';
+import { goalProgress, isReached } from '../../../../learner/index.ts';
 import type { ClusterView, Goal, Progress } from '../../ports.ts';
 import type { Standing, World } from '../../session/world.ts';
 

@@ -1,6 +1,4 @@
-import { fillLine } from '../../../../text/fill.ts';
-import { indentLines, type Line, span } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import { fillLine, indentLines, type Line, span, wrapLine } from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panelBorder } from '../../components/panel.ts';
 import { signs } from '../../components/signs.ts';

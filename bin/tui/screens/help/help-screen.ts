@@ -1,4 +1,4 @@
-import { type Line, span } from '../../../../text/line.ts';
+import { type Line, span } from '../../../../text/index.ts';
 import { beyondEdges } from '../../components/beyond-edges.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel } from '../../components/panel.ts';

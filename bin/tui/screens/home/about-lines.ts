@@ -1,10 +1,14 @@
-import { parseMarkdown } from '../../../../content/typeset/parse.ts';
-import { typesetAll } from '../../../../content/typeset/typeset.ts';
-import { titleOf } from '../../../../learner/outline/outline.ts';
-import { scoreText } from '../../../../learner/plan/assignment-standing.ts';
-import { cutAtWord, cutLine } from '../../../../text/fill.ts';
-import { indentLines, type Line, line, span } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import { parseMarkdown, typesetAll } from '../../../../content/index.ts';
+import { scoreText, titleOf } from '../../../../learner/index.ts';
+import {
+  cutAtWord,
+  cutLine,
+  indentLines,
+  type Line,
+  line,
+  span,
+  wrapLine,
+} from '../../../../text/index.ts';
 import { findEnd } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import type { ExerciseItem, Goal, OutlineItem } from '../../ports.ts';

@@ -1,13 +1,13 @@
-import { listLeft } from '../../../../learner/outline/outline.ts';
 import {
   dueText,
   isReadyToHandIn,
   leftText,
+  listLeft,
   type Scores,
   scoreAssignment,
-} from '../../../../learner/plan/assignment-standing.ts';
-import { words } from '../../../../learner/plan/wording.ts';
-import { type Line, span } from '../../../../text/line.ts';
+  words,
+} from '../../../../learner/index.ts';
+import { type Line, span } from '../../../../text/index.ts';
 import { minutesLeft, type World } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';
 

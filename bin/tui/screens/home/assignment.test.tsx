@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { readAssignment } from '../../../../grader/index.ts';
+import { readAssignment } from '../../../../classroom/index.ts';
 import { itemsOf } from '../../../../learner/outline/outline.ts';
 import { assign } from '../../../../learner/plan/follow-assignment.ts';
 import { fixtureOutline } from '../../fixture/outline.ts';

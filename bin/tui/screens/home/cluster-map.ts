@@ -1,7 +1,6 @@
 import { Canvas } from '#simulation';
-import { fillLine } from '../../../../text/fill.ts';
-import { type Line, pickable, span } from '../../../../text/line.ts';
-import type { Meaning } from '../../../../text/meaning.ts';
+import type { Meaning } from '../../../../text/index.ts';
+import { fillLine, type Line, pickable, span } from '../../../../text/index.ts';
 import { signOf } from '../../components/signs.ts';
 import type {
   ConformanceScore,

@@ -1,9 +1,15 @@
-import { isMilestoneReached } from '../../../../learner/outline/milestones.ts';
-import { minutesOf } from '../../../../learner/outline/outline.ts';
-import { scoreText } from '../../../../learner/plan/assignment-standing.ts';
-import { cutLine, fillLine, spreadLine } from '../../../../text/fill.ts';
-import { foldForSearch } from '../../../../text/fold-width.ts';
-import { type Line, lineWidth, meaning, pickable, span } from '../../../../text/line.ts';
+import { isMilestoneReached, minutesOf, scoreText } from '../../../../learner/index.ts';
+import {
+  cutLine,
+  fillLine,
+  foldForSearch,
+  type Line,
+  lineWidth,
+  meaning,
+  pickable,
+  span,
+  spreadLine,
+} from '../../../../text/index.ts';
 import { heartSign, signOf, standingLabel } from '../../components/signs.ts';
 import { componentOf, standingText, type World } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';

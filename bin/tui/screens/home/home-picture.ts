@@ -1,9 +1,21 @@
-import { countWay, isOnShortWay, minutesLeft } from '../../../../learner/outline/active-path.ts';
-import { listMilestones, nextMilestone } from '../../../../learner/outline/milestones.ts';
-import { isDone } from '../../../../learner/outline/outline.ts';
-import { isReadyToHandIn, scoreText } from '../../../../learner/plan/assignment-standing.ts';
-import { centerLine, fillBlock } from '../../../../text/fill.ts';
-import { indentLines, type Line, lineWidth, span } from '../../../../text/line.ts';
+import {
+  countWay,
+  isDone,
+  isOnShortWay,
+  isReadyToHandIn,
+  listMilestones,
+  minutesLeft,
+  nextMilestone,
+  scoreText,
+} from '../../../../learner/index.ts';
+import {
+  centerLine,
+  fillBlock,
+  indentLines,
+  type Line,
+  lineWidth,
+  span,
+} from '../../../../text/index.ts';
 import { isWide } from '../../components/layout.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';

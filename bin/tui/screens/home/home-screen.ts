@@ -1,4 +1,4 @@
-import { hasOwnWay } from '../../../../learner/outline/active-path.ts';
+import { hasOwnWay } from '../../../../learner/index.ts';
 import { findEnd } from '../../../built/built.ts';
 import { searchTable } from '../../input/search-keys.ts';
 import { nextItem, type World } from '../../session/world.ts';

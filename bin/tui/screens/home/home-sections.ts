@@ -1,8 +1,12 @@
-import { makeVisible } from '../../../../grader/index.ts';
-import { showsAll } from '../../../../learner/outline/active-path.ts';
-import { listMilestones, type Milestone } from '../../../../learner/outline/milestones.ts';
-import { shortWay, titleOf } from '../../../../learner/outline/outline.ts';
-import { words } from '../../../../learner/plan/wording.ts';
+import {
+  listMilestones,
+  type Milestone,
+  shortWay,
+  showsAll,
+  titleOf,
+  words,
+} from '../../../../learner/index.ts';
+import { makeVisible } from '../../../../text/index.ts';
 import type { Goal, OutlineItem } from '../../ports.ts';
 import { type Standing, standingOf, type World } from '../../session/world.ts';
 import { rememberLast } from '../../text/remember-last.ts';

@@ -1,4 +1,4 @@
-import { foldForSearch } from '../../../../text/fold-width.ts';
+import { foldForSearch } from '../../../../text/index.ts';
 import type { ItemName } from '../../ports.ts';
 import { type Movement, stepsBy } from '../../text/page.ts';
 import type { SearchAction } from '../../text/page-search.ts';

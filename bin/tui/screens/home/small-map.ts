@@ -1,5 +1,5 @@
-import { type Line, pickable, type Span, span } from '../../../../text/line.ts';
-import type { Meaning } from '../../../../text/meaning.ts';
+import type { Meaning } from '../../../../text/index.ts';
+import { type Line, pickable, type Span, span } from '../../../../text/index.ts';
 import { signOf } from '../../components/signs.ts';
 import type { OutlineItem } from '../../ports.ts';
 import { standingOf, type World } from '../../session/world.ts';

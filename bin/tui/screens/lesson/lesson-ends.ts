@@ -1,8 +1,6 @@
-import { moreTitle } from '../../../../content/lesson.ts';
-import type { Block } from '../../../../content/typeset/block.ts';
-import { inlineMarkdown } from '../../../../content/typeset/parse.ts';
-import { phrase } from '../../../../content/wording.ts';
-import { clickable, line, span } from '../../../../text/line.ts';
+import type { Block } from '../../../../content/index.ts';
+import { inlineMarkdown, moreTitle, phrase } from '../../../../content/index.ts';
+import { clickable, line, span } from '../../../../text/index.ts';
 import type { Lesson } from '../../ports.ts';
 import { exercisesOf, type World } from '../../session/world.ts';
 

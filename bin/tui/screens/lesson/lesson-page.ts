@@ -1,10 +1,12 @@
-import { moreTitle, questionsOf } from '../../../../content/lesson.ts';
-import type { Block } from '../../../../content/typeset/block.ts';
-import { lessonBlocks } from '../../../../content/typeset/lesson-blocks.ts';
-import type { Setting } from '../../../../content/typeset/setting.ts';
-import { typeset } from '../../../../content/typeset/typeset.ts';
-import { phrase } from '../../../../content/wording.ts';
-import { type Line, plainText } from '../../../../text/line.ts';
+import type { Block, Setting } from '../../../../content/index.ts';
+import {
+  lessonBlocks,
+  moreTitle,
+  phrase,
+  questionsOf,
+  typeset,
+} from '../../../../content/index.ts';
+import { type Line, plainText } from '../../../../text/index.ts';
 import type { Lesson, LessonBlock, Question } from '../../ports.ts';
 import { lookUpExercise, type World } from '../../session/world.ts';
 import { type Page, pageOf } from '../../text/page.ts';

@@ -1,7 +1,14 @@
-import { titleOf } from '../../../../learner/outline/outline.ts';
-import { scoreText } from '../../../../learner/plan/assignment-standing.ts';
-import { fillBlock, fillLine } from '../../../../text/fill.ts';
-import { clickable, inPane, type Line, lineWidth, pickable, span } from '../../../../text/line.ts';
+import { scoreText, titleOf } from '../../../../learner/index.ts';
+import {
+  clickable,
+  fillBlock,
+  fillLine,
+  inPane,
+  type Line,
+  lineWidth,
+  pickable,
+  span,
+} from '../../../../text/index.ts';
 import { panel, setSideBySide } from '../../components/panel.ts';
 import { searchLine } from '../../components/search-line.ts';
 import {

@@ -1,4 +1,4 @@
-import { questionsOf } from '../../../../content/lesson.ts';
+import { questionsOf } from '../../../../content/index.ts';
 import type { Lesson, LessonProgress, Question } from '../../ports.ts';
 import type { Effect } from '../../session/effect.ts';
 import { clampTop, type Movement, moveTop, type Page, positionAt, topOf } from '../../text/page.ts';

@@ -1,6 +1,12 @@
-import { inlineMarkdown } from '../../../../content/typeset/parse.ts';
-import { indentLines, type Line, pickable, type Span, span } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import { inlineMarkdown } from '../../../../content/index.ts';
+import {
+  indentLines,
+  type Line,
+  pickable,
+  type Span,
+  span,
+  wrapLine,
+} from '../../../../text/index.ts';
 import type { Question } from '../../ports.ts';
 import { answerTo, isExplained, isRight, type QuizState, wasTaken } from './quiz-state.ts';
 

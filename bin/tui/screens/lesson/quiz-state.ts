@@ -1,4 +1,4 @@
-import type { LessonProgress } from '../../../../learner/progress/progress-state.ts';
+import type { LessonProgress } from '../../../../learner/index.ts';
 import type { Question } from '../../ports.ts';
 
 /** What decides whether an answer is right. */

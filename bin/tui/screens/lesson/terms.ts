@@ -1,5 +1,4 @@
-import { indentLines, type Line, span } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import { indentLines, type Line, span, wrapLine } from '../../../../text/index.ts';
 import type { World } from '../../session/world.ts';
 import { type Page, topOf, visibleLines } from '../../text/page.ts';
 import type { LessonState } from './lesson-state.ts';

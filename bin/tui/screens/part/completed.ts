@@ -1,5 +1,5 @@
 import { finaleId } from '../../../../cluster/index.ts';
-import { type Line, span } from '../../../../text/line.ts';
+import { type Line, span } from '../../../../text/index.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { World } from '../../session/world.ts';
 import { createSceneState } from '../scene/scene-state.ts';

@@ -1,6 +1,12 @@
-import { spreadLine } from '../../../../text/fill.ts';
-import { indentLines, type Line, line, lineWidth, span } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import {
+  indentLines,
+  type Line,
+  line,
+  lineWidth,
+  span,
+  spreadLine,
+  wrapLine,
+} from '../../../../text/index.ts';
 import type { Built, Figures, FileFigures } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import type { World } from '../../session/world.ts';

@@ -1,10 +1,8 @@
-import { warmUp } from '../../../../content/components.ts';
-import { titleOf } from '../../../../learner/outline/outline.ts';
-import { sum } from '../../../../platform/sum.ts';
-import { cutLine, fillLine } from '../../../../text/fill.ts';
-import { type Line, type Span, span } from '../../../../text/line.ts';
+import { warmUp } from '../../../../content/index.ts';
+import { titleOf } from '../../../../learner/index.ts';
+import { sum } from '../../../../platform/index.ts';
+import { cutLine, fillLine, type Line, type Span, span, wrapLine } from '../../../../text/index.ts';
 import { countNoun } from '../../../../text/words.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
 import { type Figures, findBuilt, findEnd, isBuilt } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import { bodyRows } from '../../components/layout.ts';

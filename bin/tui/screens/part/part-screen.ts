@@ -1,6 +1,5 @@
 import { finaleId } from '../../../../cluster/index.ts';
-import { fillBlock } from '../../../../text/fill.ts';
-import { indentLines, type Line, span } from '../../../../text/line.ts';
+import { fillBlock, indentLines, type Line, span } from '../../../../text/index.ts';
 import { findBuilt, findEnd } from '../../../built/built.ts';
 import { builtWords } from '../../../built/wording.ts';
 import { bodyRows } from '../../components/layout.ts';

@@ -1,4 +1,4 @@
-import { titleOf } from '../../../../learner/outline/outline.ts';
+import { titleOf } from '../../../../learner/index.ts';
 import { findEnd } from '../../../built/built.ts';
 import { nextItem, type World } from '../../session/world.ts';
 

@@ -1,5 +1,4 @@
-import { type Line, line, plainText } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import { type Line, line, plainText, wrapLine } from '../../../../text/index.ts';
 import { commandLines, sceneLines, scenePictureLines } from '../../../pictures/scene-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import type { SceneEvent } from '../../ports.ts';

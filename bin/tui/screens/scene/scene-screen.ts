@@ -1,6 +1,5 @@
 import { finaleId } from '../../../../cluster/index.ts';
-import { fillBlock } from '../../../../text/fill.ts';
-import { indentLines, type Line, line, span } from '../../../../text/line.ts';
+import { fillBlock, indentLines, type Line, line, span } from '../../../../text/index.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { Key } from '../../input/key.ts';

@@ -1,6 +1,5 @@
-import { warmUp } from '../../../../content/components.ts';
-import { indentLines, type Line, line, span } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import { warmUp } from '../../../../content/index.ts';
+import { indentLines, type Line, line, span, wrapLine } from '../../../../text/index.ts';
 import { panel, panelBorder } from '../../components/panel.ts';
 import type { Key } from '../../input/key.ts';
 import type { Outcome } from '../../session/outcome.ts';

@@ -1,7 +1,13 @@
 import { tellCluster } from '../../../../exercises/simulation/index.ts';
-import { fillLine } from '../../../../text/fill.ts';
-import { indentLines, type Line, meaning, pickable, span } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import {
+  fillLine,
+  indentLines,
+  type Line,
+  meaning,
+  pickable,
+  span,
+  wrapLine,
+} from '../../../../text/index.ts';
 import { isAtEnd, momentNow, type SimulationState, selectedChoice } from './simulation-state.ts';
 import { words } from './wording.ts';
 

@@ -1,7 +1,13 @@
 import { drawCluster, markCall } from '../../../../exercises/simulation/index.ts';
-import { cutLine, fillBlock } from '../../../../text/fill.ts';
-import { indentLines, type Line, lineWidth, span } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import {
+  cutLine,
+  fillBlock,
+  indentLines,
+  type Line,
+  lineWidth,
+  span,
+  wrapLine,
+} from '../../../../text/index.ts';
 import { pictureLines } from '../../../pictures/picture-lines.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panel, panelBorder, setSideBySide } from '../../components/panel.ts';

@@ -1,6 +1,4 @@
-import { centerLine, fillBlock } from '../../../../text/fill.ts';
-import { type Line, span } from '../../../../text/line.ts';
-import { wrapLine } from '../../../../text/wrap.ts';
+import { centerLine, fillBlock, type Line, span, wrapLine } from '../../../../text/index.ts';
 import { floor } from '../../components/layout.ts';
 import { quitKey, suspendKey } from '../../input/app-keys.ts';
 import type { World } from '../../session/world.ts';

@@ -1,5 +1,4 @@
-import { fillBlock, fillLine } from '../../../../text/fill.ts';
-import { type Line, meaning, pickable, span } from '../../../../text/line.ts';
+import { fillBlock, fillLine, type Line, meaning, pickable, span } from '../../../../text/index.ts';
 import { type KitType, searchKit } from '../../../kit-types/kit-type.ts';
 import { declarationLines, summaryLines } from '../../../kit-types/type-lines.ts';
 import { beyondEdges } from '../../components/beyond-edges.ts';

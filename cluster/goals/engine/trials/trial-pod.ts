@@ -6,7 +6,7 @@ import {
   type Probe,
   type Stored,
 } from 'course/kit';
-import { quoteWord } from '../../../../platform/shell-quote.ts';
+import { quoteWord } from '../../../../platform/index.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { CannotTry } from './cannot-try.ts';
 import { type Place, runIn } from './inside.ts';

@@ -1,5 +1,4 @@
-import { fillLine } from '../../../../../text/fill.ts';
-import { type Line, span } from '../../../../../text/line.ts';
+import { fillLine, type Line, span } from '../../../../../text/index.ts';
 import type { ClusterHappening, ClusterView } from '../../../ports.ts';
 import { clockTime } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';

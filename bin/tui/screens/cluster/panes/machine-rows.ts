@@ -1,5 +1,4 @@
-import { fillLine } from '../../../../../text/fill.ts';
-import { type Line, type Span, span } from '../../../../../text/line.ts';
+import { fillLine, type Line, type Span, span } from '../../../../../text/index.ts';
 import type { ClusterView, MemberView, NodeView } from '../../../ports.ts';
 import type { Row } from '../row.ts';
 import { cutNote, joinNote, startNote, stopNote } from './machine-notes.ts';

@@ -1,5 +1,4 @@
-import { fillLine } from '../../../../../text/fill.ts';
-import { span } from '../../../../../text/line.ts';
+import { fillLine, span } from '../../../../../text/index.ts';
 import type { ClusterView, ObjectView } from '../../../ports.ts';
 import { sinceText } from '../clock-time.ts';
 import type { ClusterState } from '../cluster-state.ts';

@@ -1,5 +1,4 @@
-import { fillLine } from '../../../../../text/fill.ts';
-import { type Line, type Span, span } from '../../../../../text/line.ts';
+import { fillLine, type Line, type Span, span } from '../../../../../text/index.ts';
 import { listNames } from '../../../../../text/words.ts';
 import type { ClusterView, ComponentView } from '../../../ports.ts';
 import { clockTime } from '../clock-time.ts';

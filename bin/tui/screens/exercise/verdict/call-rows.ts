@@ -1,5 +1,5 @@
 import { chooseCalls, countCalls, type ToldCall } from '../../../../../grader/index.ts';
-import { type Line, span } from '../../../../../text/line.ts';
+import { type Line, span } from '../../../../../text/index.ts';
 import type { TestResult } from '../../../ports.ts';
 import { words } from '../wording.ts';
 import { wrapValueText } from './label-lines.ts';

@@ -1,6 +1,6 @@
 import { diffArrays } from 'diff';
-import type { Line, Span } from '../../../../../text/line.ts';
-import { span } from '../../../../../text/line.ts';
+import type { Line, Span } from '../../../../../text/index.ts';
+import { span } from '../../../../../text/index.ts';
 
 /** A line of two values laid over each other: in both, in one of them, or how many that are in both were left out. */
 export interface ComparedLine {

@@ -1,6 +1,12 @@
 import { type FailureParts, numberCode, tellCallers } from '../../../../../grader/index.ts';
-import { indentLines, type Line, markCode, meaning, type Span } from '../../../../../text/line.ts';
-import { wrapLine } from '../../../../../text/wrap.ts';
+import {
+  indentLines,
+  type Line,
+  markCode,
+  meaning,
+  type Span,
+  wrapLine,
+} from '../../../../../text/index.ts';
 import type { FilePlace, TestResult } from '../../../ports.ts';
 import { fileAddress } from '../file-address.ts';
 import { words } from '../wording.ts';

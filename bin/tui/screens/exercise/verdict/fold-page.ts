@@ -1,5 +1,5 @@
 import { isFailure, stepWaitedFor } from '../../../../../grader/index.ts';
-import { type Line, type Span, span } from '../../../../../text/line.ts';
+import { type Line, type Span, span } from '../../../../../text/index.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { clampTop, type Movement, stepsBy } from '../../../text/page.ts';
 

@@ -7,7 +7,7 @@ import {
   rulesOfGroup,
   type TestsState,
 } from '../../../../../grader/index.ts';
-import { widthOf } from '../../../../../text/width.ts';
+import { widthOf } from '../../../../../text/index.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { playsEarly } from '../../scene/watch-key.ts';
 import { words as sceneWords } from '../../scene/wording.ts';

@@ -1,6 +1,5 @@
 import { isFailure, splitFailure, stepWaitedFor } from '../../../../../grader/index.ts';
-import { indentLines, type Line, span } from '../../../../../text/line.ts';
-import { wrapLine } from '../../../../../text/wrap.ts';
+import { indentLines, type Line, span, wrapLine } from '../../../../../text/index.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
 import { words } from '../wording.ts';
 import { failureLines, wholeValueLines } from './failure-lines.ts';

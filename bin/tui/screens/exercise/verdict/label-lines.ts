@@ -1,15 +1,15 @@
 import { breakValue } from '../../../../../grader/index.ts';
-import { cutAtWord } from '../../../../../text/fill.ts';
+import type { Meaning } from '../../../../../text/index.ts';
 import {
+  cutAtWord,
   indentLines,
   type Line,
   line,
   plainText,
   type Span,
   span,
-} from '../../../../../text/line.ts';
-import type { Meaning } from '../../../../../text/meaning.ts';
-import { wrapLine } from '../../../../../text/wrap.ts';
+  wrapLine,
+} from '../../../../../text/index.ts';
 
 /** Columns of the labels beside a remark's texts. */
 export const labelWidth = 10;

@@ -1,5 +1,5 @@
 import { type JudgedStep, judgeTests, stepInFront } from '../../../../../grader/index.ts';
-import type { Meaning } from '../../../../../text/meaning.ts';
+import type { Meaning } from '../../../../../text/index.ts';
 import type { ResultRecord } from '../../../ports.ts';
 
 /** The sign of a record, which its color only repeats. While steps work and none broke, the exercise is partly done. */

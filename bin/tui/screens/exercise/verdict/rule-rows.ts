@@ -1,6 +1,5 @@
 import { type FailureParts, nameRules, type Rule } from '../../../../../grader/index.ts';
-import { type Line, line, markCode } from '../../../../../text/line.ts';
-import { wrapLine } from '../../../../../text/wrap.ts';
+import { type Line, line, markCode, wrapLine } from '../../../../../text/index.ts';
 import { words } from '../wording.ts';
 import { cutRows, labelLines } from './label-lines.ts';
 

@@ -1,6 +1,5 @@
 import { likelyTypeError, tellTypeError } from '../../../../../grader/index.ts';
-import { type Line, line } from '../../../../../text/line.ts';
-import { wrapLine } from '../../../../../text/wrap.ts';
+import { type Line, line, wrapLine } from '../../../../../text/index.ts';
 import type { ResultRecord } from '../../../ports.ts';
 import { words } from '../wording.ts';
 import type { Folds } from './fold-page.ts';

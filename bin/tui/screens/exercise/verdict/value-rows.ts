@@ -1,6 +1,5 @@
 import { isReceivedTold, joinAlike, namePlace } from '../../../../../grader/index.ts';
-import { type Line, plainText, span } from '../../../../../text/line.ts';
-import { wrapLine } from '../../../../../text/wrap.ts';
+import { type Line, plainText, span, wrapLine } from '../../../../../text/index.ts';
 import type { Difference, TestResult } from '../../../ports.ts';
 import { words } from '../wording.ts';
 import { compareLines, compareSpans } from './difference.ts';

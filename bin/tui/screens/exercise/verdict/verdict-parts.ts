@@ -6,8 +6,14 @@ import {
   numberCode,
   stepInFront,
 } from '../../../../../grader/index.ts';
-import { clickable, indentLines, type Line, line, span } from '../../../../../text/line.ts';
-import { wrapLine } from '../../../../../text/wrap.ts';
+import {
+  clickable,
+  indentLines,
+  type Line,
+  line,
+  span,
+  wrapLine,
+} from '../../../../../text/index.ts';
 import type { ResultRecord } from '../../../ports.ts';
 import { invitationLines } from '../../scene/watch-key.ts';
 import { words as sceneWords } from '../../scene/wording.ts';

@@ -1,0 +1,46 @@
+// The parts of the terminal UI that the site reuses.
+
+export { contentPort } from './commands/launch/content-port.ts';
+export { graderPort } from './commands/launch/grader-port.ts';
+export { LearnerDesk } from './commands/launch/learner-desk.ts';
+export { progressPort } from './commands/launch/progress-port.ts';
+export { simulatorPort } from './commands/launch/simulator-port.ts';
+export { workspacePort } from './commands/launch/workspace-port.ts';
+export { findFailing } from './commands/scene/find-failing.ts';
+export { makeHarmless } from './commands/scene/make-harmless.ts';
+export { checking } from './commands/scene/wording.ts';
+export { type AppState, frontScreen } from './tui/app-state.ts';
+export { floor } from './tui/components/layout.ts';
+export { notchLines } from './tui/input/gesture.ts';
+export { openCourse } from './tui/launch.tsx';
+export { describeVerdict, findNext, listSpokenLines } from './tui/outside-view.ts';
+export type {
+  ContentPort,
+  GraderPort,
+  PicturePort,
+  PlaceInFile,
+  Ports,
+  ProgressPort,
+  ResultRecord,
+  SearchText,
+  ShownCluster,
+  SimulatorPort,
+  WorkspacePort,
+} from './tui/ports.ts';
+export { type Found, findInTexts } from './tui/screens/find/find-in-texts.ts';
+export { lookUps, moreHeading } from './tui/screens/lesson/lesson-ends.ts';
+export {
+  type AnswerKey,
+  isExplained,
+  isRight,
+  type QuizState,
+  resumeQuiz,
+  rightAnswers,
+  wasTaken,
+} from './tui/screens/lesson/quiz-state.ts';
+export { type Destination, findDestination, listDestinations } from './tui/session/addresses.ts';
+export { Session } from './tui/session/session.ts';
+export type { World } from './tui/session/world.ts';
+export { SpokenWriter } from './tui/terminal/spoken-writer.ts';
+export { rememberLast } from './tui/text/remember-last.ts';
+export { markWords } from './tui/text/search.ts';

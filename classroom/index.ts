@@ -1,0 +1,24 @@
+// The classroom's public API.
+
+export type { Assignment } from './assignment/assignment.ts';
+export { readAssignmentFile } from './assignment/assignment-file.ts';
+export { ClassInputError } from './assignment/class-input-error.ts';
+export type { RosterLearner } from './assignment/roster-learner.ts';
+export { tellMoment } from './assignment/tell-moment.ts';
+export type { CourseClass } from './class.ts';
+export type { Findings } from './discovery/findings.ts';
+export type { Preview } from './discovery/preview.ts';
+export { archiveFormats, type ExportFormat, exportFormats } from './export/formats.ts';
+export type { GradeChange } from './gradebook/changes.ts';
+export type { Gradebook } from './gradebook/gradebook.ts';
+export type { Penalties, Penalty } from './gradebook/penalties.ts';
+export { roundPoints, scalePoints } from './gradebook/points.ts';
+export { handInNote, longestSignature, writeSignature } from './intake/signature.ts';
+export * from './lazy.ts';
+export { readGivenBytes } from './setup/files.ts';
+export type { Run, RunRequest } from './setup/run.ts';
+export type { ClassProgress } from './store/job-queue.ts';
+export type { ClassStatus } from './store/postgres/class-status.ts';
+export { decodeFile, isXlsx } from './tables/encoding.ts';
+export type { TermRequest } from './term/course-term.ts';
+export { termFormats } from './term/formats.ts';

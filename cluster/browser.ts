@@ -1,0 +1,14 @@
+// The entry point for running a simulated cluster in a browser.
+
+export { ClusterClient } from './client/cluster-client.ts';
+export { loadReferences } from './client/load-references.ts';
+export { madeUpBeginning } from './client/simulate-cluster.ts';
+export { SimulatedBackend } from './client/simulated-backend.ts';
+export type { Input, Output } from './kubernetes/live/exchange.ts';
+export type { Beginning } from './kubernetes/live/live-cluster.ts';
+export { LiveCluster } from './kubernetes/live/live-cluster.ts';
+export type { Stage } from './kubernetes/live/stage.ts';
+export { PaperMachine } from './kubernetes/node/ordering/paper-machine.ts';
+export { findLoopBodies } from './scenes/loop-bodies.ts';
+export { playPassed, playUnfinished } from './scenes/rehearse-scene.ts';
+export { type CoreCast, stageFile } from './supervisor/core-cast.ts';

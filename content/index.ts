@@ -1,0 +1,51 @@
+// The public API for reading and typesetting lessons.
+
+export { componentPlace, components, warmUp } from './components.ts';
+export { findEarlyTerms, type WayText } from './early-terms.ts';
+export { findLesson } from './find-lesson.ts';
+export { type Glossary, type GlossaryEntry, readGlossary } from './glossary.ts';
+export {
+  importGlossary,
+  importHighlighter,
+  importLessonHeads,
+  importLessons,
+  importWording,
+} from './lazy.ts';
+export {
+  type Choice,
+  type Lesson,
+  type LessonBlock,
+  type LessonHead,
+  moreTitle,
+  type Question,
+  questionsOf,
+  type TryStep,
+} from './lesson.ts';
+export { readLessonHeads } from './lesson-heads.ts';
+export { findWrongSize } from './lesson-size.ts';
+export { readLesson, readLessons } from './lessons.ts';
+export { lex } from './markdown/markdown.ts';
+export { lessonText } from './print/lesson-text.ts';
+export {
+  answerText,
+  letterOf,
+  questionText,
+  quizAnswersText,
+  quizText,
+} from './print/quiz-text.ts';
+export { findGuessable } from './quiz-length.ts';
+export { readIndexedHeads } from './read-indexed-heads.ts';
+export { readWording } from './read-wording.ts';
+export { checkTranslations } from './translations/check-translations.ts';
+export type { Block } from './typeset/block.ts';
+export { type Item, toneWords } from './typeset/block.ts';
+export { breakCommand, breakOutsideQuotes } from './typeset/break-command.ts';
+export { highlight } from './typeset/highlight.ts';
+export { lessonBlocks } from './typeset/lesson-blocks.ts';
+export { withNotice } from './typeset/notice.ts';
+export { inlineMarkdown, parseMarkdown } from './typeset/parse.ts';
+export { printedSetting, type Setting } from './typeset/setting.ts';
+export { typeset, typesetAll } from './typeset/typeset.ts';
+export { showLate } from './typeset/typeset-try.ts';
+export { phrase, type Wording } from './wording.ts';
+export { readYaml } from './yaml.ts';

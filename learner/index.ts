@@ -1,0 +1,136 @@
+// The public API for a learner's workspace, progress and place in the course.
+
+export { canUndo, redo, resetExercise, undo } from './backups/backups.ts';
+export { formatCd, leadsToCourse } from './command-folder.ts';
+export { createWorkspace } from './create-workspace.ts';
+export { lineToEdit } from './definition-line.ts';
+export { type DiffLine, diffWithStub, diffWithText, unifiedText } from './diff.ts';
+export { createFile } from './disk/create-file.ts';
+export { onDisk, unlessMissing } from './disk/disk-trouble.ts';
+export { commandForRights, findUnwritable, isInOwnFolder } from './disk/rights.ts';
+export { chooseEditor, type Editor, openInEditor } from './editor.ts';
+export { clusterPort, exercisePort } from './editor-launch.ts';
+export { isUntouched } from './given-stub.ts';
+export { chooseFailing, chooseTest } from './grading/choose-test.ts';
+export { keepGrading } from './grading/keep-grading.ts';
+export { stampOf } from './grading/stamp.ts';
+export { type Trace, traceTest } from './grading/trace-test.ts';
+export { watchFile } from './grading/watch-file.ts';
+export { watchGrading } from './grading/watch-grading.ts';
+export { findImports } from './hand-in/find-imports.ts';
+export { describeHandIn, type HandInPart } from './hand-in/hand-in-text.ts';
+export { makeZip } from './hand-in/make-zip.ts';
+export { findSignature } from './hand-in/signature.ts';
+export { importWatcher } from './lazy.ts';
+export { restoreEditor } from './npm-editor.ts';
+export {
+  countWay,
+  durationText,
+  hasOwnWay,
+  isJustFinished,
+  isOnShortWay,
+  itemAfter,
+  minutesLeft,
+  nextFromPlace,
+  showsAll,
+  wayText,
+} from './outline/active-path.ts';
+export { listWayTexts } from './outline/core-path-texts.ts';
+export { type CourseOutline, courseOutline } from './outline/course-outline.ts';
+export {
+  announceMilestone,
+  isMilestoneReached,
+  listMilestones,
+  type Milestone,
+  nextMilestone,
+} from './outline/milestones.ts';
+export {
+  assignedWay,
+  buildOutline,
+  clusterItems,
+  type ExerciseItem,
+  isDone,
+  itemsOf,
+  listLeft,
+  maxPoints,
+  minutesOf,
+  nextItem,
+  type Outline,
+  type OutlineComponent,
+  type OutlineItem,
+  shortWay,
+  strayExercises,
+  straySimulations,
+  titleOf,
+  wayThrough,
+} from './outline/outline.ts';
+export {
+  assignmentLines,
+  dueText,
+  findAssignmentOf,
+  isReadyToHandIn,
+  leftText,
+  type Scores,
+  scoreAssignment,
+  scoreRecord,
+  scoreText,
+  type VerdictOf,
+} from './plan/assignment-standing.ts';
+export { listDueDays } from './plan/due-days.ts';
+export { followAssignment, usualAssignment } from './plan/follow-assignment.ts';
+export { readPlan, type Week } from './plan/plan.ts';
+export { planText } from './plan/plan-text.ts';
+export { formatAssignment } from './plan/week-assignment.ts';
+export { words } from './plan/wording.ts';
+export { openProgress, type ProgressFile, peekProgress } from './progress/progress.ts';
+export { parseProgress } from './progress/progress-format.ts';
+export {
+  answerQuestion,
+  exerciseProgress,
+  findOpenStep,
+  goalProgress,
+  hasPassed,
+  isNew,
+  isReached,
+  isRead,
+  type LessonProgress,
+  lessonProgress,
+  markEndSeen,
+  markGoalReached,
+  markLessonRead,
+  markSolutionSeen,
+  noProgress,
+  type Place,
+  type Position,
+  type Progress,
+  revealGoalHint,
+  revealHint,
+  setBriefPosition,
+  setCurrent,
+  setLanguage,
+  setPlace,
+  setPosition,
+  setShowsAll,
+  workedSteps,
+} from './progress/progress-state.ts';
+export { lastVerdict } from './progress/verdicts.ts';
+export {
+  completeClone,
+  courseContents,
+  findCurrentExercise,
+  type LearnerSession,
+  sessionWith,
+} from './session.ts';
+export type { LineRange } from './update/three-way-merge.ts';
+export type { UpdateStep } from './update/update-plan.ts';
+export { type ExerciseUpdate, planUpdate, updateWorkspace } from './update/update-workspace.ts';
+export {
+  checkLearnerFile,
+  defaultWorkspace,
+  findWorkspace,
+  learnerFile,
+  quotePath,
+  statePath,
+  tryFindWorkspace,
+  type Workspace,
+} from './workspace.ts';
