@@ -10,7 +10,7 @@ export interface Executed {
   readonly status: string;
 }
 
-/** The first byte of each message. Settled by apimachinery pkg/util/remotecommand/constants.go. */
+/** The first byte of each message. Upstream: apimachinery pkg/util/remotecommand/constants.go. */
 const channels = { stdout: 1, stderr: 2, status: 3 };
 
 /** Runs a command in a container, as `kubectl exec` does. The path has the command. */

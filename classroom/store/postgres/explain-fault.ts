@@ -7,7 +7,7 @@ interface DatabaseFault extends Error {
 }
 
 /**
- * Settled by the PostgreSQL manual, Appendix A: class 08, 57P01 to 57P03 for a server that ends or starts, 25P03 for a computer that
+ * Upstream: the PostgreSQL manual, Appendix A: class 08, 57P01 to 57P03 for a server that ends or starts, 25P03 for a computer that
  * slept in the middle of a transaction, and 53300 for a server that has no free connection: others leave theirs soon. While a
  * container restarts, its name is unknown.
  */

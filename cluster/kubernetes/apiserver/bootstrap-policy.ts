@@ -102,7 +102,7 @@ const tellEvents = allow(['create', 'patch', 'update'], '', 'events');
 /**
  * The roles with which a cluster begins. Two things are simpler here: nodes are let in by a role and not by an authorizer of
  * their own, and kube-proxy shares the identity of its node.
- * Settled by: kubernetes v1.32, plugin/pkg/auth/authorizer/rbac/bootstrappolicy.
+ * Upstream: kubernetes v1.32, plugin/pkg/auth/authorizer/rbac/bootstrappolicy.
  */
 export function bootstrapRoles(components: readonly ComponentFacts[]): ClusterRole[] {
   const rules = new Map(Object.entries(peoplesRoles));

@@ -6,7 +6,7 @@ import { createMissing } from './new-cluster.ts';
 const label = 'kube-aggregator.kubernetes.io/automanaged';
 
 /**
- * Writes an APIService for each version of an API group that the apiserver serves. Settled by kube-aggregator
+ * Writes an APIService for each version of an API group that the apiserver serves. Upstream: kube-aggregator
  * pkg/controllers/autoregister/autoregister_controller.go.
  */
 export class LocalServices {

@@ -29,7 +29,7 @@ export function fillNewCluster(
 
 /**
  * A role from an earlier version gets the rules that it lacks; what people have added stays.
- * Settled by kubernetes pkg/registry/rbac/reconciliation/reconcile_role.go.
+ * Upstream: kubernetes pkg/registry/rbac/reconciliation/reconcile_role.go.
  */
 function completeRole(client: Client, role: ClusterRole): void {
   if (createMissing(client, 'clusterroles', role)) return;

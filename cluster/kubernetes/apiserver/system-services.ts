@@ -8,7 +8,7 @@ const pauseMs = 10_000;
 
 /**
  * Keeps the Services that every cluster has, also after `kubectl delete all --all`. They have no Pods here: at their addresses, the
- * apiserver and the name server themselves answer. Settled by kubernetes pkg/controlplane/controller/kubernetesservice.
+ * apiserver and the name server themselves answer. Upstream: kubernetes pkg/controlplane/controller/kubernetesservice.
  */
 export class SystemServices {
   readonly #client: Client;

@@ -13,7 +13,7 @@ const tokenSeconds = 100 * 365 * 24 * 3600;
 
 /**
  * Writes tokens into the Secrets that people make for a ServiceAccount, and removes those whose account does not exist.
- * Settled by kubernetes pkg/controller/serviceaccount/tokens_controller.go.
+ * Upstream: kubernetes pkg/controller/serviceaccount/tokens_controller.go.
  */
 export class TokenSecrets {
   readonly #caches: Caches;

@@ -5,7 +5,7 @@ const intervalMs = 5 * 60_000;
 const key = 'compact_rev_key';
 
 /**
- * The part of an apiserver that compacts etcd: every five minutes, up to the revision of five minutes ago. Settled by
+ * The part of an apiserver that compacts etcd: every five minutes, up to the revision of five minutes ago. Upstream:
  * Kubernetes, apiserver/pkg/storage/etcd3/compact.go.
  */
 export class Compactor {

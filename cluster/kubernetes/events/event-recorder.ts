@@ -31,7 +31,7 @@ interface KnownEvent {
 
 /**
  * Writes what a component tells people as Event objects. What happens again is counted in the Event that there is.
- * Settled by client-go tools/record/events_cache.go, EventCorrelator, but for the grouping of similar messages.
+ * Upstream: client-go tools/record/events_cache.go, EventCorrelator, but for the grouping of similar messages.
  */
 export class ClusterEvents implements EventRecorder {
   readonly #source: { readonly component: string; readonly host?: string };

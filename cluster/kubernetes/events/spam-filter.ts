@@ -10,7 +10,7 @@ interface Bucket {
 
 /**
  * Lets 25 events about one object through, then one in five minutes: a component that repeats itself must not fill etcd.
- * Settled by client-go tools/record/events_cache.go, EventSourceObjectSpamFilter.
+ * Upstream: client-go tools/record/events_cache.go, EventSourceObjectSpamFilter.
  */
 export class SpamFilter {
   readonly #clock: Clock;

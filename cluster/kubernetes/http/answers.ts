@@ -14,7 +14,7 @@ export function answerObject(
   };
 }
 
-/** Headers that tell the sender what they should know: kubectl prints them. Settled by apimachinery pkg/util/net/http.go. */
+/** Headers that tell the sender what they should know: kubectl prints them. Upstream: apimachinery pkg/util/net/http.go. */
 export function writeWarnings(warnings: readonly string[] = []): Record<string, string> {
   const values = warnings.map((text) => `299 - ${JSON.stringify(text)}`);
   return values.length > 0 ? { warning: values.join(', ') } : {};
@@ -44,7 +44,7 @@ export function answerError(error: unknown): WebAnswer {
   return answerObject(status, code, headers);
 }
 
-/** Settled by apimachinery pkg/api/errors/errors.go, NewInternalError. */
+/** Upstream: apimachinery pkg/api/errors/errors.go, NewInternalError. */
 function wrapFault(error: unknown): ApiError {
   const text = error instanceof Error ? error.message : String(error);
   const details = { causes: [{ message: text }] };

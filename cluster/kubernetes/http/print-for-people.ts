@@ -8,7 +8,7 @@ export function printForPeople(request: WebRequest, answer: WebAnswer): WebAnswe
   return { ...answer, body: `${JSON.stringify(JSON.parse(body), beginWithType, 2)}\n` };
 }
 
-/** Settled by apiserver pkg/endpoints/handlers/negotiation/negotiate.go, isPrettyPrint. */
+/** Upstream: apiserver pkg/endpoints/handlers/negotiation/negotiate.go, isPrettyPrint. */
 function isRead({ url, headers }: WebRequest): boolean {
   const [, asked] = /[?&]pretty=(\w+)/.exec(url) ?? [];
   if (asked) return /^(1|t|true)$/i.test(asked);

@@ -11,7 +11,7 @@ export interface ReadBody {
   readonly repeated: readonly string[];
 }
 
-/** Settled by apiserver pkg/endpoints/handlers/patch.go. Throws ApiError 400 for broken YAML. */
+/** Upstream: apiserver pkg/endpoints/handlers/patch.go. Throws ApiError 400 for broken YAML. */
 export function readBody({ request, door }: ApiCall): ReadBody {
   const [contentType = ''] = request.headers['content-type'] ?? [];
   const { body } = request;

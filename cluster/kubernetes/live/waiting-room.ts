@@ -6,7 +6,7 @@ import type { ApiFront } from '../http/api-front.ts';
 import type { WebAnswer } from '../http/web-request.ts';
 import type { Answer, Request, WebCall } from './exchange.ts';
 
-/** These take no seat. Settled by kubernetes pkg/controlplane/apiserver/config.go, LongRunningFunc. */
+/** These take no seat. Upstream: kubernetes pkg/controlplane/apiserver/config.go, LongRunningFunc. */
 const longRunning = ['attach', 'exec', 'log', 'portforward', 'proxy'];
 
 /** A request that can run. */
@@ -127,7 +127,7 @@ function describeRenewal(node: string): RequestAttributes {
   return attributesOf(user, { verb: 'update', resource: 'leases', namespace, name: node });
 }
 
-/** Settled by apiserver pkg/server/filters/priority-and-fairness.go, tooManyRequests. */
+/** Upstream: apiserver pkg/server/filters/priority-and-fairness.go, tooManyRequests. */
 function refuse({ placement }: Ticket, retryAfter: string): WebAnswer {
   const { status, headers, body } = answerText('Too many requests, please try again later.\n', 429);
   const more = { 'retry-after': retryAfter, 'x-content-type-options': 'nosniff' };

@@ -22,7 +22,7 @@ const zeros: Readonly<Record<string, unknown>> = {
 
 /**
  * An object with the empty fields that the real server writes (`status: {}`), and without the others (`readyReplicas: 0`). Only
- * clients see this form: the parts of the cluster get objects as they are stored. Settled by the JSON tags of kubernetes api types.go.
+ * clients see this form: the parts of the cluster get objects as they are stored. Upstream: the JSON tags of kubernetes api types.go.
  */
 export function writeEmptyFields<T extends Unstructured>(object: T): T {
   const type = findOwnType(object);

@@ -9,7 +9,7 @@ import { type Meter, requestBuckets } from './meter.ts';
 const storedTypes = builtInResources.filter((each) => each.isStored && !each.otherVersion);
 const builtInNames = new Map(storedTypes.map((type) => [type.resource, nameType(type)]));
 
-/** etcd as the apiserver uses it, with its requests about objects measured. Settled by apiserver v0.32, pkg/storage/etcd3/metrics. */
+/** etcd as the apiserver uses it, with its requests about objects measured. Upstream: apiserver v0.32, pkg/storage/etcd3/metrics. */
 export function measureEtcd(etcd: LeasingStore, meter: Meter): LeasingStore {
   const { registry } = meter;
   const by = ['operation', 'type'] as const;

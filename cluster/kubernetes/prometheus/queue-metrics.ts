@@ -8,7 +8,7 @@ while (buckets.length < 10) buckets.push(buckets.at(-1)! * 10);
 /** Gives the same queue, measured under a name. It takes the place of an earlier queue of that name. */
 export type MeasureQueue = (name: string, queue: WorkQueue) => WorkQueue;
 
-/** Settled by component-base v0.32, metrics/prometheus/workqueue/metrics.go, and client-go util/workqueue. */
+/** Upstream: component-base v0.32, metrics/prometheus/workqueue/metrics.go, and client-go util/workqueue. */
 export function measureQueues(meter: Meter): MeasureQueue {
   const { registry } = meter;
   const queues = new Map<string, WorkQueue>();

@@ -36,7 +36,7 @@ const connections = ['log', 'exec', 'portforward', 'attach', 'proxy'];
 /** The paths without a resource that are counted. */
 const paths = ['/healthz', '/livez', '/readyz'];
 
-/** Counts and times the apiserver's requests. Settled by apiserver v0.32, pkg/endpoints/metrics/metrics.go. */
+/** Counts and times the apiserver's requests. Upstream: apiserver v0.32, pkg/endpoints/metrics/metrics.go. */
 export class RequestMetrics {
   readonly #meter: Meter;
   readonly #total: Metric<keyof Labels | 'code'>;

@@ -10,7 +10,7 @@ export type TimeWebhook = (
   answer: OutsideAnswer,
 ) => void;
 
-/** Counts each answer once. Settled by apiserver v0.32, pkg/admission/metrics/metrics.go. */
+/** Counts each answer once. Upstream: apiserver v0.32, pkg/admission/metrics/metrics.go. */
 export function timeWebhooks({ registry }: Meter): TimeWebhook {
   const duration = registry.histogram(
     'apiserver_admission_webhook_admission_duration_seconds',

@@ -8,7 +8,7 @@ export interface LogLine {
   readonly text: string;
 }
 
-/** Settled by kubernetes pkg/kubelet/kuberuntime/logs/logs.go (parseCRILog): time, stream, `F` or `P`, text. */
+/** Upstream: kubernetes pkg/kubelet/kuberuntime/logs/logs.go (parseCRILog): time, stream, `F` or `P`, text. */
 export function formatLogLine({ at, stream, full, text }: LogLine): string {
   return `${formatLogTime(at)} ${stream} ${full ? 'F' : 'P'} ${text}\n`;
 }

@@ -9,7 +9,7 @@ export interface Resolving {
 
 /**
  * How programs in a Pod look up names, as /etc/resolv.conf. Short names are first looked for in the Pod's own namespace.
- * Settled by kubernetes pkg/kubelet/network/dns/dns.go, GetPodDNS.
+ * Upstream: kubernetes pkg/kubelet/network/dns/dns.go, GetPodDNS.
  */
 export function resolverSettings(
   address: string,

@@ -104,7 +104,7 @@ export class ContainerRun {
     return code;
   }
 
-  /** Settled by kubernetes pkg/kubelet/kuberuntime/kuberuntime_container.go, readLastStringFromContainerLogs. */
+  /** Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_container.go, readLastStringFromContainerLogs. */
   async #lastLines(exitCode: number): Promise<string | undefined> {
     const { terminationMessagePolicy } = this.container;
     if (exitCode === 0 || terminationMessagePolicy !== 'FallbackToLogsOnError') return undefined;

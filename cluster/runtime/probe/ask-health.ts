@@ -6,7 +6,7 @@ const unimplemented = 12;
 
 /**
  * Asks a server over gRPC whether a service is well; '' is the server as a whole. Rejects, in the words of a kubelet, if it is not.
- * Settled by kubernetes pkg/probe/grpc/grpc.go.
+ * Upstream: kubernetes pkg/probe/grpc/grpc.go.
  */
 export async function askHealth(
   service: string,

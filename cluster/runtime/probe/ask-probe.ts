@@ -21,7 +21,7 @@ async function askSocket({ address, dial }: Dialer, timeoutMs: number): Promise<
   connection.destroy();
 }
 
-/** Settled by kubernetes pkg/probe/exec/exec.go: a failure says what the command printed. */
+/** Upstream: kubernetes pkg/probe/exec/exec.go: a failure says what the command printed. */
 async function askCommand(
   { pod, run }: Asked,
   command: string[],

@@ -4,7 +4,7 @@ export const healthPath = '/grpc.health.v1.Health/Check';
 /** Before each message of gRPC stand a 0 (it is not compressed) and its length, in five bytes together. */
 const prefixBytes = 5;
 
-/** The question for a service: field 1 is its name. Settled by grpc-proto grpc/health/v1/health.proto. */
+/** The question for a service: field 1 is its name. Upstream: grpc-proto grpc/health/v1/health.proto. */
 export function writeQuestion(service: string): Buffer {
   const name = Buffer.from(service);
   if (name.length === 0) return addPrefix([]);

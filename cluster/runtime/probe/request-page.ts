@@ -5,7 +5,7 @@ import type { Dialer } from './dialer.ts';
 
 /**
  * Asks for a page. Everything from 200 to 399 is a yes; the body of a no is not shown.
- * Settled by kubernetes pkg/probe/http/http.go. Redirects are not followed.
+ * Upstream: kubernetes pkg/probe/http/http.go. Redirects are not followed.
  */
 export async function requestPage(
   { path = '/', scheme = 'HTTP', host, httpHeaders = [] }: HTTPGetAction,

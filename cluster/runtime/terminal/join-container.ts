@@ -28,7 +28,7 @@ export function joinContainer(run: ContainerRun, running: RunningCommand): Termi
 
 /**
  * The container's input. It ends with that of the person for whom alone it is. Otherwise it stays open for the next, and who has no
- * more to say leaves. Settled by containerd internal/cri/io/container_io.go, Attach.
+ * more to say leaves. Upstream: containerd internal/cri/io/container_io.go, Attach.
  */
 function inputOf({ stdin }: RunningCommand, end: () => void): Writable {
   return new Writable({

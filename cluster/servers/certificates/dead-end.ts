@@ -3,7 +3,7 @@ const nowhere = '127.0.0.1:0/';
 
 /**
  * The text of a kubeconfig that leads nowhere. Without a file, kubectl and Helm would call a default address, where anybody's server
- * can listen. They refuse a server that has a path but no scheme, and quote it, so `why` reaches the person. Settled by client-go,
+ * can listen. They refuse a server that has a path but no scheme, and quote it, so `why` reaches the person. Upstream: client-go,
  * rest/url_utils.go.
  */
 export function writeDeadEnd(why: string): string {

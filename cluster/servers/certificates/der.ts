@@ -1,4 +1,4 @@
-/** A value in DER, the bytes of which certificates are made. Settled by ITU-T X.690. */
+/** A value in DER, the bytes of which certificates are made. Upstream: ITU-T X.690. */
 export function der(tag: number, ...contents: readonly Buffer[]): Buffer {
   const content = Buffer.concat(contents);
   return Buffer.concat([Buffer.from([tag, ...lengthOf(content)]), content]);

@@ -45,7 +45,7 @@ export function issueCertificate(request: CertificateRequest, issuer: Issuer): s
   return signCertificate(content, issuer);
 }
 
-/** Signs a certificate, which then is PEM text. Settled by RFC 5280. */
+/** Signs a certificate, which then is PEM text. Upstream: RFC 5280. */
 export function signCertificate(given: CertificateContent, issuer: Issuer): string {
   const { subject, publicKey, extensions, notBefore, notAfter } = given;
   const algorithm = sequence(identifier('1.2.840.10045.4.3.2')); // ECDSA with SHA-256

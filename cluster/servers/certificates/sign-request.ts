@@ -17,7 +17,7 @@ const backdate = 5 * minute;
 /**
  * The certificate for which somebody asks, as PEM text; undefined if the signer is none of the cluster's. Throws Error with
  * the reason why the signer does not sign it.
- * Settled by kubernetes pkg/controller/certificates/signer/signer.go and authority/policies.go.
+ * Upstream: kubernetes pkg/controller/certificates/signer/signer.go and authority/policies.go.
  */
 export function signRequest(
   { spec }: CertificateSigningRequest,

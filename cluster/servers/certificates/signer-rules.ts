@@ -19,7 +19,7 @@ const signers: Readonly<Record<string, SignerRules>> = {
 };
 
 /**
- * Why a signer does not sign a request; undefined if the cluster has no such signer. Settled by kubernetes
+ * Why a signer does not sign a request; undefined if the cluster has no such signer. Upstream: kubernetes
  * pkg/controller/certificates/signer/signer.go and pkg/apis/certificates/helpers.go.
  */
 export function findObjections(

@@ -13,7 +13,7 @@ export class Refusal extends Error {
   }
 }
 
-/** Settled by etcd 3.4, etcdserver/api/v3rpc/rpctypes/error.go. */
+/** Upstream: etcd 3.4, etcdserver/api/v3rpc/rpctypes/error.go. */
 const codes: Partial<Record<EtcdErrorCode, status>> = {
   Compacted: status.OUT_OF_RANGE,
   FutureRev: status.OUT_OF_RANGE,

@@ -5,7 +5,7 @@ const links = new RegExp(`(<[^>]*?\\s(?:${attributes})\\s*=\\s*)("[^"]*"|'[^']*'
 
 /**
  * Lets the links of a page lead through the apiserver, as the page itself came. Those to other places stay as they are.
- * Settled by apimachinery pkg/util/proxy/transport.go, rewriteURL.
+ * Upstream: apimachinery pkg/util/proxy/transport.go, rewriteURL.
  */
 export function rewriteLinks(page: string, prefix: string): string {
   return page.replace(links, (_, before: string, quoted: string) => {

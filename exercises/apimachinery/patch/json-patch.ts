@@ -11,7 +11,7 @@ const maxCopiedCharacters = 3 * 1024 * 1024;
 
 /**
  * A copy of the document after all operations, one after the other. Throws ApiError 422 if one of them does not fit, 413 for too many.
- * Settled by RFC 6902 and apiserver pkg/endpoints/handlers/patch.go, applyJSPatch.
+ * Upstream: RFC 6902 and apiserver pkg/endpoints/handlers/patch.go, applyJSPatch.
  */
 export function applyOperations(
   document: unknown,

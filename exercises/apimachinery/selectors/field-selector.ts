@@ -11,7 +11,7 @@ export interface FieldRequirement {
 /**
  * Reads a field selector: `=`, `==` and `!=`, commas between them, and a backslash before a comma, an equals sign or a backslash
  * that belongs to a value. Blanks count. Throws ApiError 400.
- * Settled by apimachinery pkg/fields/selector.go, ParseSelector.
+ * Upstream: apimachinery pkg/fields/selector.go, ParseSelector.
  */
 export function parseFieldSelector(text: string): FieldRequirement[] {
   const terms = text.match(/(?:\\.|[^,\\]|\\$)+/gs) ?? [];

@@ -11,7 +11,7 @@ const readReporter = makeReader('reportingComponent');
 
 /**
  * By which fields objects can be selected, besides their name and namespace.
- * Settled by kubernetes pkg/apis/<group>/v1/conversion.go for what is accepted, and by the GetAttrs of each
+ * Upstream: kubernetes pkg/apis/<group>/v1/conversion.go for what is accepted, and by the GetAttrs of each
  * pkg/registry/<group>/<resource>/strategy.go for what is compared.
  */
 const fieldsOf: Readonly<Record<string, ReadFields>> = {

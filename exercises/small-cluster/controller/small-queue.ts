@@ -3,7 +3,7 @@ import { type Clock, queueArguments, type WorkQueue } from 'course/kit';
 const firstDelayMs = 5;
 const longestDelayMs = 1_000_000;
 
-/** A WorkQueue on a given clock. Settled by client-go util/workqueue: 5 ms, doubled with each failure, 1000 s at most. */
+/** A WorkQueue on a given clock. Upstream: client-go util/workqueue: 5 ms, doubled with each failure, 1000 s at most. */
 export class SmallQueue implements WorkQueue {
   readonly #clock: Clock;
   readonly #waiting: string[] = [];

@@ -21,7 +21,7 @@ export interface SeenPod extends RuntimePodStatus {
 
 /**
  * What a kubelet asks of the container runtime of its node. Calls return at once: what takes time has begun, and `podStatus`
- * tells how far it is. Settled by cri-api runtime/v1, RuntimeService, as far as the course needs it.
+ * tells how far it is. Upstream: cri-api runtime/v1, RuntimeService, as far as the course needs it.
  */
 export interface ContainerRuntime {
   /** The uids of all Pods of which it knows anything. */

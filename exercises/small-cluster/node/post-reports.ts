@@ -3,7 +3,7 @@ import type { PodReport } from './small-kubelet.ts';
 
 /**
  * Writes to the apiserver what is new in a kubelet's reports, and lets go of Pods that have ended. What was changed meanwhile has
- * to wait for the next round. Settled by pkg/kubelet/status/status_manager.go.
+ * to wait for the next round. Upstream: pkg/kubelet/status/status_manager.go.
  */
 export function postReports(
   client: Pick<Client, 'updateStatus' | 'delete'>,

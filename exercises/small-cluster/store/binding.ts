@@ -5,7 +5,7 @@ const binding = { group: '', resource: 'pods/binding' };
 
 /**
  * The Pod with its node. Throws ApiError 409 when it has one, or is being deleted.
- * Settled by kubernetes pkg/registry/core/pod/storage/storage.go, setPodHostAndAnnotations.
+ * Upstream: kubernetes pkg/registry/core/pod/storage/storage.go, setPodHostAndAnnotations.
  */
 export function bindPod(pod: AnyObject, nodeName: string, now: number): AnyObject {
   const { metadata, spec, status } = pod as AnyObject & Pod;

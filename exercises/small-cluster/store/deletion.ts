@@ -3,7 +3,7 @@ import type { AnyObject } from './object-log.ts';
 
 /**
  * What becomes of an object that is deleted and may take `grace` seconds to end: the state in which it stays, or undefined
- * when it goes at once. Settled by apiserver pkg/registry/rest/delete.go.
+ * when it goes at once. Upstream: apiserver pkg/registry/rest/delete.go.
  */
 export function markDeleted(object: AnyObject, grace: number, now: number): AnyObject | undefined {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = object.metadata;

@@ -3,7 +3,7 @@ import type { Pod } from 'course/kit';
 /**
  * How many seconds a Pod may take to end. One that has no kubelet, or has ended, has nothing to shut down.
  * Less than no time is a second.
- * Settled by kubernetes pkg/registry/core/pod/strategy.go, CheckGracefulDelete.
+ * Upstream: kubernetes pkg/registry/core/pod/strategy.go, CheckGracefulDelete.
  */
 export function podGracePeriod({ spec, status }: Pod, asked?: number): number {
   if (!spec?.nodeName || ['Succeeded', 'Failed'].includes(status?.phase ?? '')) return 0;

@@ -16,7 +16,7 @@ const immortal: readonly string[] = ['default', 'kube-system', 'kube-public'];
 
 /**
  * A registry whose deletions say what shall become of the objects that the deleted one owns: nothing, or they go first, or
- * they stay. `always` are finalizers that each deleted object gets besides. Settled by apiserver pkg/registry/generic/registry/store.go, deletionFinalizersForGarbageCollection, and
+ * they stay. `always` are finalizers that each deleted object gets besides. Upstream: apiserver pkg/registry/generic/registry/store.go, deletionFinalizersForGarbageCollection, and
  * pkg/admission/plugin/namespace/lifecycle/admission.go.
  */
 export function propagateDeletion(

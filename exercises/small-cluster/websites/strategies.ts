@@ -1,5 +1,5 @@
 // What the apiserver fills in and refuses, as far as an operator of Websites meets it.
-// Settled by kubernetes pkg/apis/{apps,core}/v1/defaults.go and pkg/apis/{apps,core}/validation/validation.go.
+// Upstream: kubernetes pkg/apis/{apps,core}/v1/defaults.go and pkg/apis/{apps,core}/validation/validation.go.
 import {
   type ApiResource,
   apiResources,

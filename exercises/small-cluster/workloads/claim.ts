@@ -4,7 +4,7 @@ import { referTo } from './own-pods.ts';
 
 /**
  * A workload adopts what fits its selector and has no controller, and lets go of what fits no more. `finalizer`: with which it holds
- * its own. Says whether anything has changed. Settled by kubernetes pkg/controller/controller_ref_manager.go.
+ * its own. Says whether anything has changed. Upstream: kubernetes pkg/controller/controller_ref_manager.go.
  */
 export function claim(
   client: Client,

@@ -23,7 +23,7 @@ const hashLabel = 'controller.kubernetes.io/hash';
 
 /**
  * Remembers the template of a workload, so that `kubectl rollout history` and `undo` find it, and gives this revision.
- * Settled by kubernetes pkg/controller/history/controller_history.go.
+ * Upstream: kubernetes pkg/controller/history/controller_history.go.
  */
 export function keepRevision(client: Client, owner: Versioned): Stored<ControllerRevision> {
   const { namespace, name } = owner.metadata;

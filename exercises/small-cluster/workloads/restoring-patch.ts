@@ -3,7 +3,7 @@ import { compareBytes, isObject, type PodTemplateSpec } from 'course/kit';
 /**
  * The patch that gives a workload this template again. Clients compare it byte by byte with that of the present template, so it is
  * written as Go writes it: its fields are sorted, and a template has a time that says nothing.
- * Settled by kubernetes v1.32, pkg/controller/daemon/update.go, getPatch.
+ * Upstream: kubernetes v1.32, pkg/controller/daemon/update.go, getPatch.
  */
 export function restoringPatch({ metadata, ...template }: PodTemplateSpec): object {
   const dated = { creationTimestamp: null, ...metadata };

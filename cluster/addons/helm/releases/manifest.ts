@@ -4,7 +4,7 @@ import type { KnownKinds } from '../cluster/known-kinds.ts';
 import { readYaml, writeYaml } from '../yaml/yaml.ts';
 import type { Release } from './release.ts';
 
-/** What others need comes first. Settled by: helm pkg/release/v1/util/kind_sorter.go. */
+/** What others need comes first. Upstream: helm pkg/release/v1/util/kind_sorter.go. */
 const order = [
   'PriorityClass',
   'Namespace',

@@ -7,7 +7,7 @@ export interface ReleaseName {
   readonly namespace: string;
 }
 
-/** Throws HelmError for a name that no release can have. Settled by: helm pkg/chart/common/util/validate_name.go. */
+/** Throws HelmError for a name that no release can have. Upstream: helm pkg/chart/common/util/validate_name.go. */
 export function checkName(name: string): void {
   if (name.length <= 53 && /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(name)) return;
   throw new HelmError(
@@ -28,7 +28,7 @@ export function markObject(object: ReleaseObject, { name, namespace }: ReleaseNa
   return { ...object, metadata };
 }
 
-/** Whether an object of the cluster belongs to the release. Settled by: helm pkg/action/validate.go. */
+/** Whether an object of the cluster belongs to the release. Upstream: helm pkg/action/validate.go. */
 export function isOwnedBy({ metadata }: ReleaseObject, { name, namespace }: ReleaseName): boolean {
   const { labels, annotations } = metadata;
   return (

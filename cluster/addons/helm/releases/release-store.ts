@@ -9,7 +9,7 @@ const mostRevisions = 10;
 /**
  * The releases of a namespace. Each revision is a Secret, `sh.helm.release.v1.shop.v2`.
  *
- * Settled by: helm pkg/storage/driver/secrets.go and util.go.
+ * Upstream: helm pkg/storage/driver/secrets.go and util.go.
  */
 export class ReleaseStore {
   readonly #api: ClusterApi;

@@ -4,7 +4,7 @@ import { isObject, type JsonObject, type PatchSchema } from 'course/kit';
  * The patch that brings an object from one release to the next. It names all that the new release says, and deletes what only the
  * old one said. So whatever others have added to the object in the meantime stays.
  *
- * Settled by: apimachinery pkg/util/strategicpatch/patch.go, CreateThreeWayMergePatch. Without a schema it is a JSON merge patch.
+ * Upstream: apimachinery pkg/util/strategicpatch/patch.go, CreateThreeWayMergePatch. Without a schema it is a JSON merge patch.
  */
 export function upgradePatch(from: JsonObject, to: JsonObject, schema?: PatchSchema): JsonObject {
   const patch = new Map(Object.entries(to));

@@ -34,7 +34,7 @@ export interface PluginSurroundings
 
 /**
  * All plugins, in their order: what is built in, then webhooks, and the quota last, because what is refused costs nothing.
- * Settled by kubernetes pkg/kubeapiserver/options/plugins.go, AllOrderedPlugins.
+ * Upstream: kubernetes pkg/kubeapiserver/options/plugins.go, AllOrderedPlugins.
  */
 export function listPlugins(
   surroundings: PluginSurroundings,

@@ -16,7 +16,7 @@ type Authentication = ClusterParts['apiserver/authentication'];
 
 /**
  * Whose tokens are taken, each kind judged by the part. `client` looks things up, without guards; `audiences` says for whom the
- * token of a ServiceAccount must be meant. Settled by kubernetes pkg/kubeapiserver/authenticator/config.go.
+ * token of a ServiceAccount must be meant. Upstream: kubernetes pkg/kubeapiserver/authenticator/config.go.
  */
 export function listTokenAuthenticators(
   part: Authentication,
@@ -47,7 +47,7 @@ export function listTokenAuthenticators(
   ];
 }
 
-/** A token that names a node and no Pod ends with the node. Settled by kubernetes pkg/serviceaccount/claims.go, Validate. */
+/** A token that names a node and no Pod ends with the node. Upstream: kubernetes pkg/serviceaccount/claims.go, Validate. */
 function requireNode(token: string, client: Client): void {
   const { node, pod } = readToken(token)?.claims['kubernetes.io'] ?? {};
   if (!node || pod || findObject(client, 'nodes', '', node.name)?.metadata.uid === node.uid) return;

@@ -3,7 +3,7 @@ import type { PolicyRule } from 'course/kit';
 /**
  * What somebody would give away, a line for each resource, in the words of the apiserver: `{APIGroups:[""], Resources:["pods"],
  * Verbs:["get" "list"]}`. Each rule must be a single piece: one verb, one group, one resource.
- * Settled by kubernetes pkg/registry/rbac/validation/policy_compact.go and CompactString in pkg/apis/rbac/v1/evaluation_helpers.go.
+ * Upstream: kubernetes pkg/registry/rbac/validation/policy_compact.go and CompactString in pkg/apis/rbac/v1/evaluation_helpers.go.
  */
 export function describeRules(pieces: readonly PolicyRule[]): string {
   const verbs = new Map<string, string[]>();

@@ -34,7 +34,7 @@ const everything: readonly PolicyRule[] = [
 
 /**
  * A registry in which people can only give rights that they have themselves. It matters for roles and their bindings.
- * Settled by kubernetes pkg/registry/rbac/escalation_check.go, and storage.go in the folders policybased beside it.
+ * Upstream: kubernetes pkg/registry/rbac/escalation_check.go, and storage.go in the folders policybased beside it.
  */
 export function guardGrants(
   registry: ResourceRegistry,
@@ -111,7 +111,7 @@ function isAllowed(
   return guards.authorize({ ...place, ...wish }).allowed;
 }
 
-/** Throws ApiError 403 with the rights that the user lacks. Settled by ConfirmNoEscalation in validation/rule.go. */
+/** Throws ApiError 403 with the rights that the user lacks. Upstream: ConfirmNoEscalation in validation/rule.go. */
 function confirmRights(
   { user, guards }: Grantor,
   resource: string,
@@ -138,7 +138,7 @@ function gathersRules(role: Unstructured | undefined): boolean {
   return (aggregationRule?.clusterRoleSelectors ?? []).length > 0;
 }
 
-/** Whether only those fields differ that the garbage collector writes before it deletes something. Settled by pkg/registry/rbac/helpers.go. */
+/** Whether only those fields differ that the garbage collector writes before it deletes something. Upstream: pkg/registry/rbac/helpers.go. */
 function isOnlyCleaned(old: Unstructured, object: Unstructured): boolean {
   const { ownerReferences, finalizers, managedFields } = old.metadata ?? {};
   const { kind, apiVersion } = old;

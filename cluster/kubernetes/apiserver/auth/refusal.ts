@@ -1,6 +1,6 @@
 import { type ApiError, forbidden, type RequestAttributes } from 'course/kit';
 
-/** 403: says who may not do what. Settled by apiserver pkg/endpoints/handlers/responsewriters/errors.go, Forbidden. */
+/** 403: says who may not do what. Upstream: apiserver pkg/endpoints/handlers/responsewriters/errors.go, Forbidden. */
 export function refuseRequest(attributes: RequestAttributes, reason: string): ApiError {
   const { apiGroup: group, resource, name } = attributes;
   const what = describeWish(attributes);

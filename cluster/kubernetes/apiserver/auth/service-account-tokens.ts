@@ -28,7 +28,7 @@ export interface TokenWish {
   readonly id?: string;
 }
 
-/** Makes the token of a ServiceAccount. Settled by kubernetes pkg/serviceaccount/jwt.go and claims.go. */
+/** Makes the token of a ServiceAccount. Upstream: kubernetes pkg/serviceaccount/jwt.go and claims.go. */
 export function signToken(wish: TokenWish, key: PrivateJwk): string {
   const { account, now, seconds, audiences = [tokenIssuer], pod, secret, node, id } = wish;
   const { namespace = '', name, uid } = account.metadata;

@@ -17,7 +17,7 @@ interface Metric {
   };
 }
 
-/** The first version of HorizontalPodAutoscaler knew CPU alone. Settled by kubernetes pkg/apis/autoscaling/v1/conversion.go. */
+/** The first version of HorizontalPodAutoscaler knew CPU alone. Upstream: kubernetes pkg/apis/autoscaling/v1/conversion.go. */
 export const scalerInV1: OtherVersion = {
   of: apiResources.horizontalpodautoscalers,
   read(object) {

@@ -17,7 +17,7 @@ const [toNew, toOld] = [names, invert(names)];
 
 const ofObject = ['kind', 'namespace', 'name', 'uid', 'apiVersion', 'resourceVersion', 'fieldPath'];
 
-/** The newer API group of events. They are the same objects. Settled by kubernetes pkg/apis/events/v1/conversion.go. */
+/** The newer API group of events. They are the same objects. Upstream: kubernetes pkg/apis/events/v1/conversion.go. */
 export const eventInOwnGroup: OtherVersion = {
   of: apiResources.events,
   read: (object) => ({ ...rename(object, toNew), apiVersion: 'events.k8s.io/v1' }),

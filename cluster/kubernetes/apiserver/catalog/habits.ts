@@ -8,7 +8,7 @@ const admission = [
   'validatingwebhookconfigurations',
 ] as const;
 
-/** What resources decide for themselves. Settled by storage.go and strategy.go in kubernetes pkg/registry/<group>/<resource>. */
+/** What resources decide for themselves. Upstream: storage.go and strategy.go in kubernetes pkg/registry/<group>/<resource>. */
 const habits = {
   /** DELETE answers with the object, and not with a Status. */
   returnsDeleted: [

@@ -8,7 +8,7 @@ const ofWorkloads: ScalePaths = {
 };
 
 /**
- * The size of a workload, or of a custom resource with these paths. Settled by ScaleREST in kubernetes
+ * The size of a workload, or of a custom resource with these paths. Upstream: ScaleREST in kubernetes
  * pkg/registry/apps/deployment/storage/storage.go and apiextensions-apiserver pkg/registry/customresource/etcd.go.
  */
 export function showScale(object: Stored<Unstructured>, paths?: ScalePaths): Stored<Unstructured> {

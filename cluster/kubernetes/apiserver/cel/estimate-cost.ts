@@ -46,7 +46,7 @@ const loops = new Map<string, readonly [number, number]>([
 
 /**
  * What a rule can cost with the largest value that its schema allows. It is never more than the real server finds, so that no good rule
- * is refused. Settled by cel-go checker/cost.go and apiserver pkg/cel/library/cost.go.
+ * is refused. Upstream: cel-go checker/cost.go and apiserver pkg/cel/library/cost.go.
  */
 export function estimateCost(root: Part, schema: Schema): number {
   return estimate(

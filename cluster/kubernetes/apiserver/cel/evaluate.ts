@@ -28,7 +28,7 @@ const lazy = new Map<string, (args: readonly Part[], get: (part: Part) => Value)
   ['or', ([first, other], get) => optional(orElse(unwrap(get(first!)), () => unwrap(get(other!))))],
 ]);
 
-/** Throws Error. Each step is taken off the budget. Settled by cel-spec doc/langdef.md, Evaluation. */
+/** Throws Error. Each step is taken off the budget. Upstream: cel-spec doc/langdef.md, Evaluation. */
 export function evaluate(part: Part, lookup: Lookup): Value {
   spend(0.5);
   const get = (each: Part) => evaluate(each, lookup);

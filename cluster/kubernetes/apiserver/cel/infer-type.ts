@@ -40,7 +40,7 @@ const literalReaders = new Map<string, (text: string) => unknown>([
   ['matches', (text) => findPatternMistake(text) && fail(text)],
 ]);
 
-/** Settled by cel-go checker/checker.go and cel/validator.go. */
+/** Upstream: cel-go checker/checker.go and cel/validator.go. */
 export function inferType(root: Part, scope: Scope): Inferred {
   const checker = new Checker(scope);
   const type = checker.infer(root, new Map());

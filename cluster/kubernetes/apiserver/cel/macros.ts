@@ -39,7 +39,7 @@ const quantifier = (decisive: boolean): Macro => ({
   collect: (rounds) => decide(decisive, rounds, ({ body }) => body()),
 });
 
-/** Settled by cel-spec doc/langdef.md, Macros, and cel-go ext/comprehensions.go and cel/library.go. */
+/** Upstream: cel-spec doc/langdef.md, Macros, and cel-go ext/comprehensions.go and cel/library.go. */
 export const macros: ReadonlyMap<string, Macro> = new Map(
   Object.entries<Macro>({
     all: quantifier(false),

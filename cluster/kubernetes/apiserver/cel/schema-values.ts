@@ -35,7 +35,7 @@ const escapes: Readonly<Record<string, string>> = {
   '/': 'slash',
 };
 
-/** The names by which a rule reaches a property: `a__dash__b` for `a-b`. Settled by apiserver pkg/cel/escaping.go. */
+/** The names by which a rule reaches a property: `a__dash__b` for `a-b`. Upstream: apiserver pkg/cel/escaping.go. */
 function escapeName(name: string): string {
   return name.replace(/__|[./-]/g, (sign) => `__${escapes[sign]}__`);
 }
@@ -60,7 +60,7 @@ function listProperties(schema: Schema): Readonly<Record<string, Schema>> {
   return schema['x-kubernetes-embedded-resource'] ? { ...properties, ...ofResources } : properties;
 }
 
-/** The type of `self`; undefined if a rule cannot see such a value. Settled by apiserver pkg/cel/common/schemas.go. */
+/** The type of `self`; undefined if a rule cannot see such a value. Upstream: apiserver pkg/cel/common/schemas.go. */
 export function typeOfSchema(schema: Schema): Type | undefined {
   const { type = '', format, items, additionalProperties: others } = schema;
   if (schema['x-kubernetes-int-or-string']) return dyn;
@@ -78,7 +78,7 @@ export function typeOfSchema(schema: Schema): Type | undefined {
   });
 }
 
-/** JSON as a rule sees it. Settled by apiserver pkg/cel/common/values.go. */
+/** JSON as a rule sees it. Upstream: apiserver pkg/cel/common/values.go. */
 export function valueBySchema(json: unknown, schema: Schema): Value {
   const { type, format, items = {}, additionalProperties: others } = schema;
   spend(0.1);

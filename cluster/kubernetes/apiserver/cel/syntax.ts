@@ -46,7 +46,7 @@ const [mostDepth, mostLength] = [250, 100_000];
 const starts =
   "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
 
-/** Throws Mistake for a text that is no expression. Settled by cel-spec doc/langdef.md, Syntax. */
+/** Throws Mistake for a text that is no expression. Upstream: cel-spec doc/langdef.md, Syntax. */
 export function readSyntax(text: string): Part {
   if (text.length > mostLength)
     throw new Mistake(0, `expression code point size exceeds limit: ${mostLength}`);

@@ -29,7 +29,7 @@ export class Mistake extends Error {
 const space = /(?:[ \t\n\r\f]+|\/\/.*)*/y;
 const words: Readonly<Record<string, Value>> = { true: true, false: false, null: null };
 
-/** The first pattern that fits decides. Settled by cel-spec doc/langdef.md, Syntax. */
+/** The first pattern that fits decides. Upstream: cel-spec doc/langdef.md, Syntax. */
 const kinds: readonly (readonly [RegExp, ((found: string[]) => Value)?])[] = [
   [/(b?)r(?:("""|''')([\s\S]*?)\2|(["'])(.*?)\4)/iy, (found) => readQuoted(found, true)],
   [

@@ -2,7 +2,7 @@ const stabilities = ['alpha', 'beta', undefined];
 
 /**
  * Orders versions of an API so that the one that clients should take comes first: `v2`, `v1`, `v1beta1`, `v1alpha1`, and then all
- * other names. Settled by apimachinery pkg/version/helpers.go, CompareKubeAwareVersionStrings.
+ * other names. Upstream: apimachinery pkg/version/helpers.go, CompareKubeAwareVersionStrings.
  */
 export function compareVersions(a: string, b: string): number {
   const [ranksA, ranksB] = [rankVersion(a), rankVersion(b)];

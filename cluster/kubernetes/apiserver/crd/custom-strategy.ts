@@ -12,7 +12,7 @@ import { validateObject } from './validate-object.ts';
 
 /**
  * What is special about one version of a resource that people have defined: what its schema says at this moment.
- * Settled by apiextensions-apiserver pkg/registry/customresource/strategy.go.
+ * Upstream: apiextensions-apiserver pkg/registry/customresource/strategy.go.
  */
 export function customStrategy(
   resource: ApiResource,

@@ -7,7 +7,7 @@ import { checkDefinition } from './validation/check-definition.ts';
 
 /**
  * What is special about CustomResourceDefinitions. In a real cluster, controllers judge the names a moment later. `all` gives the
- * definitions that there are. Settled by apiextensions-apiserver pkg/registry/customresourcedefinition/strategy.go.
+ * definitions that there are. Upstream: apiextensions-apiserver pkg/registry/customresourcedefinition/strategy.go.
  */
 export function definitionStrategy(
   now: () => number,

@@ -49,7 +49,7 @@ export interface DefinitionStatus {
   readonly storedVersions?: readonly string[];
 }
 
-/** A CustomResourceDefinition, as far as it is looked at. Settled by apiextensions-apiserver pkg/apis/apiextensions/v1/types.go. */
+/** A CustomResourceDefinition, as far as it is looked at. Upstream: apiextensions-apiserver pkg/apis/apiextensions/v1/types.go. */
 export interface Definition extends Unstructured {
   readonly spec: {
     readonly group: string;

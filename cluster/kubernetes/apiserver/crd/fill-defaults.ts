@@ -3,7 +3,7 @@ import { findFieldSchema, findItemSchema, type Schema } from './schema.ts';
 
 /**
  * A value with the defaults of its schema where it says nothing. A null that the schema does not allow says nothing either.
- * Settled by apiextensions-apiserver pkg/apiserver/schema/defaulting.
+ * Upstream: apiextensions-apiserver pkg/apiserver/schema/defaulting.
  */
 export function fillDefaults(value: unknown, schema: Schema): unknown {
   const { properties, additionalProperties, items } = schema;

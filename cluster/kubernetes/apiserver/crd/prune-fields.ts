@@ -3,7 +3,7 @@ import { findFieldSchema, type Schema } from './schema.ts';
 
 /**
  * A value without the fields that its schema does not know. Their paths are told to `found`.
- * Settled by apiextensions-apiserver pkg/apiserver/schema/pruning/algorithm.go.
+ * Upstream: apiextensions-apiserver pkg/apiserver/schema/pruning/algorithm.go.
  */
 export function pruneFields(
   value: unknown,

@@ -26,7 +26,7 @@ function namesIn(path: string): string[] {
   return path.replace(/^\./, '').split('.');
 }
 
-/** What is wrong with the sizes of an object. Settled by apiextensions-apiserver pkg/registry/customresource/validator.go. */
+/** What is wrong with the sizes of an object. Upstream: apiextensions-apiserver pkg/registry/customresource/validator.go. */
 export function checkScale(
   object: Unstructured,
   { specReplicasPath, statusReplicasPath }: ScalePaths,

@@ -16,7 +16,7 @@ const blocking = /NotSupported|Required|TooLong|TooMany|TypeInvalid/;
 const notChecked =
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation';
 
-/** What is wrong with a custom object. Settled by apiextensions-apiserver pkg/registry/customresource/strategy.go. */
+/** What is wrong with a custom object. Upstream: apiextensions-apiserver pkg/registry/customresource/strategy.go. */
 export function validateObject(
   object: Unstructured,
   stored: Unstructured | undefined,

@@ -2,7 +2,7 @@ import { type FieldError, isObject } from 'course/kit';
 import { findFieldSchema, findItemSchema, type Schema } from './schema.ts';
 import { findWrongLimits } from './validation/limits.ts';
 
-/** Everything that is wrong with a value by its schema. Settled by kube-openapi pkg/validation/validate, whose texts these are. */
+/** Everything that is wrong with a value by its schema. Upstream: kube-openapi pkg/validation/validate, whose texts these are. */
 export function validateValue(value: unknown, schema: Schema, path = ''): FieldError[] {
   const wrongType = findWrongType(value, schema, path);
   if (wrongType) return [wrongType];

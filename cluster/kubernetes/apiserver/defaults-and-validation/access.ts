@@ -17,7 +17,7 @@ const group = 'rbac.authorization.k8s.io';
 /** Where a role or a binding counts. */
 type Scope = 'namespace' | 'cluster';
 
-/** Settled by kubernetes pkg/apis/rbac/validation/validation.go, ValidateRole and ValidateClusterRole. */
+/** Upstream: kubernetes pkg/apis/rbac/validation/validation.go, ValidateRole and ValidateClusterRole. */
 export const roleStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
   validate(object) {
     const { rules, aggregationRule } = object as ClusterRole;
@@ -32,7 +32,7 @@ export const roleStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
   },
 });
 
-/** Settled by kubernetes pkg/apis/rbac/v1/defaults.go, ValidateRoleBinding and ValidateClusterRoleBinding. */
+/** Upstream: kubernetes pkg/apis/rbac/v1/defaults.go, ValidateRoleBinding and ValidateClusterRoleBinding. */
 export const bindingStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
   default(object) {
     const { subjects, roleRef, ...binding } = object as unknown as RoleBinding;

@@ -14,7 +14,7 @@ const local = {
 };
 
 /**
- * What the apiserver serves itself is available at once. Settled by kube-aggregator pkg/apis/apiregistration/validation/validation.go
+ * What the apiserver serves itself is available at once. Upstream: kube-aggregator pkg/apis/apiregistration/validation/validation.go
  * and helpers.go.
  */
 export const apiServiceStrategy: Partial<ResourceStrategy> = {

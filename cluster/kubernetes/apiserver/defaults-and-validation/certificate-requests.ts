@@ -21,7 +21,7 @@ import { dnsLabel, dnsSubdomain, type TextFormat } from './fields/text-formats.t
 
 /**
  * What is asked for stays as it was asked.
- * Settled by kubernetes pkg/registry/certificates/certificates/strategy.go, and pkg/apis/certificates/validation/validation.go.
+ * Upstream: kubernetes pkg/registry/certificates/certificates/strategy.go, and pkg/apis/certificates/validation/validation.go.
  */
 export const certificateRequestStrategy: Partial<ResourceStrategy> = {
   admit: (object, old) => (old ? { ...object, spec: old.spec } : object),

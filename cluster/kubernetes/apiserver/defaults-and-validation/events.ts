@@ -17,7 +17,7 @@ interface Event {
   readonly series?: { readonly count?: number; readonly lastObservedTime?: string };
 }
 
-/** Settled by kubernetes pkg/apis/core/validation/events.go, legacyValidateEvent. */
+/** Upstream: kubernetes pkg/apis/core/validation/events.go, legacyValidateEvent. */
 export const eventStrategy: Partial<ResourceStrategy> = {
   validate: (event) => checkEvent(event, 'reportingComponent'),
 };

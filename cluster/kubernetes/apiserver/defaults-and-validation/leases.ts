@@ -1,7 +1,7 @@
 import type { Lease, ResourceStrategy } from 'course/kit';
 import { checkCounts, checkPositive } from './fields/counts.ts';
 
-/** Settled by kubernetes pkg/apis/coordination/validation/validation.go. */
+/** Upstream: kubernetes pkg/apis/coordination/validation/validation.go. */
 export const leaseStrategy: Partial<ResourceStrategy> = {
   validate(object) {
     const { spec = {} } = object as Lease;

@@ -21,7 +21,7 @@ import {
   isExtendedResource,
 } from './resource-names.ts';
 
-/** Settled by kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_LimitRangeItem, and by ValidateLimitRange. */
+/** Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_LimitRangeItem, and by ValidateLimitRange. */
 export const limitRangeStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec, ...range } = object as LimitRange;

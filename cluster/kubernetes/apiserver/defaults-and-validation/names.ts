@@ -22,7 +22,7 @@ const special: Partial<Record<ResourceName, TextFormat>> = {
   clusterrolebindings: pathSegment,
 };
 
-/** What the names of a resource's objects look like. Settled by the Validate*Name functions of kubernetes pkg/apis. */
+/** What the names of a resource's objects look like. Upstream: the Validate*Name functions of kubernetes pkg/apis. */
 export function nameFormatOf(resource: ResourceName): TextFormat {
   return special[resource] ?? dnsSubdomain;
 }

@@ -25,7 +25,7 @@ export type FindNamespace = (name: string) => Stored<Namespace> | undefined;
 
 /**
  * Nothing new comes into a namespace that does not exist, or is about to go. Throws ApiError 404 or 403.
- * Settled by apiserver pkg/admission/plugin/namespace/lifecycle/admission.go.
+ * Upstream: apiserver pkg/admission/plugin/namespace/lifecycle/admission.go.
  */
 export function requireNamespace(
   resource: GroupResource,
@@ -45,7 +45,7 @@ export const contentHold = 'kubernetes';
 
 /**
  * A namespace can be selected by its name, and waits for its contents when it is deleted.
- * Settled by upstream SetDefaults_Namespace, and PrepareForCreate in pkg/registry/core/namespace/strategy.go.
+ * Upstream: upstream SetDefaults_Namespace, and PrepareForCreate in pkg/registry/core/namespace/strategy.go.
  */
 export const namespaceStrategy: Partial<ResourceStrategy> = {
   default(object) {

@@ -15,7 +15,7 @@ import { checkAmount } from './resource-names.ts';
 
 const notReady = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' } as const;
 
-/** Settled by upstream ValidateNode, and by the admission plugin TaintNodesByCondition: no Pod comes before the node is ready. */
+/** Upstream: upstream ValidateNode, and by the admission plugin TaintNodesByCondition: no Pod comes before the node is ready. */
 export const nodeStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec, status } = object as Node;

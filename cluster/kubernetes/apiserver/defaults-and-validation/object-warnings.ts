@@ -17,7 +17,7 @@ import { warnOfClaim, warnOfVolume } from './storage/storage-warnings.ts';
 
 type Warning = (object: Pick<Unstructured, 'metadata'>, old: Unstructured | undefined) => string[];
 
-/** What is valid and most likely not meant. Settled by WarningsOnCreate and WarningsOnUpdate in kubernetes pkg/registry. */
+/** What is valid and most likely not meant. Upstream: WarningsOnCreate and WarningsOnUpdate in kubernetes pkg/registry. */
 const warnings = new Map<string, Warning>([
   ['cronjobs.batch', warnOfName],
   ['deployments.apps', warnOfName],

@@ -29,7 +29,7 @@ const mostImportant = 1_000_000_000;
 
 const usualPolicy = 'PreemptLowerPriority';
 
-/** Settled by kubernetes pkg/apis/scheduling/v1/defaults.go and validation/validation.go. */
+/** Upstream: kubernetes pkg/apis/scheduling/v1/defaults.go and validation/validation.go. */
 export const priorityClassStrategy = (registries: () => Client): Partial<ResourceStrategy> => ({
   default: (object) => ({ preemptionPolicy: usualPolicy, value: 0, ...object }),
   admit(object, old) {
@@ -48,7 +48,7 @@ export const priorityClassStrategy = (registries: () => Client): Partial<Resourc
   },
 });
 
-/** Throws ApiError 403. Settled by the admission plugin Priority. */
+/** Throws ApiError 403. Upstream: the admission plugin Priority. */
 function requireNoDefault(name: string, client: Client): void {
   const other = client.list('priorityclasses').items.find(({ globalDefault }) => globalDefault);
   if (!other) return;

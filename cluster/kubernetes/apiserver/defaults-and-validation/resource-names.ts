@@ -14,7 +14,7 @@ export function isQuotaResource(name: string): boolean {
   return [ofContainers, counted, summed].some((names) => names.test(name));
 }
 
-/** What is wrong with the name of a resource: it is one of Kubernetes, or it has a domain. Settled by upstream validateResourceName. */
+/** What is wrong with the name of a resource: it is one of Kubernetes, or it has a domain. Upstream: upstream validateResourceName. */
 export function checkResourceName(field: string, name: string): FieldError[] {
   const wrong = checkText(field, name, qualifiedName);
   if (wrong.length > 0 || name.includes('/') || name === 'storage' || isQuotaResource(name))
@@ -38,7 +38,7 @@ export function isExtendedResource(name: string): boolean {
   return name.includes('/') && !name.includes('kubernetes.io/') && !name.startsWith('requests.');
 }
 
-/** No amount is below 0, and there is no half of an object or of a device. Settled by upstream ValidateResourceQuantityValue. */
+/** No amount is below 0, and there is no half of an object or of a device. Upstream: upstream ValidateResourceQuantityValue. */
 export function checkAmount(field: string, name: string, amount: Quantity): FieldError[] {
   const isWhole = counted.test(name) || isExtendedResource(name);
   return [

@@ -20,7 +20,7 @@ const scopes: ReadonlyMap<string, RegExp> = new Map([
   ['VolumeAttributesClass', /^(persistentvolumeclaims|requests\.storage)$/],
 ]);
 
-/** Settled by upstream ValidateResourceQuota and ValidateResourceQuotaUpdate. */
+/** Upstream: upstream ValidateResourceQuota and ValidateResourceQuotaUpdate. */
 export const quotaStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const { spec = {} } = object as ResourceQuota;

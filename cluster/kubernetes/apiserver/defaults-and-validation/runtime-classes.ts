@@ -5,7 +5,7 @@ import { dnsLabel } from './fields/text-formats.ts';
 import { checkResources } from './pods/validate-resources.ts';
 import { checkTolerations } from './pods/validate-tolerations.ts';
 
-/** Settled by kubernetes pkg/apis/node/validation/validation.go. */
+/** Upstream: kubernetes pkg/apis/node/validation/validation.go. */
 export const runtimeClassStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const { handler = '', overhead, scheduling } = object as unknown as RuntimeClass;

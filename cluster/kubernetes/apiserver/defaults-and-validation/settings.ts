@@ -15,7 +15,7 @@ import { dataKey } from './fields/text-formats.ts';
 
 const mostBytes = 1024 * 1024;
 
-/** Settled by upstream ValidateConfigMap and ValidateConfigMapUpdate. */
+/** Upstream: upstream ValidateConfigMap and ValidateConfigMapUpdate. */
 export const configMapStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const { data = {}, binaryData = {}, immutable: isFixed } = object as ConfigMap;
@@ -86,7 +86,7 @@ function findJsonProblem(encoded: string): string | undefined {
   }
 }
 
-/** Settled by upstream SetDefaults_Secret, ValidateSecret and pkg/apis/core/v1/conversion.go, which mixes in `stringData`. */
+/** Upstream: upstream SetDefaults_Secret, ValidateSecret and pkg/apis/core/v1/conversion.go, which mixes in `stringData`. */
 export const secretStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { stringData, data, type = 'Opaque', ...secret } = object as Secret;

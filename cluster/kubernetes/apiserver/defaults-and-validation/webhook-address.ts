@@ -4,7 +4,7 @@ import { dnsSubdomain } from './fields/text-formats.ts';
 
 type ClientConfig = Webhook['clientConfig'];
 
-/** What is wrong with the address of a webhook. Settled by apiserver pkg/util/webhook/validation.go. */
+/** What is wrong with the address of a webhook. Upstream: apiserver pkg/util/webhook/validation.go. */
 export function checkClientConfig(field: string, { url, service }: ClientConfig): FieldError[] {
   if (service && url === undefined) return checkService(`${field}.service`, service);
   if (!service && url !== undefined) return checkUrl(`${field}.url`, url);

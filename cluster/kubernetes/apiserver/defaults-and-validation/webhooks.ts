@@ -14,7 +14,7 @@ import { checkRule } from './policies/match-resources.ts';
 import { checkConditions } from './policies/validate-expression.ts';
 import { checkClientConfig } from './webhook-address.ts';
 
-/** Settled by kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
+/** Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
 export const webhookStrategy = (book: ExpressionBook): Partial<ResourceStrategy> => ({
   default(object) {
     const { webhooks = [], ...configuration } = object as MutatingWebhookConfiguration;

@@ -1,4 +1,4 @@
-// The objects of flow control that each cluster has. Settled by apiserver pkg/apis/flowcontrol/bootstrap/default.go.
+// The objects of flow control that each cluster has. Upstream: apiserver pkg/apis/flowcontrol/bootstrap/default.go.
 import type {
   FlowSchema,
   PolicyRulesWithSubjects,

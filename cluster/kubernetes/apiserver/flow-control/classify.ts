@@ -20,7 +20,7 @@ export interface Classification {
 
 /**
  * The schemas in the order in which they are tried, without those whose level does not exist. The mandatory ones count even
- * while they are deleted. Settled by apiserver pkg/util/flowcontrol/apf_controller.go, digestFlowSchemasLocked.
+ * while they are deleted. Upstream: apiserver pkg/util/flowcontrol/apf_controller.go, digestFlowSchemasLocked.
  */
 export function orderSchemas(
   schemas: readonly FlowSchema[],
@@ -35,7 +35,7 @@ export function orderSchemas(
     .sort((a, b) => rank(a) - rank(b) || (nameOf(a) < nameOf(b) ? -1 : 1));
 }
 
-/** The first schema that matches decides. `ordered` is from `orderSchemas`. Settled by apiserver pkg/util/flowcontrol/rule.go. */
+/** The first schema that matches decides. `ordered` is from `orderSchemas`. Upstream: apiserver pkg/util/flowcontrol/rule.go. */
 export function classify(
   ordered: readonly FlowSchema[],
   request: RequestAttributes,

@@ -29,7 +29,7 @@ export class FlowConfig {
     this.limits = { seats, levels: [...this.#levels.values()].flatMap(describeLevel) };
   }
 
-  /** Settled by apiserver pkg/server/filters/priority-and-fairness.go, setResponseHeaders. */
+  /** Upstream: apiserver pkg/server/filters/priority-and-fairness.go, setResponseHeaders. */
   place(request: RequestAttributes): Placement {
     const found = classify(this.#schemas, request);
     const schema = this.#schemas.find((each) => nameOf(each) === found.schema);
@@ -41,7 +41,7 @@ export class FlowConfig {
     return { ...found, isExempt: !level?.spec?.limited, headers };
   }
 
-  /** Each level's part of the seats, rounded up. Settled by apiserver pkg/util/flowcontrol/apf_controller.go. */
+  /** Each level's part of the seats, rounded up. Upstream: apiserver pkg/util/flowcontrol/apf_controller.go. */
   listNominalSeats(): [level: string, seats: number][] {
     const sharesOf = (level: PriorityLevelConfiguration) => readNumbers(level)?.shares ?? 0;
     const all = [...this.#levels.values()];

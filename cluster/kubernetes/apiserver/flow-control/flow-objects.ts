@@ -32,7 +32,7 @@ const pauseMs = 60_000;
 
 /**
  * Keeps the FlowSchemas and priority levels that each cluster has, and tells each schema whether its level exists.
- * Settled by kubernetes pkg/registry/flowcontrol/ensurer/strategy.go and apiserver pkg/util/flowcontrol/apf_controller.go.
+ * Upstream: kubernetes pkg/registry/flowcontrol/ensurer/strategy.go and apiserver pkg/util/flowcontrol/apf_controller.go.
  */
 export class FlowObjects {
   readonly #caches: Caches;

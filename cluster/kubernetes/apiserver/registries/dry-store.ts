@@ -15,7 +15,7 @@ import { readRevision } from '#small-cluster';
 
 /**
  * An etcd whose writes leave no trace: reads are real, conditions are judged, and then nothing is changed. Registries on it
- * answer as if they had written. Settled by apiserver pkg/registry/generic/registry/dryrun.go.
+ * answer as if they had written. Upstream: apiserver pkg/registry/generic/registry/dryrun.go.
  */
 export class DryStore implements KeyValueStore {
   readonly #store: KeyValueStore;

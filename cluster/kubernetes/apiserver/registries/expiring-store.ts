@@ -8,7 +8,7 @@ const sharedMs = 60_000;
 
 /**
  * An etcd in which everything that is written is gone after a while. Events are stored so: nobody deletes them.
- * Settled by apiserver pkg/storage/etcd3/lease_manager.go.
+ * Upstream: apiserver pkg/storage/etcd3/lease_manager.go.
  */
 export function expireWrites(store: LeasingStore, ttl: number, clock: Clock): KeyValueStore {
   let lease = 0;

@@ -5,7 +5,7 @@ import { speakVersion } from './other-version.ts';
 /**
  * A registry of namespaces, which stay as long as their `spec.finalizers` name somebody. A learner's registry knows only
  * `metadata.finalizers`, so in etcd they have a twin there, which neither clients nor admission see.
- * Settled by kubernetes pkg/registry/core/namespace/storage/storage.go.
+ * Upstream: kubernetes pkg/registry/core/namespace/storage/storage.go.
  */
 export function holdNamespaces(
   strategy: ResourceStrategy,

@@ -7,7 +7,7 @@ export function plainKeys({ resource }: Pick<ApiResource, 'resource'>): string {
 
 /**
  * Where etcd has the objects of a resource that people have defined: `/registry/example.com/widgets/`. Other groups can have the same
- * name, the built-in ones too. Settled by apiextensions-apiserver pkg/apiserver/customresource_handler.go, CRDRESTOptionsGetter.
+ * name, the built-in ones too. Upstream: apiextensions-apiserver pkg/apiserver/customresource_handler.go, CRDRESTOptionsGetter.
  */
 export function definedKeys({ group, resource }: Pick<ApiResource, 'group' | 'resource'>): string {
   return `/registry/${group}/${resource}/`;

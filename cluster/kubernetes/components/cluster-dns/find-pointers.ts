@@ -13,7 +13,7 @@ export function reversedAddress(name: string): string | undefined {
 }
 
 /**
- * The names of an address: that of the Service with this cluster IP, or else those of endpoints with a hostname. Settled by
+ * The names of an address: that of the Service with this cluster IP, or else those of endpoints with a hostname. Upstream:
  * coredns plugin/kubernetes/reverse.go, serviceRecordForIP.
  */
 export function findPointers(

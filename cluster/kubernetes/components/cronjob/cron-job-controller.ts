@@ -31,7 +31,7 @@ const manyMissed = 100;
 const tooManyMissed =
   'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew';
 
-/** Creates a Job whenever its schedule says so. Settled by kubernetes pkg/controller/cronjob/cronjob_controllerv2.go. */
+/** Creates a Job whenever its schedule says so. Upstream: kubernetes pkg/controller/cronjob/cronjob_controllerv2.go. */
 export class CronJobController implements Controller {
   readonly #given: CronJobControllerOptions;
 

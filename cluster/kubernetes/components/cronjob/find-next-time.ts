@@ -23,7 +23,7 @@ const abbreviations: Readonly<Record<string, string>> = {
 /**
  * When a schedule is due next after a moment, by the clocks of a zone or else in UTC; undefined if never (`0 0 31 2 *`). Moments are
  * milliseconds since 1970. A time that the clocks skip does not come, and one that they show twice comes twice.
- * Settled by github.com/robfig/cron spec.go.
+ * Upstream: github.com/robfig/cron spec.go.
  */
 export function findNextTime(
   schedule: string,

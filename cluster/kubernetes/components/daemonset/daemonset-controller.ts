@@ -15,7 +15,7 @@ export interface DaemonSetControllerOptions extends DaemonPodsOptions {
   readonly part: ClusterParts['controllers/daemonset'];
 }
 
-/** Does what the part decides. Settled by kubernetes pkg/controller/daemon/daemon_controller.go, syncDaemonSet. */
+/** Does what the part decides. Upstream: kubernetes pkg/controller/daemon/daemon_controller.go, syncDaemonSet. */
 export class DaemonSetController implements Controller {
   readonly #given: DaemonSetControllerOptions;
   readonly #backOff = new FailedPodBackOff();

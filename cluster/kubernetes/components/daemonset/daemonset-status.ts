@@ -9,7 +9,7 @@ export interface CountedNode {
 
 /**
  * What a DaemonSet says about its Pods.
- * Settled by kubernetes pkg/controller/daemon/daemon_controller.go, updateDaemonSetStatus.
+ * Upstream: kubernetes pkg/controller/daemon/daemon_controller.go, updateDaemonSetStatus.
  */
 export function daemonSetStatus(
   { metadata }: DaemonSet,

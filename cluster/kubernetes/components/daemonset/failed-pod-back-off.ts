@@ -4,7 +4,7 @@ const longestWait = 900_000;
 /**
  * Makes a DaemonSet wait before it replaces a failed Pod on the same node again: 0 seconds the first time, then 1, 2, 4 and so
  * on, at most 15 minutes. Otherwise, it would quarrel with a kubelet that refuses each new Pod.
- * Settled by kubernetes pkg/controller/daemon/daemon_controller.go, failedPodsBackoff.
+ * Upstream: kubernetes pkg/controller/daemon/daemon_controller.go, failedPodsBackoff.
  */
 export class FailedPodBackOff {
   readonly #deletions = new Map<string, { readonly at: number; readonly wait: number }>();

@@ -6,7 +6,7 @@ type RollingUpdate = NonNullable<NonNullable<DaemonSet['spec']>['updateStrategy'
 /**
  * On how many nodes the Pods can be away at the same time during an update, of those that should have one.
  * An update with `maxSurge` alone replaces them one by one, because this cluster has no second Pod on a node.
- * Settled by kubernetes pkg/controller/daemon/update.go, updatedDesiredNodeCounts.
+ * Upstream: kubernetes pkg/controller/daemon/update.go, updatedDesiredNodeCounts.
  */
 export function findMaxUnavailable(update: RollingUpdate, wanted: number): number {
   return Math.max(1, countShare(update?.maxUnavailable ?? 1, wanted));

@@ -32,7 +32,7 @@ export function viewNode(spec: PodSpec, node: Stored<Node>, rules: PlacementRule
 
 /**
  * The tolerations of a DaemonSet's Pods: those of the template, and some for troubles of a node that they put up with.
- * Settled by kubernetes pkg/controller/daemon/util/daemonset_util.go, AddOrUpdateDaemonPodTolerations.
+ * Upstream: kubernetes pkg/controller/daemon/util/daemonset_util.go, AddOrUpdateDaemonPodTolerations.
  */
 export function tolerationsOf({ tolerations = [], hostNetwork }: PodSpec): Toleration[] {
   const added = [

@@ -14,7 +14,7 @@ export interface BudgetCount {
   readonly wanted: number;
 }
 
-/** Counts the Pods of a budget's namespace that it is about. Settled by kubernetes pkg/controller/disruption/disruption.go. */
+/** Counts the Pods of a budget's namespace that it is about. Upstream: kubernetes pkg/controller/disruption/disruption.go. */
 export function countHealthy(
   { spec }: PodDisruptionBudget,
   pods: readonly Stored<Pod>[],

@@ -14,7 +14,7 @@ const serviceName = 'kubernetes.io/service-name';
 
 /**
  * Keeps for each Service what `kubectl get endpoints` shows: the addresses of its EndpointSlices, in one object of the old kind.
- * The real endpoints controller looks for the Pods itself. Settled by kubernetes pkg/controller/endpoint/endpoints_controller.go.
+ * The real endpoints controller looks for the Pods itself. Upstream: kubernetes pkg/controller/endpoint/endpoints_controller.go.
  */
 export const component = defineController({
   name: 'endpoints controller',

@@ -7,7 +7,7 @@ import { manager, mirrorEndpoints } from './mirror-endpoints.ts';
 
 /**
  * People can say themselves who is behind a Service without a selector, with an Endpoints object. Whoever sends connections reads
- * only EndpointSlices, so they get the same there. Settled by kubernetes pkg/controller/endpointslicemirroring.
+ * only EndpointSlices, so they get the same there. Upstream: kubernetes pkg/controller/endpointslicemirroring.
  */
 export const component = defineController({
   name: 'endpointslice mirroring',

@@ -62,7 +62,7 @@ export interface GatewayObject {
 /**
  * The HTTPRoutes that a Gateway of this router accepts, each as an Ingress, so that a router needs to know only Ingresses.
  * `share` is at least 0 and below 1, and chooses among the Services of a rule by their weights.
- * Settled by gateway-api v1.6.1, apis/v1/httproute_types.go and gateway_types.go.
+ * Upstream: gateway-api v1.6.1, apis/v1/httproute_types.go and gateway_types.go.
  */
 export function translateRoutes(
   gateways: readonly GatewayObject[],

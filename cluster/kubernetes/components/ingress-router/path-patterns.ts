@@ -8,7 +8,7 @@ const [rewriteTarget, useRegex] = ['rewrite-target', 'use-regex'].map(
 /**
  * Many tutorials are written for ingress-nginx. With one of its annotations, paths are patterns. Here they become the path of the
  * request if they fit it, so that a router needs to know nothing of patterns.
- * Settled by kubernetes/ingress-nginx docs/user-guide/ingress-path-matching.md.
+ * Upstream: kubernetes/ingress-nginx docs/user-guide/ingress-path-matching.md.
  */
 export function usePatterns(ingress: Stored<Ingress>, request: string): Stored<Ingress> {
   const { annotations = {} } = ingress.metadata;

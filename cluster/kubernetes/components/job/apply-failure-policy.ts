@@ -13,7 +13,7 @@ const decision = 'FailureTarget';
 
 /**
  * Does with the failed Pods of a Job what its `podFailurePolicy` says, before its controller counts them: an ignored one is let go,
- * and one that is too bad ends the Job. Settled by kubernetes pkg/controller/job/job_controller.go, syncJob.
+ * and one that is too bad ends the Job. Upstream: kubernetes pkg/controller/job/job_controller.go, syncJob.
  */
 export function applyFailurePolicy(
   { client, clock }: { readonly client: Client; readonly clock: Clock },

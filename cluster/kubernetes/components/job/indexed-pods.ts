@@ -14,7 +14,7 @@ import { completionIndex, findObject, RelayClient } from '#small-cluster';
 /**
  * Numbers the Pods of Jobs with `completionMode: Indexed`. The controller only counts: since a number is given to no second Pod
  * until the first one has failed, as many successes as completions are one success for each number.
- * Settled by kubernetes pkg/controller/job/indexed_job_utils.go.
+ * Upstream: kubernetes pkg/controller/job/indexed_job_utils.go.
  */
 export class IndexedPods extends RelayClient {
   readonly #server: Client;

@@ -15,7 +15,7 @@ export interface Judgement {
 
 /**
  * The first rule of a Job's `podFailurePolicy` that fits a Pod which has failed; undefined: the failure counts as any other.
- * Settled by kubernetes pkg/controller/job/pod_failure_policy.go.
+ * Upstream: kubernetes pkg/controller/job/pod_failure_policy.go.
  */
 export function judgeFailure({ rules }: PodFailurePolicy, pod: Stored<Pod>): Judgement | undefined {
   for (const [index, rule] of rules.entries()) {

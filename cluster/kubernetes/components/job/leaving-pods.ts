@@ -16,7 +16,7 @@ import { findObject, RelayClient } from '#small-cluster';
 /**
  * A Pod that is being deleted has failed for most Jobs, and is replaced at once. Those with `podReplacementPolicy: Failed`
  * wait until it has ended: only then a `podFailurePolicy` can judge it. So their controller sees it as one that still works.
- * Settled by kubernetes pkg/controller/job/job_controller.go, isPodFailed and onlyReplaceFailedPods.
+ * Upstream: kubernetes pkg/controller/job/job_controller.go, isPodFailed and onlyReplaceFailedPods.
  */
 export class LeavingPods extends RelayClient {
   readonly #server: Client;

@@ -23,7 +23,7 @@ export interface OrphanPodsParts {
 
 /**
  * Pods with the finalizer of a Job that no longer counts them. Their finalizer is removed, whatever the Job's controller does:
- * otherwise they could never be deleted. Settled by kubernetes pkg/controller/job/job_controller.go, syncOrphanPod.
+ * otherwise they could never be deleted. Upstream: kubernetes pkg/controller/job/job_controller.go, syncOrphanPod.
  */
 export class OrphanPods {
   readonly #parts: OrphanPodsParts;

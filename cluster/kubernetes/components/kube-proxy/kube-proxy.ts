@@ -4,7 +4,7 @@ import type { Caches } from '../../manager/caches.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { RecentLists } from './recent-lists.ts';
 
-/** Services with one of these labels are left to others. Settled by kubernetes cmd/kube-proxy/app/server.go. */
+/** Services with one of these labels are left to others. Upstream: kubernetes cmd/kube-proxy/app/server.go. */
 const foreign = ['service-proxy-name', 'headless'].map((name) => `service.kubernetes.io/${name}`);
 
 /** kube-proxy of one node: keeps the kernel's rules in line with Services and EndpointSlices. */

@@ -13,7 +13,7 @@ import type { Caches } from '../../manager/caches.ts';
 
 /** As long as those of the real apiserver hold for programs that read their file only once. */
 const usualSeconds = 365 * 24 * 3600;
-/** Who asks for so many seconds gets the usual ones. Settled by kubernetes pkg/serviceaccount/claims.go, WarnOnlyBoundTokenExpirationSeconds. */
+/** Who asks for so many seconds gets the usual ones. Upstream: kubernetes pkg/serviceaccount/claims.go, WarnOnlyBoundTokenExpirationSeconds. */
 const extendedSeconds = 3607;
 
 /** More than a node has Pods. */
@@ -70,7 +70,7 @@ export class PodAccounts {
     return { token: kept.token, ca: this.#given.ca, automount };
   }
 
-  /** A token is exchanged when four fifths of its time are over. Settled by kubernetes pkg/kubelet/token/token_manager.go. */
+  /** A token is exchanged when four fifths of its time are over. Upstream: kubernetes pkg/kubelet/token/token_manager.go. */
   #sign(
     { metadata, spec }: Pod,
     account: Stored<ServiceAccount>,

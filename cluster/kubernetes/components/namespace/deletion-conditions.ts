@@ -28,7 +28,7 @@ const wellDone = {
 
 /**
  * Tells people for what a namespace waits that is being deleted.
- * Settled by kubernetes pkg/controller/namespace/deletion/status_condition_utils.go.
+ * Upstream: kubernetes pkg/controller/namespace/deletion/status_condition_utils.go.
  */
 export function describeDeletion(
   remaining: Remaining,

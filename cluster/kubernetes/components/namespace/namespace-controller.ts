@@ -33,7 +33,7 @@ export interface NamespaceControllerOptions {
 
 /**
  * Empties a namespace that is being deleted, and then lets it go, unless others hold it in its `spec.finalizers`.
- * Settled by kubernetes pkg/controller/namespace/deletion/namespaced_resources_deleter.go.
+ * Upstream: kubernetes pkg/controller/namespace/deletion/namespaced_resources_deleter.go.
  */
 export class NamespaceController implements Controller {
   readonly #client: Client;

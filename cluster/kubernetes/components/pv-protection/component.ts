@@ -10,7 +10,7 @@ const resource = 'persistentvolumes';
 /**
  * A volume that is deleted stays until its claim is gone. The real controller asks for its phase instead, which the volume
  * controller of this course does not write before it deletes a volume.
- * Settled by kubernetes pkg/controller/volume/pvprotection/pv_protection_controller.go.
+ * Upstream: kubernetes pkg/controller/volume/pvprotection/pv_protection_controller.go.
  */
 export const component = defineController({
   name: 'volume protection',

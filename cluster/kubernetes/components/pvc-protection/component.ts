@@ -9,7 +9,7 @@ const resource = 'persistentvolumeclaims';
 
 /**
  * A claim that is deleted stays until no Pod uses it, also none that has ended.
- * Settled by kubernetes pkg/controller/volume/pvcprotection/pvc_protection_controller.go.
+ * Upstream: kubernetes pkg/controller/volume/pvcprotection/pvc_protection_controller.go.
  */
 export const component = defineController({
   name: 'claim protection',

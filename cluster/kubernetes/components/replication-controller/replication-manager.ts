@@ -26,7 +26,7 @@ export interface ReplicationParts {
 /**
  * Keeps so many Pods as a ReplicationController wants. These came before ReplicaSets, and few people still make them, so it reads
  * the Pods from the apiserver and needs no memory of what it has ordered.
- * Settled by kubernetes pkg/controller/replication, which is the controller of ReplicaSets with other names.
+ * Upstream: kubernetes pkg/controller/replication, which is the controller of ReplicaSets with other names.
  */
 export class ReplicationManager {
   readonly #parts: ReplicationParts;

@@ -23,7 +23,7 @@ export interface QuotaControllerOptions {
 /** Objects come and go, so what is used is counted again after this time. Nobody waits for it: the apiserver counts by itself. */
 const againMs = 1000;
 
-/** Says in the status of each quota how much of it is used. Settled by kubernetes pkg/controller/resourcequota. */
+/** Says in the status of each quota how much of it is used. Upstream: kubernetes pkg/controller/resourcequota. */
 export class QuotaController implements Controller {
   readonly #given: QuotaControllerOptions;
 

@@ -26,7 +26,7 @@ const notCopied = new Set([
 /**
  * Writes on each Deployment which revision it has, and on that revision what people noted: `kubectl rollout history` shows it as
  * the cause of the change. The real deployment controller does it itself; the exercise leaves it out.
- * Settled by kubernetes pkg/controller/deployment/util/deployment_util.go, SetNewReplicaSetAnnotations.
+ * Upstream: kubernetes pkg/controller/deployment/util/deployment_util.go, SetNewReplicaSetAnnotations.
  */
 export const component = defineController({
   name: 'rollout notes',

@@ -19,7 +19,7 @@ export class Nominations {
   /**
    * The same plugin, which keeps the room on a node for the Pods that are named for it: otherwise, a new Pod that takes the
    * place of a victim could be faster than the Pod for which the victim had to go.
-   * Settled by kubernetes pkg/scheduler/framework/runtime/framework.go, RunFilterPluginsWithNominatedPods.
+   * Upstream: kubernetes pkg/scheduler/framework/runtime/framework.go, RunFilterPluginsWithNominatedPods.
    */
   respectedBy({ filter, ...plugin }: SchedulerPlugin): SchedulerPlugin {
     if (!filter) return plugin;

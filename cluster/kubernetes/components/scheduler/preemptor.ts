@@ -77,7 +77,7 @@ export class Preemptor {
     );
   };
 
-  /** Settled by kubernetes pkg/scheduler/framework/preemption/preemption.go, prepareCandidate. */
+  /** Upstream: kubernetes pkg/scheduler/framework/preemption/preemption.go, prepareCandidate. */
   #delete(victim: Pod, nodeName: string): void {
     const { client, clock, events } = this.#given;
     const { namespace = '', name = '', uid, deletionTimestamp } = victim.metadata ?? {};

@@ -10,7 +10,7 @@ import type { ClusterParts } from '../../parts.ts';
 
 /**
  * What the scheduler knows of volumes. No exercise is about them.
- * Settled by kubernetes pkg/scheduler/framework/plugins/volumebinding/volume_binding.go.
+ * Upstream: kubernetes pkg/scheduler/framework/plugins/volumebinding/volume_binding.go.
  */
 export class VolumeBinding {
   readonly #affinity: ClusterParts['scheduler/node-affinity'];

@@ -9,7 +9,7 @@ import {
 } from 'course/kit';
 import { findObject } from '#small-cluster';
 
-/** Deletes Jobs a while after their end, if they ask for it. Settled by kubernetes pkg/controller/ttlafterfinished. */
+/** Deletes Jobs a while after their end, if they ask for it. Upstream: kubernetes pkg/controller/ttlafterfinished. */
 export class TtlController implements Controller {
   readonly #client: Client;
   readonly #clock: Clock;

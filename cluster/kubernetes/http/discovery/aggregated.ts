@@ -2,7 +2,7 @@ import type { ApiResource } from 'course/kit';
 import type { GroupVersion } from '../../apiserver/catalog/catalog.ts';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
 
-/** All groups with their versions and resources in one answer. Settled by kubernetes api/apidiscovery/v2/types.go. */
+/** All groups with their versions and resources in one answer. Upstream: kubernetes api/apidiscovery/v2/types.go. */
 export function describeGroups(versions: readonly GroupVersion[], form: string): object {
   const names = [...new Set(versions.map(({ group }) => group))];
   const items = names.map((name) => ({

@@ -6,7 +6,7 @@ import { listGroups, listResources, listVersions } from './plain.ts';
 
 /**
  * Tells which resources there are: `/api`, `/apis`, `/apis/apps`, `/apis/apps/v1`. Undefined for a path that tells nothing.
- * Settled by apiserver pkg/endpoints/discovery.
+ * Upstream: apiserver pkg/endpoints/discovery.
  */
 export function answerDiscovery(
   path: string,

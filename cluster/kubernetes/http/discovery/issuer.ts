@@ -7,7 +7,7 @@ const keysPath = '/openid/v1/jwks';
 
 /**
  * Tells others how to check the tokens of ServiceAccounts without asking the apiserver: who issues them, and with which key.
- * Undefined for other paths. Settled by kubernetes pkg/serviceaccount/openidmetadata.go, and OpenID Connect Discovery 1.0.
+ * Undefined for other paths. Upstream: kubernetes pkg/serviceaccount/openidmetadata.go, and OpenID Connect Discovery 1.0.
  */
 export function answerIssuer(
   path: string,

@@ -4,7 +4,7 @@ import type { WebAnswer } from '../web-request.ts';
 /** The programs of the control plane besides the apiserver, each with what is wrong with it; '' for nothing. */
 export type Health = Readonly<Record<string, string>>;
 
-/** `/healthz`, `/livez`, `/readyz`, or one check below them; undefined for other paths. Settled by apiserver pkg/server/healthz/healthz.go. */
+/** `/healthz`, `/livez`, `/readyz`, or one check below them; undefined for other paths. Upstream: apiserver pkg/server/healthz/healthz.go. */
 export function answerHealth(url: string, health: () => Health): WebAnswer | undefined {
   const { pathname, searchParams: query } = new URL(url, 'http://apiserver');
   const [, page, only] = /^\/(healthz|livez|readyz)(?:\/(.*))?$/.exec(pathname) ?? [];

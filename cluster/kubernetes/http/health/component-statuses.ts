@@ -6,7 +6,7 @@ import type { WebAnswer } from '../web-request.ts';
 
 const outdated = ['v1 ComponentStatus is deprecated in v1.19+'];
 
-/** `kubectl get componentstatuses`, with which old tutorials begin. Settled by kubernetes pkg/registry/core/componentstatus. */
+/** `kubectl get componentstatuses`, with which old tutorials begin. Upstream: kubernetes pkg/registry/core/componentstatus. */
 export function readHealth(call: ApiCall): WebAnswer {
   const { info, resource, health } = call;
   const items = Object.entries(health()).map(describeComponent) as unknown as Stored[];

@@ -46,7 +46,7 @@ export function applyStored(call: ApiCall): WebAnswer {
 
 /**
  * What is applied has no unknown fields, even if the client does not care. Throws ApiError 400 and 500.
- * Settled by structured-merge-diff typed/validate.go.
+ * Upstream: structured-merge-diff typed/validate.go.
  */
 function readApplied(call: ApiCall): SentObject {
   const validation = readValidation(call.query);

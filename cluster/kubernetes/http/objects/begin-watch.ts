@@ -16,7 +16,7 @@ export interface Beginning {
 /**
  * Finds out where a watch begins. One that names no revision, or says `sendInitialEvents`, is a list and a watch in one: first
  * all objects, then a bookmark that ends them, then what happens. Throws ApiError 422 and 504.
- * Settled by apimachinery pkg/apis/meta/internalversion/defaults.go, and apiserver pkg/storage/cacher/cacher.go, Watch.
+ * Upstream: apimachinery pkg/apis/meta/internalversion/defaults.go, and apiserver pkg/storage/cacher/cacher.go, Watch.
  */
 export function beginWatch(call: ApiCall): Beginning {
   const { query, info } = call;

@@ -16,7 +16,7 @@ type Condition = CertificateSigningRequestCondition;
 
 /**
  * The sides of a request for a certificate: those who approve or deny it write at `approval`, and signers at `status`.
- * Settled by kubernetes pkg/registry/certificates/certificates/strategy.go, and plugin/pkg/admission/certificates.
+ * Upstream: kubernetes pkg/registry/certificates/certificates/strategy.go, and plugin/pkg/admission/certificates.
  */
 export const certificateRequestViews: Readonly<Record<string, View>> = {
   approval: {

@@ -33,7 +33,7 @@ export function deleteObjects(call: ApiCall): WebAnswer {
   return answerList(call, list);
 }
 
-/** The registry refuses these too, but does not say which one failed. Settled by apiserver pkg/registry/rest/delete.go. */
+/** The registry refuses these too, but does not say which one failed. Upstream: apiserver pkg/registry/rest/delete.go. */
 function checkPreconditions(call: ApiCall, options: DeleteOptions, { metadata }: Stored): void {
   const { group, kind } = call.resource;
   for (const [field, word, guess] of [

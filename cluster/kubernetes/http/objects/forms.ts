@@ -5,7 +5,7 @@ export type Form = 'Object' | 'Table' | 'PartialObjectMetadata';
 
 /**
  * Reads the header `Accept`: the first form that there is counts. Throws ApiError 406.
- * Settled by apiserver pkg/endpoints/handlers/negotiation/negotiate.go.
+ * Upstream: apiserver pkg/endpoints/handlers/negotiation/negotiate.go.
  */
 export function chooseForm(
   accept: readonly string[] = [],

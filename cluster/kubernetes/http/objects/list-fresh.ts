@@ -3,7 +3,7 @@ import type { ApiCall } from '../api-call.ts';
 
 /**
  * The objects that a call means, in a state that is not older than it wants. Throws ApiError 504 for a state that is still to
- * come. Settled by apiserver pkg/storage/errors.go, NewTooLargeResourceVersionError.
+ * come. Upstream: apiserver pkg/storage/errors.go, NewTooLargeResourceVersionError.
  */
 export function listFresh(
   { registry, info }: ApiCall,

@@ -44,7 +44,7 @@ function fillStatus(sent: PodStatus = {}, { qosClass }: PodStatus = {}): PodStat
 
 /**
  * The sides of a Pod, from those that all objects have. To a registry, each write is an update, so what only one side may
- * change is told apart here. Settled by kubernetes pkg/registry/core/pod/strategy.go.
+ * change is told apart here. Upstream: kubernetes pkg/registry/core/pod/strategy.go.
  */
 export function podViews(whole: View, statusView: View): Readonly<Record<string, View>> {
   return {

@@ -31,7 +31,7 @@ export function placeObject(call: ApiCall, object: Unstructured): Unstructured {
   return { ...object, metadata: { ...dropRepeatedOwners(call, metadata), ...place } };
 }
 
-/** Settled by apiserver pkg/endpoints/handlers/rest.go, dedupOwnerReferences. */
+/** Upstream: apiserver pkg/endpoints/handlers/rest.go, dedupOwnerReferences. */
 function dropRepeatedOwners({ warn }: ApiCall, metadata: ObjectMeta): ObjectMeta {
   const { ownerReferences: owners = [] } = metadata;
   const texts = owners.map((owner) => JSON.stringify(owner));
@@ -51,7 +51,7 @@ export function checkNewMetadata(call: ApiCall, { metadata = {} }: Unstructured)
   warnOfShortFinalizers(call, metadata.finalizers);
 }
 
-/** Throws ApiError 400 or 422 if a PUT does not say what it replaces. Settled by apiserver pkg/registry/generic/registry/store.go. */
+/** Throws ApiError 400 or 422 if a PUT does not say what it replaces. Upstream: apiserver pkg/registry/generic/registry/store.go. */
 export function checkTarget({ info, resource }: ApiCall, { metadata = {} }: Unstructured): void {
   if (!metadata.name)
     throw badRequest(
@@ -66,7 +66,7 @@ export function checkTarget({ info, resource }: ApiCall, { metadata = {} }: Unst
 
 /**
  * Throws ApiError 422 if a client changes what only a deletion may change. The cluster's own deletions go through the same
- * registries, so these cannot check it. Settled by apimachinery pkg/api/validation/objectmeta.go, ValidateObjectMetaAccessorUpdate.
+ * registries, so these cannot check it. Upstream: apimachinery pkg/api/validation/objectmeta.go, ValidateObjectMetaAccessorUpdate.
  */
 export function checkChangedMetadata(call: ApiCall, sent: Unstructured, before: Stored): void {
   const [next, old] = [sent.metadata ?? {}, before.metadata];
@@ -87,7 +87,7 @@ export function checkChangedMetadata(call: ApiCall, sent: Unstructured, before: 
   warnOfShortFinalizers(call, added);
 }
 
-/** Settled by apiextensions-apiserver pkg/registry/customresource/validator.go. */
+/** Upstream: apiextensions-apiserver pkg/registry/customresource/validator.go. */
 function warnOfShortFinalizers({ resource, warn }: ApiCall, names: readonly string[] = []): void {
   if (!resource.definition) return;
   warn(

@@ -17,7 +17,7 @@ const kept: Readonly<Record<string, readonly string[]>> = {
 
 /**
  * The status of an object. Labels and annotations that a client sends along with it are stored, too.
- * Settled by the status strategy in each pkg/registry/<group>/<resource>/strategy.go: most of them restore only the spec.
+ * Upstream: the status strategy in each pkg/registry/<group>/<resource>/strategy.go: most of them restore only the spec.
  */
 export const statusView: View = {
   show: (object) => object,

@@ -31,7 +31,7 @@ export function storeNew(call: ApiCall, object: Unstructured): WebAnswer {
   return answerStored(call, created, { status: 201, warnings: warnOfOnlyStored(call, object) });
 }
 
-/** The guards were asked about an update or a patch. Settled by apiserver pkg/endpoints/handlers/update.go, withAuthorization. */
+/** The guards were asked about an update or a patch. Upstream: apiserver pkg/endpoints/handlers/update.go, withAuthorization. */
 function authorizeCreation({ info, user, door }: ApiCall): void {
   const attributes = { ...info, verb: 'create', user };
   const { allowed, reason } = door.guards.authorize(attributes);

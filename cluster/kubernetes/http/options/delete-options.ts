@@ -15,7 +15,7 @@ const podsStay =
 
 /**
  * What a client wants of a deletion. It is in the body, or else in the query. Throws ApiError 400 and 422.
- * Settled by apiserver pkg/endpoints/handlers/delete.go, and DefaultGarbageCollectionPolicy of the resources.
+ * Upstream: apiserver pkg/endpoints/handlers/delete.go, and DefaultGarbageCollectionPolicy of the resources.
  */
 export function readDeleteOptions({ request, query, resource, warn }: ApiCall): DeleteOptions {
   const sent = request.body ? readBody(request) : readQuery(query);
@@ -64,7 +64,7 @@ function readQuery(query: URLSearchParams): DeleteOptions {
   };
 }
 
-/** Settled by apimachinery pkg/apis/meta/v1/validation/validation.go, ValidateDeleteOptions. */
+/** Upstream: apimachinery pkg/apis/meta/v1/validation/validation.go, ValidateDeleteOptions. */
 function findMistakes(options: DeleteOptions): FieldError[] {
   const { propagationPolicy: policy, orphanDependents, dryRun = [] } = options;
   const both = 'orphanDependents and deletionPropagation cannot be both set';

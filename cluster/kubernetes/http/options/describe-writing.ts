@@ -2,7 +2,7 @@ import type { RequestInfo } from 'course/kit';
 import type { WriteOptions } from '../api-backend.ts';
 import { readDryRun } from './write-options.ts';
 
-/** What webhooks and policies hear of the URL of a write. Settled by apimachinery pkg/apis/meta/v1/types.go, CreateOptions. */
+/** What webhooks and policies hear of the URL of a write. Upstream: apimachinery pkg/apis/meta/v1/types.go, CreateOptions. */
 export function describeWriting(
   { subresource }: RequestInfo,
   query: URLSearchParams,

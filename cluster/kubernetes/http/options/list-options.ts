@@ -41,7 +41,7 @@ function findWrongVersion(query: URLSearchParams): FieldError[] {
   return [invalidValue('resourceVersion', text, detail)];
 }
 
-/** Settled by apimachinery pkg/apis/meta/internalversion/validation/validation.go, ValidateListOptions. */
+/** Upstream: apimachinery pkg/apis/meta/internalversion/validation/validation.go, ValidateListOptions. */
 function findListMistakes(query: URLSearchParams): FieldError[] {
   const [asked, version] = [query.get(match), query.get('resourceVersion')];
   const forbid = (is: unknown, why: string) => (is ? [forbiddenValue(match, why)] : []);
@@ -58,7 +58,7 @@ function findListMistakes(query: URLSearchParams): FieldError[] {
   ];
 }
 
-/** Settled by validateWatchOptions in the same file. */
+/** Upstream: validateWatchOptions in the same file. */
 function findWatchMistakes(query: URLSearchParams): FieldError[] {
   const [asked, isStreamed] = [query.get(match), query.has('sendInitialEvents')];
   const forbid = (is: unknown, why: string) => (is ? [forbiddenValue(match, why)] : []);

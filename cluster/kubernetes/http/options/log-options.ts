@@ -8,7 +8,7 @@ const bounds = [
   ['sinceSeconds', 1, 'must be greater than 0'],
 ] as const;
 
-/** Throws ApiError 400 and 422. Settled by upstream ValidatePodLogOptions. */
+/** Throws ApiError 400 and 422. Upstream: upstream ValidatePodLogOptions. */
 export function checkLogOptions(query: URLSearchParams, pod: string): void {
   const mistakes = bounds.flatMap(([name, least, why]) => {
     const value = readNumber(query, name) ?? least;

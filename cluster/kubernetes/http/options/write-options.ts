@@ -11,7 +11,7 @@ const kinds: Readonly<Record<string, string>> = {
 
 const longestManager = 128;
 
-/** Throws ApiError 422 for a wrong query of a verb that writes. Settled by apimachinery pkg/apis/meta/v1/validation/validation.go. */
+/** Throws ApiError 422 for a wrong query of a verb that writes. Upstream: apimachinery pkg/apis/meta/v1/validation/validation.go. */
 export function checkWriteOptions(verb: string, query: URLSearchParams): void {
   const kind = kinds[verb];
   if (!kind) return;

@@ -25,7 +25,7 @@ export function reviewOwnAccess(call: ApiCall): WebAnswer {
   return answerReview(call, review, call.user, []);
 }
 
-/** May somebody else? Settled by kubernetes pkg/registry/authorization/subjectaccessreview/rest.go. */
+/** May somebody else? Upstream: kubernetes pkg/registry/authorization/subjectaccessreview/rest.go. */
 export function reviewAccess(call: ApiCall): WebAnswer {
   const review = placeObject(call, readSentObject(call).object) as Review;
   const { user = '', uid = '', groups = [], extra = {} } = review.spec ?? {};
@@ -48,7 +48,7 @@ function answerReview(call: ApiCall, review: Review, user: User, ofUser: FieldEr
   return answerObject(writeEmptyFields({ ...review, kind, apiVersion, status }), 201);
 }
 
-/** Settled by kubernetes pkg/apis/authorization/validation/validation.go, as is `checkPlace`. */
+/** Upstream: kubernetes pkg/apis/authorization/validation/validation.go, as is `checkPlace`. */
 function checkWish({ spec }: Review): FieldError[] {
   const { resourceAttributes, nonResourceAttributes } = spec ?? {};
   if (!resourceAttributes !== !nonResourceAttributes) return [];

@@ -20,7 +20,7 @@ export function reviewSelf({ resource, user }: ApiCall): WebAnswer {
   return answerObject({ kind, apiVersion, metadata: { creationTimestamp: null }, status }, 201);
 }
 
-/** Whose token is this? Settled by kubernetes pkg/registry/authentication/tokenreview/storage.go. */
+/** Whose token is this? Upstream: kubernetes pkg/registry/authentication/tokenreview/storage.go. */
 export function reviewToken(call: ApiCall): WebAnswer {
   const { spec } = readSentObject(call).object as Unstructured & TokenReview;
   if (!spec?.token) throw badRequest('token is required for TokenReview in authentication');

@@ -11,7 +11,7 @@ interface Asking {
 
 /**
  * Has the plugins change and check an object that is sent and never stored, such as an Eviction. Throws ApiError if one of them
- * refuses. Settled by apiserver pkg/endpoints/handlers/create.go.
+ * refuses. Upstream: apiserver pkg/endpoints/handlers/create.go.
  */
 export function admitSent(
   { door, user, info, resource, writeOptions }: ApiCall,

@@ -25,7 +25,7 @@ import { admitSent } from './admit-sent.ts';
 /**
  * `POST pods/<name>/eviction`: a delete that a PodDisruptionBudget can refuse. The real server reads in the budget's status how
  * many Pods may go; here the Pods are counted anew, so that no eviction is too early for the controller.
- * Settled by kubernetes pkg/registry/core/pod/storage/eviction.go.
+ * Upstream: kubernetes pkg/registry/core/pod/storage/eviction.go.
  */
 export function evictPod(call: ApiCall): WebAnswer {
   const { namespace, name } = call.info;

@@ -25,7 +25,7 @@ interface Place {
 
 /**
  * `pods/<name>/proxy/<path>` and `services/<name>/proxy/<path>`: the apiserver asks the Pod for the page.
- * Settled by kubernetes pkg/registry/core/pod/strategy.go and service/storage/storage.go, ResourceLocation.
+ * Upstream: kubernetes pkg/registry/core/pod/strategy.go and service/storage/storage.go, ResourceLocation.
  */
 export function openPage(call: ApiCall): WebAnswer {
   const { info, request } = call;

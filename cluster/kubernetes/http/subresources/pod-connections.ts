@@ -81,7 +81,7 @@ function requireNode({ metadata, spec }: Stored<Pod>): void {
   if (!spec?.nodeName) throw badRequest(`pod ${metadata.name} does not have a host assigned`);
 }
 
-/** The container that is meant. Settled by kubernetes pkg/registry/core/pod/strategy.go, validateContainer. */
+/** The container that is meant. Upstream: kubernetes pkg/registry/core/pod/strategy.go, validateContainer. */
 function chooseContainer({ metadata, spec }: Stored<Pod>, query: URLSearchParams): string {
   const { containers = [], initContainers = [], ephemeralContainers = [] } = spec ?? {};
   const asked = query.get('container') ?? '';
@@ -99,7 +99,7 @@ function chooseContainer({ metadata, spec }: Stored<Pod>, query: URLSearchParams
   );
 }
 
-/** Settled by kubernetes pkg/kubelet/kubelet_pods.go, validateContainerLogStatus. */
+/** Upstream: kubernetes pkg/kubelet/kubelet_pods.go, validateContainerLogStatus. */
 function requireLog({ metadata, status }: Stored<Pod>, container: string, previous: boolean): void {
   const { containerStatuses, initContainerStatuses, ephemeralContainerStatuses } = status ?? {};
   const all = [containerStatuses, initContainerStatuses, ephemeralContainerStatuses].flatMap(

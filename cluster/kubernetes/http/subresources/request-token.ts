@@ -22,7 +22,7 @@ type Request = Unstructured & TokenRequest;
 const type = { group: 'authentication.k8s.io', kind: 'TokenRequest' };
 const usualSeconds = 3600;
 
-/** `POST serviceaccounts/<name>/token`. Settled by kubernetes pkg/registry/core/serviceaccount/storage/token.go. */
+/** `POST serviceaccounts/<name>/token`. Upstream: kubernetes pkg/registry/core/serviceaccount/storage/token.go. */
 export function requestToken(call: ApiCall): WebAnswer {
   const { info, door, registry } = call;
   const { object, warnings } = readSentObject(call);
@@ -49,7 +49,7 @@ export function requestToken(call: ApiCall): WebAnswer {
   return answerObject(writeEmptyFields({ ...request, status }), 201, said);
 }
 
-/** Throws ApiError 422. Settled by kubernetes pkg/apis/authentication/validation/validation.go. */
+/** Throws ApiError 422. Upstream: kubernetes pkg/apis/authentication/validation/validation.go. */
 function completeRequest(request: Request, account: Stored, now: number): Unstructured {
   const { name, uid } = account.metadata;
   const { audiences = [], expirationSeconds: seconds = usualSeconds } = request.spec ?? {};

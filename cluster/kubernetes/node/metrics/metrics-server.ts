@@ -36,7 +36,7 @@ export const noMetrics: Metrics = {
 
 /**
  * Tells what nodes and Pods use: `kubectl top` shows it. What a node uses is the sum of its containers.
- * Settled by github.com/kubernetes-sigs/metrics-server, pkg/storage.
+ * Upstream: github.com/kubernetes-sigs/metrics-server, pkg/storage.
  */
 export class MetricsServer implements Metrics {
   readonly #sources: MetricsSources;

@@ -16,7 +16,7 @@ interface Measured {
   readonly window: string;
 }
 
-/** Settled by github.com/kubernetes/metrics, pkg/apis/metrics/v1beta1/types.go. */
+/** Upstream: github.com/kubernetes/metrics, pkg/apis/metrics/v1beta1/types.go. */
 export interface NodeMetrics extends Measured {
   readonly usage: ResourceUsage;
 }

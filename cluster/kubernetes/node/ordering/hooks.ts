@@ -1,7 +1,7 @@
 import type { MachineOrder } from '#small-cluster';
 import type { Run, RunningHook } from './pod-record.ts';
 
-/** Whoever has a preStop hook has at least so long to end after it. Settled by kuberuntime_container.go, killContainer. */
+/** Whoever has a preStop hook has at least so long to end after it. Upstream: kuberuntime_container.go, killContainer. */
 const leastGraceSeconds = 2;
 /** A real kubelet waits for a postStart hook as long as the container runs. */
 const longestStartSeconds = 3600;

@@ -40,7 +40,7 @@ export interface Application {
 /**
  * What the object is after a server-side apply, with its owners in `metadata.managedFields`. 409 when others own a field
  * that would change. Without any change, the owners keep their times.
- * Settled by structured-merge-diff merge/update.go, Apply.
+ * Upstream: structured-merge-diff merge/update.go, Apply.
  */
 export function applyObject(application: Application): Unstructured {
   const { live, applied, manager, force, type, now, subresource } = application;

@@ -8,7 +8,7 @@ export interface Conflict {
   readonly fields: FieldSet;
 }
 
-/** 409: others own what is applied. Settled by apimachinery pkg/util/managedfields/internal/conflict.go. */
+/** 409: others own what is applied. Upstream: apimachinery pkg/util/managedfields/internal/conflict.go. */
 export function applyConflict(conflicts: readonly Conflict[]): ApiError {
   const found = conflicts
     .map(({ owner, fields }) => ({

@@ -8,7 +8,7 @@ const annotation = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /**
  * The fields that `kubectl apply` has set without server-side apply, and that are still as it left them. `kubectl` may take
- * them over. Settled by apimachinery pkg/util/managedfields/internal/lastappliedmanager.go.
+ * them over. Upstream: apimachinery pkg/util/managedfields/internal/lastappliedmanager.go.
  */
 export function listLastApplied(live: Unstructured, place: Place): FieldSet {
   const text = live.metadata?.annotations?.[annotation];

@@ -1,7 +1,7 @@
 import type { Comparison } from './fields/compare-values.ts';
 import { type FieldSet, isWithin, joinPath, subtract } from './fields/field-set.ts';
 
-/** What the apiserver itself decides. Settled by apimachinery pkg/util/managedfields/internal/stripmeta.go. */
+/** What the apiserver itself decides. Upstream: apimachinery pkg/util/managedfields/internal/stripmeta.go. */
 const ownedByNobody: FieldSet = new Set([
   'f:apiVersion',
   'f:kind',

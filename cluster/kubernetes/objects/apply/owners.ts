@@ -70,7 +70,7 @@ function writeOwner({ fields, ...owner }: Owner): ManagedFieldsEntry {
   return { ...owner, fieldsType: 'FieldsV1', fieldsV1: encodeFields(fields) };
 }
 
-/** Settled by apimachinery pkg/util/managedfields/internal/managedfields.go, sortEncodedManagedFields. */
+/** Upstream: apimachinery pkg/util/managedfields/internal/managedfields.go, sortEncodedManagedFields. */
 function compareOwners(a: Owner, b: Owner): number {
   const toText = ({ operation, time = '', manager, apiVersion, subresource = '' }: Owner) =>
     [operation, time, manager, apiVersion, subresource].join('\0');

@@ -32,7 +32,7 @@ export interface TrackedWrite {
 
 /**
  * Notes in `metadata.managedFields` who owns what after a write. What does not change keeps its owners and their times.
- * Settled by apimachinery pkg/util/managedfields/internal/fieldmanager.go, Update.
+ * Upstream: apimachinery pkg/util/managedfields/internal/fieldmanager.go, Update.
  */
 export function trackFields(write: TrackedWrite): Unstructured {
   const { before, after, manager, operation, subresource, now } = write;

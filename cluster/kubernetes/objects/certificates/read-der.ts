@@ -1,4 +1,4 @@
-/** A value in DER, the form of certificates. Settled by ITU-T X.690. */
+/** A value in DER, the form of certificates. Upstream: ITU-T X.690. */
 export interface DerValue {
   /** What it is: 0x30 is a sequence. */
   readonly tag: number;

@@ -39,7 +39,7 @@ const nameTypes: Readonly<Record<number, SubjectName['type']>> = {
 
 /**
  * Reads the `spec.request` of a CertificateSigningRequest: base64 of the text that `openssl req -new` writes. Throws Error with what
- * is wrong. Nobody has looked yet whether the signature is right. Settled by RFC 2986.
+ * is wrong. Nobody has looked yet whether the signature is right. Upstream: RFC 2986.
  */
 export function readSigningRequest(request: string): SigningRequest {
   const [content, algorithm, signature] = children(readDer(readPem(request))[0]);

@@ -17,7 +17,7 @@ export interface ObjectRequest {
 /**
  * Reads the object in a body. `type` is what the URL asks for. Without one, the object says itself what it is: its `apiVersion`
  * and `kind` are there afterwards. A custom resource stays as it was sent. Throws ApiError 400 and 415.
- * Settled by apiserver pkg/endpoints/handlers/create.go.
+ * Upstream: apiserver pkg/endpoints/handlers/create.go.
  */
 export function decodeObject(request: ObjectRequest, type: ApiType | undefined): DecodedObject {
   const { contentType, body, validation } = request;

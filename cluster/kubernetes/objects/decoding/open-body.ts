@@ -30,7 +30,7 @@ export function openBody(contentType: string, body: string): OpenBody {
   throw new ApiError({ code: 415, reason: 'UnsupportedMediaType', message });
 }
 
-/** Settled by apimachinery pkg/runtime/serializer/json/meta.go. */
+/** Upstream: apimachinery pkg/runtime/serializer/json/meta.go. */
 function openJson(body: string): OpenBody {
   try {
     const { value, repeated } = parseJson(new TextDecoder().decode(toBytes(body)));

@@ -22,7 +22,7 @@ export interface Reading {
 
 /**
  * An object as its type has it: without null, without unknown fields, with texts for quantities. Throws Error with the real
- * server's text for a value of a wrong type. Settled by kubernetes-sigs/json, internal/golang/encoding/json/decode.go.
+ * server's text for a value of a wrong type. Upstream: kubernetes-sigs/json, internal/golang/encoding/json/decode.go.
  */
 export function readObject(object: JsonObject, type: ApiType, reading: Reading): JsonObject {
   return readFields(object, type, undefined, reading);

@@ -20,7 +20,7 @@ export function describeValue(value: unknown): string {
 
 /**
  * A scalar of the API as it is stored. Throws TypeMismatch for a value of the wrong type, and Error with the real server's
- * text for one that cannot be read. Settled by apimachinery: api/resource/quantity.go, apis/meta/v1/time.go, util/intstr.
+ * text for one that cannot be read. Upstream: apimachinery: api/resource/quantity.go, apis/meta/v1/time.go, util/intstr.
  */
 export function readScalar(value: unknown, type: string): unknown {
   switch (type) {

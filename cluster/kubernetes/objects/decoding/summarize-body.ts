@@ -1,6 +1,6 @@
 const most = 30;
 
-/** The beginning of a body, for the text of an error; bytes that are no JSON in hex. Settled by apiserver pkg/endpoints/handlers/rest.go. */
+/** The beginning of a body, for the text of an error; bytes that are no JSON in hex. Upstream: apiserver pkg/endpoints/handlers/rest.go. */
 export function summarizeBody(body: string): string {
   if (body === '') return '<empty>';
   const start = body.slice(0, most);

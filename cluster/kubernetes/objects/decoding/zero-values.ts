@@ -38,7 +38,7 @@ const maps: ReadonlySet<string> = new Set(['labels', 'annotations']);
 
 /**
  * Whether a field with this value means the same as no field. Protobuf sends such values, and some clients send them in JSON.
- * Settled by the fields of kubernetes api types.go that are no pointers.
+ * Upstream: the fields of kubernetes api types.go that are no pointers.
  */
 export function saysNothing({ name, type, isPointer }: ApiField, value: unknown): boolean {
   if (isPointer || type === 'JSON') return false;

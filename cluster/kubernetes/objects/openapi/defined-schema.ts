@@ -8,7 +8,7 @@ export const metadataOwner = findKindType('v1', 'PartialObjectMetadata')!;
 const metadata = metadataOwner.fields.find(({ name }) => name === 'metadata')!;
 
 /**
- * The schema of a resource that people have defined: what they say, and the fields that every object has. Settled by
+ * The schema of a resource that people have defined: what they say, and the fields that every object has. Upstream:
  * apiextensions-apiserver pkg/controller/openapi/builder/builder.go.
  */
 export function makeDefinedSchema({ schema }: Pick<DefinedVersion, 'schema'> = {}): object {

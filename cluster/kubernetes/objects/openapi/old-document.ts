@@ -10,7 +10,7 @@ interface Group {
 }
 
 /**
- * The answer to `/openapi/v2`: all kinds in one document of the old version, without requests. Settled by apiextensions-apiserver
+ * The answer to `/openapi/v2`: all kinds in one document of the old version, without requests. Upstream: apiextensions-apiserver
  * pkg/controller/openapi/v2/conversion.go.
  */
 export function oldOpenApiDocument(groups: readonly Group[]): object {

@@ -4,7 +4,7 @@ const [second, minute, hour, day] = [1000, 60_000, 3_600_000, 86_400_000];
 
 /**
  * A length of time in two or three digits, as people see it in tables: `90s`, `3m20s`, `5h7m`, `12d`.
- * Settled by apimachinery pkg/util/duration/duration.go, HumanDuration.
+ * Upstream: apimachinery pkg/util/duration/duration.go, HumanDuration.
  */
 export function tellDuration(ms: number): string {
   // Clocks differ a little, so what lies just ahead counts as now.

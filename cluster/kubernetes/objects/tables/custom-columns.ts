@@ -21,7 +21,7 @@ const agePrinterColumn: PrinterColumn = {
 
 /**
  * The columns of a custom resource. Of JSONPath, it knows fields, indexes and a filter for one value.
- * Settled by apiextensions-apiserver pkg/registry/customresource/tableconvertor/tableconvertor.go.
+ * Upstream: apiextensions-apiserver pkg/registry/customresource/tableconvertor/tableconvertor.go.
  */
 export function readPrinterColumns(columns: readonly PrinterColumn[] = []): readonly Column[] {
   const described = columns.length > 0 ? columns : [agePrinterColumn];

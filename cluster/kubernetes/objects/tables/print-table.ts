@@ -18,7 +18,7 @@ export interface PrintOptions {
 
 /**
  * The lines that kubectl prints for a table, each with its line end; nothing for a table without rows. Labels and namespaces
- * come from the objects in the rows. Settled by cli-runtime pkg/printers/tableprinter.go and tabwriter.go.
+ * come from the objects in the rows. Upstream: cli-runtime pkg/printers/tableprinter.go and tabwriter.go.
  */
 export function printTable(table: Table, options: PrintOptions = {}): string {
   if (table.rows.length === 0) return '';

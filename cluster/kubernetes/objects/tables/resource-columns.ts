@@ -14,7 +14,7 @@ import { autoscalerColumns, disruptionBudgetColumns, scaleColumns } from './reso
 import * as storage from './resources/storage.ts';
 import * as workloads from './resources/workloads.ts';
 
-/** The columns of each resource, as in Kubernetes 1.32. Settled by pkg/printers/internalversion/printers.go. */
+/** The columns of each resource, as in Kubernetes 1.32. Upstream: pkg/printers/internalversion/printers.go. */
 const resourceColumns: { readonly [R in ResourceName]: readonly Column<ResourceTypes[R]>[] } = {
   configmaps: core.configMapColumns,
   endpoints: network.endpointsColumns,

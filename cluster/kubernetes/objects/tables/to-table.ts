@@ -42,7 +42,7 @@ export interface TableRow {
 }
 
 /**
- * The table that `kubectl get` asks for. Settled by apiserver pkg/endpoints/handlers/response.go, asTable, and
+ * The table that `kubectl get` asks for. Upstream: apiserver pkg/endpoints/handlers/response.go, asTable, and
  * kubernetes pkg/printers/tablegenerator.go.
  */
 export function toTable(

@@ -37,7 +37,7 @@ export function findNameServer(): string {
   return readSetting('nameserver')[0] ?? '127.0.0.1';
 }
 
-/** Gives the first reply with records, or else the most telling one. Throws NoServer. Settled by resolv.conf(5). */
+/** Gives the first reply with records, or else the most telling one. Throws NoServer. Upstream: resolv.conf(5). */
 export async function resolve(query: Query): Promise<Reply> {
   const replies: Reply[] = [];
   for (const name of listCandidates(query)) {

@@ -19,7 +19,7 @@ const makers: Readonly<Record<string, (place: string) => void>> = {
 
 /**
  * Throws, with the words of a kubelet, unless the disk has at this place what the volume asks for.
- * Settled by kubernetes pkg/volume/hostpath/host_path.go, checkTypeInternal.
+ * Upstream: kubernetes pkg/volume/hostpath/host_path.go, checkTypeInternal.
  */
 export function checkDisk(disk: string, { volume, path, type }: DiskDemand): void {
   const place = join(disk, 'host', path);

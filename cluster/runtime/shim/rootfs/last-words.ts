@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Rootfs } from '../messages.ts';
 import { lastWordsFile, type Place } from './place.ts';
 
-/** More than this a container's status does not hold. Settled by kubernetes pkg/kubelet/container/runtime.go, MaxContainerTerminationMessageLength. */
+/** More than this a container's status does not hold. Upstream: kubernetes pkg/kubelet/container/runtime.go, MaxContainerTerminationMessageLength. */
 const longest = 4096;
 
 /** Why a container has ended, as far as its program has written it. */

@@ -14,7 +14,7 @@ export interface Mount {
 
 /**
  * Where a container's volumes are, outer ones first. Folders that are missing are made. Throws if a part of a volume is a link that
- * leads out of it: another container can have put it there. Settled by kubernetes pkg/volume/util/subpath/subpath_linux.go.
+ * leads out of it: another container can have put it there. Upstream: kubernetes pkg/volume/util/subpath/subpath_linux.go.
  */
 export function openVolumes(place: Place, { room, shared, demands = [] }: Rootfs): Mount[] {
   for (const demand of demands) if (place.disk) checkDisk(place.disk, demand);

@@ -4,7 +4,7 @@ import type { Site } from './site.ts';
 /**
  * The guestbook of Kubernetes' own tests: a front hands on what is written to the Service `agnhost-primary`, and reads from
  * `agnhost-replica`. Replicas ask the primary whenever somebody reads, and keep nothing themselves.
- * Settled by kubernetes test/images/agnhost/guestbook.
+ * Upstream: kubernetes test/images/agnhost/guestbook.
  */
 export function agnhostGuestbook(flags: Readonly<Record<string, string>>): Site {
   const { replicaof: primary, 'backend-port': port = '6379' } = flags;

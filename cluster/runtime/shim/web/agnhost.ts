@@ -58,7 +58,7 @@ const commands: Readonly<
   },
 };
 
-/** Runs `/agnhost`, the helper of Kubernetes' own tests. Settled by kubernetes test/images/agnhost. */
+/** Runs `/agnhost`, the helper of Kubernetes' own tests. Upstream: kubernetes test/images/agnhost. */
 export function runAgnhost(given: AgnhostOptions, words: readonly string[]): void {
   process.once('SIGTERM', () => process.exit(0));
   const [name = 'pause'] = words;

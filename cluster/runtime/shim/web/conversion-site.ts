@@ -13,7 +13,7 @@ const group = 'stable.example.com';
 
 /**
  * The webhook of `agnhost crd-conversion-webhook`: in v1 an object has a `hostPort`, in v2 a `host` and a `port`.
- * Settled by kubernetes test/images/agnhost/crd-conversion-webhook/converter.
+ * Upstream: kubernetes test/images/agnhost/crd-conversion-webhook/converter.
  */
 export const conversionSite: Site = async (request) => {
   const { pathname } = new URL(request.url ?? '/', 'https://agnhost');

@@ -6,7 +6,7 @@ const patienceMs = 5000;
 
 /**
  * The page `/dial` of `agnhost netexec`: asks somebody else, so often as wanted, and tells what came.
- * Settled by kubernetes test/images/agnhost/netexec/netexec.go, dialHandler.
+ * Upstream: kubernetes test/images/agnhost/netexec/netexec.go, dialHandler.
  */
 export async function dialOthers(query: URLSearchParams): Promise<Page> {
   const [host, port, words] = ['host', 'port', 'request'].map((name) => query.get(name) ?? '');

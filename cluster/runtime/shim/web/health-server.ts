@@ -7,7 +7,7 @@ const [notFound, unimplemented] = [5, 12];
 
 /**
  * `agnhost grpc-health-checking`: tells over gRPC whether it is well. That changes with its age, or when somebody asks for one of two
- * pages. Settled by kubernetes test/images/agnhost/grpc-health-checking.
+ * pages. Upstream: kubernetes test/images/agnhost/grpc-health-checking.
  */
 export async function serveHealth(
   given: Omit<ServeOptions, 'ports'>,

@@ -28,7 +28,7 @@ const looks: readonly (readonly [flag: string, look: Look])[] = [
 
 /**
  * `agnhost mounttest`, with which Kubernetes' own tests look at volumes from inside a container.
- * Settled by kubernetes test/images/agnhost/mounttest.
+ * Upstream: kubernetes test/images/agnhost/mounttest.
  */
 export async function testMounts(
   flags: Readonly<Record<string, string>>,

@@ -2,7 +2,7 @@ import { createSocket } from 'node:dgram';
 
 /**
  * Answers datagrams as `agnhost netexec` does: `hostname`, `echo <words>`, `clientip`.
- * Settled by kubernetes test/images/agnhost/netexec/netexec.go, startUDPServer.
+ * Upstream: kubernetes test/images/agnhost/netexec/netexec.go, startUDPServer.
  */
 export function serveDatagrams(hosts: readonly string[], port: number): void {
   for (const host of hosts) {

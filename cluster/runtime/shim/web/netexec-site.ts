@@ -10,7 +10,7 @@ let exitCode: number | undefined;
 
 /**
  * The pages of `agnhost netexec`, the helper of Kubernetes' own tests and of some tutorials.
- * Settled by kubernetes test/images/agnhost/netexec/netexec.go.
+ * Upstream: kubernetes test/images/agnhost/netexec/netexec.go.
  */
 export const netexecSite: Site = async (request, { name }) => {
   const { pathname, searchParams } = new URL(request.url ?? '/', 'http://agnhost');

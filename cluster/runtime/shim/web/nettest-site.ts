@@ -3,7 +3,7 @@ import type { Site } from './site.ts';
 
 /**
  * The pages of `agnhost nettest` by which others say that they have reached it, and how often each has. It calls nobody itself.
- * Settled by kubernetes test/images/agnhost/nettest.
+ * Upstream: kubernetes test/images/agnhost/nettest.
  */
 export function nettestSite(): Site {
   const received: Record<string, number> = {};

@@ -9,7 +9,7 @@ type Place = Pick<WebOptions, 'image' | 'hosts' | 'sockets'>;
 
 /**
  * Says on each port what a variable wants: `SERVE_PORT_80`, and `SERVE_TLS_PORT_443` over HTTPS. `tellsMethod`: as JSON, with the
- * method that was asked. Settled by kubernetes test/images/agnhost/porter/porter.go.
+ * method that was asked. Upstream: kubernetes test/images/agnhost/porter/porter.go.
  */
 export function servePorts(given: Place, tellsMethod: boolean): void {
   for (const [name, value = ''] of Object.entries(process.env)) {

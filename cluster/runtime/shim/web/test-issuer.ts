@@ -14,7 +14,7 @@ interface Claims {
 
 /**
  * Checks the token of a file as somebody else would: with the key that its issuer publishes. `flags` name the file and for whom the
- * token is meant. Settled by kubernetes test/images/agnhost/openidmetadata.
+ * token is meant. Upstream: kubernetes test/images/agnhost/openidmetadata.
  */
 export async function testIssuer(
   flags: Readonly<Record<string, string>>,

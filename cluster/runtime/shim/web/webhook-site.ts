@@ -40,7 +40,7 @@ const mark = 'webhook-e2e-test';
 
 /**
  * The webhooks of `agnhost webhook`, by their paths: they refuse what is marked, or add a little. `sidecar` is the image of the
- * container that one of them adds. Settled by kubernetes test/images/agnhost/webhook.
+ * container that one of them adds. Upstream: kubernetes test/images/agnhost/webhook.
  */
 export function webhookSite(sidecar: string | undefined): Site {
   const opinions: Readonly<Record<string, (asked: Asked) => Opinion | Promise<Opinion>>> = {

@@ -29,7 +29,7 @@ export function readEnd(key: string, rangeEnd: string): { readonly rangeEnd?: st
   return { rangeEnd: next.equals(bytesOf(rangeEnd)) ? prefixEnd(key) : rangeEnd };
 }
 
-/** Without an order, keys come in their own. Anything else is ascending then. Settled by etcd 3.4, etcdserver/apply.go. */
+/** Without an order, keys come in their own. Anything else is ascending then. Upstream: etcd 3.4, etcdserver/apply.go. */
 function readSort(order: number, targetNumber: number): Pick<RangeOptions, 'sort'> {
   const target = targets[targetNumber];
   if (!target || (order !== descend && target === 'key')) return {};

@@ -5,7 +5,7 @@ import { checksumOf, takeSnapshot } from '../snapshot/take-snapshot.ts';
 
 const pieceSize = 32_768;
 
-/** Sends the database file, and then its SHA-256. Settled by etcd 3.4, etcdserver/api/v3rpc/maintenance.go. */
+/** Sends the database file, and then its SHA-256. Upstream: etcd 3.4, etcdserver/api/v3rpc/maintenance.go. */
 export async function sendSnapshot(stream: Writable, etcd: Question): Promise<void> {
   const file = await takeSnapshot(etcd);
   for (let at = 0; at < file.length; at += pieceSize) {

@@ -15,7 +15,7 @@ const noId = -1;
 /** A real kube-apiserver waits three seconds for its cache to reach a revision, and then gives up. */
 const notifyMs = 1000;
 
-/** A client's stream, with any number of watchers. Settled by etcd 3.4, etcdserver/api/v3rpc/watch.go. */
+/** A client's stream, with any number of watchers. Upstream: etcd 3.4, etcdserver/api/v3rpc/watch.go. */
 export class WatchStream {
   readonly #stream: Stream;
   readonly #newQuestion: () => Question;

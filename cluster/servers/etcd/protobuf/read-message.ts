@@ -64,7 +64,7 @@ function fieldsByNumber(name: MessageName): ReadonlyMap<number, KnownField> {
   return made;
 }
 
-/** Settled by https://protobuf.dev/programming-guides/encoding/. */
+/** Upstream: https://protobuf.dev/programming-guides/encoding/. */
 class Reader {
   readonly #bytes: Buffer;
   #at = 0;

@@ -1,6 +1,6 @@
 /**
  * Keys and values are bytes, and in this course they are text. A byte that is no UTF-8 becomes a lone surrogate (U+DC80 for
- * 0x80, up to U+DCFF), so that it comes back as it was. Settled by Python's PEP 383.
+ * 0x80, up to U+DCFF), so that it comes back as it was. Upstream: Python's PEP 383.
  */
 export function textOf(bytes: Buffer): string {
   const text = bytes.toString('utf8');
@@ -39,7 +39,7 @@ function escapeStrayBytes(bytes: Buffer): string {
   return text + bytes.toString('utf8', start);
 }
 
-/** How many bytes the character has that begins here; 0 if none does. Settled by the Unicode Standard, table 3-7. */
+/** How many bytes the character has that begins here; 0 if none does. Upstream: the Unicode Standard, table 3-7. */
 function characterAt(bytes: Buffer, at: number): number {
   const [first = 0, second = 0, third = 0, fourth = 0] = [...bytes.subarray(at, at + 4)];
   if (first < 0x80) return 1;

@@ -13,7 +13,7 @@ const isBucket = 1;
 const mostEntries = 100;
 const [magic, version] = [0xed0cdaed, 2];
 
-/** Writes a file of bbolt, etcd's database. Settled by bbolt's page.go, db.go (meta) and bucket.go. */
+/** Writes a file of bbolt, etcd's database. Upstream: bbolt's page.go, db.go (meta) and bucket.go. */
 export function writeBoltFile(buckets: readonly Bucket[]): Buffer {
   // First come two copies of the meta page, and the list of free pages, which is empty.
   const pages = new Pages(3);

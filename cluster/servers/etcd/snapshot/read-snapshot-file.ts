@@ -11,7 +11,7 @@ const checksumSize = 32;
 /** A revision has 17 bytes. One more marks a deletion. */
 const deletionSize = 18;
 
-/** Undefined if the file is no whole snapshot. Settled by etcd 3.4, clientv3/snapshot/v3_snapshot.go and mvcc/kvstore.go. */
+/** Undefined if the file is no whole snapshot. Upstream: etcd 3.4, clientv3/snapshot/v3_snapshot.go and mvcc/kvstore.go. */
 export function readSnapshotFile(file: Buffer): SnapshotContents | undefined {
   const database = file.subarray(0, -checksumSize);
   if (!checksumOf(database).equals(file.subarray(-checksumSize))) return undefined;

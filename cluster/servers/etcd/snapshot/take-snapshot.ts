@@ -6,7 +6,7 @@ import { type Entry, writeBoltFile } from './bolt-file.ts';
 
 /**
  * etcd as a database file, with which a real etcd can go on. It has what there is now and no history, as after a compaction.
- * Settled by etcd 3.4, mvcc/kvstore.go, and lease/lessor.go.
+ * Upstream: etcd 3.4, mvcc/kvstore.go, and lease/lessor.go.
  */
 export async function takeSnapshot(etcd: Question): Promise<Buffer> {
   const { kvs } = await etcd.ask({ call: 'range', key: fromKey, options: { rangeEnd: fromKey } });

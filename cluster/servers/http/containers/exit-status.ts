@@ -3,7 +3,7 @@ import { internalError } from '../send-answer.ts';
 
 const kind = { apiVersion: 'v1', kind: 'Status', metadata: {} };
 
-/** How a command ended, in the form from which kubectl takes its own exit code. Settled by the kubelet's remotecommand/exec.go. */
+/** How a command ended, in the form from which kubectl takes its own exit code. Upstream: the kubelet's remotecommand/exec.go. */
 export function exitStatus(exitCode: number): ApiStatus {
   if (exitCode === 0) return { ...kind, status: 'Success' };
   return {

@@ -10,7 +10,7 @@ interface Pair {
   error?: SpdyStream;
 }
 
-/** Connects each pair of streams that the client opens with a port of the Pod. Settled by the kubelet's portforward/httpstream.go. */
+/** Connects each pair of streams that the client opens with a port of the Pod. Upstream: the kubelet's portforward/httpstream.go. */
 export function forwardPorts({ at }: PortConnection, machine: Machine, carrier: Duplex): void {
   const pairs = new Map<string, Pair>();
   new SpdyConnection(carrier, (stream) => {

@@ -3,7 +3,7 @@ import { PassThrough, Writable } from 'node:stream';
 import { createWebSocketStream, type WebSocket } from 'ws';
 import type { TerminalClient } from './terminal-client.ts';
 
-/** The first byte of each message says what it is. Settled by apimachinery pkg/util/remotecommand/constants.go. */
+/** The first byte of each message says what it is. Upstream: apimachinery pkg/util/remotecommand/constants.go. */
 const channels = { stdin: 0, stdout: 1, stderr: 2, status: 3, size: 4, close: 255 };
 const normalClosure = 1000;
 

@@ -1,4 +1,4 @@
-/** A SPDY/3.1 frame. Settled by the SPDY protocol's draft 3.1, sections 2.2 and 2.6. */
+/** A SPDY/3.1 frame. Upstream: the SPDY protocol's draft 3.1, sections 2.2 and 2.6. */
 export type Frame =
   | {
       readonly type: 'data';

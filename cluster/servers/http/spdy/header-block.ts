@@ -12,7 +12,7 @@ const dictionaryFlag = 0x20;
 
 /**
  * Reads the header blocks of one direction of a connection. All are one compressed text, cut where bytes end:
- * so each can be read by itself with what came before as its dictionary. Settled by SPDY 3.1, section 2.6.10.
+ * so each can be read by itself with what came before as its dictionary. Upstream: SPDY 3.1, section 2.6.10.
  */
 export class HeaderReader {
   #before: Buffer | undefined;

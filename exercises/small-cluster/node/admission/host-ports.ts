@@ -7,7 +7,7 @@ export const noFreePorts = "node(s) didn't have free ports for the requested pod
 
 /**
  * Whether Pods of a node have a port of it that another one wants. One that is taken on all addresses is free on none.
- * Settled by kubernetes pkg/scheduler/framework/types.go, HostPortInfo.
+ * Upstream: kubernetes pkg/scheduler/framework/types.go, HostPortInfo.
  */
 export function areHostPortsTaken(pod: Pod, others: readonly Pod[]): boolean {
   const wanted = listHostPorts(pod);
@@ -16,7 +16,7 @@ export function areHostPortsTaken(pod: Pod, others: readonly Pod[]): boolean {
   return wanted.some((port) => taken.some((other) => collide(port, other)));
 }
 
-/** Settled by kubernetes pkg/kubelet/lifecycle/predicate.go. */
+/** Upstream: kubernetes pkg/kubelet/lifecycle/predicate.go. */
 export function rejectForPorts(pod: Pod, others: readonly Pod[]): Rejection | undefined {
   if (!areHostPortsTaken(pod, others)) return undefined;
   return { reason: 'NodePorts', message: `Predicate NodePorts failed: ${noFreePorts}` };

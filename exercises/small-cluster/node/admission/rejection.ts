@@ -17,7 +17,7 @@ export interface Rejection {
 /**
  * Whether a node has room for one more Pod beside those that it has: for its number, its CPU and its memory. The scheduler has
  * asked that before, but it can be wrong, and `spec.nodeName` avoids it.
- * Settled by kubernetes pkg/kubelet/lifecycle/predicate.go and the scheduler's plugin NodeResourcesFit.
+ * Upstream: kubernetes pkg/kubelet/lifecycle/predicate.go and the scheduler's plugin NodeResourcesFit.
  */
 export function rejectForResources(
   pod: Pod,
@@ -57,7 +57,7 @@ function requestOf({ spec }: Pod, name: string): number {
   return Math.max(peak, together);
 }
 
-/** The status of a Pod that is not taken. Settled by kubernetes pkg/kubelet/kubelet.go, rejectPod. */
+/** The status of a Pod that is not taken. Upstream: kubernetes pkg/kubelet/kubelet.go, rejectPod. */
 export function rejectedStatus(
   { status }: Pod,
   { reason, message }: Rejection,

@@ -9,7 +9,7 @@ const imageUsers: Readonly<Record<string, number>> = {
   pause: 65535,
 };
 
-/** The user as whom all containers of a Pod run, if they say so. Settled by kubernetes pkg/volume/util/util.go, FsUserFrom. */
+/** The user as whom all containers of a Pod run, if they say so. Upstream: kubernetes pkg/volume/util/util.go, FsUserFrom. */
 export function findOnlyUser({ spec }: Pod): number | undefined {
   const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
   const users = containers.map(
@@ -21,7 +21,7 @@ export function findOnlyUser({ spec }: Pod): number | undefined {
 /**
  * As whom a container runs: what it says itself wins over what its Pod says, and that over what its image says. Throws MissingSource
  * if it must not be root and would be. A container has one group only, so without its own it has that of the Pod's volumes.
- * Settled by kubernetes pkg/kubelet/kuberuntime/security_context.go, verifyRunAsNonRoot.
+ * Upstream: kubernetes pkg/kubelet/kuberuntime/security_context.go, verifyRunAsNonRoot.
  */
 export function chooseUser(pod: Pod, container: Container): SecurityContext | undefined {
   const { runAsUser, runAsGroup, runAsNonRoot, fsGroup } = pod.spec?.securityContext ?? {};

@@ -7,7 +7,7 @@ import { MissingSource, type Reference, readTexts, type Sources } from './source
 
 /**
  * The environment of a container, as plain values. `env` wins over `envFrom`, and both win over the variables of Services.
- * Throws MissingSource. Settled by kubernetes pkg/kubelet/kubelet_pods.go, makeEnvironmentVariables.
+ * Throws MissingSource. Upstream: kubernetes pkg/kubelet/kubelet_pods.go, makeEnvironmentVariables.
  */
 export function makeEnvironment(
   pod: Pod,

@@ -1,6 +1,6 @@
 /**
  * A text with the values of variables in place of `$(NAME)`. One that does not exist stays as it is written, and `$$` is a `$`.
- * Settled by kubernetes third_party/forked/golang/expansion.
+ * Upstream: kubernetes third_party/forked/golang/expansion.
  */
 export function expandVariables(text: string, variables: ReadonlyMap<string, string>): string {
   return text.replace(/\$(?:\$|\(([^)]*)\))/g, (written, name?: string) =>

@@ -5,7 +5,7 @@ import { MissingSource } from './sources.ts';
 
 /**
  * The part of a volume that a container wants to see, '' for all of it. The apiserver has looked at what is written there, but not at
- * the values of variables. Throws MissingSource. Settled by kubernetes pkg/kubelet/kubelet_pods.go, makeMounts.
+ * the values of variables. Throws MissingSource. Upstream: kubernetes pkg/kubelet/kubelet_pods.go, makeMounts.
  */
 export function findSubPath(
   { subPath, subPathExpr }: VolumeMount,

@@ -10,7 +10,7 @@ import { MissingSource } from './sources.ts';
 
 /**
  * A field of the Pod itself, as text: `metadata.name`, `status.podIP`, `metadata.labels['app']`. Labels and annotations as a
- * whole are lines of `key="value"`. Settled by kubernetes pkg/fieldpath/fieldpath.go and pkg/kubelet/kubelet_pods.go,
+ * whole are lines of `key="value"`. Upstream: kubernetes pkg/fieldpath/fieldpath.go and pkg/kubelet/kubelet_pods.go,
  * podFieldSelectorRuntimeValue.
  */
 export function readField(pod: Pod, { fieldPath }: ObjectFieldSelector): string {
@@ -41,7 +41,7 @@ function linesOf(map: Readonly<Record<string, string>> = {}): string {
 
 /**
  * What a container asked for or may use at most, counted in `divisor` and rounded up. Without a limit it is what the node has.
- * Settled by kubernetes pkg/api/v1/resource/helpers.go, ExtractContainerResourceValue.
+ * Upstream: kubernetes pkg/api/v1/resource/helpers.go, ExtractContainerResourceValue.
  */
 export function readResource(
   { resources }: Container,

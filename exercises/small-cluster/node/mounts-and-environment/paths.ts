@@ -6,12 +6,12 @@ export function hasBacksteps(path: string): boolean {
   return path.split('/').includes('..');
 }
 
-/** What is wrong with a path of a machine. Settled by upstream validatePathNoBacksteps. */
+/** What is wrong with a path of a machine. Upstream: upstream validatePathNoBacksteps. */
 export function checkBacksteps(field: string, path: string): FieldError[] {
   return hasBacksteps(path) ? [invalidValue(field, path, "must not contain '..'")] : [];
 }
 
-/** What is wrong with a path inside a volume. Settled by upstream validateLocalDescendingPath. */
+/** What is wrong with a path inside a volume. Upstream: upstream validateLocalDescendingPath. */
 export function checkInnerPath(field: string, path: string): FieldError[] {
   const isAbsolute = path.startsWith('/');
   return [
@@ -20,7 +20,7 @@ export function checkInnerPath(field: string, path: string): FieldError[] {
   ];
 }
 
-/** The same for a file that the kubelet writes there. Settled by upstream ValidateLocalNonReservedPath. */
+/** The same for a file that the kubelet writes there. Upstream: upstream ValidateLocalNonReservedPath. */
 export function checkWrittenPath(field: string, path: string): FieldError[] {
   const isReserved = path.startsWith('..') && !path.startsWith('../');
   return [

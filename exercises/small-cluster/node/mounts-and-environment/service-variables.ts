@@ -2,7 +2,7 @@ import type { Service } from 'course/kit';
 
 /**
  * The variables by which containers find Services without DNS: `WEB_SERVICE_HOST`, `WEB_SERVICE_PORT`. They are those of the
- * Pod's namespace, and that of the apiserver. Settled by kubernetes pkg/kubelet/envvars/envvars.go, FromServices.
+ * Pod's namespace, and that of the apiserver. Upstream: kubernetes pkg/kubelet/envvars/envvars.go, FromServices.
  */
 export function serviceVariables(
   services: readonly Service[],

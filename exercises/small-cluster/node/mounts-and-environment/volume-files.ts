@@ -59,7 +59,7 @@ function project(
   { sources: parts = [], defaultMode }: ProjectedVolumeSource,
   sources: Sources,
 ): VolumeFiles {
-  // Settled by kubernetes pkg/volume/volume_linux.go, changeFilePermission: the group of the Pod can read all.
+  // Upstream: kubernetes pkg/volume/volume_linux.go, changeFilePermission: the group of the Pod can read all.
   const forGroup = pod.spec?.securityContext?.fsGroup === undefined ? 0 : 0o440;
   const files = parts.flatMap((each) => {
     const modes = modesOf(each, pod);
@@ -85,7 +85,7 @@ function modesOf(
   return Object.fromEntries(items.map(({ path, mode }) => [path, mode]));
 }
 
-/** The apiserver refuses such a path, but it may not have looked. Settled by kubernetes pkg/volume/util/atomic_writer.go, validatePath. */
+/** The apiserver refuses such a path, but it may not have looked. Upstream: kubernetes pkg/volume/util/atomic_writer.go, validatePath. */
 function requireInnerPath(path: string): void {
   if (path.startsWith('/')) throw new MissingSource(`invalid path: must be relative path: ${path}`);
   if (hasBacksteps(path)) throw new MissingSource(`invalid path: must not contain '..': ${path}`);

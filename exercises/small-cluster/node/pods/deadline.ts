@@ -15,7 +15,7 @@ export function findDeadline({ spec, status }: Pod): number {
   return parseTime(startTime) + seconds * 1000;
 }
 
-/** The status of a Pod whose deadline has ended it. Settled by kubernetes pkg/kubelet/active_deadline.go. */
+/** The status of a Pod whose deadline has ended it. Upstream: kubernetes pkg/kubelet/active_deadline.go. */
 export function failLate(status: PodStatus): PodStatus {
   return { ...status, phase: 'Failed', ...exceeded };
 }

@@ -15,7 +15,7 @@ interface Refusal {
 
 /**
  * Makes containers without an image wait longer and longer before it is looked for again.
- * Settled by kubernetes pkg/kubelet/images/image_manager.go, EnsureImageExists.
+ * Upstream: kubernetes pkg/kubelet/images/image_manager.go, EnsureImageExists.
  */
 export class ImageBackOff {
   readonly #refusals = new Map<string, Refusal>();

@@ -9,7 +9,7 @@ export interface ImageGate {
   refusal(container: Container): ImageRefusal | undefined;
 }
 
-/** The reason of the Event, and the message. Settled by kubernetes v1.32: pkg/kubelet/images/image_manager.go. */
+/** The reason of the Event, and the message. Upstream: kubernetes v1.32: pkg/kubelet/images/image_manager.go. */
 export function explainRefusal(
   refusal: ImageRefusal,
   image: string,

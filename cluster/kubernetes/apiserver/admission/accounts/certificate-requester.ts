@@ -11,7 +11,7 @@ const allPowerful = 'system:masters';
 
 /**
  * Notes in a request for a certificate who asks, whatever they say of themselves. Nobody can ask for the group that may do anything.
- * Settled by kubernetes pkg/registry/certificates/certificates/strategy.go, PrepareForCreate, and
+ * Upstream: kubernetes pkg/registry/certificates/certificates/strategy.go, PrepareForCreate, and
  * plugin/pkg/admission/certificates/subjectrestriction/admission.go.
  */
 export const certificateRequester: AdmissionPlugin = {

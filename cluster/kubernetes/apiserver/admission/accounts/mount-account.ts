@@ -6,7 +6,7 @@ export const accountVolume = 'kube-api-access-';
 
 /**
  * Gives the containers of a Pod its token, and what belongs to it, in the usual place. One that has mounted something else there
- * keeps that. Settled by kubernetes plugin/pkg/admission/serviceaccount/admission.go, mountServiceAccountToken.
+ * keeps that. Upstream: kubernetes plugin/pkg/admission/serviceaccount/admission.go, mountServiceAccountToken.
  */
 export function mountAccount(pod: Pod): Pod {
   const { containers = [], initContainers, volumes = [], ...spec } = pod.spec ?? {};

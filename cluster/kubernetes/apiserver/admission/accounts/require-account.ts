@@ -16,7 +16,7 @@ interface KnownAccounts {
 
 /**
  * Refuses Pods that want to be somebody who does not exist, and gives the others a token.
- * Settled by kubernetes plugin/pkg/admission/serviceaccount/admission.go.
+ * Upstream: kubernetes plugin/pkg/admission/serviceaccount/admission.go.
  */
 export function requireAccount({ accounts, hasTokens }: KnownAccounts): AdmissionPlugin {
   return {

@@ -9,7 +9,7 @@ export interface MatchCondition {
 
 /**
  * Whether all conditions are true. One that is false decides, whatever is wrong with others. Throws Error if one of them cannot be
- * evaluated. Settled by apiserver pkg/admission/plugin/webhook/matchconditions/matcher.go.
+ * evaluated. Upstream: apiserver pkg/admission/plugin/webhook/matchconditions/matcher.go.
  */
 export function meetsConditions(
   conditions: readonly MatchCondition[],

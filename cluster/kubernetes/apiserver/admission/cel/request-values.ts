@@ -10,7 +10,7 @@ export interface ExpressionSurroundings {
   readonly guards: () => Pick<Auth, 'authorize'>;
 }
 
-/** What every expression about a request can use. Settled by apiserver pkg/admission/plugin/cel/compile.go. */
+/** What every expression about a request can use. Upstream: apiserver pkg/admission/plugin/cel/compile.go. */
 export const requestVariables: VariableTypes = {
   object: 'dyn',
   oldObject: 'dyn',

@@ -13,7 +13,7 @@ type Sizes = Pick<ResourceRequirements, 'requests' | 'limits'>;
 
 /**
  * What is wrong with these sizes, in sentences of the real server.
- * Settled by kubernetes plugin/pkg/admission/limitranger/admission.go, PodValidateLimitFunc.
+ * Upstream: kubernetes plugin/pkg/admission/limitranger/admission.go, PodValidateLimitFunc.
  */
 export function findBrokenLimits(item: LimitRangeItem, sizes: Sizes): string[] {
   const { type, min = {}, max = {}, maxLimitRequestRatio = {} } = item;

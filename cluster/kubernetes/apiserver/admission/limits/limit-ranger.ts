@@ -19,7 +19,7 @@ const annotation = 'kubernetes.io/limit-ranger';
 
 /**
  * Gives containers the requests and limits that are usual in their namespace, and refuses what is too small or too large.
- * Settled by kubernetes plugin/pkg/admission/limitranger/admission.go.
+ * Upstream: kubernetes plugin/pkg/admission/limitranger/admission.go.
  */
 export function limitRanger(ranges: Lister<LimitRange>): AdmissionPlugin {
   const find = ({ namespace }: AdmissionRequest): LimitRangeItem[] =>

@@ -21,7 +21,7 @@ export function listVariables({ paramKind }: Spec, names: readonly string[]): Va
   return { ...requestVariables, ...(paramKind && { params: 'dyn' }), variables: names };
 }
 
-/** All that a policy has against a request. Settled by apiserver pkg/admission/plugin/policy/validating/validator.go. */
+/** All that a policy has against a request. Upstream: apiserver pkg/admission/plugin/policy/validating/validator.go. */
 export function evaluatePolicy(book: ExpressionBook, spec: Spec, values: Values): Refusal[] {
   const { matchConditions = [], validations = [], variables = [], failurePolicy } = spec;
   const fail = (error: unknown): Refusal[] =>

@@ -23,7 +23,7 @@ export class PolicyMistake extends Error {}
 
 /**
  * The parameters with which a policy is evaluated, once for each. Null: it has none. Throws PolicyMistake.
- * Settled by apiserver pkg/admission/plugin/policy/generic/policy_dispatcher.go, CollectParams.
+ * Upstream: apiserver pkg/admission/plugin/policy/generic/policy_dispatcher.go, CollectParams.
  */
 export function findParams(
   { spec }: ValidatingAdmissionPolicy,

@@ -8,7 +8,7 @@ import {
 
 /**
  * The version in which a policy or its binding wants to see a request; undefined if it has no say in it. A binding without rules has
- * a say wherever its policy does. Settled by apiserver pkg/admission/plugin/policy/matching/matching.go.
+ * a say wherever its policy does. Upstream: apiserver pkg/admission/plugin/policy/matching/matching.go.
  */
 export function matchResources(
   { resourceRules = [], excludeResourceRules = [], ...selectors }: MatchResources,

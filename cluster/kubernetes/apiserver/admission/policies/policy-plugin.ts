@@ -41,7 +41,7 @@ interface Denial extends Refusal {
   readonly binding: string;
 }
 
-/** All ValidatingAdmissionPolicies as one plugin. Settled by apiserver pkg/admission/plugin/policy/validating/dispatcher.go. */
+/** All ValidatingAdmissionPolicies as one plugin. Upstream: apiserver pkg/admission/plugin/policy/validating/dispatcher.go. */
 export function policyPlugin(given: PolicySurroundings): AdmissionPlugin {
   return {
     name: 'ValidatingAdmissionPolicy',

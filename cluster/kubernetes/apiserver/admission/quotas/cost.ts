@@ -28,7 +28,7 @@ const counted = [
   'services',
 ];
 
-/** What an object takes of a quota. Settled by kubernetes pkg/quota/v1/evaluator/core. */
+/** What an object takes of a quota. Upstream: kubernetes pkg/quota/v1/evaluator/core. */
 export function costOf({ group, resource }: ApiResource, object: Unstructured): Costs {
   const costs: Record<string, Amount> = { [countName({ group, resource })]: one };
   if (group !== '') return costs;

@@ -26,7 +26,7 @@ const mustBeNamed = [
 /**
  * Refuses what would go beyond a ResourceQuota of its namespace. Requests are carried out one after the other, and what is used is
  * counted for each, so two at once cannot share the last place.
- * Settled by apiserver pkg/admission/plugin/resourcequota/controller.go, CheckRequest.
+ * Upstream: apiserver pkg/admission/plugin/resourcequota/controller.go, CheckRequest.
  */
 export function quotaGuard(quotas: Lister<ResourceQuota>, client: () => Client): AdmissionPlugin {
   return {

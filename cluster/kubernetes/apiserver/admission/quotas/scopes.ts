@@ -8,7 +8,7 @@ import {
 
 /**
  * Whether a quota is about this object. One with scopes is only about some of the Pods.
- * Settled by kubernetes pkg/quota/v1/evaluator/core/pods.go, podMatchesScopeFunc.
+ * Upstream: kubernetes pkg/quota/v1/evaluator/core/pods.go, podMatchesScopeFunc.
  */
 export function isInScope(spec: ResourceQuotaSpec | undefined, pod: Pod | undefined): boolean {
   const { scopes = [], scopeSelector } = spec ?? {};

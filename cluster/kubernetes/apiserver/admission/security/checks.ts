@@ -66,7 +66,7 @@ const harmlessSysctls = [
 
 /**
  * In the order in which the real server tells them. Left out are Windows and the old annotations for AppArmor.
- * Settled by pod-security-admission v0.32, policy/.
+ * Upstream: pod-security-admission v0.32, policy/.
  */
 export const securityChecks: readonly SecurityCheck[] = [
   {

@@ -28,7 +28,7 @@ export interface SecuritySurroundings {
 
 /**
  * Refuses Pods that are more dangerous than the labels of their namespace allow, or warns of them.
- * Settled by pod-security-admission v0.32, admission/admission.go.
+ * Upstream: pod-security-admission v0.32, admission/admission.go.
  */
 export function podSecurity({ namespaces, client, warn }: SecuritySurroundings): AdmissionPlugin {
   return {

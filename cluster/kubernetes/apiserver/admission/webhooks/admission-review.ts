@@ -29,7 +29,7 @@ export const reviewVersions: readonly string[] = ['v1', 'v1beta1'];
 
 const optionKinds = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' };
 
-/** The request for a webhook, without its uid. Settled by apiserver pkg/admission/plugin/webhook/request/admissionreview.go. */
+/** The request for a webhook, without its uid. Upstream: apiserver pkg/admission/plugin/webhook/request/admissionreview.go. */
 export function describeReview(request: DetailedRequest): Readonly<Record<string, unknown>> {
   const { resource, requested = resource, subresource: subResource, user } = request;
   const { namespace, name, operation, object = null, oldObject = null, dryRun } = request;
@@ -100,7 +100,7 @@ interface Review {
   readonly response?: ReviewResponse;
 }
 
-/** Throws NoAnswerError for an answer that is none. Settled by admissionreview.go, VerifyAdmissionResponse. */
+/** Throws NoAnswerError for an answer that is none. Upstream: admissionreview.go, VerifyAdmissionResponse. */
 export function readReview(body: string, expected: Expected): ReviewResponse {
   const { response, ...type } = parseReview(body);
   const refuse = (why: string) => new NoAnswerError(`received invalid webhook response: ${why}`);
@@ -142,7 +142,7 @@ function findMistake(
   return rules.find(([isBroken]) => isBroken)?.[1];
 }
 
-/** Settled by apiserver pkg/admission/plugin/webhook/errors/statuserror.go, ToStatusErr. */
+/** Upstream: apiserver pkg/admission/plugin/webhook/errors/statuserror.go, ToStatusErr. */
 export function refuseForWebhook(name: string, status: ApiStatus = {}): ApiError {
   const why = status.message || status.reason;
   const start = `admission webhook ${JSON.stringify(name)} denied the request`;

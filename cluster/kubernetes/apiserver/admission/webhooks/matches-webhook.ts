@@ -25,7 +25,7 @@ export interface MatchSurroundings extends Pick<VersionSurroundings, 'catalog'> 
 /**
  * The version of the resource in which a webhook wants to see a request; undefined if it has no say in it. Nobody could ever remove
  * a broken one if it had a say in the configurations of webhooks.
- * Settled by apiserver pkg/admission/plugin/webhook/generic/webhook.go, ShouldCallHook, and predicates/.
+ * Upstream: apiserver pkg/admission/plugin/webhook/generic/webhook.go, ShouldCallHook, and predicates/.
  */
 export function matchWebhook(
   { rules = [], matchPolicy, ...selectors }: Matching,

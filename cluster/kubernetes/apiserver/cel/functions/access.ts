@@ -33,7 +33,7 @@ export function makeAuthorizer(request: Partial<AskedAccess>): Question {
 
 /**
  * `authorizer.group('apps').resource('deployments').namespace('default').check('create').allowed()`.
- * Settled by apiserver pkg/cel/library/authz.go.
+ * Upstream: apiserver pkg/cel/library/authz.go.
  */
 export const accessFunctions: Library = {
   ...forEach(words, (word) => ({

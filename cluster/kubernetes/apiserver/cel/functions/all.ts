@@ -11,7 +11,7 @@ import { stringFunctions } from './strings.ts';
 import { timeFunctions } from './times.ts';
 import { urlFunctions } from './urls.ts';
 
-/** Settled by apiserver pkg/cel/environment/base.go. */
+/** Upstream: apiserver pkg/cel/environment/base.go. */
 const libraries = [
   operators,
   conversions,

@@ -4,7 +4,7 @@ import { forEach, type Library } from './overload.ts';
 const refuse = (type: string) => fail(`type conversion error from 'string' to '${type}'`);
 const same = ['bool', 'bytes', 'double', 'duration', 'int', 'string', 'timestamp', 'uint'];
 
-/** Settled by cel-spec doc/langdef.md, Types and Conversions. */
+/** Upstream: cel-spec doc/langdef.md, Types and Conversions. */
 export const conversions: Library = {
   ...forEach(same, (type) => ({ [`${type}(${type}) ${type}`]: (value: Value) => value })),
   'dyn(A) dyn': (value: Value) => value,

@@ -31,7 +31,7 @@ const clauses: Readonly<Record<string, (value: Value, digits: number) => string>
   e: (value, digits) => Number(value).toExponential(digits),
 };
 
-/** `'%s has %d'.format(['web', 3])`. Settled by cel-go ext/formatting.go. */
+/** `'%s has %d'.format(['web', 3])`. Upstream: cel-go ext/formatting.go. */
 export function formatText(template: string, values: readonly Value[]): string {
   let next = 0;
   return template.replace(/%(?:\.(\d+))?(.?)/g, (_, digits: string | undefined, letter: string) => {

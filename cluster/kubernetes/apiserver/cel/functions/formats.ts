@@ -39,7 +39,7 @@ const formats: Readonly<Record<string, TextFormat>> = {
   datetime: ofSchemas('datetime', 'invalid datetime'),
 };
 
-/** `format.dns1123Label().validate(name)` has no value for a good name. Settled by apiserver pkg/cel/library/format.go. */
+/** `format.dns1123Label().validate(name)` has no value for a good name. Upstream: apiserver pkg/cel/library/format.go. */
 export const formatFunctions: Library = {
   ...forEach(Object.keys(formats), (name) => ({
     [`format.${name}() ${type}`]: () => new Typed(type, name),

@@ -4,7 +4,7 @@ import { forEach, type Library } from './overload.ts';
 
 type List = readonly Value[];
 
-/** Settled by apiserver pkg/cel/library/lists.go and cel-go ext/sets.go. */
+/** Upstream: apiserver pkg/cel/library/lists.go and cel-go ext/sets.go. */
 export const listFunctions: Library = {
   ...forEach(ordered, (type) => ({
     [`.isSorted(list<${type}>) bool`]: (list: List) =>

@@ -24,7 +24,7 @@ const notGlobal = [
 
 const isSpecial = isInAny(notGlobal);
 
-/** Settled by apiserver pkg/cel/library/ip.go and cidr.go. */
+/** Upstream: apiserver pkg/cel/library/ip.go and cidr.go. */
 export const networkFunctions: Library = {
   'ip(string) net.IP': readIp,
   'isIP(string) bool': succeeds(readIp),

@@ -56,7 +56,7 @@ const arithmetic: Readonly<Record<string, (a: bigint, b: bigint) => bigint>> = {
 /** Only for its signature: the evaluation does it by itself. */
 export const evaluatedLazily = (): Value => fail('no such overload');
 
-/** Settled by cel-spec doc/langdef.md, Standard Definitions. */
+/** Upstream: cel-spec doc/langdef.md, Standard Definitions. */
 export const operators: Library = {
   '_&&_(bool, bool) bool': evaluatedLazily,
   '_||_(bool, bool) bool': evaluatedLazily,

@@ -2,7 +2,7 @@ import { fail, keyOf, type Optional, optional, Typed, type Value } from '../valu
 import { evaluatedLazily } from './operators.ts';
 import { forEach, type Library } from './overload.ts';
 
-/** Settled by cel-go cel/library.go, OptionalTypes. */
+/** Upstream: cel-go cel/library.go, OptionalTypes. */
 export const optionalFunctions: Library = {
   'optional.of(A) optional_type<A>': optional,
   'optional.ofNonZeroValue(A) optional_type<A>': (value: Value) =>

@@ -11,7 +11,7 @@ const one = 1_000_000_000n;
 const quantity = (nano: bigint): Quantity => new Typed(type, nano);
 const isInteger = ({ value }: Quantity) => value % one === 0n && isInt(value / one);
 
-/** `quantity('1Gi').isGreaterThan(quantity('500Mi'))`. Settled by apiserver pkg/cel/library/quantity.go. */
+/** `quantity('1Gi').isGreaterThan(quantity('500Mi'))`. Upstream: apiserver pkg/cel/library/quantity.go. */
 export const quantityFunctions: Library = {
   [`quantity(string) ${type}`]: (text: string) => quantity(parseQuantity(text).nano),
   'isQuantity(string) bool': succeeds(parseQuantity),

@@ -4,7 +4,7 @@ import { fail } from '../values.ts';
 import { formatText } from './format-text.ts';
 import type { Library } from './overload.ts';
 
-/** Positions count characters. Settled by cel-go ext/strings.go (version 2) and apiserver pkg/cel/library/regex.go. */
+/** Positions count characters. Upstream: cel-go ext/strings.go (version 2) and apiserver pkg/cel/library/regex.go. */
 export const stringFunctions: Library = {
   '.contains(string, string) bool': (text: string, part: string) => text.includes(part),
   '.startsWith(string, string) bool': (text: string, part: string) => text.startsWith(part),

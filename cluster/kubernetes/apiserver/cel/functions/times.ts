@@ -38,7 +38,7 @@ const dateParts: Readonly<Record<string, (date: Date) => number>> = {
   getMilliseconds: (date) => date.getUTCMilliseconds(),
 };
 
-/** Settled by cel-spec doc/langdef.md, Date/Time Functions. */
+/** Upstream: cel-spec doc/langdef.md, Date/Time Functions. */
 export const timeFunctions: Library = {
   'duration(string) duration': readDuration,
   'timestamp(string) timestamp': readTimestamp,

@@ -12,7 +12,7 @@ const getters = {
   getEscapedPath: 'path',
 } as const;
 
-/** Settled by apiserver pkg/cel/library/urls.go. */
+/** Upstream: apiserver pkg/cel/library/urls.go. */
 export const urlFunctions: Library = {
   'isURL(string) bool': succeeds(readUrl),
   'url(string) kubernetes.URL': (text: string) =>

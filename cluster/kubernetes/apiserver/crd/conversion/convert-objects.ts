@@ -10,7 +10,7 @@ export function isConverted({ spec }: Definition): boolean {
 
 /**
  * The objects in the version `apiVersion`, which the webhook of their definition makes, all at once. Throws ApiError 500 if it does
- * not, and 504 if its answer is not there yet. Settled by apiextensions-apiserver pkg/apiserver/conversion/webhook_converter.go.
+ * not, and 504 if its answer is not there yet. Upstream: apiextensions-apiserver pkg/apiserver/conversion/webhook_converter.go.
  */
 export function convertObjects(
   objects: readonly Unstructured[],

@@ -9,7 +9,7 @@ export function isTrue(
   return status?.conditions?.find((each) => each.type === type)?.status === 'True';
 }
 
-/** The conditions with this one, which keeps its time unless its status changes. Settled by SetCRDCondition of apiextensions-apiserver. */
+/** The conditions with this one, which keeps its time unless its status changes. Upstream: SetCRDCondition of apiextensions-apiserver. */
 export function setCondition(
   conditions: readonly DefinitionCondition[],
   { type, status, reason, message }: Omit<DefinitionCondition, 'lastTransitionTime'>,

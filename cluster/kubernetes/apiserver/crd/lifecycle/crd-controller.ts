@@ -20,7 +20,7 @@ export interface CrdControllerParts {
 
 /**
  * Deletes the objects of a definition that is being deleted, and then lets it go. When names become free, a definition that waits
- * for them gets them. Settled by apiextensions-apiserver pkg/controller/finalizer and pkg/controller/status.
+ * for them gets them. Upstream: apiextensions-apiserver pkg/controller/finalizer and pkg/controller/status.
  */
 export class CrdController {
   readonly #parts: CrdControllerParts;

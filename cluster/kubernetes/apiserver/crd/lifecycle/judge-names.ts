@@ -26,7 +26,7 @@ const reasons: Readonly<Partial<Record<Name, string>>> = {
 /**
  * The status of a definition after a look at its names. It does not get those that another one in its group has, and until it has
  * got all of its first ones, it is not established. `all` are the definitions that there are.
- * Settled by apiextensions-apiserver pkg/controller/status/naming_controller.go and pkg/controller/establish.
+ * Upstream: apiextensions-apiserver pkg/controller/status/naming_controller.go and pkg/controller/establish.
  */
 export function judgeNames(
   definition: Definition,

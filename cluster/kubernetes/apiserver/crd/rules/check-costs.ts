@@ -14,7 +14,7 @@ const [ruleLimit, schemaLimit] = [10_000_000, 100_000_000];
 const contributed =
   'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema';
 
-/** Rules that could make too much work. Settled by apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go. */
+/** Rules that could make too much work. Upstream: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go. */
 export function checkCosts(field: string, schema: Schema, book: ExpressionBook): FieldError[] {
   const costs = listCosts(field, schema, book, 1);
   const errors = costs

@@ -21,7 +21,7 @@ interface Place {
 
 /**
  * What is wrong with the `x-kubernetes-validations` of a schema and of those within it.
- * Settled by apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go.
+ * Upstream: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go.
  */
 export function checkRules(place: Place, given: RuleSurroundings): FieldError[] {
   const { field, schema } = place;

@@ -17,7 +17,7 @@ interface Place {
   readonly list?: Place | undefined;
 }
 
-/** How much work one expression can make, and all for one object. Settled by apiserver pkg/apis/cel/config.go. */
+/** How much work one expression can make, and all for one object. Upstream: apiserver pkg/apis/cel/config.go. */
 const [expressionBudget, objectBudget] = [1_000_000, 10_000_000];
 const longestMessage = 5 * 1024;
 
@@ -26,7 +26,7 @@ class OverBudget extends Error {}
 
 /**
  * The rules of `x-kubernetes-validations` that a value breaks. A value that does not change gives only a warning.
- * Settled by apiextensions-apiserver pkg/apiserver/schema/cel/validation.go.
+ * Upstream: apiextensions-apiserver pkg/apiserver/schema/cel/validation.go.
  */
 export function evaluateRules(root: Place, given: RuleSurroundings): FieldError[] {
   const budget = { left: objectBudget };

@@ -4,7 +4,7 @@ const step = /\.([^.[\]']+)|\['((?:[^'\\]|\\.)*)'\]/gy;
 
 /**
  * A rule's `fieldPath` as errors show it: `.labels[app]` for `.labels['app']`. Undefined if the schema has no such field.
- * Settled by apiextensions-apiserver pkg/apiserver/schema/cel/validation.go, ValidFieldPath.
+ * Upstream: apiextensions-apiserver pkg/apiserver/schema/cel/validation.go, ValidFieldPath.
  */
 export function readFieldPath(path: string, schema: Schema): string | undefined {
   const steps = [...path.matchAll(step)];

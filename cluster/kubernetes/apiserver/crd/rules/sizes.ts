@@ -1,6 +1,6 @@
 import type { Schema } from '../schema.ts';
 
-/** Where a schema sets no limit, the size of a request does. Settled by apiserver pkg/cel/common/schemas.go. */
+/** Where a schema sets no limit, the size of a request does. Upstream: apiserver pkg/cel/common/schemas.go. */
 const requestBytes = 3 * 1024 * 1024;
 const leastByFormat = new Map([
   ['duration', 3],

@@ -7,7 +7,7 @@ const more = 'see https://github.com/kubernetes/enhancements/pull/1111';
 
 /**
  * Groups of Kubernetes itself, such as `gateway.networking.k8s.io`, are only for those who say where that was approved.
- * Settled by apiextensions-apiserver pkg/apihelpers/helpers.go.
+ * Upstream: apiextensions-apiserver pkg/apihelpers/helpers.go.
  */
 export function checkApproval(group: string, annotations: StringMap = {}): FieldError[] {
   if (!/(^|\.)(k8s|kubernetes)\.io$/.test(group)) return [];

@@ -6,7 +6,7 @@ import { findFieldSchema, type Schema } from '../schema.ts';
 const types = ['boolean', 'date', 'integer', 'number', 'string'];
 const formats = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password'];
 
-/** Settled by apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go, ValidateCustomResourceColumnDefinition. */
+/** Upstream: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go, ValidateCustomResourceColumnDefinition. */
 export function checkColumns(
   field: string,
   columns: DefinedVersion['additionalPrinterColumns'] = [],
@@ -28,7 +28,7 @@ export function checkColumns(
   });
 }
 
-/** Settled by the same file, ValidateCustomResourceSelectableFields. */
+/** Upstream: the same file, ValidateCustomResourceSelectableFields. */
 export function checkSelectableFields(
   field: string,
   { selectableFields = [], schema }: DefinedVersion,

@@ -4,7 +4,7 @@ import type { Definition } from '../definition.ts';
 
 const known = ['v1', 'v1beta1'];
 
-/** Settled by apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go, ValidateCustomResourceConversion. */
+/** Upstream: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go, ValidateCustomResourceConversion. */
 export function checkConversion(conversion: Definition['spec']['conversion']): FieldError[] {
   if (!conversion) return [];
   const { strategy, webhook } = conversion;

@@ -21,7 +21,7 @@ import { checkConversion } from './check-conversion.ts';
 import { checkSchema } from './check-schema.ts';
 
 /**
- * What is wrong with a definition; `old` is what is stored. Settled by apiextensions-apiserver
+ * What is wrong with a definition; `old` is what is stored. Upstream: apiextensions-apiserver
  * pkg/apis/apiextensions/validation/validation.go.
  */
 export function checkDefinition(

@@ -25,7 +25,7 @@ const unsupported = [
 ];
 
 /**
- * What is wrong with the schema of a definition: the API must know each field and its type. Settled by apiextensions-apiserver
+ * What is wrong with the schema of a definition: the API must know each field and its type. Upstream: apiextensions-apiserver
  * pkg/apiserver/schema/validation.go and pkg/apis/apiextensions/validation/validation.go.
  */
 export function checkSchema(field: string, schema: Schema, level: Level = 'root'): FieldError[] {

@@ -10,7 +10,7 @@ const ipv6: Test = (text) => /^[\da-f:.]+$/i.test(text) && URL.canParse(`http://
 const date: Test = (text) =>
   /^\d{4}-\d\d-\d\d$/.test(text) && new Date(text).toJSON()?.startsWith(text) === true;
 
-/** Settled by kube-openapi pkg/validation/strfmt/default.go. */
+/** Upstream: kube-openapi pkg/validation/strfmt/default.go. */
 const formats = new Map<string, Test>(
   Object.entries({
     byte: like(/^(?:[A-Za-z\d+/]{4})*(?:[A-Za-z\d+/]{2}==|[A-Za-z\d+/]{3}=)?$/),

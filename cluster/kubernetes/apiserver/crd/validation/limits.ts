@@ -3,7 +3,7 @@ import type { Schema } from '../schema.ts';
 import { fitsFormat } from './formats.ts';
 import { matchesPattern } from './pattern.ts';
 
-/** What is wrong with a value of the right type. Settled by kube-openapi pkg/validation, whose texts these are. */
+/** What is wrong with a value of the right type. Upstream: kube-openapi pkg/validation, whose texts these are. */
 export function findWrongLimits(value: unknown, schema: Schema, field: string): FieldError[] {
   const { enum: allowed } = schema;
   if (allowed && !allowed.some((each) => JSON.stringify(each) === JSON.stringify(value))) {

@@ -10,7 +10,7 @@ export function identifyEntry(entry: unknown, list: Schema): unknown {
     : entry;
 }
 
-/** Entries that are twice in a list of the type `set` or `map`. Settled by apiextensions-apiserver pkg/apiserver/schema/listtype. */
+/** Entries that are twice in a list of the type `set` or `map`. Upstream: apiextensions-apiserver pkg/apiserver/schema/listtype. */
 export function findRepeatedEntries(value: unknown, schema: Schema, field = ''): FieldError[] {
   if (isObject(value))
     return Object.entries(value).flatMap(([name, each]) =>

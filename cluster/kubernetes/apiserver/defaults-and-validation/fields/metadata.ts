@@ -7,7 +7,7 @@ const mostAnnotationBytes = 256 * 1024;
 
 /**
  * What is wrong with an object's metadata. A name cannot change, so it is looked at when the object is new.
- * Settled by apimachinery pkg/api/validation/objectmeta.go.
+ * Upstream: apimachinery pkg/api/validation/objectmeta.go.
  */
 export function checkMetadata(
   { metadata = {} }: Unstructured,
@@ -106,7 +106,7 @@ export function findShortFinalizers(names: readonly string[]): string[] {
   return names.filter((name) => !name.includes('/') && !standard.includes(name));
 }
 
-/** Most built-in resources refuse them. Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateObjectMeta. */
+/** Most built-in resources refuse them. Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateObjectMeta. */
 export function checkShortFinalizers({ metadata }: Unstructured): FieldError[] {
   const names = metadata?.finalizers ?? [];
   const why = 'name is neither a standard finalizer name nor is it fully qualified';

@@ -2,7 +2,7 @@ import { type FieldError, fieldErrorText } from 'course/kit';
 
 /**
  * What is wrong with an object, without what was wrong with the stored one already: an object from a time with fewer rules can still
- * be changed and deleted. Settled by apiextensions-apiserver pkg/apiserver/validation/ratcheting.go.
+ * be changed and deleted. Upstream: apiextensions-apiserver pkg/apiserver/validation/ratcheting.go.
  */
 export function findNewErrors<T>(
   check: (object: T) => readonly FieldError[],

@@ -3,7 +3,7 @@ import { checkText, forbiddenValue, invalidValue, requiredValue } from '#apimach
 import { checkLabels } from './metadata.ts';
 import { labelValue, qualifiedName } from './text-formats.ts';
 
-/** What is wrong with a selector of labels. Settled by apimachinery pkg/apis/meta/v1/validation/validation.go. */
+/** What is wrong with a selector of labels. Upstream: apimachinery pkg/apis/meta/v1/validation/validation.go. */
 export function checkSelector(field: string, selector: LabelSelector = {}): FieldError[] {
   const { matchLabels, matchExpressions = [] } = selector;
   return [

@@ -1,6 +1,6 @@
 /**
  * What is wrong with names and the like, in the words of the real server; nothing if the list is empty.
- * Settled by apimachinery pkg/util/validation/validation.go.
+ * Upstream: apimachinery pkg/util/validation/validation.go.
  */
 export type TextFormat = (text: string) => readonly string[];
 

@@ -38,7 +38,7 @@ const verbs = [
   'watch',
 ];
 
-/** Settled by kubernetes pkg/apis/flowcontrol/v1/defaults.go and validation/validation.go, ValidateFlowSchema. */
+/** Upstream: kubernetes pkg/apis/flowcontrol/v1/defaults.go and validation/validation.go, ValidateFlowSchema. */
 export const flowSchemaStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const spec = (object.spec ?? {}) as SchemaSpec;

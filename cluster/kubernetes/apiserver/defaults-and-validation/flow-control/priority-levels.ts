@@ -25,7 +25,7 @@ interface LevelSpec {
 const keepsZero = 'flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares';
 const usualQueuing = { queueLengthLimit: 50, queues: 64, handSize: 8 };
 
-/** Settled by kubernetes pkg/apis/flowcontrol/v1/defaults.go and validation/validation.go, ValidatePriorityLevelConfiguration. */
+/** Upstream: kubernetes pkg/apis/flowcontrol/v1/defaults.go and validation/validation.go, ValidatePriorityLevelConfiguration. */
 export const priorityLevelStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { limited, exempt, ...rest } = (object.spec ?? {}) as LevelSpec;

@@ -9,7 +9,7 @@ export interface AddressRange {
 }
 
 /**
- * How many addresses at the beginning of a range are left to Services that ask for a certain one, such as that of DNS. Settled by
+ * How many addresses at the beginning of a range are left to Services that ask for a certain one, such as that of DNS. Upstream:
  * kubernetes pkg/registry/core/service/ipallocator, calculateRangeOffset.
  */
 function countReserved(size: number): number {

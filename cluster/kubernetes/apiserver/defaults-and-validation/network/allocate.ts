@@ -6,7 +6,7 @@ import { dropLeftovers } from './drop-leftovers.ts';
 /** Ports of nodes that Services may open. */
 export const nodePorts = { first: 30_000, last: 32_767 } as const;
 
-/** Gives a Service its address and its ports on the nodes, and lets it keep them. Settled by kubernetes pkg/registry/core/service/storage/alloc.go. */
+/** Gives a Service its address and its ports on the nodes, and lets it keep them. Upstream: kubernetes pkg/registry/core/service/storage/alloc.go. */
 export function allocate(
   service: Service,
   old: Service | undefined,

@@ -15,7 +15,7 @@ export function needsHealthCheck({ type, externalTrafficPolicy }: ServiceSpec): 
   return type === 'LoadBalancer' && externalTrafficPolicy === 'Local';
 }
 
-/** A Service with all that its author left out. Settled by kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Service. */
+/** A Service with all that its author left out. Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Service. */
 export function fillService({ spec = {}, status, ...service }: Service): Service {
   const { type = 'ClusterIP', sessionAffinity = 'None', ports } = spec;
   return {

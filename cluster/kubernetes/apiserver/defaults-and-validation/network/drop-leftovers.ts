@@ -18,7 +18,7 @@ const needs = {
 
 /**
  * A Service that changes its type loses what only the old type had, unless somebody asks for it anew.
- * Settled by kubernetes pkg/registry/core/service/strategy.go, dropTypeDependentFields.
+ * Upstream: kubernetes pkg/registry/core/service/strategy.go, dropTypeDependentFields.
  */
 export function dropLeftovers(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   const gone = (Object.keys(needs) as (keyof typeof needs)[]).filter(

@@ -21,7 +21,7 @@ import { endpointAddress, familyOf } from './ip-addresses.ts';
 type Endpoint = EndpointSlice['endpoints'][number];
 
 /**
- * Settled by kubernetes pkg/apis/discovery/v1/defaults.go and validation/validation.go. A port always has a name:
+ * Upstream: kubernetes pkg/apis/discovery/v1/defaults.go and validation/validation.go. A port always has a name:
  * `kubectl describe service` relies on it.
  */
 export const endpointSliceStrategy: Partial<ResourceStrategy> = {

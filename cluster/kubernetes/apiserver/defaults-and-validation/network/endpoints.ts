@@ -16,7 +16,7 @@ import {
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import { endpointAddress, readAddress } from './ip-addresses.ts';
 
-/** Settled by kubernetes pkg/apis/core/v1/defaults.go, and pkg/apis/core/validation/validation.go, ValidateEndpoints. */
+/** Upstream: kubernetes pkg/apis/core/v1/defaults.go, and pkg/apis/core/validation/validation.go, ValidateEndpoints. */
 export const endpointsStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const subsets = (object as Endpoints).subsets?.map(fillSubset);

@@ -15,7 +15,7 @@ import {
 } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
 
-/** Settled by kubernetes pkg/apis/networking/validation/validation.go, ValidateIngressClass. */
+/** Upstream: kubernetes pkg/apis/networking/validation/validation.go, ValidateIngressClass. */
 export const ingressClassStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as IngressClass;

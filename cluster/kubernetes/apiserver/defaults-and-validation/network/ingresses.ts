@@ -23,7 +23,7 @@ export const classAnnotation = 'kubernetes.io/ingress.class';
 type Rule = NonNullable<NonNullable<Ingress['spec']>['rules']>[number];
 type Path = NonNullable<Rule['http']>['paths'][number];
 
-/** Settled by kubernetes pkg/apis/networking/validation/validation.go, ValidateIngress. */
+/** Upstream: kubernetes pkg/apis/networking/validation/validation.go, ValidateIngress. */
 export const ingressStrategy = (registries: () => Client): Partial<ResourceStrategy> => ({
   default: (object) => ({ status: { loadBalancer: {} }, ...object }),
   admit: (object, old) => (old ? object : { ...fillClass(object as Ingress, registries()) }),
@@ -60,7 +60,7 @@ export function checkEntrance(
 
 /**
  * A new Ingress that names no class gets the default one, and of several the newest.
- * Settled by kubernetes plugin/pkg/admission/network/defaultingressclass/admission.go.
+ * Upstream: kubernetes plugin/pkg/admission/network/defaultingressclass/admission.go.
  */
 function fillClass(ingress: Ingress, registries: Client): Ingress {
   const isNamed = ingress.metadata?.annotations?.[classAnnotation] !== undefined;

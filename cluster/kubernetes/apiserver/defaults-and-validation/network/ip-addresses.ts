@@ -7,7 +7,7 @@ export interface Network {
   readonly prefix: number;
 }
 
-/** Reads an address as Kubernetes does: with leading zeros, and `::ffff:1.2.3.4` is one of IPv4. Settled by k8s.io/utils net/parse.go. */
+/** Reads an address as Kubernetes does: with leading zeros, and `::ffff:1.2.3.4` is one of IPv4. Upstream: k8s.io/utils net/parse.go. */
 export function readAddress(text: string): Network | undefined {
   const isLong = text.includes(':');
   const address = isLong ? readIPv6(text) : readIPv4(text);
@@ -78,7 +78,7 @@ const special: readonly (readonly [networks: readonly string[], why: string])[] 
   ],
 ];
 
-/** An address to which traffic can be sent. Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateEndpointIP. */
+/** An address to which traffic can be sent. Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateEndpointIP. */
 export const endpointAddress: TextFormat = (text) => {
   const found = readAddress(text);
   if (!found) return ipAddress(text);

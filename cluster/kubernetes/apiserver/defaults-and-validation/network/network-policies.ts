@@ -13,7 +13,7 @@ import { checkEach, checkRequiredText, errorIf } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { cidr, contains, readNetwork } from './ip-addresses.ts';
 
-/** Settled by kubernetes pkg/apis/networking/v1/defaults.go and validation/validation.go, ValidateNetworkPolicySpec. */
+/** Upstream: kubernetes pkg/apis/networking/v1/defaults.go and validation/validation.go, ValidateNetworkPolicySpec. */
 export const networkPolicyStrategy: Partial<ResourceStrategy> = {
   default: (object) => ({ ...object, spec: fillPolicy((object as NetworkPolicy).spec) }),
   validate(object) {

@@ -1,4 +1,4 @@
-// What is valid and most likely not meant. Settled by kubernetes pkg/api/service/warnings.go and the strategies in pkg/registry.
+// What is valid and most likely not meant. Upstream: kubernetes pkg/api/service/warnings.go and the strategies in pkg/registry.
 import type { EndpointSlice, Ingress, NetworkPolicy, NetworkPolicyPeer, Service } from 'course/kit';
 import { classAnnotation } from './ingresses.ts';
 import { readAddress, readNetwork, startOf, writeAddress } from './ip-addresses.ts';

@@ -9,7 +9,7 @@ import { familyOf, ipAddress } from './ip-addresses.ts';
 
 /**
  * What is wrong with an address or a port that a Service asks for. As upstream, it ends with the first step that fails.
- * Settled by kubernetes pkg/registry/core/service/storage/alloc.go.
+ * Upstream: kubernetes pkg/registry/core/service/storage/alloc.go.
  */
 export function checkAllocation(
   { spec = {} }: Service,

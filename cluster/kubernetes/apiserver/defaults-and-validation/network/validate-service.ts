@@ -33,7 +33,7 @@ const types = enums['v1.ServiceType'];
 const rangesAnnotation = 'service.beta.kubernetes.io/load-balancer-source-ranges';
 const longestAffinity = 86_400;
 
-/** What is wrong with a Service, whatever others there are. Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateService. */
+/** What is wrong with a Service, whatever others there are. Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateService. */
 export function checkService({ metadata, spec = {}, status }: Service): FieldError[] {
   const { type, ports = [], clusterIP } = spec;
   const isHeadless = clusterIP === 'None';

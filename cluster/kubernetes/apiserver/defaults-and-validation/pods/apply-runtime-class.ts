@@ -10,7 +10,7 @@ import { findObject } from '#small-cluster';
 
 /**
  * What its RuntimeClass adds to a new Pod: what the runtime itself needs, and the nodes that have it. Throws ApiError 403 if there
- * is no such class, or if the Pod says something else. Settled by kubernetes plugin/pkg/admission/runtimeclass/admission.go.
+ * is no such class, or if the Pod says something else. Upstream: kubernetes plugin/pkg/admission/runtimeclass/admission.go.
  */
 export function applyRuntimeClass(pod: Pod, registries: Client): Partial<PodSpec> {
   const { runtimeClassName: name, overhead: own, tolerations = [], ...spec } = pod.spec!;

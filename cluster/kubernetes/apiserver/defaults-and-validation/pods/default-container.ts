@@ -7,7 +7,7 @@ import type {
   Probe,
 } from 'course/kit';
 
-/** A container with all that its author left out. Settled by kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Container. */
+/** A container with all that its author left out. Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Container. */
 export function fillContainer(container: Container): Container {
   const { image = '', ports, env, lifecycle, resources = {} } = container;
   return {

@@ -2,7 +2,7 @@ import type { Container, PodSpec, PodTemplateSpec } from 'course/kit';
 import { fillContainer } from './default-container.ts';
 import { fillVolume } from './default-volume.ts';
 
-/** What a Pod shall be, with all that its author left out. Settled by kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_PodSpec. */
+/** What a Pod shall be, with all that its author left out. Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_PodSpec. */
 export function fillPodSpec(spec: PodSpec): PodSpec {
   const { volumes, initContainers, ephemeralContainers, containers = [] } = spec;
   return {
@@ -25,7 +25,7 @@ export function fillTemplate(template: PodTemplateSpec = {}): PodTemplateSpec {
   return { ...template, spec: fillPodSpec(template.spec ?? { containers: [] }) };
 }
 
-/** What is filled in for a Pod and not for a template. Settled by SetDefaults_Pod. */
+/** What is filled in for a Pod and not for a template. Upstream: SetDefaults_Pod. */
 export function fillOwnSpec(spec: PodSpec): PodSpec {
   const { initContainers, containers, terminationGracePeriodSeconds, ...others } =
     fillPodSpec(spec);

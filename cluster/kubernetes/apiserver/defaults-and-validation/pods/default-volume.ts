@@ -3,7 +3,7 @@ import { fillFieldRef } from './default-container.ts';
 
 const mode = { defaultMode: 0o644 };
 
-/** A volume with all that its author left out. Settled by kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Volume and others. */
+/** A volume with all that its author left out. Upstream: kubernetes pkg/apis/core/v1/defaults.go, SetDefaults_Volume and others. */
 export function fillVolume(volume: Volume): Volume {
   const { configMap, secret, downwardAPI, projected, hostPath, ephemeral } = volume;
   const claim = ephemeral?.volumeClaimTemplate;

@@ -24,7 +24,7 @@ const disabled: readonly (readonly [path: string, rest: Rest])[] = [
 
 /**
  * A Pod, or an object that makes Pods, without the fields of features that are off. What the stored object has stays.
- * Settled by kubernetes pkg/api/pod/util.go, dropDisabledFields.
+ * Upstream: kubernetes pkg/api/pod/util.go, dropDisabledFields.
  */
 export function dropDisabledFields(
   resource: string,

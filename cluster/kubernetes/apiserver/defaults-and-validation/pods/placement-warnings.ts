@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/api/pod/warnings.go and pkg/api/node/util.go.
+// Upstream: kubernetes pkg/api/pod/warnings.go and pkg/api/node/util.go.
 import type { NodeSelectorTerm, PodSpec } from 'course/kit';
 import { labelValue } from '../fields/text-formats.ts';
 

@@ -25,7 +25,7 @@ import { checkPodUpdate, isGated } from './validate-pod-update.ts';
 
 type Lifecycle = Pick<ClusterParts['controllers/node-lifecycle'], 'defaultTolerations'>;
 
-/** Settled by upstream SetDefaults_Pod and the admission plugins DefaultTolerationSeconds, Priority, RuntimeClass and ServiceAccount. */
+/** Upstream: upstream SetDefaults_Pod and the admission plugins DefaultTolerationSeconds, Priority, RuntimeClass and ServiceAccount. */
 export function podStrategy(
   { defaultTolerations }: Lifecycle,
   registries: () => Client,
@@ -68,7 +68,7 @@ const checkImages = fields<PodSpec>({
   initContainers: each(checkImageEnds),
 });
 
-/** Settled by kubernetes pkg/apis/core/validation/validation.go, ValidatePodCreate. */
+/** Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodCreate. */
 function checkNew(pod: Pod): FieldError[] {
   const { spec = { containers: [] } } = pod;
   const noGuests = 'cannot be set on create; use the ephemeralcontainers updates instead';
@@ -87,7 +87,7 @@ function checkChange({ metadata, spec }: Pod, old: Pod): FieldError[] {
   ];
 }
 
-/** Settled by kubernetes pkg/registry/core/pod/strategy.go, PrepareForCreate and applySchedulingGatedCondition. */
+/** Upstream: kubernetes pkg/registry/core/pod/strategy.go, PrepareForCreate and applySchedulingGatedCondition. */
 function firstStatus(pod: Pod): PodStatus {
   const status = { phase: 'Pending', qosClass: qosClass(pod) };
   if (!pod.spec?.schedulingGates?.length) return status;

@@ -5,13 +5,13 @@ import { forbiddenIf } from './rules.ts';
 import { checkPodAnnotations, checkSameAppArmor } from './validate-annotations.ts';
 import { checkPodSpec } from './validate-pod-spec.ts';
 
-/** Settled by kubernetes pkg/apis/core/validation/validation.go, ValidatePodTemplate. */
+/** Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodTemplate. */
 export const podTemplateStrategy: Partial<ResourceStrategy> = {
   default: (object) => ({ ...object, template: fillTemplate((object as PodTemplate).template) }),
   validate: (object) => checkTemplate((object as PodTemplate).template ?? {}, {}, 'template'),
 };
 
-/** What is wrong with a template, whoever makes Pods of it. Settled by ValidatePodTemplateSpec. */
+/** What is wrong with a template, whoever makes Pods of it. Upstream: ValidatePodTemplateSpec. */
 export function checkTemplate(
   template: PodTemplateSpec,
   more?: Parameters<typeof checkPodSpec>[2],

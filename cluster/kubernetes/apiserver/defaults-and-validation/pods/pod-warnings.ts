@@ -1,4 +1,4 @@
-// What is valid in a Pod or a template, and most likely not meant. Settled by kubernetes pkg/api/pod/warnings.go.
+// What is valid in a Pod or a template, and most likely not meant. Upstream: kubernetes pkg/api/pod/warnings.go.
 import {
   type AdmissionPlugin,
   type Container,

@@ -1,4 +1,4 @@
-// What the server makes of a new Pod's spec. Settled by kubernetes pkg/registry/core/pod/strategy.go, PrepareForCreate.
+// What the server makes of a new Pod's spec. Upstream: kubernetes pkg/registry/core/pod/strategy.go, PrepareForCreate.
 import {
   type Container,
   deepEqual,

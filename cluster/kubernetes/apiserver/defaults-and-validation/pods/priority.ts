@@ -11,7 +11,7 @@ import { systemClasses } from '../priority-classes.ts';
 
 /**
  * How important a new Pod is, by its class. Throws ApiError 403 when there is no such class, or the Pod says something else.
- * Settled by kubernetes plugin/pkg/admission/priority/admission.go.
+ * Upstream: kubernetes plugin/pkg/admission/priority/admission.go.
  */
 export function findPriority(pod: Pod, registries: Client): Partial<PodSpec> {
   const { priorityClassName: name, ...own } = pod.spec ?? { containers: [] };

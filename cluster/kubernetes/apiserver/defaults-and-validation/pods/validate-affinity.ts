@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/apis/core/validation/validation.go, validateAffinity and validateTopologySpreadConstraints.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateAffinity and validateTopologySpreadConstraints.
 import type {
   Affinity,
   FieldError,

@@ -1,4 +1,4 @@
-// Annotations that mean something to a Pod. Settled by kubernetes pkg/apis/core/validation/validation.go,
+// Annotations that mean something to a Pod. Upstream: kubernetes pkg/apis/core/validation/validation.go,
 // ValidatePodSpecificAnnotations and ValidatePodSpecificAnnotationUpdates.
 import type {
   AppArmorProfile,

@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/apis/core/validation/validation.go, validateContainers and its like for the two other lists.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateContainers and its like for the two other lists.
 import type {
   Container,
   ContainerPort,

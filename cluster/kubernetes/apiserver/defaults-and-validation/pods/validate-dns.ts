@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/apis/core/validation/validation.go, validatePodDNSConfig and ValidateHostAliases.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, validatePodDNSConfig and ValidateHostAliases.
 import type { FieldError, HostAlias, PodDNSConfig, PodSpec } from 'course/kit';
 import { requiredValue } from '#apimachinery';
 import { dnsSubdomain } from '../fields/text-formats.ts';

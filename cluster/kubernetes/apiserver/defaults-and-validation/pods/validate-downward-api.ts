@@ -1,4 +1,4 @@
-// What a Pod can be told about itself. Settled by kubernetes pkg/apis/core/validation/validation.go, validateObjectFieldSelector
+// What a Pod can be told about itself. Upstream: kubernetes pkg/apis/core/validation/validation.go, validateObjectFieldSelector
 // and validateContainerResourceFieldSelector, and by pkg/apis/core/pods/helpers.go.
 import {
   compareQuantities,

@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateEnv and ValidateEnvFrom.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateEnv and ValidateEnvFrom.
 import type {
   ConfigMapKeySelector,
   EnvFromSource,

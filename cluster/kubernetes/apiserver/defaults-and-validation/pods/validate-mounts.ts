@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateVolumeMounts and ValidateVolumeDevices.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateVolumeMounts and ValidateVolumeDevices.
 import type { Container, FieldError, Volume, VolumeDevice, VolumeMount } from 'course/kit';
 import { checkChoice, missingReference } from '#apimachinery';
 import { checkInnerPath } from '#small-cluster';

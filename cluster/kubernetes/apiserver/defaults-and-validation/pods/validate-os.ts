@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/apis/core/validation/validation.go, validateOS, validateLinux and validateWindows.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateOS, validateLinux and validateWindows.
 import type { Container, FieldError, PodSpec } from 'course/kit';
 import { choice, each, fields, type Rule, required, without } from './rules.ts';
 

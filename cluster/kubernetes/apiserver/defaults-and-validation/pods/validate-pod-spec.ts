@@ -82,7 +82,7 @@ const settings = fields<PodSpec>({
 
 /**
  * What is wrong with what a Pod shall be, in a Pod or in a template. `moreVolumes`: others will be there that the spec does not
- * name, as in a StatefulSet. Settled by kubernetes pkg/apis/core/validation/validation.go, ValidatePodSpec.
+ * name, as in a StatefulSet. Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodSpec.
  */
 export function checkPodSpec(
   field: string,

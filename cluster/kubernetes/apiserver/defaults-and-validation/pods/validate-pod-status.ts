@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/apis/core/validation/validation.go, ValidatePodStatusUpdate.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodStatusUpdate.
 import type { ContainerStatus, FieldError, Pod, PodCondition, PodStatus } from 'course/kit';
 import { immutable } from '#apimachinery';
 import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';

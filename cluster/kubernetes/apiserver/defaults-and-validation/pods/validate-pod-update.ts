@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/apis/core/validation/validation.go, ValidatePodUpdate and ValidatePodEphemeralContainersUpdate.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodUpdate and ValidatePodEphemeralContainersUpdate.
 import {
   deepEqual,
   type EphemeralContainer,

@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/apis/core/validation/validation.go, validateProbe and validateLifecycle.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateProbe and validateLifecycle.
 import type {
   Container,
   ExecAction,

@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/apis/core/validation/validation.go, validateResourceRequirements.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateResourceRequirements.
 import {
   compareQuantities,
   type FieldError,

@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateSecurityContext and validatePodSpecSecurityContext.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateSecurityContext and validatePodSpecSecurityContext.
 import type {
   AppArmorProfile,
   FieldError,

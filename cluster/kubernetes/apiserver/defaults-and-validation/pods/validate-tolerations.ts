@@ -5,7 +5,7 @@ import { labelValue, qualifiedName } from '../fields/text-formats.ts';
 /** What a taint does to Pods that do not tolerate it. */
 export const taintEffects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const;
 
-/** What is wrong with the taints that a Pod tolerates. Settled by ValidateTolerations. */
+/** What is wrong with the taints that a Pod tolerates. Upstream: ValidateTolerations. */
 export function checkTolerations(field: string, tolerations: readonly Toleration[] = []) {
   return tolerations.flatMap((toleration, i) => checkToleration(`${field}[${i}]`, toleration));
 }

@@ -1,5 +1,5 @@
 // The volumes whose files the kubelet writes. Where upstream leaves out the place in a list, so do these texts.
-// Settled by kubernetes pkg/apis/core/validation/validation.go, validateVolumeSource.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, validateVolumeSource.
 import type {
   ConfigMapProjection,
   ConfigMapVolumeSource,

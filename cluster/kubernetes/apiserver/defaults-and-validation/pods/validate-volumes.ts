@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/apis/core/validation/validation.go, ValidateVolumes.
+// Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateVolumes.
 
 import { compareQuantities, type FieldError, type Volume } from 'course/kit';
 import { checkBacksteps, checkInnerPath } from '#small-cluster';

@@ -1,4 +1,4 @@
-// Settled by kubernetes pkg/api/pod/warnings.go.
+// Upstream: kubernetes pkg/api/pod/warnings.go.
 import type { Volume, VolumeProjection } from 'course/kit';
 
 const gone = (deprecated: number, removed: number): string =>

@@ -14,7 +14,7 @@ import { checkMatchResources, fillMatchResources } from './match-resources.ts';
 
 type Spec = NonNullable<ValidatingAdmissionPolicyBinding['spec']>;
 
-/** Settled by kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
+/** Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
 export const policyBindingStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec, ...binding } = object as ValidatingAdmissionPolicyBinding;

@@ -4,7 +4,7 @@ import { enums } from '../../../objects/openapi/enums.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { pathSegment } from '../fields/text-formats.ts';
 
-/** What a policy or binding says about requests, with what it leaves out. Settled by kubernetes pkg/apis/admissionregistration/v1/defaults.go. */
+/** What a policy or binding says about requests, with what it leaves out. Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go. */
 export function fillMatchResources(given: MatchResources): MatchResources {
   const fillRules = <Rule>(rules: readonly Rule[]) =>
     rules.map((rule) => ({ scope: '*', ...rule }));
@@ -19,7 +19,7 @@ export function fillMatchResources(given: MatchResources): MatchResources {
   };
 }
 
-/** Settled by kubernetes pkg/apis/admissionregistration/validation/validation.go, validateMatchResources. */
+/** Upstream: kubernetes pkg/apis/admissionregistration/validation/validation.go, validateMatchResources. */
 export function checkMatchResources(
   field: string,
   { matchPolicy, namespaceSelector, objectSelector, ...rules }: MatchResources = {},
@@ -46,7 +46,7 @@ function checkNames(field: string, names: readonly string[] = []): FieldError[] 
 
 const operations = enums['v1.OperationType'];
 
-/** What is wrong with a rule of a policy or webhook. Settled by validateRuleWithOperations in the same file. */
+/** What is wrong with a rule of a policy or webhook. Upstream: validateRuleWithOperations in the same file. */
 export function checkRule(field: string, rule: RuleWithOperations): FieldError[] {
   const { operations: named = [], apiGroups = [], apiVersions = [], resources = [], scope } = rule;
   return [

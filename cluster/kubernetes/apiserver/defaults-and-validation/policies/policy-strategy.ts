@@ -12,7 +12,7 @@ import { checkConditions, checkExpression } from './validate-expression.ts';
 type Spec = NonNullable<ValidatingAdmissionPolicy['spec']>;
 type Validation = NonNullable<Spec['validations']>[number];
 
-/** Settled by kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
+/** Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
 export function policyStrategy(book: ExpressionBook): Partial<ResourceStrategy> {
   return {
     default(object) {

@@ -16,7 +16,7 @@ const mostKinds = 10;
 
 /**
  * Compares the expressions of a policy with the built-in kinds that it names. What it finds are warnings: the policy counts all the
- * same. Settled by apiserver pkg/admission/plugin/policy/validating/typechecking.go.
+ * same. Upstream: apiserver pkg/admission/plugin/policy/validating/typechecking.go.
  */
 export function checkTypes(book: ExpressionBook, spec: Spec): TypeChecking {
   const kinds = listKinds(spec).slice(0, mostKinds);

@@ -29,7 +29,7 @@ import {
   volumeModes,
 } from './volume-fields.ts';
 
-/** Settled by upstream SetDefaults_PersistentVolumeClaim and ValidatePersistentVolumeClaim. */
+/** Upstream: upstream SetDefaults_PersistentVolumeClaim and ValidatePersistentVolumeClaim. */
 export const claimStrategy = (registries: () => Client): Partial<ResourceStrategy> => ({
   default(object) {
     const claim = fillClaim(object as PersistentVolumeClaim);
@@ -88,7 +88,7 @@ const oldSourceKinds = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/Volum
 
 /**
  * The two fields say the same. Alone, the older one knows two kinds, and is dropped for others; so is a source in another
- * namespace. Settled by kubernetes pkg/api/persistentvolumeclaim/util.go.
+ * namespace. Upstream: kubernetes pkg/api/persistentvolumeclaim/util.go.
  */
 function fillDataSources(spec: PersistentVolumeClaimSpec = {}): PersistentVolumeClaimSpec {
   const { dataSource, dataSourceRef, ...rest } = spec;
@@ -113,7 +113,7 @@ function sizeOf({ spec }: PersistentVolumeClaim): string {
   return spec?.resources?.requests?.storage ?? '0';
 }
 
-/** Settled by kubernetes plugin/pkg/admission/storage/persistentvolume/resize/admission.go. */
+/** Upstream: kubernetes plugin/pkg/admission/storage/persistentvolume/resize/admission.go. */
 function requireRoomToGrow(
   claim: PersistentVolumeClaim,
   old: PersistentVolumeClaim,

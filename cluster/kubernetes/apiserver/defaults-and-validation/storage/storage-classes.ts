@@ -16,7 +16,7 @@ import {
 import { checkEach, checkRequiredText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
 import { qualifiedName } from '../fields/text-formats.ts';
 
-/** Settled by kubernetes pkg/apis/storage/v1/defaults.go and validation/validation.go, ValidateStorageClass. */
+/** Upstream: kubernetes pkg/apis/storage/v1/defaults.go and validation/validation.go, ValidateStorageClass. */
 export const storageClassStrategy: Partial<ResourceStrategy> = {
   default: (object) => ({ reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate', ...object }),
   validate(object, old) {

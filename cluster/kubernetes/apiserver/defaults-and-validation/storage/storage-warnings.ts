@@ -1,4 +1,4 @@
-// What is valid and most likely not meant. Settled by kubernetes pkg/api/persistentvolume and pkg/api/persistentvolumeclaim.
+// What is valid and most likely not meant. Upstream: kubernetes pkg/api/persistentvolume and pkg/api/persistentvolumeclaim.
 import { type PersistentVolume, type PersistentVolumeClaim, parseQuantity } from 'course/kit';
 import { warnOfTerm } from '../pods/placement-warnings.ts';
 

@@ -56,7 +56,7 @@ export function checkDriverName(field: string, name = ''): FieldError[] {
 
 /**
  * A new volume or claim with the finalizer that keeps it while it is used.
- * Settled by kubernetes plugin/pkg/admission/storage/storageobjectinuseprotection.
+ * Upstream: kubernetes plugin/pkg/admission/storage/storageobjectinuseprotection.
  */
 export function protect({ metadata, ...object }: Unstructured, finalizer: string): Unstructured {
   const finalizers = [...new Set([...(metadata?.finalizers ?? []), finalizer])];

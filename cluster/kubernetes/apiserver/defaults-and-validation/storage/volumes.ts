@@ -23,7 +23,7 @@ import {
 } from './volume-fields.ts';
 import { checkSources, fillSources, sourcesOf } from './volume-sources.ts';
 
-/** Settled by upstream SetDefaults_PersistentVolume and ValidatePersistentVolume. */
+/** Upstream: upstream SetDefaults_PersistentVolume and ValidatePersistentVolume. */
 export const volumeStrategy = (clock: Pick<Clock, 'now'>): Partial<ResourceStrategy> => ({
   default(object) {
     const { spec, status, ...volume } = object as PersistentVolume;
@@ -48,7 +48,7 @@ interface Phase {
   readonly lastPhaseTransitionTime?: string;
 }
 
-/** Settled by kubernetes pkg/registry/core/persistentvolume/strategy.go. */
+/** Upstream: kubernetes pkg/registry/core/persistentvolume/strategy.go. */
 function datePhase(status: Phase, old: Phase | undefined, clock: Pick<Clock, 'now'>): Phase {
   const { lastPhaseTransitionTime: before } = old ?? {};
   const { lastPhaseTransitionTime: time = before } = status;

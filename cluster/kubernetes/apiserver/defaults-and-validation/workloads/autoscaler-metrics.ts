@@ -80,7 +80,7 @@ const sources: Readonly<Record<string, (field: string, source: Source) => FieldE
 
 const types = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
 
-/** What is wrong with a metric of an autoscaler. Settled by upstream validateMetricSpec. */
+/** What is wrong with a metric of an autoscaler. Upstream: upstream validateMetricSpec. */
 export function checkMetric(field: string, metric: { readonly type?: string }): FieldError[] {
   const { type = '' } = metric;
   const given = metric as Readonly<Record<string, Source>>;

@@ -28,7 +28,7 @@ const usualBehavior = {
   scaleDown: { selectPolicy: 'Max', policies: [all] },
 };
 
-/** Settled by kubernetes pkg/apis/autoscaling/v2/defaults.go and validation/validation.go. */
+/** Upstream: kubernetes pkg/apis/autoscaling/v2/defaults.go and validation/validation.go. */
 export const autoscalerStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as HorizontalPodAutoscaler;

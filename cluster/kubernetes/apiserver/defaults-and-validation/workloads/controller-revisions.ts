@@ -2,7 +2,7 @@ import { deepEqual, isObject, type ResourceStrategy } from 'course/kit';
 import { checkNotNegative, immutable, invalidValue, requiredValue } from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
 
-/** Settled by upstream ValidateControllerRevisionCreate and ValidateControllerRevisionUpdate. */
+/** Upstream: upstream ValidateControllerRevisionCreate and ValidateControllerRevisionUpdate. */
 export const revisionStrategy: Partial<ResourceStrategy> = {
   validate: ({ data, revision }, old) => [
     ...errorIf(!old && data === undefined, requiredValue('data', 'data is mandatory')),

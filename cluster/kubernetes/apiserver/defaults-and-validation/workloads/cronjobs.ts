@@ -7,7 +7,7 @@ import { fillFailurePolicy } from './pod-failure-policy.ts';
 import { checkJobSpec } from './validate-job-spec.ts';
 import { checkSchedule, checkTimeZone } from './validate-schedule.ts';
 
-/** Settled by upstream SetDefaults_CronJob and ValidateCronJobCreate. */
+/** Upstream: upstream SetDefaults_CronJob and ValidateCronJobCreate. */
 export const cronJobStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as CronJob;

@@ -13,7 +13,7 @@ import {
 /** The annotation that counts the templates which a DaemonSet has had. */
 const templateGeneration = 'deprecated.daemonset.template.generation';
 
-/** Settled by upstream SetDefaults_DaemonSet, ValidateDaemonSet and pkg/registry/apps/daemonset/strategy.go. */
+/** Upstream: upstream SetDefaults_DaemonSet, ValidateDaemonSet and pkg/registry/apps/daemonset/strategy.go. */
 export const daemonSetStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as DaemonSet;

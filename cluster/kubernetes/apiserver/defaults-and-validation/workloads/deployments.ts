@@ -6,7 +6,7 @@ import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkDeploymentStrategy, fillStrategy } from './update-strategies.ts';
 import { checkReplicated, checkSameSelector } from './validate-template.ts';
 
-/** Settled by upstream SetDefaults_Deployment and ValidateDeployment. */
+/** Upstream: upstream SetDefaults_Deployment and ValidateDeployment. */
 export const deploymentStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as Deployment;

@@ -7,7 +7,7 @@ import { checkSelector } from '../fields/selectors.ts';
 
 const fields = ['minAvailable', 'selector', 'maxUnavailable', 'unhealthyPodEvictionPolicy'];
 
-/** Settled by kubernetes pkg/apis/policy/validation/validation.go, ValidatePodDisruptionBudgetSpec. */
+/** Upstream: kubernetes pkg/apis/policy/validation/validation.go, ValidatePodDisruptionBudgetSpec. */
 export const budgetStrategy: Partial<ResourceStrategy> = {
   validate(object) {
     const { spec = {} } = object as PodDisruptionBudget;

@@ -4,7 +4,7 @@ import { errorIf } from '../fields/rule-lists.ts';
 
 type Status = NonNullable<Job['status']>;
 
-/** What cannot be true of a Job at one time, or after what was true before. Settled by upstream ValidateJobStatusUpdate. */
+/** What cannot be true of a Job at one time, or after what was true before. Upstream: upstream ValidateJobStatusUpdate. */
 export function checkJobStatus(job: Job, old: Job): FieldError[] {
   const { status = {} } = job;
   return [

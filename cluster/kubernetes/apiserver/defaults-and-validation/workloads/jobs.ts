@@ -21,7 +21,7 @@ import { checkSelected, isReadable } from './validate-template.ts';
 
 const uidLabel = 'batch.kubernetes.io/controller-uid';
 
-/** Settled by upstream SetDefaults_Job, ValidateJob and pkg/registry/batch/job/strategy.go, generateSelector. */
+/** Upstream: upstream SetDefaults_Job, ValidateJob and pkg/registry/batch/job/strategy.go, generateSelector. */
 export const jobStrategy: Partial<ResourceStrategy> = {
   default: (object) => ({ ...object, spec: fillJob((object as Job).spec) }),
   admit(object, old) {

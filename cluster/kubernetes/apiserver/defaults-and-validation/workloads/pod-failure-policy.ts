@@ -20,7 +20,7 @@ export function fillFailurePolicy({ podFailurePolicy }: Partial<JobSpec> = {}): 
   return { podFailurePolicy: { rules } };
 }
 
-/** What is wrong with the rules that say what follows when a Pod of a Job fails. Settled by upstream validatePodFailurePolicy. */
+/** What is wrong with the rules that say what follows when a Pod of a Job fails. Upstream: upstream validatePodFailurePolicy. */
 export function checkFailurePolicy(field: string, spec: JobSpec): FieldError[] {
   return (spec.podFailurePolicy?.rules ?? []).flatMap((rule, i) =>
     checkRule(`${field}.rules[${i}]`, rule, spec),

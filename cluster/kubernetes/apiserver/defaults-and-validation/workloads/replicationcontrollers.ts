@@ -8,7 +8,7 @@ import { checkEndless, checkSelected } from './validate-template.ts';
 
 type Spec = NonNullable<ReplicationController['spec']>;
 
-/** Settled by upstream SetDefaults_ReplicationController and ValidateReplicationControllerSpec. */
+/** Upstream: upstream SetDefaults_ReplicationController and ValidateReplicationControllerSpec. */
 export const replicationControllerStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec, metadata } = object as ReplicationController;

@@ -27,7 +27,7 @@ import { checkEndless, checkOwnSelector, checkSelected, isReadable } from './val
 type Spec = NonNullable<StatefulSet['spec']>;
 type UpdateStrategy = NonNullable<Spec['updateStrategy']>;
 
-/** Settled by upstream SetDefaults_StatefulSet and ValidateStatefulSet. */
+/** Upstream: upstream SetDefaults_StatefulSet and ValidateStatefulSet. */
 export const statefulSetStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as StatefulSet;

@@ -76,7 +76,7 @@ const rules: Readonly<Record<string, readonly StatusRule[]>> = {
 
 /**
  * What is impossible in a status that a client sends. The cluster's own controllers are not held to this, for they are the
- * learner's, and their exercises ask for less. Settled by the Validate*StatusUpdate functions of kubernetes pkg/apis.
+ * learner's, and their exercises ask for less. Upstream: the Validate*StatusUpdate functions of kubernetes pkg/apis.
  */
 export function checkStatus(
   resource: string,

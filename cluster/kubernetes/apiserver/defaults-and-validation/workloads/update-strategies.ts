@@ -23,7 +23,7 @@ export function fillStrategy(strategy: UpdateStrategy | undefined, usual: Leeway
   return { ...strategy, type, ...(type === 'RollingUpdate' && { rollingUpdate }) };
 }
 
-/** Settled by upstream ValidateDeploymentStrategy. */
+/** Upstream: upstream ValidateDeploymentStrategy. */
 export function checkDeploymentStrategy(strategy: UpdateStrategy = {}): FieldError[] {
   const field = 'spec.strategy.rollingUpdate';
   const { type, rollingUpdate } = strategy;
@@ -43,7 +43,7 @@ export function checkDeploymentStrategy(strategy: UpdateStrategy = {}): FieldErr
   ];
 }
 
-/** On a node, the old Pod goes first or the new one comes first. Settled by upstream ValidateDaemonSetUpdateStrategy. */
+/** On a node, the old Pod goes first or the new one comes first. Upstream: upstream ValidateDaemonSetUpdateStrategy. */
 export function checkDaemonSetStrategy(strategy: UpdateStrategy = {}): FieldError[] {
   if (strategy.type === 'OnDelete') return [];
   if (strategy.type !== 'RollingUpdate')

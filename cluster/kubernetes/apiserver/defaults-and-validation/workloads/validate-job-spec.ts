@@ -13,7 +13,7 @@ const counts = [
 
 const mostIndexes = 100_000;
 
-/** What is wrong with what a Job shall do, in a Job or in a CronJob. Settled by kubernetes pkg/apis/batch/validation/validation.go. */
+/** What is wrong with what a Job shall do, in a Job or in a CronJob. Upstream: kubernetes pkg/apis/batch/validation/validation.go. */
 export function checkJobSpec(field: string, spec: JobSpec): FieldError[] {
   const { completionMode, podFailurePolicy, podReplacementPolicy } = spec;
   const replacements = podFailurePolicy ? ['Failed'] : ['Failed', 'TerminatingOrFailed'];

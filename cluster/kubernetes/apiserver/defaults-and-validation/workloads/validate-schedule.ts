@@ -18,7 +18,7 @@ export const scheduleFields: readonly ScheduleField[] = [
   [0, 6, names.days],
 ];
 
-/** What is wrong with the times of a CronJob: `0 3 * * 1-5`, `@daily`. Settled by github.com/robfig/cron parser.go. */
+/** What is wrong with the times of a CronJob: `0 3 * * 1-5`, `@daily`. Upstream: github.com/robfig/cron parser.go. */
 export function checkSchedule(field: string, schedule = ''): FieldError[] {
   if (schedule === '') return [requiredValue(field)];
   const times = schedule.replace(/^(CRON_)?TZ=\S*\s+/, '');
@@ -74,7 +74,7 @@ function findRangeProblem(part: string, [least, most, words = []]: ScheduleField
   return broken && `${broken[1]}: ${part}`;
 }
 
-/** What is wrong with a name such as `Europe/Berlin`. Settled by upstream validateTimeZone. */
+/** What is wrong with a name such as `Europe/Berlin`. Upstream: upstream validateTimeZone. */
 export function checkTimeZone(field: string, zone: string | undefined): FieldError[] {
   if (zone === undefined || isTimeZone(zone)) return [];
   const special = new Map([

@@ -17,7 +17,7 @@ export interface PodOwnerSpec {
   readonly template?: PodTemplateSpec;
 }
 
-/** What is wrong with the selector and the template of a Deployment or a ReplicaSet. Settled by upstream ValidateReplicaSetSpec. */
+/** What is wrong with the selector and the template of a Deployment or a ReplicaSet. Upstream: upstream ValidateReplicaSetSpec. */
 export function checkReplicated(spec: PodOwnerSpec): FieldError[] {
   const { selector, template = {} } = spec;
   const wrong = checkOwnSelector(selector, 'deployment');

@@ -10,7 +10,7 @@ export interface Comparison {
   readonly removed: ReadonlySet<string>;
 }
 
-/** Finds out what a write changes. Settled by structured-merge-diff typed/compare.go. */
+/** Finds out what a write changes. Upstream: structured-merge-diff typed/compare.go. */
 export function compareValues(before: unknown, after: unknown, place: Place): Comparison {
   const found = {
     added: new Set<string>(),

@@ -1,6 +1,6 @@
 /**
  * Paths to fields of an object: `f:spec`, then `f:replicas`. Entries of lists are `k:{"name":"web"}` or `v:"text"`.
- * Settled by structured-merge-diff fieldpath/serialize-pe.go.
+ * Upstream: structured-merge-diff fieldpath/serialize-pe.go.
  */
 export type FieldSet = ReadonlySet<string>;
 

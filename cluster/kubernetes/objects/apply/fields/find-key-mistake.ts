@@ -4,7 +4,7 @@ import type { Place } from './place.ts';
 
 /**
  * Says where a list has two entries with the same key, or one without a key; undefined when all is well.
- * Settled by structured-merge-diff typed/validate.go.
+ * Upstream: structured-merge-diff typed/validate.go.
  */
 export function findKeyMistake(value: unknown, place: Place, path = ''): string | undefined {
   const missing = Array.isArray(value) && findMissingKey(value, place);

@@ -4,7 +4,7 @@ import type { Place } from './place.ts';
 
 /**
  * The fields that whoever applies this value owns: those without parts, and every entry of a map or list.
- * Settled by structured-merge-diff typed/tofieldset.go.
+ * Upstream: structured-merge-diff typed/tofieldset.go.
  */
 export function listFields(value: unknown, place: Place, path = ''): FieldSet {
   const found = new Set<string>();

@@ -3,7 +3,7 @@ import type { Place } from './place.ts';
 
 /**
  * Puts what is applied into what is there. In lists, the entries that are applied stand in their order, and the others as
- * near as possible to where they stood. Settled by structured-merge-diff typed/merge.go.
+ * near as possible to where they stood. Upstream: structured-merge-diff typed/merge.go.
  */
 export function mergeValues(live: unknown, applied: unknown, place: Place): unknown {
   const [old, parts] = [splitValue(live, place), splitValue(applied, place)];

@@ -24,7 +24,7 @@ export function removeFields(value: unknown, place: Place, set: FieldSet, path =
 }
 
 /**
- * Takes out what a manager applied last time and nobody owns now. Settled by structured-merge-diff merge/update.go, prune.
+ * Takes out what a manager applied last time and nobody owns now. Upstream: structured-merge-diff merge/update.go, prune.
  */
 export function pruneFields(
   value: unknown,

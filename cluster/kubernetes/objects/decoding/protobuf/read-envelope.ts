@@ -12,7 +12,7 @@ const prefix = 'k8s\0';
 
 /**
  * Opens a body of the type `application/vnd.kubernetes.protobuf`, one character a byte. Throws Error with the real server's
- * text. Settled by apimachinery pkg/runtime/serializer/protobuf/protobuf.go and runtime.Unknown.
+ * text. Upstream: apimachinery pkg/runtime/serializer/protobuf/protobuf.go and runtime.Unknown.
  */
 export function readEnvelope(body: string): Envelope {
   if (body === '') throw new Error('empty data');

@@ -1,7 +1,7 @@
 import { base64, formatMicroTime, formatTime, utf8 } from 'course/kit';
 import { readWire } from './read-wire.ts';
 
-/** What is a scalar in JSON, from its form in protobuf. Settled by generated.proto of apimachinery's packages. */
+/** What is a scalar in JSON, from its form in protobuf. Upstream: generated.proto of apimachinery's packages. */
 export function readScalarMessage(value: bigint | Uint8Array, type: string): unknown {
   if (typeof value === 'bigint')
     return type === 'bool' ? value !== 0n : Number(BigInt.asIntN(64, value));

@@ -4,7 +4,7 @@ export interface WireField {
   readonly value: bigint | Uint8Array;
 }
 
-/** Takes a message apart. Throws Error for bytes that are none. Settled by protobuf.dev/programming-guides/encoding. */
+/** Takes a message apart. Throws Error for bytes that are none. Upstream: protobuf.dev/programming-guides/encoding. */
 export function readWire(bytes: Uint8Array): WireField[] {
   const fields: WireField[] = [];
   let at = 0;

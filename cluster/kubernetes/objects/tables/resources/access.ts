@@ -14,7 +14,7 @@ export const bindingColumns: readonly Column<Binding>[] = [
   ),
 ];
 
-/** Kinds for which the apiserver has no table of their own. Settled by apiserver pkg/registry/rest/table.go. */
+/** Kinds for which the apiserver has no table of their own. Upstream: apiserver pkg/registry/rest/table.go. */
 export const plainColumns: readonly Column<KubernetesObject>[] = [
   nameColumn,
   {

@@ -13,7 +13,7 @@ export const certificateRequestColumns: readonly Column<CertificateSigningReques
   textColumn('Condition', tellCondition),
 ];
 
-/** `Approved,Issued`. Settled by extractCSRStatus. */
+/** `Approved,Issued`. Upstream: extractCSRStatus. */
 function tellCondition({ status = {} }: CertificateSigningRequest): string {
   const has = (type: string) => (status.conditions ?? []).some((each) => each.type === type);
   const judged = has('Denied') ? 'Denied' : has('Approved') ? 'Approved' : 'Pending';

@@ -13,7 +13,7 @@ export interface PodSummary {
 
 /**
  * Sums up the state of a Pod. Until its init containers are done, they alone count; then they count only if they go on
- * running beside the others. Settled by pkg/printers/internalversion/printers.go, printPod.
+ * running beside the others. Upstream: pkg/printers/internalversion/printers.go, printPod.
  */
 export function summarizePod(pod: Pod): PodSummary {
   const { initContainerStatuses: inits = [], containerStatuses = [] } = pod.status ?? {};

@@ -56,7 +56,7 @@ const fields = {
   External: 'external',
 } as const;
 
-/** What is and what should be: `cpu: 40%/80%`. Settled by printers.go, formatHPAMetrics. */
+/** What is and what should be: `cpu: 40%/80%`. Upstream: printers.go, formatHPAMetrics. */
 function tellMetric(spec: MetricSpec, status?: MetricStatus): string {
   const field = fields[spec.type as keyof typeof fields];
   if (!field) return '<unknown type>';

@@ -8,7 +8,7 @@ export function tellLabels(labels: StringMap = {}): string {
 
 /**
  * A selector as people write it: `app=web,tier in (back,front)`. One that selects everything, or is missing, is empty.
- * Settled by apimachinery pkg/labels/selector.go, Requirement.String.
+ * Upstream: apimachinery pkg/labels/selector.go, Requirement.String.
  */
 export function tellSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}) {
   const equal = Object.entries(matchLabels).map(([key, value]) => ({

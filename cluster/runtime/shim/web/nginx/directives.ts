@@ -1,4 +1,4 @@
-// What nginx knows, and what of it the supplied one follows. Settled by nginx.org/en/docs/dirindex.html.
+// What nginx knows, and what of it the supplied one follows. Upstream: nginx.org/en/docs/dirindex.html.
 
 const list = (names: string): readonly string[] => names.trim().split(/\s+/);
 
