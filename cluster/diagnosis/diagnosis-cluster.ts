@@ -6,14 +6,14 @@ import type { WebRequest } from '../kubernetes/http/web-request.ts';
 import type { EtcdAnswers, EtcdCall, EtcdWatchCall } from '../kubernetes/live/etcd-call.ts';
 import type { Dial, Interference } from '../kubernetes/live/exchange.ts';
 import { tellCall, tellDial, tellInterference } from '../kubernetes/live/tell-request.ts';
-import type { PaperMachine } from '../kubernetes/node/ordering/paper-machine.ts';
+import type { FakeMachine } from '../kubernetes/node/ordering/paper-machine.ts';
 
 /** A check that also looks behind the apiserver, and always has a suspect. */
 export type DiagnosisCheck = Required<Check<DiagnosisCluster>>;
 
 /** A simulated cluster, whose client also reaches etcd, the network and the machines. */
-export class DiagnosisCluster extends ClusterClient<SimulatedBackend<PaperMachine>> {
-  get machines(): Readonly<Record<string, PaperMachine>> {
+export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine>> {
+  get machines(): Readonly<Record<string, FakeMachine>> {
     return this.backend.machines;
   }
 

@@ -3,7 +3,7 @@ import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
 import type { Seen } from '../client/surprise.ts';
 import type { Fault } from '../kubernetes/live/exchange.ts';
 import type { Beginning } from '../kubernetes/live/live-cluster.ts';
-import { PaperMachine } from '../kubernetes/node/ordering/paper-machine.ts';
+import { FakeMachine } from '../kubernetes/node/ordering/paper-machine.ts';
 import { adminToken } from './begin-diagnosis.ts';
 import { tour } from './diagnosis.ts';
 import { type DiagnosisCheck, DiagnosisCluster } from './diagnosis-cluster.ts';
@@ -27,7 +27,7 @@ export async function runDiagnosis(
   { now, nodes }: Pick<Beginning, 'now' | 'nodes'>,
   checks: readonly DiagnosisCheck[] = tour,
 ): Promise<DiagnosisFinding | undefined> {
-  const backend = new SimulatedBackend(core, { now, nodes, adminToken, Machine: PaperMachine });
+  const backend = new SimulatedBackend(core, { now, nodes, adminToken, Machine: FakeMachine });
   for (const { images } of Object.values(backend.machines)) images.add('web:2');
   const cluster = new DiagnosisCluster(backend);
   for (const check of checks) {

@@ -1,8 +1,8 @@
 import type { MachineNews } from '#small-cluster';
-import { PaperMachine } from '../kubernetes/node/ordering/paper-machine.ts';
+import { FakeMachine } from '../kubernetes/node/ordering/paper-machine.ts';
 
 /** It runs nothing, but a container whose script is `sleep 3; exit 1` ends as that says. */
-export class SceneMachine extends PaperMachine {
+export class SceneMachine extends FakeMachine {
   override readonly images = new Set(['web', 'web:2', 'busybox']);
   readonly #clock: { now(): number };
   readonly #startedAt = new Map<string, number>();
@@ -12,7 +12,7 @@ export class SceneMachine extends PaperMachine {
     this.#clock = clock;
   }
 
-  override takeNews(): MachineNews[] {
+  override takeEvents(): MachineNews[] {
     const now = this.#clock.now();
     const ends = this.ordered('start-container').flatMap(({ id, container }) => {
       const [, seconds, code] =
@@ -22,6 +22,6 @@ export class SceneMachine extends PaperMachine {
       const isOver = now - this.#startedAt.get(id)! >= Number(seconds) * 1000;
       return isOver ? [this.end(id, Number(code))] : [];
     });
-    return [...ends, ...super.takeNews()];
+    return [...ends, ...super.takeEvents()];
   }
 }

@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../cluster/client/load-references.ts';
 import { simulateCluster } from '../../cluster/client/simulate-cluster.ts';
-import { PaperMachine } from '../../cluster/kubernetes/node/ordering/paper-machine.ts';
+import { FakeMachine } from '../../cluster/kubernetes/node/ordering/paper-machine.ts';
 import { type Workplace, WorkScript } from './work-script.ts';
 
 /** `SOAK_HOURS=48` takes some minutes. */
@@ -18,7 +18,7 @@ function measureHeap(): number {
 }
 
 /** A container is known by its node and its id. */
-function workOn(api: ReturnType<typeof simulateCluster<PaperMachine>>): Workplace {
+function workOn(api: ReturnType<typeof simulateCluster<FakeMachine>>): Workplace {
   const { machines } = api.backend;
   const nodes = Object.keys(machines);
   return {
@@ -37,7 +37,7 @@ function workOn(api: ReturnType<typeof simulateCluster<PaperMachine>>): Workplac
 it(
   'after hours of creating, scaling, rolling out, killing and draining, everything is as it was asked for',
   async () => {
-    const cluster = simulateCluster(await loadReferences(), PaperMachine);
+    const cluster = simulateCluster(await loadReferences(), FakeMachine);
     const script = new WorkScript(workOn(cluster), 1);
     const heaps: number[] = [];
     for (let hour = 0; hour < hours; hour++) {

@@ -69,7 +69,7 @@ export const podChecks: readonly DiagnosisCheck[] = [
       const probe = { httpGet: { port: 8080 }, periodSeconds: 5, failureThreshold: 2 };
       const livenessProbe = { ...probe, failureThreshold: 6 };
       const machine = cluster.machines[node]!;
-      machine.complaint = 'connection refused';
+      machine.probeFailure = 'connection refused';
       await createPod(cluster, 'probed', {}, { readinessProbe: probe, livenessProbe });
       const look = async () => {
         const { ready, restarts } = await readPod(cluster, 'probed');
@@ -77,7 +77,7 @@ export const podChecks: readonly DiagnosisCheck[] = [
       };
       await cluster.pass(12);
       cluster.expect(await look(), { ready: false, restarts: 0 });
-      machine.complaint = '';
+      machine.probeFailure = '';
       await cluster.await(look, { ready: true, restarts: 0 });
       await createPod(
         cluster,
@@ -87,11 +87,11 @@ export const podChecks: readonly DiagnosisCheck[] = [
       );
       await cluster.pass(10);
       cluster.expect((await readPod(cluster, 'slow')).ready, false);
-      machine.complaint = 'connection refused';
+      machine.probeFailure = 'connection refused';
       await cluster.pass(16);
       cluster.expect(await look(), { ready: false, restarts: 0 });
       await cluster.await(look, { ready: false, restarts: 1 }, 60);
-      machine.complaint = '';
+      machine.probeFailure = '';
       await cluster.await(look, { ready: true, restarts: 1 });
     },
   },

@@ -23,10 +23,10 @@ export const serviceChecks: readonly DiagnosisCheck[] = [
       });
       await cluster.await(async () => (await readEndpoints(cluster)).ready.length, 3);
       cluster.expect((await readEndpoints(cluster)).ready, await addressesOf(cluster));
-      for (const machine of Object.values(cluster.machines)) machine.complaint = 'not now';
+      for (const machine of Object.values(cluster.machines)) machine.probeFailure = 'not now';
       await cluster.await(async () => (await readEndpoints(cluster)).ready, []);
       cluster.expect((await readEndpoints(cluster)).others, await addressesOf(cluster));
-      for (const machine of Object.values(cluster.machines)) machine.complaint = '';
+      for (const machine of Object.values(cluster.machines)) machine.probeFailure = '';
       await cluster.await(async () => (await readEndpoints(cluster)).ready.length, 3);
     },
   },

@@ -28,11 +28,11 @@ export const workloadChecks: readonly DiagnosisCheck[] = [
       await cluster.await(() => countReady(cluster, 'store'), '3 Pods, 3 ready');
       // The new one does not wait until the old one has ended.
       const machines = Object.values(cluster.machines);
-      for (const machine of machines) machine.isSlow = true;
+      for (const machine of machines) machine.isStalled = true;
       const [first] = await listPods(cluster, 'store');
       await cluster.do('DELETE', `${podsUrl}/${nameOf(first!)}`);
       await cluster.await(async () => (await listPods(cluster, 'store')).length, 4);
-      for (const machine of machines) machine.isSlow = false;
+      for (const machine of machines) machine.isStalled = false;
       await cluster.await(() => countReady(cluster, 'store'), '3 Pods, 3 ready');
       await cluster.pass(5);
       cluster.expect(await countReady(cluster, 'store'), '3 Pods, 3 ready');

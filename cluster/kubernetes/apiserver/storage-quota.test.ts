@@ -5,7 +5,7 @@ import { simulateCluster } from '../../client/simulate-cluster.ts';
 import { EtcdCluster } from '../etcd/etcd-cluster.ts';
 import { newEtcd } from '../etcd/testing/reference-etcd.ts';
 import { answerEtcdCall } from '../live/answer-etcd-call.ts';
-import { PaperMachine } from '../node/ordering/paper-machine.ts';
+import { FakeMachine } from '../node/ordering/paper-machine.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -13,7 +13,7 @@ const configMaps = '/api/v1/namespaces/default/configmaps';
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
 
 it('a full cluster takes nothing new, and can still be emptied', async () => {
-  const cluster = simulateCluster(await loadReferences(), PaperMachine);
+  const cluster = simulateCluster(await loadReferences(), FakeMachine);
   const labels = { app: 'web' };
   const spec = { containers: [{ name: 'web', image: 'web' }] };
   await cluster.do('POST', deployments, {

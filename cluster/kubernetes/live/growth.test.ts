@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
-import { PaperMachine } from '../node/ordering/paper-machine.ts';
+import { FakeMachine } from '../node/ordering/paper-machine.ts';
 import { largeState } from '../testing/large-state.ts';
 
 const configMaps = '/api/v1/namespaces/default/configmaps';
@@ -28,7 +28,7 @@ it('four times as many objects cost about four times as much to open and to list
     let cluster!: ReturnType<typeof simulateCluster>;
     return {
       open: await measure(async () => {
-        cluster = simulateCluster(parts, PaperMachine, saved);
+        cluster = simulateCluster(parts, FakeMachine, saved);
         await cluster.backend.pass(1);
       }),
       list: await measureLeast(async () => {

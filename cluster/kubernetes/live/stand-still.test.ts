@@ -2,10 +2,10 @@ import type { Node, Pod } from 'course/kit';
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
-import { PaperMachine } from '../node/ordering/paper-machine.ts';
+import { FakeMachine } from '../node/ordering/paper-machine.ts';
 
 it('after an hour at a breakpoint no node is lost, and no Pod starts anew', async () => {
-  const cluster = simulateCluster(await loadReferences(), PaperMachine);
+  const cluster = simulateCluster(await loadReferences(), FakeMachine);
   const labels = { app: 'web' };
   const spec = { containers: [{ name: 'web', image: 'web' }] };
   await cluster.do('POST', '/apis/apps/v1/namespaces/default/deployments', {

@@ -4,7 +4,7 @@ import { writeRequest } from '../../client/backend.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
 import { seats } from '../apiserver/flow-control/flow-config.ts';
-import { PaperMachine } from '../node/ordering/paper-machine.ts';
+import { FakeMachine } from '../node/ordering/paper-machine.ts';
 import { FlowControl as FirstCome } from '../testing/first-come.ts';
 
 const references = await loadReferences();
@@ -13,10 +13,7 @@ const group = '/apis/flowcontrol.apiserver.k8s.io/v1';
 const usualLevel = `${group}/prioritylevelconfigurations/global-default`;
 
 async function start(FlowControl: unknown = references[part].FlowControl) {
-  const cluster = simulateCluster(
-    { ...references, [part]: { FlowControl } as never },
-    PaperMachine,
-  );
+  const cluster = simulateCluster({ ...references, [part]: { FlowControl } as never }, FakeMachine);
   await cluster.backend.pass(2);
   return cluster;
 }

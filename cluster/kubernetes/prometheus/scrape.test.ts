@@ -4,12 +4,12 @@ import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
 import type { OutsideAnswer } from '../apiserver/admission/outside-calls.ts';
 import type { Interference } from '../live/exchange.ts';
-import { PaperMachine } from '../node/ordering/paper-machine.ts';
+import { FakeMachine } from '../node/ordering/paper-machine.ts';
 
 const maps = '/api/v1/namespaces/default/configmaps';
 
 async function start() {
-  const cluster = simulateCluster(await loadReferences(), PaperMachine);
+  const cluster = simulateCluster(await loadReferences(), FakeMachine);
   const { backend } = cluster;
   await backend.pass(2);
   const scrape = async () => (await cluster.ask('GET', '/metrics')).text.split('\n');

@@ -3,10 +3,10 @@ import { webDeployment } from '#scene';
 import { countNoun, describeCluster, shortName } from '#simulation';
 import {
   ClusterClient,
+  FakeMachine,
   LiveCluster,
   loadReferences,
   madeUpBeginning,
-  PaperMachine,
   SimulatedBackend,
 } from '../../../cluster/browser.ts';
 import { type Deed, type Moment, mostReplicas, writeFunction } from './moment.ts';
@@ -42,7 +42,7 @@ export class Playground {
   #turns = this.#takeTurns();
 
   private constructor(
-    private readonly client: ClusterClient<SimulatedBackend<PaperMachine>>,
+    private readonly client: ClusterClient<SimulatedBackend<FakeMachine>>,
     private readonly components: readonly string[],
     private chooseNode: ChooseNode,
   ) {}
@@ -54,7 +54,7 @@ export class Playground {
     const backend = new SimulatedBackend(core, {
       ...start,
       adminToken: 'you',
-      Machine: PaperMachine,
+      Machine: FakeMachine,
     });
     const client = new ClusterClient(backend);
     await backend.pass(2);

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { writeRequest } from '../../../client/backend.ts';
 import { loadReferences } from '../../../client/load-references.ts';
 import { simulateCluster } from '../../../client/simulate-cluster.ts';
-import { PaperMachine } from '../../node/ordering/paper-machine.ts';
+import { FakeMachine } from '../../node/ordering/paper-machine.ts';
 import { mandatorySchemas, suggestedLevels } from './bootstrap.ts';
 import { FlowConfig } from './flow-config.ts';
 
@@ -47,7 +47,7 @@ it('a cluster starts and answers with objects that were stored without defaults 
   );
   const head = JSON.stringify({ term: 1, index: 1, revision: 2, leases: 0, kvs: lines.length });
   const saved = { snapshot: [head, ...lines], log: [] };
-  const { backend } = simulateCluster(await loadReferences(), PaperMachine, saved);
+  const { backend } = simulateCluster(await loadReferences(), FakeMachine, saved);
   await backend.pass(2);
   const get = async (url: string, more: object) => {
     const web = writeRequest('GET', url, { token: 'you' });

@@ -4,7 +4,7 @@ import type { ContainerStatus } from 'course/kit';
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../../client/load-references.ts';
 import { simulateCluster } from '../../../client/simulate-cluster.ts';
-import { PaperMachine } from '../../node/ordering/paper-machine.ts';
+import { FakeMachine } from '../../node/ordering/paper-machine.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
 const jobs = '/apis/batch/v1/namespaces/default/jobs';
@@ -23,7 +23,7 @@ it.each(['reference.ts', ...solutions])(
   "a Job's deleted Pod goes away although its image can't be pulled, with %s",
   async (file) => {
     const parts = { ...(await loadReferences()), [exercise]: await import(join(answerKey, file)) };
-    const api = simulateCluster(parts, PaperMachine);
+    const api = simulateCluster(parts, FakeMachine);
     const template = { spec: { restartPolicy: 'Never', containers: [bad] } };
     const spec = { template, podReplacementPolicy: 'Failed', backoffLimit: 0 };
     await api.do('POST', jobs, { metadata: { name: 'sum' }, spec });
@@ -47,7 +47,7 @@ it.each([
     ['Error', 'PodInitializing'],
   ],
 ])('a Pod fails if it is deleted while it waits for %s', async (_, spec, reasons) => {
-  const api = simulateCluster(await loadReferences(), PaperMachine);
+  const api = simulateCluster(await loadReferences(), FakeMachine);
   const metadata = { name: 'web', finalizers: ['example.com/hold'] };
   await api.do('POST', pods, { metadata, spec: { containers: [good], ...spec } });
   await api.backend.pass(5);

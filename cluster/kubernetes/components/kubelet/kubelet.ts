@@ -4,7 +4,7 @@ import { ContainerPreparer, type ProbeAnswers, postReports, SmallKubelet } from 
 import type { Component } from '../../component.ts';
 import type { Caches } from '../../manager/caches.ts';
 import { ImageManager } from '../../node/images/image-manager.ts';
-import type { Books } from '../../node/ordering/books.ts';
+import type { RuntimeState } from '../../node/ordering/books.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { FileRefresher } from './file-refresher.ts';
 import { GuestContainers } from './guest-containers.ts';
@@ -38,7 +38,7 @@ export interface KubeletSurroundings {
   /** For real containers: what they are given. Then the node also refuses Pods for which it has no room. */
   readonly sources?: Sources;
   /** For real containers: where the node's images are noted. */
-  readonly books?: Books;
+  readonly books?: RuntimeState;
   /** What else the Node tells of its machine. */
   readonly description?: () => MachineDescription;
   /** Whether the apiserver has a seat for the renewal of the lease, with which the status goes. Absent: always. */

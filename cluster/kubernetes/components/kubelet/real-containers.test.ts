@@ -4,7 +4,7 @@ import { loadReferences } from '../../../client/load-references.ts';
 import { Cluster } from '../../cluster.ts';
 import { MetricsServer } from '../../node/metrics/metrics-server.ts';
 import { OrderingRuntime } from '../../node/ordering/ordering-runtime.ts';
-import { PaperMachine } from '../../node/ordering/paper-machine.ts';
+import { FakeMachine } from '../../node/ordering/paper-machine.ts';
 import { clusterSources } from './cluster-sources.ts';
 import { Kubelet } from './kubelet.ts';
 
@@ -24,7 +24,7 @@ async function startCluster() {
   const newUid = () => `uid-${++uids}`;
   const people = { you: { name: 'you', groups: ['system:masters'] } };
   const cluster = new Cluster({ parts, clock, seed: 1, people, bindings: [], newUid });
-  const machine = new PaperMachine(clock);
+  const machine = new FakeMachine(clock);
   const runtime = new OrderingRuntime({ clock, random: seededRandom(7), network: '127.244.1' });
   const [client, caches] = [cluster.clientOf(node), cluster.cachesOf(node)];
   const kubelet = new Kubelet({
@@ -48,7 +48,7 @@ async function startCluster() {
   cluster.join([kubelet]);
   const pass = (seconds: number) => {
     for (let second = 0; second < seconds; second++) {
-      runtime.hear(machine.takeNews());
+      runtime.hear(machine.takeEvents());
       expect(cluster.round()).toEqual([]);
       machine.carryOut(runtime.takeOrders());
       clock.advance(1000);

@@ -4,7 +4,7 @@ import { loadReferences } from '../../../client/load-references.ts';
 import { madeUpBeginning } from '../../../client/simulate-cluster.ts';
 import { SimulatedBackend } from '../../../client/simulated-backend.ts';
 import { LiveCluster } from '../../live/live-cluster.ts';
-import { PaperMachine } from '../ordering/paper-machine.ts';
+import { FakeMachine } from '../ordering/paper-machine.ts';
 import { isImageName } from './is-image-name.ts';
 
 const parts = await loadReferences();
@@ -49,7 +49,7 @@ class OneNode {
     return (await this.get<Pod>(`${pods}/${name}`)).status!.containerStatuses![0]!;
   }
 
-  #start(now: number): SimulatedBackend<PaperMachine> {
+  #start(now: number): SimulatedBackend<FakeMachine> {
     const saved = { snapshot: [], log: [...this.#log] };
     const start = { now, nodes: 1, seed: now, books: this.books, rebooted: true, saved };
     const core = new LiveCluster(parts, { ...madeUpBeginning, ...start });
@@ -59,7 +59,7 @@ class OneNode {
       this.#log.push(...output.log);
       return output;
     };
-    const options = { ...start, adminToken: 'you', Machine: PaperMachine };
+    const options = { ...start, adminToken: 'you', Machine: FakeMachine };
     return new SimulatedBackend({ exchange }, options);
   }
 }

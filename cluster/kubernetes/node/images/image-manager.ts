@@ -11,7 +11,7 @@ import {
 } from 'course/kit';
 import type { ImageGate, ImageRefusal, PodEvent } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
-import type { Books } from '../ordering/books.ts';
+import type { RuntimeState } from '../ordering/books.ts';
 import { type Run, requestImage } from '../ordering/pod-record.ts';
 import { isImageName } from './is-image-name.ts';
 import { imageDisk, manifestOf, repositoryOf } from './manifest.ts';
@@ -27,11 +27,11 @@ const [collectMs, mostImages, mostNames] = [300_000, 50, 5];
  */
 export class ImageManager implements ImageGate {
   readonly #part: ImageStorePart;
-  readonly #books: Books;
+  readonly #books: RuntimeState;
   readonly #clock: Clock;
   #collectAt: number;
 
-  constructor(part: ImageStorePart, books: Books, clock: Clock) {
+  constructor(part: ImageStorePart, books: RuntimeState, clock: Clock) {
     this.#part = part;
     this.#books = books;
     this.#clock = clock;
@@ -63,7 +63,7 @@ export class ImageManager implements ImageGate {
       inUse.includes(image.digest) ? { ...image, lastUsed: now } : image,
     );
     const removed = this.#part.imagesToRemove([...images], inUse, imageDisk);
-    this.#books.keepImages(images.filter(({ digest }) => !removed.includes(digest)));
+    this.#books.setImages(images.filter(({ digest }) => !removed.includes(digest)));
   }
 
   /** A Node's `status.images`: the largest first, and of each its names with a digest first. */
@@ -88,9 +88,9 @@ export class ImageManager implements ImageGate {
   #pull({ id }: Run, request: ImageRequest): PodEvent[] {
     const { image } = request;
     const { outcome, digest, images } = this.#ensure(request);
-    this.#books.keepImages(images);
+    this.#books.setImages(images);
     const imageID = `${repositoryOf(this.#part.fullName(image))}@${digest}`;
-    this.#books.changeRun(id, { imageID });
+    this.#books.updateRun(id, { imageID });
     if (outcome !== 'Pulled')
       return [normal('Pulled', `Container image "${image}" already present on machine`)];
     this.#collectAt = this.#clock.now();
@@ -109,13 +109,13 @@ export class ImageManager implements ImageGate {
     // The Pod can name another image by now.
     const { image = '' } = all.find((each) => hashContainer(each) === run.specHash) ?? {};
     if (isImageName(image)) this.#pull(run, { image, policy: 'IfNotPresent' });
-    else this.#books.changeRun(run.id, { imageID: '' });
+    else this.#books.updateRun(run.id, { imageID: '' });
     return [];
   }
 
   /** Containers that have ended count as long as their Pod is there, and so do those that are on their way. */
   #listInUse(): string[] {
-    const digests = this.#books.rooms
+    const digests = this.#books.pods
       .flatMap(({ runs }) => runs)
       .map(
         ({ imageID, request }) =>

@@ -1,46 +1,53 @@
 import type { Pod, RuntimeSandbox, Stored, StoredImage } from 'course/kit';
 import { identifyPod, type PodRecord, type Run } from './pod-record.ts';
 
-/** What is saved. */
-interface SavedBooks {
+/** The persisted form of `RuntimeState`. Its field names are part of the saved cluster format. */
+interface SavedRuntimeState {
   readonly rooms: readonly PodRecord[];
-  /** The address that was given last. */
+  /** The most recently allocated Pod IP. */
   readonly address: string;
-  /** Absent in the books of older versions. */
+  /** Missing from state saved by older versions. */
   readonly images?: readonly StoredImage[];
 }
 
-/** What a runtime knows of its Pods and images. Plain data, so that the next runtime can have it. */
-export class Books {
+/**
+ * The Pods and images that a container runtime knows about. It can be saved as JSON, so a restarted
+ * runtime picks up where the last one stopped.
+ */
+export class RuntimeState {
   address: string;
-  readonly #rooms: Map<string, PodRecord>;
+  readonly #pods: Map<string, PodRecord>;
   #images: readonly StoredImage[];
   #hasUnsavedImages = false;
 
   constructor(saved = '{"rooms":[],"address":""}') {
-    const { rooms, address, images = [] }: SavedBooks = JSON.parse(saved);
+    const { rooms, address, images = [] }: SavedRuntimeState = JSON.parse(saved);
     this.address = address;
     this.#images = images;
-    this.#rooms = new Map(rooms.map((room) => [room.pod.uid, room]));
+    this.#pods = new Map(rooms.map((record) => [record.pod.uid, record]));
   }
 
   save(): string {
-    const books: SavedBooks = { rooms: this.rooms, address: this.address, images: this.#images };
+    const saved: SavedRuntimeState = {
+      rooms: this.pods,
+      address: this.address,
+      images: this.#images,
+    };
     this.#hasUnsavedImages = false;
-    return JSON.stringify(books);
+    return JSON.stringify(saved);
   }
 
   get images(): readonly StoredImage[] {
     return this.#images;
   }
 
-  /** Images change without an order and without news. */
+  /** Images can change without a machine command or event, so they need their own dirty flag. */
   get hasUnsavedImages(): boolean {
     return this.#hasUnsavedImages;
   }
 
-  /** A learner's file has made them, so only the known fields are kept. */
-  keepImages(images: readonly StoredImage[]): void {
+  /** Copies only the known fields, because the images come from learner code. */
+  setImages(images: readonly StoredImage[]): void {
     this.#images = images.map(({ digest, layers, names, lastUsed }) => ({
       digest,
       layers: layers.map((layer) => ({ digest: layer.digest, size: layer.size })),
@@ -50,50 +57,46 @@ export class Books {
     this.#hasUnsavedImages = true;
   }
 
-  get rooms(): PodRecord[] {
-    return [...this.#rooms.values()];
+  get pods(): PodRecord[] {
+    return [...this.#pods.values()];
   }
 
-  /** Undefined for a Pod that it never had. */
   find(uid: string): PodRecord | undefined {
-    return this.#rooms.get(uid);
+    return this.#pods.get(uid);
   }
 
-  /** The room of a Pod, or an empty one. */
-  roomOf(pod: Stored<Pod>): PodRecord {
+  /** Returns the Pod's record, or an empty one if the Pod is unknown. */
+  getOrEmpty(pod: Stored<Pod>): PodRecord {
     const empty = { pod: identifyPod(pod), sandboxes: [], runs: [], refusals: {} };
-    return this.#rooms.get(pod.metadata.uid) ?? empty;
+    return this.#pods.get(pod.metadata.uid) ?? empty;
   }
 
-  write(room: PodRecord): void {
-    this.#rooms.set(room.pod.uid, room);
+  write(record: PodRecord): void {
+    this.#pods.set(record.pod.uid, record);
   }
 
-  /** Whether there was something to forget. */
-  forget(uid: string): boolean {
-    return this.#rooms.delete(uid);
+  /** Returns whether the Pod had a record. */
+  delete(uid: string): boolean {
+    return this.#pods.delete(uid);
   }
 
-  /** A run of any Pod, and its room. */
-  findRun(isIt: (run: Run) => boolean): { room: PodRecord; run: Run } | undefined {
-    for (const room of this.#rooms.values()) {
-      const run = room.runs.find(isIt);
-      if (run) return { room, run };
+  /** Searches all Pods for a matching container run. */
+  findRun(matches: (run: Run) => boolean): { record: PodRecord; run: Run } | undefined {
+    for (const record of this.#pods.values()) {
+      const run = record.runs.find(matches);
+      if (run) return { record, run };
     }
     return undefined;
   }
 
-  /** Changes what is known of one run. */
-  changeRun(id: string, change: Partial<Run>): void {
+  updateRun(id: string, change: Partial<Run>): void {
     const found = this.findRun((run) => run.id === id);
     if (!found) return;
-    const runs = found.room.runs.map((run) => (run.id === id ? { ...run, ...change } : run));
-    this.write({ ...found.room, runs });
+    const runs = found.record.runs.map((run) => (run.id === id ? { ...run, ...change } : run));
+    this.write({ ...found.record, runs });
   }
 
   get readySandboxes(): RuntimeSandbox[] {
-    return this.rooms.flatMap(({ sandboxes }) =>
-      sandboxes.filter(({ state }) => state === 'Ready'),
-    );
+    return this.pods.flatMap(({ sandboxes }) => sandboxes.filter(({ state }) => state === 'Ready'));
   }
 }

@@ -19,7 +19,7 @@ import type {
 } from '#small-cluster';
 import { NotAnsweredYet, type ProbeAnswer } from '#small-cluster';
 import { nextAddress } from './address-pool.ts';
-import { Books } from './books.ts';
+import { RuntimeState } from './books.ts';
 import { beginHook, graceAfter, onlyWaits } from './hooks.ts';
 import {
   closeSandboxes,
@@ -53,17 +53,17 @@ export interface OrderingRuntimeSettings {
  */
 export class OrderingRuntime implements ContainerRuntime {
   readonly #settings: OrderingRuntimeSettings;
-  readonly #books: Books;
+  readonly #books: RuntimeState;
   readonly #questions = new ProbeQuestions();
   #orders: MachineOrder[] = [];
 
   constructor(settings: OrderingRuntimeSettings) {
     this.#settings = settings;
-    this.#books = new Books(settings.saved);
+    this.#books = new RuntimeState(settings.saved);
   }
 
   /** For the kubelet's ImageManager, which notes the node's images in them. */
-  get books(): Books {
+  get books(): RuntimeState {
     return this.#books;
   }
 
@@ -90,11 +90,11 @@ export class OrderingRuntime implements ContainerRuntime {
   /** The machine was switched off and on: nothing of what was there runs any more. */
   reboot(): void {
     const now = this.#settings.clock.now();
-    for (const room of this.#books.rooms) this.#books.write(rebootRoom(room, now));
+    for (const room of this.#books.pods) this.#books.write(rebootRoom(room, now));
   }
 
   pods(): string[] {
-    return this.#books.rooms.map(({ pod }) => pod.uid);
+    return this.#books.pods.map(({ pod }) => pod.uid);
   }
 
   podStatus(uid: string): SeenPod {
@@ -107,7 +107,7 @@ export class OrderingRuntime implements ContainerRuntime {
   }
 
   runSandbox(pod: Stored<Pod>, attempt: number): RuntimeSandbox {
-    const room = this.#books.roomOf(pod);
+    const room = this.#books.getOrEmpty(pod);
     const inits = (pod.spec?.initContainers ?? []).map(({ name }) => name);
     const ip = pod.spec?.hostNetwork ? '' : this.#takeAddress();
     const sandbox: RuntimeSandbox = { id: this.#newId(), attempt, state: 'Ready', ip };
@@ -125,7 +125,7 @@ export class OrderingRuntime implements ContainerRuntime {
     container: Container,
     outfit: Mounts = { files: [], shared: {} },
   ): RuntimeContainer {
-    const room = this.#books.roomOf(pod);
+    const room = this.#books.getOrEmpty(pod);
     const { name, lifecycle, ports } = container;
     const before = room.runs.find((run) => run.name === name);
     const restartCount = before ? before.restartCount + 1 : 0;
@@ -163,7 +163,7 @@ export class OrderingRuntime implements ContainerRuntime {
   }
 
   refusal(id: string): string | undefined {
-    const refusals = this.#books.rooms.flatMap((room) => Object.values(room.refusals));
+    const refusals = this.#books.pods.flatMap((room) => Object.values(room.refusals));
     return refusals.find((each) => each.id === id)?.message;
   }
 
@@ -173,7 +173,7 @@ export class OrderingRuntime implements ContainerRuntime {
     const isTold = run.graceSeconds !== undefined;
     // Told again, it can only be hurried.
     if (isTold && run.graceSeconds <= gracePeriodSeconds) return;
-    this.#books.changeRun(id, { graceSeconds: gracePeriodSeconds, hook: undefined });
+    this.#books.updateRun(id, { graceSeconds: gracePeriodSeconds, hook: undefined });
     const mayHook = !isTold && run.state === 'Running';
     if (!mayHook || !this.#beginHook(run, 'preStop', gracePeriodSeconds))
       this.#orders.push({ do: 'stop-container', id, gracePeriodSeconds });
@@ -188,12 +188,12 @@ export class OrderingRuntime implements ContainerRuntime {
   }
 
   removePod(uid: string): void {
-    if (this.#books.forget(uid)) this.#orders.push({ do: 'remove-pod', uid });
+    if (this.#books.delete(uid)) this.#orders.push({ do: 'remove-pod', uid });
   }
 
   /** How a container answers a probe. Throws NotAnsweredYet until the machine has asked it; then the answer counts once. */
   readonly answers = (pod: Stored<Pod>, container: Container, type: ProbeType): ProbeAnswer => {
-    const run = this.#books.roomOf(pod).runs.find(({ name }) => name === container.name);
+    const run = this.#books.getOrEmpty(pod).runs.find(({ name }) => name === container.name);
     if (run?.state !== 'Running') throw new NotAnsweredYet(container.name);
     const said = this.#questions.ask(run.id, container, type, () => this.#newId());
     if (said && 'do' in said) this.#orders.push(said);
@@ -204,24 +204,24 @@ export class OrderingRuntime implements ContainerRuntime {
   #hearOfRun(news: Exclude<MachineNews, { news: 'answered' }>): void {
     const found = this.#books.findRun(({ id }) => id === news.id);
     if (!found || !isAlive(found.run)) return;
-    const { room, run } = found;
+    const { record, run } = found;
     if (news.news === 'no-image' || (news.news === 'ended' && lacksVolume(news)))
-      this.#books.write(refuseRun(room, run, news.message ?? ''));
+      this.#books.write(refuseRun(record, run, news.message ?? ''));
     else if (news.news === 'ended') {
-      this.#books.changeRun(run.id, endRun(run, news));
+      this.#books.updateRun(run.id, endRun(run, news));
       this.#questions.forget(run.id);
     } else if (run.startedAt === undefined) {
-      this.#books.changeRun(run.id, { startedAt: news.at });
+      this.#books.updateRun(run.id, { startedAt: news.at });
       const isStopped = run.graceSeconds !== undefined;
       if (isStopped || !this.#beginHook(run, 'postStart'))
-        this.#books.changeRun(run.id, { state: 'Running' });
+        this.#books.updateRun(run.id, { state: 'Running' });
     }
   }
 
   #beginHook(run: Run, type: RunningHook['type'], seconds?: number): boolean {
     const begun = beginHook(run, type, this.#settings.clock.now(), this.#newId(), seconds);
     if (!begun) return false;
-    this.#books.changeRun(run.id, { hook: begun.hook });
+    this.#books.updateRun(run.id, { hook: begun.hook });
     if (begun.order) this.#orders.push(begun.order);
     return true;
   }
@@ -235,7 +235,7 @@ export class OrderingRuntime implements ContainerRuntime {
 
   #endLateHooks(): void {
     const now = this.#settings.clock.now();
-    for (const run of this.#books.rooms.flatMap(({ runs }) => runs)) {
+    for (const run of this.#books.pods.flatMap(({ runs }) => runs)) {
       if (!run.hook || run.hook.until > now) continue;
       this.#endHook(run, run.hook, onlyWaits(run, run.hook) ? undefined : 'it timed out');
     }
@@ -244,12 +244,12 @@ export class OrderingRuntime implements ContainerRuntime {
   /** A container whose postStart hook fails has to end. One that is to end does so whatever became of its preStop hook. */
   #endHook(run: Run, hook: RunningHook, failure: string | undefined): void {
     const { id, graceSeconds = 30 } = run;
-    this.#books.changeRun(id, { hook: undefined, state: 'Running' });
+    this.#books.updateRun(id, { hook: undefined, state: 'Running' });
     if (hook.type === 'preStop') {
       const gracePeriodSeconds = graceAfter(hook, graceSeconds, this.#settings.clock.now());
       this.#orders.push({ do: 'stop-container', id, gracePeriodSeconds });
     } else if (failure !== undefined) {
-      this.#books.changeRun(id, { message: `PostStartHook failed: ${failure}` });
+      this.#books.updateRun(id, { message: `PostStartHook failed: ${failure}` });
       this.stopContainer(id, graceSeconds);
     }
   }

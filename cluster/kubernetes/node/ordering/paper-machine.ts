@@ -3,14 +3,17 @@ import type { MachineNews, MachineOrder } from '#small-cluster';
 
 type Order<Do extends MachineOrder['do']> = Extract<MachineOrder, { do: Do }>;
 
-/** A made-up machine: does what it is told by the next time that it is asked for news, and runs nothing. */
-export class PaperMachine {
+/**
+ * A machine that runs no processes. It completes pending commands the next time it's polled for
+ * events.
+ */
+export class FakeMachine {
   readonly images = new Set(['web']);
   readonly orders: MachineOrder[] = [];
   /** What containers say to probes; '' is a success. */
-  complaint = '';
+  probeFailure = '';
   /** While it is true, nothing that was ordered is done. */
-  isSlow = false;
+  isStalled = false;
   /** What each container uses. While it is 0, nobody measures anything. */
   memoryBytes = 0;
   readonly #clock: Clock;
@@ -26,8 +29,8 @@ export class PaperMachine {
     this.#waiting.push(...orders);
   }
 
-  takeNews(): MachineNews[] {
-    if (this.isSlow) return [];
+  takeEvents(): MachineNews[] {
+    if (this.isStalled) return [];
     const orders = this.#waiting;
     this.#waiting = [];
     return orders.flatMap((order) => this.#carryOut(order));
@@ -67,7 +70,7 @@ export class PaperMachine {
       return [{ news: 'ended', id: order.id, at, exitCode: 143, reason: 'Error' }];
     if (order.do !== 'probe') return [];
     const { question } = order;
-    const result = this.complaint ? 'failure' : 'success';
-    return [{ news: 'answered', question, result, message: this.complaint }];
+    const result = this.probeFailure ? 'failure' : 'success';
+    return [{ news: 'answered', question, result, message: this.probeFailure }];
   }
 }

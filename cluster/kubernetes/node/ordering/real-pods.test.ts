@@ -8,12 +8,12 @@ import { postReports } from '../../../../exercises/small-cluster/node/post-repor
 import { SmallKubelet } from '../../../../exercises/small-cluster/node/small-kubelet.ts';
 import { SmallCluster } from '../../../../exercises/small-cluster/small-cluster.ts';
 import { OrderingRuntime } from './ordering-runtime.ts';
-import { PaperMachine } from './paper-machine.ts';
+import { FakeMachine } from './paper-machine.ts';
 
 /** One node whose containers are started elsewhere, with the Pod `web`. */
 class Node {
   readonly cluster = new SmallCluster();
-  readonly machine = new PaperMachine(this.cluster.clock);
+  readonly machine = new FakeMachine(this.cluster.clock);
   readonly allocatable = { pods: '2', cpu: '1' };
   runtime = this.#startRuntime();
   kubelet = this.#startKubelet();
@@ -36,7 +36,7 @@ class Node {
   pass(seconds: number): string[] {
     return Array.from({ length: seconds }, () => {
       this.cluster.clock.advance(1000);
-      this.runtime.hear(this.machine.takeNews());
+      this.runtime.hear(this.machine.takeEvents());
       const reports = this.kubelet.work(this.cluster.server.list('pods').items);
       postReports(this.cluster.server, reports);
       this.machine.carryOut(this.runtime.takeOrders());
@@ -83,10 +83,10 @@ class Node {
 
 it('a container is being created until it runs, and people read what was done', () => {
   const node = new Node();
-  node.machine.isSlow = true;
+  node.machine.isStalled = true;
   expect(node.pass(3)).toEqual([]);
   expect(node.state).toBe('ContainerCreating');
-  node.machine.isSlow = false;
+  node.machine.isStalled = false;
   expect(node.pass(2)).toEqual([
     'Created: Created container: app',
     'Started: Started container app',
@@ -138,7 +138,7 @@ it('a probe is asked for real, and its failure counts once', () => {
   expect(node.state).toBe('running');
   node.pass(2);
   expect(node.state).toBe('ready');
-  node.machine.complaint = 'connection refused';
+  node.machine.probeFailure = 'connection refused';
   expect(node.pass(6)).toEqual(['Unhealthy: Readiness probe failed: connection refused']);
   expect(node.state).toBe('ready');
   expect(node.pass(5)).toHaveLength(1);
@@ -171,7 +171,7 @@ it('a Pod whose volume cannot be filled is not begun', () => {
 
 it('a container waits until the disk has what its volume wants', () => {
   const node = new Node();
-  node.machine.isSlow = true;
+  node.machine.isStalled = true;
   node.pass(1);
   const { id } = node.machine.ordered('start-container')[0]!;
   const message = 'MountVolume.SetUp failed for volume "data" : /data is not a directory';
@@ -179,7 +179,7 @@ it('a container waits until the disk has what its volume wants', () => {
   node.runtime.hear([ended]);
   expect(node.pass(1)).toEqual([`FailedMount: ${message}`]);
   expect(node.state).toBe('ContainerCreating');
-  node.machine.isSlow = false;
+  node.machine.isStalled = false;
   node.pass(3);
   expect(node.state).toBe('ready');
 });

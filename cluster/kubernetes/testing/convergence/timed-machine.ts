@@ -1,12 +1,12 @@
 import type { Clock } from 'course/kit';
 import type { MachineNews, MachineOrder } from '#small-cluster';
-import { PaperMachine } from '../../node/ordering/paper-machine.ts';
+import { FakeMachine } from '../../node/ordering/paper-machine.ts';
 
 /**
  * A fake machine whose containers take time. The command `sleep N` exits after N seconds, and any other runs until it's stopped.
  * A container with the argument `ignore-sigterm` uses up its grace period, and one with `trap-sigterm` exits with 0.
  */
-export class TimedMachine extends PaperMachine {
+export class TimedMachine extends FakeMachine {
   /** The exit code of `sleep`. */
   exitCode = 0;
   #measureAt = 0;
@@ -22,10 +22,10 @@ export class TimedMachine extends PaperMachine {
     for (const order of orders) if (!this.#scheduleExit(order)) super.carryOut([order]);
   }
 
-  override takeNews(): MachineNews[] {
+  override takeEvents(): MachineNews[] {
     this.#measure();
-    const news = super.takeNews();
-    if (this.isSlow) return news;
+    const news = super.takeEvents();
+    if (this.isStalled) return news;
     for (const id of this.running) {
       const exit = this.#exits.get(id);
       if (exit && exit.at <= this.#clock.now()) news.push(this.end(id, exit.code ?? this.exitCode));
