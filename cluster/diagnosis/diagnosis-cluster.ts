@@ -6,7 +6,7 @@ import type { WebRequest } from '../kubernetes/http/web-request.ts';
 import type { EtcdAnswers, EtcdCall, EtcdWatchCall } from '../kubernetes/live/etcd-call.ts';
 import type { Dial, Interference } from '../kubernetes/live/exchange.ts';
 import { tellCall, tellDial, tellInterference } from '../kubernetes/live/tell-request.ts';
-import type { FakeMachine } from '../kubernetes/node/ordering/paper-machine.ts';
+import type { FakeMachine } from '../kubernetes/node/ordering/fake-machine.ts';
 
 /** A check that also looks behind the apiserver, and always has a suspect. */
 export type DiagnosisCheck = Required<Check<DiagnosisCluster>>;

@@ -2,7 +2,7 @@ import type { Node, Pod } from 'course/kit';
 import { expect, it } from 'vitest';
 import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
-import { FakeMachine } from '../node/ordering/paper-machine.ts';
+import { FakeMachine } from '../node/ordering/fake-machine.ts';
 
 it('after an hour at a breakpoint no node is lost, and no Pod starts anew', async () => {
   const cluster = simulateCluster(await loadReferences(), FakeMachine);

@@ -11,8 +11,8 @@ import {
 } from 'course/kit';
 import type { ImageGate, ImageRefusal, PodEvent } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
-import type { RuntimeState } from '../ordering/books.ts';
 import { type Run, requestImage } from '../ordering/pod-record.ts';
+import type { RuntimeState } from '../ordering/runtime-state.ts';
 import { isImageName } from './is-image-name.ts';
 import { imageDisk, manifestOf, repositoryOf } from './manifest.ts';
 

@@ -19,7 +19,6 @@ import type {
 } from '#small-cluster';
 import { NotAnsweredYet, type ProbeAnswer } from '#small-cluster';
 import { nextAddress } from './address-pool.ts';
-import { RuntimeState } from './books.ts';
 import { beginHook, graceAfter, onlyWaits } from './hooks.ts';
 import {
   closeSandboxes,
@@ -34,6 +33,7 @@ import {
   requestImage,
 } from './pod-record.ts';
 import { ProbeQuestions } from './probe-questions.ts';
+import { RuntimeState } from './runtime-state.ts';
 import { readWishes } from './sandbox-wishes.ts';
 
 /** Of what an OrderingRuntime is made. */

@@ -7,8 +7,8 @@ import { ContainerPreparer } from '../../../../exercises/small-cluster/node/moun
 import { postReports } from '../../../../exercises/small-cluster/node/post-reports.ts';
 import { SmallKubelet } from '../../../../exercises/small-cluster/node/small-kubelet.ts';
 import { SmallCluster } from '../../../../exercises/small-cluster/small-cluster.ts';
+import { FakeMachine } from './fake-machine.ts';
 import { OrderingRuntime } from './ordering-runtime.ts';
-import { FakeMachine } from './paper-machine.ts';
 
 /** One node whose containers are started elsewhere, with the Pod `web`. */
 class Node {
