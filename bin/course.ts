@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { isWindows } from '../platform/index.ts';
+import { isWindows, makeRenamesPatient } from '../platform/index.ts';
 // argv -> one command -> exit code.
 import { exitCode } from './exit-code.ts';
 import { hangUp } from './hang-up.ts';
@@ -21,7 +21,7 @@ if (unsupported) {
   process.stderr.write(`${unsupported.what}\n${unsupported.fix}\n`);
   process.exitCode = exitCode.usage;
 } else {
-  if (isWindows) (await import('../platform/windows/patient-rename.ts')).makeRenamesPatient();
+  if (isWindows) makeRenamesPatient();
   // Loaded only now, because an older node cannot even read all of it.
   const { run } = await import('./run.ts');
   process.exitCode = await run(args);

@@ -8,5 +8,6 @@ export { sum } from './sum.ts';
 export { UsageError } from './usage-error.ts';
 export { personalFolder } from './user-directory.ts';
 export { clusterFinding, windowsAdvice } from './windows/advice.ts';
+export { makeRenamesPatient } from './windows/patient-rename.ts';
 export { splitWindowsWords, withEndings, withoutNpmsEditor } from './windows/programs.ts';
 export { installWsl, isDeviceName, isWindows, toAddressPath } from './windows/windows.ts';

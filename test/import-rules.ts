@@ -33,6 +33,9 @@ const extraEntryPoints: Readonly<Record<string, readonly string[]>> = {
   'cluster/browser.ts': ['web'],
   'grader/browser.ts': ['web'],
   'grader/hosting.ts': ['classroom', 'cluster'],
+  // These three go into bundles that can't resolve Node's modules, as an index would require.
+  'grader/compiler-options.ts': ['web'],
+  'text/language.ts': ['web'],
   'text/words.ts': Object.keys(layers),
 };
 

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { learnerCompilerOptions } from '../../grader/index.ts';
+import { learnerCompilerOptions } from '../../grader/compiler-options.ts';
 import { kitFolder, libraryFolder, type Texts } from './type-files.ts';
 
 const kit = 'dist/kit-types';

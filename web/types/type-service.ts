@@ -1,5 +1,5 @@
 import ts from 'typescript-6';
-import { learnerCompilerOptions } from '../../grader/index.ts';
+import { learnerCompilerOptions } from '../../grader/compiler-options.ts';
 import { kitFolder, libraryFolder, type Texts } from './type-files.ts';
 
 /** From and to, as offsets in a file's text. */

@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
 // Stands in each page's head, so a visitor is sent on before the page is drawn.
-import { originalLanguage, pickLanguage } from '../../../text/index.ts';
+import { originalLanguage, pickLanguage } from '../../../text/language.ts';
 import { choiceParameter } from '../addresses.ts';
 import { siteUrl } from '../site-url.ts';
 
