@@ -1,5 +1,5 @@
 // Builds dist/: the command with its lazily loaded parts, the suite thread, the box's program, the answer keys, the kit's types.
-import { readFileSync, rmSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { build } from 'esbuild';
 import { findClusterParts } from './scripts/find-cluster-parts.mjs';
 import { writeLicenses } from './scripts/licenses.mjs';
@@ -139,5 +139,10 @@ writeLicenses(
   [programs, ...bundles].map(({ metafile }) => metafile),
   'dist/THIRD-PARTY-LICENSES.txt',
 );
+// Released manuals tell teachers to copy these templates from their old path.
+cpSync('classroom/pipelines', 'grader/classroom/pipelines', {
+  recursive: true,
+  filter: (path) => !path.endsWith('.test.ts'),
+});
 await buildContent();
 rmSync('dist/build-content.js');
