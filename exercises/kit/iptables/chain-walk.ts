@@ -1,13 +1,13 @@
 import { chanceOf, type PacketHost } from './packet.ts';
 import type { IptablesRule, IptablesRules, IptablesTableName, IptablesTarget } from './rule.ts';
-import { passRule, type Traveller } from './traveller.ts';
+import { addStep, type PacketPath } from './traveller.ts';
 
 /** The results of walking a chain. Random rules split a traveller into several. */
 interface Ways {
   /** Those that reached a verdict. */
-  readonly ended: Traveller[];
+  readonly ended: PacketPath[];
   /** Those that return to the calling chain. */
-  readonly back: Traveller[];
+  readonly back: PacketPath[];
 }
 
 /** Sends a traveller through a chain and every chain it jumps to. */
@@ -16,10 +16,10 @@ export function walkChain(
   host: PacketHost,
   table: IptablesTableName,
   chain: string,
-  traveller: Traveller,
+  traveller: PacketPath,
 ): Ways {
-  const ended: Traveller[] = [];
-  const back: Traveller[] = [];
+  const ended: PacketPath[] = [];
+  const back: PacketPath[] = [];
   let going = [traveller];
   for (const rule of rules[table].get(chain)?.rules ?? []) {
     if (going.length === 0) break;
@@ -44,29 +44,29 @@ export function walkChain(
 
 /** Tests a traveller against a rule. It matches, misses or, with a random condition, does both. */
 function meet(
-  one: Traveller,
+  one: PacketPath,
   step: { table: IptablesTableName; chain: string; rule: IptablesRule },
   host: PacketHost,
-): { hit?: Traveller; missed: Traveller[] } {
-  const missed: Traveller[] = [];
+): { hit?: PacketPath; missed: PacketPath[] } {
+  const missed: PacketPath[] = [];
   let going = one;
   for (const match of step.rule.matches) {
     const chance = chanceOf(match, going.packet, host);
-    if (chance < 1) missed.push(passRule(going, { ...step, unmet: match.text }, 1 - chance));
+    if (chance < 1) missed.push(addStep(going, { ...step, unmet: match.text }, 1 - chance));
     if (chance === 0) return { missed };
     going = { ...going, probability: going.probability * chance };
     // The source stays on the list even if a later condition fails.
     if (match.kind === 'remember') going = rememberList(going, match.list);
   }
-  return { hit: passRule(going, step, 1), missed };
+  return { hit: addStep(going, step, 1), missed };
 }
 
-function rememberList(one: Traveller, list: string): Traveller {
+function rememberList(one: PacketPath, list: string): PacketPath {
   const { packet } = one;
   return { ...one, packet: { ...packet, remembered: [...packet.remembered, list] } };
 }
 
-function carryOut(one: Traveller, target: IptablesTarget | undefined): Traveller {
+function carryOut(one: PacketPath, target: IptablesTarget | undefined): PacketPath {
   const { packet } = one;
   switch (target?.kind) {
     case 'MARK': {

@@ -3,10 +3,10 @@ import { IptablesError, Refusal } from './iptables-error.ts';
 import { checkJumps } from './jumps.ts';
 import { optionsOf } from './options.ts';
 import type { IptablesRule, IptablesRules, IptablesTableName } from './rule.ts';
-import { targetOf } from './target.ts';
-import { wordsOf } from './words.ts';
+import { parseTarget } from './target.ts';
+import { splitWords } from './words.ts';
 
-interface Draft {
+interface MutableChain {
   readonly policy?: 'ACCEPT' | 'DROP';
   readonly rules: IptablesRule[];
 }
@@ -17,7 +17,7 @@ interface Draft {
  * parser doesn't support.
  */
 export function parseIptables(text: string): IptablesRules {
-  const tables = { nat: kernelChains('nat'), filter: kernelChains('filter') };
+  const tables = { nat: createBuiltInChains('nat'), filter: createBuiltInChains('filter') };
   const lines = text.split('\n');
   let table: IptablesTableName | undefined;
   for (const [index, raw] of lines.entries()) {
@@ -26,7 +26,7 @@ export function parseIptables(text: string): IptablesRules {
     try {
       if (line === 'COMMIT' && raw !== line)
         throw new Refusal('whitespace is not allowed around COMMIT');
-      table = readLine(line, index + 1, table, tables);
+      table = parseLine(line, index + 1, table, tables);
     } catch (error) {
       if (error instanceof Refusal) throw new IptablesError(index + 1, error.message, line);
       throw error;
@@ -38,11 +38,11 @@ export function parseIptables(text: string): IptablesRules {
 }
 
 /** Parses one line and returns the table that the next line belongs to. */
-function readLine(
+function parseLine(
   line: string,
-  number: number,
+  lineNumber: number,
   table: IptablesTableName | undefined,
-  tables: Record<IptablesTableName, Map<string, Draft>>,
+  tables: Record<IptablesTableName, Map<string, MutableChain>>,
 ): IptablesTableName | undefined {
   if (line.startsWith('*')) {
     if (table) throw new Refusal(`the table ${table} has no COMMIT yet`);
@@ -50,58 +50,58 @@ function readLine(
     if (name !== 'nat' && name !== 'filter')
       throw new Refusal('the tracer supports only the nat and filter tables');
     // As with the real tool, this discards the table's previous contents.
-    tables[name] = kernelChains(name);
+    tables[name] = createBuiltInChains(name);
     return name;
   }
   if (!table) throw new Refusal('this line is outside a table: start with *nat or *filter');
   if (line === 'COMMIT') return undefined;
-  if (line.startsWith(':')) declare(tables[table], line);
-  else append(tables[table], line, number);
+  if (line.startsWith(':')) declareChain(tables[table], line);
+  else appendRule(tables[table], line, lineNumber);
   return table;
 }
 
-const hooks = {
+const builtInChainNames = {
   nat: ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'],
   filter: ['INPUT', 'FORWARD', 'OUTPUT'],
 };
 
-function kernelChains(table: IptablesTableName): Map<string, Draft> {
-  return new Map(hooks[table].map((name) => [name, { policy: 'ACCEPT', rules: [] }]));
+function createBuiltInChains(table: IptablesTableName): Map<string, MutableChain> {
+  return new Map(builtInChainNames[table].map((name) => [name, { policy: 'ACCEPT', rules: [] }]));
 }
 
 /** Parses a line such as `:KUBE-SERVICES - [0:0]`. */
-function declare(chains: Map<string, Draft>, written: string): void {
-  const [name = '', policy] = written.slice(1).split(/\s+/);
+function declareChain(chains: Map<string, MutableChain>, text: string): void {
+  const [name = '', policy] = text.slice(1).split(/\s+/);
   if (name.length === 0 || name.length > 28)
     throw new Refusal(`a chain name must have 1 to 28 characters, not ${name.length}`);
   if (/^(-.*|ACCEPT|DROP|RETURN|QUEUE)$/.test(name))
     throw new Refusal(`${name} is not a valid chain name`);
-  const isKernels = chains.get(name)?.policy !== undefined;
-  if (isKernels && (policy === 'ACCEPT' || policy === 'DROP'))
+  const isBuiltIn = chains.get(name)?.policy !== undefined;
+  if (isBuiltIn && (policy === 'ACCEPT' || policy === 'DROP'))
     chains.set(name, { policy, rules: [] });
-  else if (!isKernels && policy === '-') chains.set(name, { rules: [] });
+  else if (!isBuiltIn && policy === '-') chains.set(name, { rules: [] });
   else
     throw new Refusal(
-      `this chain must be declared as ":${name} ${isKernels ? 'ACCEPT' : '-'} [0:0]"`,
+      `this chain must be declared as ":${name} ${isBuiltIn ? 'ACCEPT' : '-'} [0:0]"`,
     );
 }
 
 /** Parses a line such as `-A KUBE-SERVICES -d 10.96.0.10 -j KUBE-SVC-X`. */
-function append(chains: Map<string, Draft>, text: string, line: number): void {
-  const words = wordsOf(text);
+function appendRule(chains: Map<string, MutableChain>, text: string, line: number): void {
+  const words = splitWords(text);
   if (!words) throw new Refusal('a quote is never closed');
   const [command, name = '', ...rest] = words;
   if (command !== '-A') throw new Refusal(`the tracer supports only -A, not ${command}`);
   const chain = chains.get(name);
   if (!chain) throw new Refusal(`the chain ${name} is not declared in this table`);
   const options = optionsOf(rest);
-  const target = targetOf(options);
-  if (target?.kind === 'jump') checkJump(chains.get(target.chain), target.chain);
+  const target = parseTarget(options);
+  if (target?.kind === 'jump') validateJump(chains.get(target.chain), target.chain);
   chain.rules.push({ line, text, matches: matchesOf(options), ...(target && { target }) });
 }
 
 /** A rule can jump only to a chain declared above it, and never to a built-in chain. */
-function checkJump(chain: Draft | undefined, name: string): void {
+function validateJump(chain: MutableChain | undefined, name: string): void {
   if (!chain) throw new Refusal(`there is no chain ${name} in this table to jump to`);
   if (chain.policy) throw new Refusal(`${name} is a built-in chain, so rules can't jump to it`);
 }

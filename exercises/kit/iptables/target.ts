@@ -4,57 +4,59 @@ import { isAddress, isWhole } from './network.ts';
 import type { Option } from './options.ts';
 import type { IptablesTarget } from './rule.ts';
 
-const unreachable = /^icmp-((net|host|port|proto)-unreachable|(net|host|admin)-prohibited)$/;
+const icmpRejectType = /^icmp-((net|host|port|proto)-unreachable|(net|host|admin)-prohibited)$/;
 
-/** Returns a rule's target, or undefined if it only counts packets. */
-export function targetOf(options: readonly Option[]): IptablesTarget | undefined {
+/** Parses a rule's target. Returns undefined if it only counts packets. */
+export function parseTarget(options: readonly Option[]): IptablesTarget | undefined {
   const name = options.find((option) => option.name === '-j')?.value;
   switch (name) {
     case undefined:
       return undefined;
     case 'REJECT':
-      return readReject(options);
+      return parseRejectTarget(options);
     case 'ACCEPT':
     case 'DROP':
     case 'RETURN':
     case 'MASQUERADE':
       return { kind: name };
     case 'MARK':
-      return readMark(options);
+      return parseMarkTarget(options);
     case 'DNAT':
-      return readDnat(options);
+      return parseDnatTarget(options);
     default:
       return { kind: 'jump', chain: name };
   }
 }
 
 /** Only TCP connections can be rejected with a reset. */
-function readReject(options: readonly Option[]): IptablesTarget {
-  const how = options.find((option) => option.name === '--reject-with')?.value ?? '';
+function parseRejectTarget(options: readonly Option[]): IptablesTarget {
+  const rejectWith = options.find((option) => option.name === '--reject-with')?.value ?? '';
   const isTcp = options.some(
     ({ name, value, not }) => name === '-p' && /^tcp$/i.test(value) && !not,
   );
-  if (how === 'tcp-reset' && !isTcp) throw new Refusal('--reject-with tcp-reset needs -p tcp');
-  if (how === '' || how === 'tcp-reset' || unreachable.test(how)) return { kind: 'REJECT' };
-  throw new Refusal(`--reject-with does not accept ${how}`);
+  if (rejectWith === 'tcp-reset' && !isTcp)
+    throw new Refusal('--reject-with tcp-reset needs -p tcp');
+  if (rejectWith === '' || rejectWith === 'tcp-reset' || icmpRejectType.test(rejectWith))
+    return { kind: 'REJECT' };
+  throw new Refusal(`--reject-with does not accept ${rejectWith}`);
 }
 
-function readMark(options: readonly Option[]): IptablesTarget {
-  const given = options.filter(({ name }) => /^--(or-|xor-|set-x)mark$/.test(name));
-  const [{ name, value } = { name: '', value: '' }, ...more] = given;
+function parseMarkTarget(options: readonly Option[]): IptablesTarget {
+  const markOptions = options.filter(({ name }) => /^--(or-|xor-|set-x)mark$/.test(name));
+  const [{ name, value } = { name: '', value: '' }, ...extra] = markOptions;
   const mark = markOf(value);
   // Only --set-xmark takes a mask.
-  if (!mark || more.length > 0 || (name !== '--set-xmark' && value.includes('/')))
+  if (!mark || extra.length > 0 || (name !== '--set-xmark' && value.includes('/')))
     throw new Refusal('-j MARK needs --or-mark, --xor-mark or --set-xmark with a mark');
   if (name === '--set-xmark') return { kind: 'MARK', ...mark };
   return { kind: 'MARK', value: mark.value, mask: name === '--or-mark' ? mark.value : 0 };
 }
 
-function readDnat(options: readonly Option[]): IptablesTarget {
+function parseDnatTarget(options: readonly Option[]): IptablesTarget {
   const to = options.find((option) => option.name === '--to-destination')?.value ?? '';
-  const [address = '', port, ...more] = to.split(':');
-  const fits = isAddress(address) && (port === undefined || isWhole(port, 65_535));
-  if (!fits || more.length > 0)
+  const [address = '', port, ...extra] = to.split(':');
+  const isValid = isAddress(address) && (port === undefined || isWhole(port, 65_535));
+  if (!isValid || extra.length > 0)
     throw new Refusal('-j DNAT needs --to-destination with an address and a port');
   if (port === undefined) return { kind: 'DNAT', address };
   if (!options.some(({ name, not }) => name === '-p' && !not))

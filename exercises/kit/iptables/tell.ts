@@ -13,13 +13,13 @@ export function tellOutcome({ verdict, masqueraded, destination, port }: PacketO
 export function tellOutcomes(outcomes: readonly PacketOutcome[]): string[] {
   const shares = new Map<string, number>();
   for (const outcome of outcomes) {
-    const end = tellOutcome(outcome);
-    shares.set(end, (shares.get(end) ?? 0) + outcome.probability);
+    const label = tellOutcome(outcome);
+    shares.set(label, (shares.get(label) ?? 0) + outcome.probability);
   }
   return [...shares]
-    .map(([end, share]) => {
+    .map(([label, share]) => {
       const percent = Number((share * 100).toFixed(1));
-      return percent === 100 ? end : `${percent}% ${end}`;
+      return percent === 100 ? label : `${percent}% ${label}`;
     })
     .sort();
 }

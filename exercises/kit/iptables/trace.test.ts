@@ -7,55 +7,57 @@ import { tracePacket } from './trace.ts';
 const host: PacketHost = { addresses: ['192.168.0.2'] };
 const packet: Packet = { source: '10.0.0.2', destination: '1.1.1.1', protocol: 'tcp', port: 80 };
 
-interface Scene extends Partial<Packet> {
+interface Scenario extends Partial<Packet> {
   readonly nat?: readonly string[];
   readonly filter?: readonly string[];
   readonly host?: PacketHost;
 }
 
-function trace({ nat = [], filter = [], host: on = host, ...wishes }: Scene) {
+function trace({ nat = [], filter = [], host: packetHost = host, ...overrides }: Scenario) {
   const table = (name: string, lines: readonly string[]) => [`*${name}`, ...lines, 'COMMIT'];
   const text = [...table('nat', nat), ...table('filter', filter)].join('\n');
-  return tracePacket(parseIptables(text), { ...packet, ...wishes }, on);
+  return tracePacket(parseIptables(text), { ...packet, ...overrides }, packetHost);
 }
 
-const ends = (scene: Scene) => tellOutcomes(trace(scene));
-const to = (address: string) => `-p tcp -j DNAT --to-destination ${address}`;
+const outcomes = (scenario: Scenario) => tellOutcomes(trace(scenario));
+const dnatTo = (address: string) => `-p tcp -j DNAT --to-destination ${address}`;
 
-describe('a packet on its way through the chains', () => {
-  it('goes where it wants to without rules', () => {
-    expect(ends({})).toEqual(['to 1.1.1.1:80']);
+describe('tracePacket', () => {
+  it('leaves the destination unchanged when there are no rules', () => {
+    expect(outcomes({})).toEqual(['to 1.1.1.1:80']);
   });
 
-  it('from outside or from a Pod it comes in at PREROUTING, from the node itself at OUTPUT', () => {
-    const nat = [`-A PREROUTING ${to('10.0.0.3:8080')}`, `-A OUTPUT ${to('10.0.0.4')}`];
-    expect(ends({ nat })).toEqual(['to 10.0.0.3:8080']);
-    expect(ends({ nat, source: '192.168.0.2' })).toEqual(['to 10.0.0.4:80']);
-    expect(ends({ nat, source: '127.0.0.1' })).toEqual(['to 10.0.0.4:80']);
+  it('starts at PREROUTING for external and Pod traffic, and at OUTPUT for the node’s own', () => {
+    const nat = [`-A PREROUTING ${dnatTo('10.0.0.3:8080')}`, `-A OUTPUT ${dnatTo('10.0.0.4')}`];
+    expect(outcomes({ nat })).toEqual(['to 10.0.0.3:8080']);
+    expect(outcomes({ nat, source: '192.168.0.2' })).toEqual(['to 10.0.0.4:80']);
+    expect(outcomes({ nat, source: '127.0.0.1' })).toEqual(['to 10.0.0.4:80']);
   });
 
-  it('filter asks about the new destination: INPUT for the node, FORWARD for all others', () => {
+  it('filters on the rewritten destination: INPUT for the node, FORWARD otherwise', () => {
     const filter = ['-A INPUT -j DROP', '-A FORWARD -d 10.0.0.3 -j REJECT'];
-    expect(ends({ filter })).toEqual(['to 1.1.1.1:80']);
-    expect(ends({ filter, nat: [`-A PREROUTING ${to('10.0.0.3:80')}`] })).toEqual(['REJECT']);
-    expect(ends({ filter, destination: '192.168.0.2' })).toEqual(['DROP']);
+    expect(outcomes({ filter })).toEqual(['to 1.1.1.1:80']);
+    expect(outcomes({ filter, nat: [`-A PREROUTING ${dnatTo('10.0.0.3:80')}`] })).toEqual([
+      'REJECT',
+    ]);
+    expect(outcomes({ filter, destination: '192.168.0.2' })).toEqual(['DROP']);
   });
 
-  it('what the node sends meets OUTPUT, and INPUT only if it is for the node', () => {
+  it('sends the node’s own packets through OUTPUT, and through INPUT only if they are addressed to it', () => {
     const filter = ['-A INPUT -j DROP', '-A FORWARD -j DROP'];
-    expect(ends({ filter, source: '192.168.0.2' })).toEqual(['to 1.1.1.1:80']);
-    const itself = { source: '192.168.0.2', destination: '192.168.0.2' };
-    expect(ends({ filter, ...itself })).toEqual(['DROP']);
-    expect(ends({ filter: ['-A OUTPUT -j REJECT'], ...itself })).toEqual(['REJECT']);
+    expect(outcomes({ filter, source: '192.168.0.2' })).toEqual(['to 1.1.1.1:80']);
+    const toSelf = { source: '192.168.0.2', destination: '192.168.0.2' };
+    expect(outcomes({ filter, ...toSelf })).toEqual(['DROP']);
+    expect(outcomes({ filter: ['-A OUTPUT -j REJECT'], ...toSelf })).toEqual(['REJECT']);
   });
 
-  it('dice split it, and the shares of all ends sum up to 1', () => {
-    const dice = '-m statistic --mode random --probability';
+  it('splits on random matches into outcomes whose probabilities add up to 1', () => {
+    const random = '-m statistic --mode random --probability';
     const nat = [
-      `-A PREROUTING ${dice} 0.25 ${to('10.0.0.3:80')}`,
-      `-A PREROUTING ${dice} 0.5 ${to('10.0.0.4:80')}`,
+      `-A PREROUTING ${random} 0.25 ${dnatTo('10.0.0.3:80')}`,
+      `-A PREROUTING ${random} 0.5 ${dnatTo('10.0.0.4:80')}`,
     ];
-    expect(ends({ nat })).toEqual([
+    expect(outcomes({ nat })).toEqual([
       '25% to 10.0.0.3:80',
       '37.5% to 1.1.1.1:80',
       '37.5% to 10.0.0.4:80',
@@ -64,19 +66,19 @@ describe('a packet on its way through the chains', () => {
     expect(sum).toBeCloseTo(1, 12);
   });
 
-  it('RETURN and the end of a chain lead back to where it was called', () => {
+  it('resumes the calling chain after RETURN or the end of a chain', () => {
     const nat = [
       ':A - [0:0]',
       '-A PREROUTING -j A',
-      `-A PREROUTING ${to('10.0.0.9:80')}`,
+      `-A PREROUTING ${dnatTo('10.0.0.9:80')}`,
       '-A A -s 10.0.0.2 -j RETURN',
-      `-A A ${to('10.0.0.3:80')}`,
+      `-A A ${dnatTo('10.0.0.3:80')}`,
     ];
-    expect(ends({ nat })).toEqual(['to 10.0.0.9:80']);
-    expect(ends({ nat, source: '10.0.0.5' })).toEqual(['to 10.0.0.3:80']);
+    expect(outcomes({ nat })).toEqual(['to 10.0.0.9:80']);
+    expect(outcomes({ nat, source: '10.0.0.5' })).toEqual(['to 10.0.0.3:80']);
   });
 
-  it('a mark is kept from PREROUTING to POSTROUTING, where it can be masqueraded', () => {
+  it('keeps a mark from PREROUTING to POSTROUTING, where it can trigger masquerading', () => {
     const nat = [
       '-A PREROUTING -s 10.0.0.2 -j MARK --or-mark 0x4000',
       '-A POSTROUTING -m mark ! --mark 0x4000/0x4000 -j RETURN',
@@ -87,57 +89,63 @@ describe('a packet on its way through the chains', () => {
     expect(trace({ nat, source: '10.0.0.5' })).toMatchObject([{ masqueraded: false, mark: 0 }]);
   });
 
-  it('the mark of one bit leaves the others alone', () => {
+  it('sets one mark bit without changing the others', () => {
     const nat = ['0x80000001', '0x4000'].map((bits) => `-A PREROUTING -j MARK --or-mark ${bits}`);
     expect(trace({ nat })[0]?.mark).toBe(0x80004001);
-    expect(ends({ nat, filter: ['-A FORWARD -m mark --mark 0x1/0x1 -j DROP'] })).toEqual(['DROP']);
+    expect(outcomes({ nat, filter: ['-A FORWARD -m mark --mark 0x1/0x1 -j DROP'] })).toEqual([
+      'DROP',
+    ]);
   });
 
-  it('recent knows who was put on a list less than so many seconds ago', () => {
-    const nat = [`-A PREROUTING -m recent --name A --rcheck --seconds 60 ${to('10.0.0.3:80')}`];
-    const traceAfter = (seconds: number, who = '10.0.0.2') => {
-      return ends({ nat, host: { ...host, recent: { A: { [who]: seconds } } } })[0];
+  it('matches -m recent only if the source was added less than --seconds ago', () => {
+    const nat = [`-A PREROUTING -m recent --name A --rcheck --seconds 60 ${dnatTo('10.0.0.3:80')}`];
+    const traceAfter = (seconds: number, source = '10.0.0.2') => {
+      return outcomes({ nat, host: { ...host, recent: { A: { [source]: seconds } } } })[0];
     };
     expect([traceAfter(59), traceAfter(60), traceAfter(1, '10.0.0.5')]).toEqual([
       'to 10.0.0.3:80',
       'to 1.1.1.1:80',
       'to 1.1.1.1:80',
     ]);
-    const [put] = trace({ nat: ['-A PREROUTING -m recent --name A --set', ...nat] });
-    expect(put).toMatchObject({ remembered: ['A'], destination: '10.0.0.3' });
+    const [added] = trace({ nat: ['-A PREROUTING -m recent --name A --set', ...nat] });
+    expect(added).toMatchObject({ remembered: ['A'], destination: '10.0.0.3' });
   });
 
-  it('who is put on a list stays there, whatever the rest of the rule says', () => {
-    const dice = '-m statistic --mode random --probability 0.5';
+  it('keeps a source on a recent list even if a later condition of the rule fails', () => {
+    const random = '-m statistic --mode random --probability 0.5';
     const set = '-m recent --name A --set';
     const countRemembered = (rule: string) =>
-      trace({ nat: [`-A PREROUTING ${rule} -j ACCEPT`] }).map((end) => end.remembered.length);
-    expect(countRemembered(`${set} ${dice}`).toSorted()).toEqual([1, 1]);
-    expect(countRemembered(`${dice} ${set}`).toSorted()).toEqual([0, 1]);
+      trace({ nat: [`-A PREROUTING ${rule} -j ACCEPT`] }).map(
+        (outcome) => outcome.remembered.length,
+      );
+    expect(countRemembered(`${set} ${random}`).toSorted()).toEqual([1, 1]);
+    expect(countRemembered(`${random} ${set}`).toSorted()).toEqual([0, 1]);
     expect(countRemembered(`${set} -s 10.0.0.5`)).toEqual([0]);
   });
 
-  it('it is the first of its connection, and known as redirected once it is', () => {
+  it('treats the packet as NEW, and also as DNAT once it has been redirected', () => {
     const filter = [
       '-A FORWARD -m conntrack --ctstate INVALID,ESTABLISHED -j DROP',
       '-A FORWARD -m conntrack --ctstate DNAT -j REJECT',
     ];
-    expect(ends({ filter })).toEqual(['to 1.1.1.1:80']);
-    expect(ends({ filter, nat: [`-A PREROUTING ${to('10.0.0.3:80')}`] })).toEqual(['REJECT']);
-    const fresh = ['-A FORWARD -m conntrack --ctstate NEW -j DROP'];
-    expect(ends({ filter: fresh })).toEqual(['DROP']);
+    expect(outcomes({ filter })).toEqual(['to 1.1.1.1:80']);
+    expect(outcomes({ filter, nat: [`-A PREROUTING ${dnatTo('10.0.0.3:80')}`] })).toEqual([
+      'REJECT',
+    ]);
+    const dropNew = ['-A FORWARD -m conntrack --ctstate NEW -j DROP'];
+    expect(outcomes({ filter: dropNew })).toEqual(['DROP']);
   });
 
-  it('the policy of the chain decides what no rule has decided', () => {
+  it('applies the chain’s policy when no rule gives a verdict', () => {
     const filter = [':FORWARD DROP [0:0]', '-A FORWARD -s 10.0.0.0/24 -j ACCEPT'];
-    expect(ends({ filter })).toEqual(['to 1.1.1.1:80']);
-    expect(ends({ filter, source: '10.0.1.2' })).toEqual(['DROP']);
+    expect(outcomes({ filter })).toEqual(['to 1.1.1.1:80']);
+    expect(outcomes({ filter, source: '10.0.1.2' })).toEqual(['DROP']);
   });
 
-  it('tells every rule that it met, and what did not hold', () => {
+  it('records every evaluated rule and the condition that failed', () => {
     const nat = ['-A PREROUTING -d 1.1.1.2 -j ACCEPT', '-A PREROUTING ! -s 10.0.0.2 -j ACCEPT'];
-    const [way] = trace({ nat, filter: ['-A FORWARD -j ACCEPT'] });
-    expect(way?.steps.map(tellStep)).toEqual([
+    const [outcome] = trace({ nat, filter: ['-A FORWARD -j ACCEPT'] });
+    expect(outcome?.steps.map(tellStep)).toEqual([
       'nat: -A PREROUTING -d 1.1.1.2 -j ACCEPT (failed: -d 1.1.1.2)',
       'nat: -A PREROUTING ! -s 10.0.0.2 -j ACCEPT (failed: ! -s 10.0.0.2)',
       'filter: -A FORWARD -j ACCEPT',

@@ -1,7 +1,7 @@
 import { walkChain } from './chain-walk.ts';
 import { isLocal, type Packet, type PacketHost } from './packet.ts';
 import type { IptablesRules, IptablesTableName } from './rule.ts';
-import { outcomeOf, type PacketOutcome, type Traveller } from './traveller.ts';
+import { type PacketOutcome, type PacketPath, toOutcome } from './traveller.ts';
 
 type Hook = readonly [table: IptablesTableName, chain: string];
 
@@ -14,33 +14,35 @@ export function tracePacket(
   packet: Packet,
   host: PacketHost,
 ): PacketOutcome[] {
-  const ask = (travellers: Traveller[], [table, chain]: Hook): Traveller[] =>
-    travellers.flatMap((one) => {
-      if (one.verdict === 'DROP' || one.verdict === 'REJECT') return [one];
-      const { verdict: _, ...going } = one;
-      const { ended, back } = walkChain(rules, host, table, chain, going);
+  const runHook = (paths: PacketPath[], [table, chain]: Hook): PacketPath[] =>
+    paths.flatMap((path) => {
+      if (path.verdict === 'DROP' || path.verdict === 'REJECT') return [path];
+      const { verdict: _, ...undecided } = path;
+      const { ended, back } = walkChain(rules, host, table, chain, undecided);
       const policy = rules[table].get(chain)?.policy ?? 'ACCEPT';
       return [...ended, ...back.map((each) => ({ ...each, verdict: policy }))];
     });
-  const sent = isLocal(packet.source, host);
+  const isFromNode = isLocal(packet.source, host);
   const state = { ...packet, mark: 0, redirected: false, masqueraded: false, remembered: [] };
-  const begun = { probability: 1, packet: state, past: undefined };
-  return ask([begun], ['nat', sent ? 'OUTPUT' : 'PREROUTING'])
-    .flatMap((one) => laterHooks(sent, isLocal(one.packet.destination, host)).reduce(ask, [one]))
-    .map(outcomeOf);
+  const initialPath = { probability: 1, packet: state, past: undefined };
+  return runHook([initialPath], ['nat', isFromNode ? 'OUTPUT' : 'PREROUTING'])
+    .flatMap((path) =>
+      getHooksAfterDnat(isFromNode, isLocal(path.packet.destination, host)).reduce(runHook, [path]),
+    )
+    .map(toOutcome);
 }
 
 /**
  * Returns the chains that run after `nat` has set the destination. They depend on whether the node sent the packet and
  * whether it's the recipient.
  */
-function laterHooks(sent: boolean, arrives: boolean): Hook[] {
-  if (!arrives)
+function getHooksAfterDnat(isFromNode: boolean, isToNode: boolean): Hook[] {
+  if (!isToNode)
     return [
-      ['filter', sent ? 'OUTPUT' : 'FORWARD'],
+      ['filter', isFromNode ? 'OUTPUT' : 'FORWARD'],
       ['nat', 'POSTROUTING'],
     ];
-  if (!sent)
+  if (!isFromNode)
     return [
       ['filter', 'INPUT'],
       ['nat', 'INPUT'],

@@ -20,34 +20,34 @@ export interface PacketOutcome extends PacketState {
   readonly steps: readonly PacketStep[];
 }
 
-/** A packet on one of its possible paths. */
-export interface Traveller {
+/** One possible path of a packet through the chains. */
+export interface PacketPath {
   readonly probability: number;
   readonly packet: PacketState;
-  readonly past: Past | undefined;
+  readonly past: StepHistory | undefined;
   /** Absent until a rule decides. */
   readonly verdict?: PacketOutcome['verdict'];
 }
 
-/** Paths share their history, so a hundred endpoints don't need a hundred copies. */
-interface Past {
+/** A linked list, so that a hundred endpoints' paths can share their common steps. */
+interface StepHistory {
   readonly step: PacketStep;
-  readonly before: Past | undefined;
+  readonly before: StepHistory | undefined;
 }
 
 /** Records one more step and scales the probability by `share`. */
-export function passRule(one: Traveller, step: PacketStep, share: number): Traveller {
-  const past = { step, before: one.past };
-  return { ...one, probability: one.probability * share, past };
+export function addStep(path: PacketPath, step: PacketStep, share: number): PacketPath {
+  const history = { step, before: path.past };
+  return { ...path, probability: path.probability * share, past: history };
 }
 
-export function outcomeOf({
+export function toOutcome({
   probability,
   packet,
   past,
   verdict = 'ACCEPT',
-}: Traveller): PacketOutcome {
+}: PacketPath): PacketOutcome {
   const steps: PacketStep[] = [];
-  for (let at = past; at; at = at.before) steps.push(at.step);
+  for (let entry = past; entry; entry = entry.before) steps.push(entry.step);
   return { ...packet, probability, verdict, steps: steps.reverse() };
 }

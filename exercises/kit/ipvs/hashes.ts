@@ -9,22 +9,22 @@ export function chooseBySource(
   servers: readonly WeightedServer[],
   client: string,
 ): string | undefined {
-  const round = servers.flatMap((server) =>
+  const slots = servers.flatMap((server) =>
     new Array<WeightedServer>(Math.max(server.weight, 1)).fill(server),
   );
-  const server = round[sourceBucket(client) % round.length];
+  const server = slots[sourceBucket(client) % slots.length];
   return server?.weight ? server.address : undefined;
 }
 
 /** Returns which of the 256 source hash buckets a client falls into. Upstream: linux ip_vs_sh.c, ip_vs_sh_hashkey. */
 export function sourceBucket(client: string): number {
-  return Math.imul(ipNumber(client), 0x61c88647) >>> 24;
+  return Math.imul(ipToNumber(client), 0x61c88647) >>> 24;
 }
 
 /** Returns a Service's bucket in the kernel's 256-bucket table of virtual servers. Upstream: linux ip_vs_ctl.c, ip_vs_svc_hashkey. */
 export function serviceBucket(service: string): number {
   const port = Number(service.split(':')[1]);
-  return (ipNumber(service) ^ (port >> 8) ^ port) & 255;
+  return (ipToNumber(service) ^ (port >> 8) ^ port) & 255;
 }
 
 /**
@@ -40,7 +40,7 @@ export function comparisons(
 }
 
 /** Converts an IPv4 address to a 32-bit number. */
-function ipNumber(address: string): number {
+function ipToNumber(address: string): number {
   const ip = address.split(':')[0]!;
   return ip.split('.').reduce((number, byte) => number * 256 + Number(byte), 0);
 }

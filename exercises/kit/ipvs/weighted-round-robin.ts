@@ -10,40 +10,40 @@ export interface WeightedServer {
  */
 export class WeightedRoundRobin {
   /** The index of the last server chosen, or -1 before the start of the list. */
-  #last = -1;
+  #lastIndex = -1;
   /** The minimum weight that a server currently needs. It drops with each pass over the list. */
-  #bar = 0;
+  #minWeight = 0;
 
   /** Returns the next server, or undefined if none accepts new connections. */
   choose(servers: readonly WeightedServer[]): string | undefined {
-    const { top, step } = findBars(servers);
+    const { top, step } = getThresholds(servers);
     if (top === 0) return undefined;
     for (;;) {
-      while (++this.#last < servers.length) {
-        const server = servers[this.#last]!;
-        if (server.weight >= this.#bar) return server.address;
+      while (++this.#lastIndex < servers.length) {
+        const server = servers[this.#lastIndex]!;
+        if (server.weight >= this.#minWeight) return server.address;
       }
-      this.#last = -1;
-      this.#bar = this.#bar > step ? this.#bar - step : top;
+      this.#lastIndex = -1;
+      this.#minWeight = this.#minWeight > step ? this.#minWeight - step : top;
     }
   }
 
   /** Call this whenever the list changes. Restarts the search from the front, keeping the weight threshold if possible. */
   restart(servers: readonly WeightedServer[]): void {
-    const { top, step } = findBars(servers);
-    this.#last = -1;
-    if (this.#bar === 0 || this.#bar > top) this.#bar = top;
-    else if (step > 1) this.#bar = Math.floor(this.#bar / step) * step + 1;
+    const { top, step } = getThresholds(servers);
+    this.#lastIndex = -1;
+    if (this.#minWeight === 0 || this.#minWeight > top) this.#minWeight = top;
+    else if (step > 1) this.#minWeight = Math.floor(this.#minWeight / step) * step + 1;
   }
 }
 
 /** Returns the highest threshold and the step it drops by, which is the weights' greatest common divisor. */
-function findBars(servers: readonly WeightedServer[]): { top: number; step: number } {
+function getThresholds(servers: readonly WeightedServer[]): { top: number; step: number } {
   const weights = servers.map(({ weight }) => weight);
-  const step = weights.reduce(divisorOf, 0) || 1;
+  const step = weights.reduce(gcd, 0) || 1;
   return { top: Math.max(0, ...weights) - (step - 1), step };
 }
 
-function divisorOf(a: number, b: number): number {
-  return b === 0 ? a : divisorOf(b, a % b);
+function gcd(a: number, b: number): number {
+  return b === 0 ? a : gcd(b, a % b);
 }

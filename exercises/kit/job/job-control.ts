@@ -12,10 +12,10 @@ import { parseTime } from '../time.ts';
 import { unlessGone } from '../unless-gone.ts';
 import { jobFinalizer, podOutcome } from './job-pods.ts';
 import { isJobFinished, jobStartTime } from './job-status.ts';
-import { jobPod } from './own-job-pod.ts';
+import { createJobPod } from './own-job-pod.ts';
 
 /** The dependencies of a JobControl. */
-export interface JobControlParts {
+export interface JobControlDeps {
   readonly client: Client;
   readonly clock: Clock;
   readonly events: EventRecorder;
@@ -26,37 +26,37 @@ export interface JobControlParts {
  * a cache, so it sees its own changes immediately. Every method throws ApiError if the apiserver rejects a request.
  */
 export class JobControl {
-  readonly #parts: JobControlParts;
+  readonly #deps: JobControlDeps;
 
-  constructor(parts: JobControlParts) {
-    this.#parts = parts;
+  constructor(deps: JobControlDeps) {
+    this.#deps = deps;
   }
 
   /** Returns the Job with this key, or undefined if it needs no work because it's gone, being deleted or finished. */
   find(key: string): Stored<Job> | undefined {
     const { namespace, name } = splitKey(key);
-    const job = unlessGone(() => this.#parts.client.get('jobs', namespace, name));
+    const job = unlessGone(() => this.#deps.client.get('jobs', namespace, name));
     return job && !job.metadata.deletionTimestamp && !isJobFinished(job) ? job : undefined;
   }
 
   /** Returns the Pods that the Job controls. */
   pods({ metadata }: Stored<Job>): Stored<Pod>[] {
-    const { items } = this.#parts.client.list('pods', metadata.namespace);
+    const { items } = this.#deps.client.list('pods', metadata.namespace);
     return items.filter((pod) => controllerOf(pod)?.uid === metadata.uid);
   }
 
   /** Writes the status if it has changed. */
   writeStatus(job: Stored<Job>, status: JobStatus): void {
-    const { client, events } = this.#parts;
+    const { client, events } = this.#deps;
     if (deepEqual(status, job.status ?? {})) return;
     client.updateStatus('jobs', { ...job, status });
     const before = job.status?.conditions ?? [];
-    for (const { type, status: is, reason = '', message = '' } of status.conditions ?? []) {
-      if (before.some((each) => each.type === type && each.status === is)) continue;
+    for (const { type, status: value, reason = '', message = '' } of status.conditions ?? []) {
+      if (before.some((each) => each.type === type && each.status === value)) continue;
       if (type === 'Complete') events.event(job, 'Normal', 'Completed', 'Job completed');
       if (type === 'Failed') events.event(job, 'Warning', reason, message);
       if (type === 'Suspended')
-        events.event(job, 'Normal', is === 'True' ? 'Suspended' : 'Resumed', message);
+        events.event(job, 'Normal', value === 'True' ? 'Suspended' : 'Resumed', message);
     }
   }
 
@@ -65,7 +65,7 @@ export class JobControl {
     const { namespace = '', name, uid } = metadata;
     const patch = { metadata: { uid, '$deleteFromPrimitiveList/finalizers': [jobFinalizer] } };
     unlessGone(() =>
-      this.#parts.client.patch('pods', namespace, name, { type: 'strategic', patch }),
+      this.#deps.client.patch('pods', namespace, name, { type: 'strategic', patch }),
     );
   }
 
@@ -84,10 +84,10 @@ export class JobControl {
     wanted: number,
     notBefore: number,
   ): SyncResult {
-    const now = this.#parts.clock.now();
+    const now = this.#deps.clock.now();
     const active = pods.filter((pod) => !podOutcome(pod));
     const missing = wanted - active.length;
-    const waits = [deadlineOf(job, now), ...(missing > 0 ? [notBefore] : [])]
+    const waits = [getDeadline(job, now), ...(missing > 0 ? [notBefore] : [])]
       .map((time) => time - now)
       .filter((ms) => ms > 0 && Number.isFinite(ms));
     active.sort((a, b) => Number(isPodReady(a)) - Number(isPodReady(b)));
@@ -100,9 +100,9 @@ export class JobControl {
   }
 
   #create(job: Stored<Job>, count: number): void {
-    const { client, events } = this.#parts;
+    const { client, events } = this.#deps;
     const { error } = slowStart(count, () => {
-      const { metadata } = client.create('pods', jobPod(job));
+      const { metadata } = client.create('pods', createJobPod(job));
       events.event(job, 'Normal', 'SuccessfulCreate', `Created pod: ${metadata.name}`);
     });
     if (error instanceof ApiError)
@@ -111,14 +111,14 @@ export class JobControl {
   }
 
   #delete(job: Stored<Job>, { metadata }: Stored<Pod>): void {
-    const { client, events } = this.#parts;
+    const { client, events } = this.#deps;
     const { namespace = '', name } = metadata;
     unlessGone(() => client.delete('pods', namespace, name));
     events.event(job, 'Normal', 'SuccessfulDelete', `Deleted pod: ${name}`);
   }
 }
 
-function deadlineOf(job: Job, now: number): number {
+function getDeadline(job: Job, now: number): number {
   const { activeDeadlineSeconds, suspend } = job.spec ?? {};
   const start = jobStartTime(job, now);
   if (!start || activeDeadlineSeconds === undefined || suspend) return Number.POSITIVE_INFINITY;

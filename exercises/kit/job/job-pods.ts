@@ -28,9 +28,9 @@ export function podOutcome({ metadata, status }: Pod): PodOutcome | undefined {
  */
 export function podEndTime(pod: Pod): number {
   const { metadata = {}, status } = pod;
-  const ends = longContainers(pod).map(({ state }) => state?.terminated?.finishedAt);
-  if (ends.length > 0 && ends.every((end) => end !== undefined))
-    return Math.max(...ends.map((end) => parseTime(end!)));
+  const finishTimes = getLongRunningStatuses(pod).map(({ state }) => state?.terminated?.finishedAt);
+  if (finishTimes.length > 0 && finishTimes.every((end) => end !== undefined))
+    return Math.max(...finishTimes.map((end) => parseTime(end!)));
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
   if (ready?.status === 'False' && ready.lastTransitionTime)
     return parseTime(ready.lastTransitionTime);
@@ -40,7 +40,7 @@ export function podEndTime(pod: Pod): number {
 }
 
 /** Returns the statuses of the regular containers and sidecars, leaving out other init containers. */
-function longContainers({ spec, status }: Pod): ContainerStatus[] {
+function getLongRunningStatuses({ spec, status }: Pod): ContainerStatus[] {
   const sidecars = (spec?.initContainers ?? [])
     .filter(({ restartPolicy }) => restartPolicy === 'Always')
     .map(({ name }) => name);

@@ -14,7 +14,7 @@ const messages = {
 export type JobEnd = keyof typeof messages;
 
 /** The latest observations about a Job. */
-export interface JobNews {
+export interface JobUpdate {
   /** The status fields that count Pods. */
   readonly counts: {
     readonly succeeded: number;
@@ -30,7 +30,7 @@ export interface JobNews {
 
 /** Returns when the Job started or was last resumed. Returns undefined if it's suspended and has never started. */
 export function jobStartTime({ spec, status }: Job, now: number): string | undefined {
-  const isNew = !status?.startTime || isTrue(status, 'Suspended');
+  const isNew = !status?.startTime || isConditionTrue(status, 'Suspended');
   return isNew && !spec?.suspend ? formatTime(now) : status?.startTime;
 }
 
@@ -39,9 +39,11 @@ export function jobStartTime({ spec, status }: Job, now: number): string | undef
  * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, syncJob and pastBackoffLimitOnFailure.
  */
 export function knownJobEnd({ spec, status }: Job, pods: readonly Pod[]): JobEnd | undefined {
-  const isDecision = ({ type }: JobCondition) =>
+  const isInterimCondition = ({ type }: JobCondition) =>
     type === 'SuccessCriteriaMet' || type === 'FailureTarget';
-  const decided = status?.conditions?.find((each) => isDecision(each) && each.status === 'True');
+  const decided = status?.conditions?.find(
+    (each) => isInterimCondition(each) && each.status === 'True',
+  );
   if (decided) return decided.reason as JobEnd;
   if (spec?.template.spec?.restartPolicy !== 'OnFailure') return undefined;
   const restarts = pods
@@ -57,7 +59,7 @@ export function knownJobEnd({ spec, status }: Job, pods: readonly Pod[]): JobEnd
 
 /** Reports whether a Job has finished and needs no more work. */
 export function isJobFinished({ status }: Job): boolean {
-  return isTrue(status, 'Complete') || isTrue(status, 'Failed');
+  return isConditionTrue(status, 'Complete') || isConditionTrue(status, 'Failed');
 }
 
 /**
@@ -65,18 +67,19 @@ export function isJobFinished({ status }: Job): boolean {
  * once no Pods are left and all have been counted.
  * Upstream: kubernetes v1.32, pkg/controller/job/job_controller.go, syncJob and enactJobFinished.
  */
-export function nextJobStatus(job: Job, news: JobNews, now: number): JobStatus {
-  const { counts, pods, end } = news;
+export function nextJobStatus(job: Job, update: JobUpdate, now: number): JobStatus {
+  const { counts, pods, end } = update;
   const { succeeded, failed, uncountedTerminatedPods: uncounted } = counts;
   const active = pods.filter((pod) => !podOutcome(pod));
   const terminating = pods.filter(isTerminating).length;
   const startTime = jobStartTime(job, now);
-  const left = active.length + terminating + uncounted.succeeded.length + uncounted.failed.length;
+  const remaining =
+    active.length + terminating + uncounted.succeeded.length + uncounted.failed.length;
   const conditions = [
-    ...suspension(job, now),
-    ...(end ? endConditions(job.status, end, left === 0, now) : []),
+    ...withSuspendedCondition(job, now),
+    ...(end ? createEndConditions(job.status, end, remaining === 0, now) : []),
   ];
-  const isComplete = left === 0 && end === 'CompletionsReached';
+  const isComplete = remaining === 0 && end === 'CompletionsReached';
   return {
     ...(conditions.length > 0 && { conditions }),
     ...(startTime && { startTime }),
@@ -94,26 +97,26 @@ export function nextJobStatus(job: Job, news: JobNews, now: number): JobStatus {
 }
 
 function isTerminating({ metadata, status }: Pod): boolean {
-  const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed';
-  return metadata?.deletionTimestamp !== undefined && !isOver;
+  const isFinished = status?.phase === 'Succeeded' || status?.phase === 'Failed';
+  return metadata?.deletionTimestamp !== undefined && !isFinished;
 }
 
 /** Returns the Job's conditions with `Suspended` updated. A Job that was never suspended doesn't get that condition. */
-function suspension({ spec, status }: Job, now: number): JobCondition[] {
+function withSuspendedCondition({ spec, status }: Job, now: number): JobCondition[] {
   const others = (status?.conditions ?? []).filter(({ type }) => type !== 'Suspended');
   const before = status?.conditions?.find(({ type }) => type === 'Suspended');
   const next = spec?.suspend
-    ? condition('Suspended', 'True', 'JobSuspended', 'Job suspended', now)
-    : condition('Suspended', 'False', 'JobResumed', 'Job resumed', now);
+    ? createCondition('Suspended', 'True', 'JobSuspended', 'Job suspended', now)
+    : createCondition('Suspended', 'False', 'JobResumed', 'Job resumed', now);
   if (before?.status === next.status || (!before && !spec?.suspend))
     return status?.conditions ?? [];
   return [...others, next];
 }
 
-function endConditions(
+function createEndConditions(
   status: JobStatus | undefined,
   end: JobEnd,
-  isOver: boolean,
+  isFinished: boolean,
   now: number,
 ): JobCondition[] {
   const types =
@@ -124,12 +127,12 @@ function endConditions(
   );
   const message = decided?.message ?? messages[end];
   return types
-    .slice(0, isOver ? 2 : 1)
-    .filter((type) => !isTrue(status, type))
-    .map((type) => condition(type, 'True', end, message, now));
+    .slice(0, isFinished ? 2 : 1)
+    .filter((type) => !isConditionTrue(status, type))
+    .map((type) => createCondition(type, 'True', end, message, now));
 }
 
-function condition(
+function createCondition(
   type: string,
   status: string,
   reason: string,
@@ -140,6 +143,6 @@ function condition(
   return { type, status, reason, message, lastProbeTime: time, lastTransitionTime: time };
 }
 
-function isTrue(status: JobStatus | undefined, type: string): boolean {
+function isConditionTrue(status: JobStatus | undefined, type: string): boolean {
   return status?.conditions?.some((each) => each.type === type && each.status === 'True') ?? false;
 }

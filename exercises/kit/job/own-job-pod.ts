@@ -2,7 +2,7 @@ import type { Job, Pod, Stored } from '../kubernetes.ts';
 import { jobFinalizer } from './job-pods.ts';
 
 /** Returns a new Pod built from the Job's template. */
-export function jobPod({ metadata: { name, namespace, uid }, spec }: Stored<Job>): Pod {
+export function createJobPod({ metadata: { name, namespace, uid }, spec }: Stored<Job>): Pod {
   const { metadata, spec: podSpec } = spec?.template ?? {};
   const { labels, annotations, finalizers = [] } = metadata ?? {};
   const owner = { apiVersion: 'batch/v1', kind: 'Job', name, uid };

@@ -11,7 +11,7 @@ const log: Container = { name: 'log', image: 'log:1' };
 const web: Pod = { metadata: { uid: 'web' }, spec: { containers: [app, log] } };
 const shop: Pod = { metadata: { uid: 'shop' }, spec: { containers: [app, log] } };
 
-/** What the runtime tells when the container has exited at these times, newest first. */
+/** Returns the runtime status of a container that exited at these times, newest first. */
 function exited(container: Container, ...times: readonly number[]): RuntimePodStatus {
   const containers = times.map((finishedAt) => ({
     id: `${container.name}-${finishedAt}`,
@@ -27,61 +27,66 @@ function exited(container: Container, ...times: readonly number[]): RuntimePodSt
   return { sandboxes: [], containers };
 }
 
-/** A question to `tryStart`, and the seconds it should give. */
-interface Asked {
+/** A call to `tryStart` at time `at`, and the expected wait in seconds. */
+interface Attempt {
   readonly at: number;
-  /** When it has exited. Just now, unless it is said. */
+  /** When the container exited. Defaults to `at`. */
   readonly end?: number;
   readonly pod?: Pod;
   readonly container?: Container;
-  /** What has exited, if that was another image. `null`: it has never run. */
+  /** The container that exited, if it had a different image. `null` if it never ran. */
   readonly ran?: Container | null;
   readonly wait: number;
 }
 
-/** Asks a new object all of these. What it gave is compared in sentences. */
-function expectWaits(asked: readonly Asked[]): void {
+/**
+ * Makes the calls on a new CrashLoopBackOff. Compares the results as sentences, for a readable
+ * diff.
+ */
+function expectWaits(attempts: readonly Attempt[]): void {
   const backOff = new CrashLoopBackOff();
-  const given = asked.map(({ at, end = at, pod = web, container = app, ran = container }) => {
-    const status = ran ? exited(ran, end) : exited(container);
-    return backOff.tryStart(pod, container, status, at) / second;
-  });
-  const sentence = (one: Asked, wait: number) => {
-    const { at, end = at, pod = web, container = app, ran = container } = one;
-    const more = container.resources ? ' with more cpu' : '';
-    const who = `${container.image}${more} of ${pod.metadata!.uid}`;
-    const what = ran === container ? ' exited' : `, after ${ran?.image} exited`;
-    const asked = at === end ? '' : `, asked at ${at / second} s`;
-    const when = ran ? `${what} at ${end / second} s${asked}` : ' has never run';
-    return `${who}${when}: ${wait === 0 ? 'start' : `wait ${wait} s`}`;
+  const actualWaits = attempts.map(
+    ({ at, end = at, pod = web, container = app, ran = container }) => {
+      const status = ran ? exited(ran, end) : exited(container);
+      return backOff.tryStart(pod, container, status, at) / second;
+    },
+  );
+  const formatAttempt = (attempt: Attempt, wait: number) => {
+    const { at, end = at, pod = web, container = app, ran = container } = attempt;
+    const resourcesText = container.resources ? ' with more cpu' : '';
+    const subject = `${container.image}${resourcesText} of ${pod.metadata!.uid}`;
+    const exitText = ran === container ? ' exited' : `, after ${ran?.image} exited`;
+    const calledAt = at === end ? '' : `, called at ${at / second} s`;
+    const when = ran ? `${exitText} at ${end / second} s${calledAt}` : ' has never run';
+    return `${subject}${when}: ${wait === 0 ? 'start' : `wait ${wait} s`}`;
   };
-  expect(asked.map((one, i) => sentence(one, given[i]!))).toEqual(
-    asked.map((one) => sentence(one, one.wait)),
+  expect(attempts.map((attempt, i) => formatAttempt(attempt, actualWaits[i]!))).toEqual(
+    attempts.map((attempt) => formatAttempt(attempt, attempt.wait)),
   );
 }
 
-it('the first start is free, and so is the one after the first end', () => {
+it('doesn’t delay the first start or the first restart', () => {
   const backOff = new CrashLoopBackOff();
-  const nothing: RuntimePodStatus = { sandboxes: [], containers: [] };
-  expect(backOff.tryStart(web, app, nothing, 0), 'It has never run').toBe(0);
-  expect(backOff.tryStart(web, app, nothing, second), 'It could not be made').toBe(0);
+  const emptyStatus: RuntimePodStatus = { sandboxes: [], containers: [] };
+  expect(backOff.tryStart(web, app, emptyStatus, 0), 'It has never run').toBe(0);
+  expect(backOff.tryStart(web, app, emptyStatus, second), 'Creating it failed').toBe(0);
   expect(backOff.tryStart(web, app, exited(app, minute), minute), 'It has exited').toBe(0);
 });
 
-it('then it waits twice as long each time, at most five minutes', () => {
+it('doubles the delay after each exit, up to five minutes', () => {
   let end = 0;
-  const asked = [10, 20, 40, 80, 160, 300, 300].flatMap((wait): Asked[] => {
-    // It has run for a second.
+  const attempts = [10, 20, 40, 80, 160, 300, 300].flatMap((wait): Attempt[] => {
+    // The container runs for one second.
     end += second;
     const crash = { at: end, wait };
     const start = { at: end + wait * second, end, wait: 0 };
     end = start.at;
     return [crash, start];
   });
-  expectWaits([{ at: 0, ran: null, wait: 0 }, { at: 0, wait: 0 }, ...asked]);
+  expectWaits([{ at: 0, ran: null, wait: 0 }, { at: 0, wait: 0 }, ...attempts]);
 });
 
-it('a start that came to nothing counts as well: there is no new end, and it waits', () => {
+it('counts a start attempt even if the container never ran', () => {
   expectWaits([
     { at: 0, wait: 0 },
     { at: 4 * second, end: 0, wait: 6 },
@@ -90,7 +95,7 @@ it('a start that came to nothing counts as well: there is no new end, and it wai
   ]);
 });
 
-it('the time counts from the end, not from the question; asking costs nothing', () => {
+it('measures the delay from the exit, and doesn’t extend it when polled', () => {
   expectWaits([
     { at: 0, wait: 0 },
     { at: minute, wait: 10 },
@@ -100,7 +105,7 @@ it('the time counts from the end, not from the question; asking costs nothing', 
   ]);
 });
 
-it('the newest end counts, whatever came after it', () => {
+it('uses the container’s latest exit, ignoring newer entries in the status', () => {
   const backOff = new CrashLoopBackOff();
   backOff.tryStart(web, app, exited(app, minute), minute);
   const { sandboxes, containers } = exited(app, 2 * minute, minute);
@@ -110,8 +115,8 @@ it('the newest end counts, whatever came after it', () => {
   expect(backOff.tryStart(web, app, status, 2 * minute + second)).toBe(9 * second);
 });
 
-it('more than ten minutes without an end, and all is forgotten', () => {
-  const restarts: Asked[] = [
+it('resets the backoff after more than ten minutes without an exit', () => {
+  const restarts: Attempt[] = [
     { at: 0, wait: 0 },
     { at: second, wait: 10 },
     { at: 11 * second, end: second, wait: 0 },
@@ -120,7 +125,7 @@ it('more than ten minutes without an end, and all is forgotten', () => {
   const healthy = last + 10 * minute + second;
   expectWaits([...restarts, { at: healthy, wait: 0 }, { at: healthy + second, wait: 10 }]);
   expectWaits([...restarts, { at: last + 10 * minute, wait: 20 }]);
-  // It ran for a second only, however late the question comes.
+  // The container ran for only a second, so a late call doesn't reset the backoff.
   const late = last + 11 * minute;
   expectWaits([
     ...restarts,
@@ -129,7 +134,7 @@ it('more than ten minutes without an end, and all is forgotten', () => {
   ]);
 });
 
-it('each container of each Pod waits for itself', () => {
+it('keeps a separate backoff for each container of each Pod', () => {
   expectWaits([
     { at: 0, wait: 0 },
     { at: second, wait: 10 },
@@ -139,15 +144,15 @@ it('each container of each Pod waits for itself', () => {
   ]);
 });
 
-it('a new image need not wait for the old one’s sins', () => {
+it('resets the backoff when the image changes, but not when resources do', () => {
   const larger = { ...app, resources: { limits: { cpu: '2' } } };
-  const repaired = { ...app, image: 'app:2' };
+  const newImage = { ...app, image: 'app:2' };
   expectWaits([
     { at: 0, wait: 0 },
     { at: second, wait: 10 },
     { at: second, container: larger, wait: 10 },
-    { at: second, container: repaired, ran: app, wait: 0 },
-    // That was its start without a wait.
-    { at: 2 * second, container: repaired, wait: 10 },
+    { at: second, container: newImage, ran: app, wait: 0 },
+    // The new image has used up its immediate restart.
+    { at: 2 * second, container: newImage, wait: 10 },
   ]);
 });

@@ -2,9 +2,9 @@ import type { Container, Pod } from '../kubernetes.ts';
 import { hashContainer } from './container-hash.ts';
 import type { RuntimePodStatus } from './runtime.ts';
 
-const firstWait = 10_000;
-const longestWait = 300_000;
-const healthyAfter = 600_000;
+const initialDelayMs = 10_000;
+const maxDelayMs = 300_000;
+const healthyAfterMs = 600_000;
 
 /**
  * Delays the restart of containers that keep exiting. The delay is 0 seconds the first time, then 10, 20, 40 and so on, up
@@ -22,21 +22,21 @@ export class CrashLoopBackOff {
    * backoff, which begins when the container exits. The kubelet then asks again.
    */
   tryStart(pod: Pod, container: Container, status: RuntimePodStatus, now: number): number {
-    const ended = status.containers.find(
+    const exited = status.containers.find(
       ({ name, state }) => name === container.name && state === 'Exited',
     );
-    if (!ended) return 0;
-    const end = ended.finishedAt!;
+    if (!exited) return 0;
+    const exitedAt = exited.finishedAt!;
     const key = [pod.metadata!.uid, container.name, hashContainer(container)].join('/');
     const last = this.#restarts.get(key);
     // A container that ran this long counts as healthy.
-    if (!last || end - last.at > healthyAfter) {
-      this.#restarts.set(key, { at: now, wait: firstWait });
+    if (!last || exitedAt - last.at > healthyAfterMs) {
+      this.#restarts.set(key, { at: now, wait: initialDelayMs });
       return 0;
     }
-    const left = end + last.wait - now;
-    if (left > 0) return left;
-    this.#restarts.set(key, { at: now, wait: Math.min(2 * last.wait, longestWait) });
+    const remainingMs = exitedAt + last.wait - now;
+    if (remainingMs > 0) return remainingMs;
+    this.#restarts.set(key, { at: now, wait: Math.min(2 * last.wait, maxDelayMs) });
     return 0;
   }
 }

@@ -21,17 +21,17 @@ export interface Reservations {
 export function allocatableOf(capacity: Resources, reservations: Reservations): Resources {
   const { kubeReserved, systemReserved, evictionHard = {} } = reservations;
   const hugePages = Object.entries(capacity).filter(([name]) => name.startsWith('hugepages-'));
-  const keptBack: readonly (Resources | undefined)[] = [
+  const reserved: readonly (Resources | undefined)[] = [
     kubeReserved,
     systemReserved,
     { memory: evictionHard['memory.available'] ?? '0' },
     { 'ephemeral-storage': evictionHard['nodefs.available'] ?? '0' },
     ...hugePages.map(([, amount]) => ({ memory: amount })),
   ];
-  const left = Object.entries(capacity).map(([name, all]) => {
-    let rest = parseQuantity(all);
-    for (const amounts of keptBack) rest = subtractQuantities(rest, amounts?.[name] ?? '0');
+  const allocatable = Object.entries(capacity).map(([name, total]) => {
+    let rest = parseQuantity(total);
+    for (const amounts of reserved) rest = subtractQuantities(rest, amounts?.[name] ?? '0');
     return [name, compareQuantities(rest, '0') < 0 ? '0' : formatQuantity(rest)];
   });
-  return Object.fromEntries(left);
+  return Object.fromEntries(allocatable);
 }

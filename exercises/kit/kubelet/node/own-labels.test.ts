@@ -6,9 +6,10 @@ const attach = 'volumes.kubernetes.io/controller-managed-attach-detach';
 const node = (labels: Record<string, string>, annotations?: Record<string, string>) => ({
   metadata: { name: 'n1', labels, ...(annotations && { annotations }) },
 });
-const labelsAfter = (existing: Node, mine: Node) => reconciled(existing, mine)?.metadata?.labels;
+const labelsAfter = (existing: Node, desired: Node) =>
+  reconciled(existing, desired)?.metadata?.labels;
 
-it('own labels are set right, others stay', () => {
+it('updates the kubelet’s labels and keeps the others', () => {
   const existing = node({
     'kubernetes.io/os': 'windows',
     team: 'a',
@@ -24,7 +25,7 @@ it('own labels are set right, others stay', () => {
   });
 });
 
-it('six labels are its own', () => {
+it('owns the hostname, os, arch, instance type, region and zone labels', () => {
   const names = [
     ...['hostname', 'os', 'arch'].map((name) => `kubernetes.io/${name}`),
     'node.kubernetes.io/instance-type',
@@ -36,25 +37,25 @@ it('six labels are its own', () => {
   expect(labelsAfter({}, node(all('new')))).toEqual(all('new'));
 });
 
-it('labels that are not its own are not brought in', () => {
-  const mine = node({ 'topology.kubernetes.io/zone': 'z1', team: 'b', new: 'x' });
-  expect(labelsAfter(node({ team: 'a' }), mine)).toEqual({
+it('doesn’t copy labels that the kubelet doesn’t own', () => {
+  const desired = node({ 'topology.kubernetes.io/zone': 'z1', team: 'b', new: 'x' });
+  expect(labelsAfter(node({ team: 'a' }), desired)).toEqual({
     team: 'a',
     'topology.kubernetes.io/zone': 'z1',
   });
   expect(reconciled(node({ team: 'a' }), node({ team: 'b' })), 'Other labels').toBeUndefined();
 });
 
-it('the empty text removes an own label', () => {
-  const mine = node({ 'topology.kubernetes.io/zone': '' });
-  const after = labelsAfter(node({ 'topology.kubernetes.io/zone': 'z1', team: 'a' }), mine);
+it('removes an owned label whose desired value is an empty string', () => {
+  const desired = node({ 'topology.kubernetes.io/zone': '' });
+  const after = labelsAfter(node({ 'topology.kubernetes.io/zone': 'z1', team: 'a' }), desired);
   expect(after).toEqual({ team: 'a' });
-  expect(reconciled(node({ team: 'a' }), mine), 'Nothing to remove').toBeUndefined();
+  expect(reconciled(node({ team: 'a' }), desired), 'Nothing to remove').toBeUndefined();
 });
 
-it('the annotation about attaching volumes is set or removed, others stay', () => {
-  const annotationsAfter = (before?: Record<string, string>, mine?: Record<string, string>) =>
-    reconciled(node({}, before), node({}, mine))?.metadata?.annotations;
+it('sets or removes the attach-detach annotation and keeps the others', () => {
+  const annotationsAfter = (before?: Record<string, string>, desired?: Record<string, string>) =>
+    reconciled(node({}, before), node({}, desired))?.metadata?.annotations;
   expect(annotationsAfter({ note: 'x' }, { [attach]: 'true', other: 'y' })).toEqual({
     note: 'x',
     [attach]: 'true',
@@ -65,34 +66,34 @@ it('the annotation about attaching volumes is set or removed, others stay', () =
   expect(annotationsAfter({ [attach]: 'true' }, { [attach]: 'true' })).toBeUndefined();
 });
 
-it('taints and all else stay', () => {
+it('keeps taints and all other fields', () => {
   const status = { phase: 'Running' };
   const spec = { taints: [{ key: 'old', effect: 'NoExecute' }], unschedulable: true };
   const existing = { ...node({ 'kubernetes.io/os': 'x' }), spec, status };
-  const mine = {
+  const desired = {
     ...node({ 'kubernetes.io/os': 'linux' }),
     spec: { taints: [{ key: 'new', effect: 'NoSchedule' }] },
   };
-  expect(reconciled(existing, mine)).toMatchObject({
+  expect(reconciled(existing, desired)).toMatchObject({
     metadata: { name: 'n1', labels: { 'kubernetes.io/os': 'linux' } },
     spec,
     status,
   });
-  const right = { ...existing, ...node({ 'kubernetes.io/os': 'linux' }) };
-  expect(reconciled(right, mine), 'Other taints alone are no reason').toBeUndefined();
+  const upToDate = { ...existing, ...node({ 'kubernetes.io/os': 'linux' }) };
+  expect(reconciled(upToDate, desired), 'Only the taints differ').toBeUndefined();
 });
 
-it('neither Node needs metadata, and neither is changed', () => {
+it('accepts Nodes without metadata and doesn’t mutate its arguments', () => {
   expect(reconciled({}, {}), 'Two empty Nodes').toBeUndefined();
-  const mine = node({ 'kubernetes.io/os': 'linux' }, { [attach]: 'true' });
-  expect(reconciled<Node>({}, mine)?.metadata).toMatchObject({
+  const desired = node({ 'kubernetes.io/os': 'linux' }, { [attach]: 'true' });
+  expect(reconciled<Node>({}, desired)?.metadata).toMatchObject({
     labels: { 'kubernetes.io/os': 'linux' },
     annotations: { [attach]: 'true' },
   });
   const existing = node({ 'kubernetes.io/os': 'x' }, {});
-  const before = structuredClone([existing, mine]);
-  reconciled(existing, mine);
-  expect([existing, mine]).toEqual(before);
+  const before = structuredClone([existing, desired]);
+  reconciled(existing, desired);
+  expect([existing, desired]).toEqual(before);
   for (const empty of [{}, { metadata: { name: 'n1' } }])
-    expect(reconciled(existing, empty), 'Without own labels').toBeUndefined();
+    expect(reconciled(existing, empty), 'No owned labels').toBeUndefined();
 });

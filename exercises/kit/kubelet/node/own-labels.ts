@@ -20,9 +20,9 @@ export const attachAnnotation = 'volumes.kubernetes.io/controller-managed-attach
  */
 export function reconciled<T extends Node>(existing: T, own: Node): T | undefined {
   const labels = { ...existing.metadata?.labels };
-  for (const name of ownLabels) setText(labels, name, own.metadata?.labels?.[name]);
+  for (const name of ownLabels) setEntry(labels, name, own.metadata?.labels?.[name]);
   const annotations = { ...existing.metadata?.annotations };
-  setText(annotations, attachAnnotation, own.metadata?.annotations?.[attachAnnotation] ?? '');
+  setEntry(annotations, attachAnnotation, own.metadata?.annotations?.[attachAnnotation] ?? '');
   const { labels: oldLabels, annotations: oldAnnotations } = existing.metadata ?? {};
   if (deepEqual({ labels, annotations }, { labels: oldLabels, annotations: oldAnnotations }))
     return undefined;
@@ -30,7 +30,7 @@ export function reconciled<T extends Node>(existing: T, own: Node): T | undefine
 }
 
 /** Sets an entry. Undefined keeps the old value, and an empty string removes it. */
-function setText(texts: Record<string, string>, name: string, value: string | undefined): void {
-  if (value === '') delete texts[name];
-  else if (value !== undefined) texts[name] = value;
+function setEntry(entries: Record<string, string>, name: string, value: string | undefined): void {
+  if (value === '') delete entries[name];
+  else if (value !== undefined) entries[name] = value;
 }

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { pressuresSeen } from './pressure.ts';
 
-it('less than the threshold is too little, as much is enough', () => {
-  const seen = (left: string) =>
-    pressuresSeen({ 'memory.available': left }, { 'memory.available': '1Gi' });
-  expect([seen('1Gi'), seen('1024Mi'), seen('1025Mi')]).toEqual([[], [], []]);
-  expect(seen('1023Mi')).toEqual(['MemoryPressure']);
-  expect(seen('0')).toEqual(['MemoryPressure']);
+it('reports pressure below the threshold, but not at it', () => {
+  const pressuresAt = (memory: string) =>
+    pressuresSeen({ 'memory.available': memory }, { 'memory.available': '1Gi' });
+  expect([pressuresAt('1Gi'), pressuresAt('1024Mi'), pressuresAt('1025Mi')]).toEqual([[], [], []]);
+  expect(pressuresAt('1023Mi')).toEqual(['MemoryPressure']);
+  expect(pressuresAt('0')).toEqual(['MemoryPressure']);
 });
 
-it('which signal means which pressure', () => {
+it('maps each signal to its pressure type', () => {
   const signals = [
     'memory.available',
     'nodefs.available',
@@ -28,21 +28,21 @@ it('which signal means which pressure', () => {
   ]);
 });
 
-it('each pressure once', () => {
-  const few = {
+it('reports each pressure type only once', () => {
+  const available = {
     'nodefs.available': '1',
     'imagefs.available': '1',
     'pid.available': '1',
   } as const;
-  const more = {
+  const thresholds = {
     'nodefs.available': '2',
     'imagefs.available': '2',
     'pid.available': '2',
   } as const;
-  expect(pressuresSeen(few, more).toSorted()).toEqual(['DiskPressure', 'PIDPressure']);
+  expect(pressuresSeen(available, thresholds).toSorted()).toEqual(['DiskPressure', 'PIDPressure']);
 });
 
-it('without a threshold or a measurement there is no pressure', () => {
+it('reports no pressure without a threshold or a measurement', () => {
   expect(pressuresSeen({ 'memory.available': '0' }, {})).toEqual([]);
   expect(pressuresSeen({}, { 'memory.available': '1Gi' })).toEqual([]);
   expect(pressuresSeen({ 'pid.available': '0' }, { 'memory.available': '1Gi' })).toEqual([]);

@@ -16,7 +16,7 @@ export type Signals = Readonly<Partial<Record<Signal, Quantity>>>;
 /** The conditions that report what a node is low on. */
 export type PressureType = 'MemoryPressure' | 'DiskPressure' | 'PIDPressure';
 
-const pressureOf: Readonly<Record<Signal, PressureType>> = {
+const pressureBySignal: Readonly<Record<Signal, PressureType>> = {
   'memory.available': 'MemoryPressure',
   'nodefs.available': 'DiskPressure',
   'nodefs.inodesFree': 'DiskPressure',
@@ -27,9 +27,11 @@ const pressureOf: Readonly<Record<Signal, PressureType>> = {
 
 /** Returns the node's current pressures, where less than the threshold is available. */
 export function pressuresSeen(available: Signals, evictionHard: Signals): PressureType[] {
-  const short = (Object.keys(pressureOf) as Signal[]).filter((signal) => {
-    const [left, threshold] = [available[signal], evictionHard[signal]];
-    return left !== undefined && threshold !== undefined && compareQuantities(left, threshold) < 0;
+  const lowSignals = (Object.keys(pressureBySignal) as Signal[]).filter((signal) => {
+    const [amount, threshold] = [available[signal], evictionHard[signal]];
+    return (
+      amount !== undefined && threshold !== undefined && compareQuantities(amount, threshold) < 0
+    );
   });
-  return [...new Set(short.map((signal) => pressureOf[signal]))];
+  return [...new Set(lowSignals.map((signal) => pressureBySignal[signal]))];
 }

@@ -9,16 +9,16 @@ export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed';
  */
 export function containersReady(pod: Pod, phase: PodPhase): PodCondition {
   const type = 'ContainersReady';
-  if (statuses(pod).length === 0) return no(type, 'UnknownContainerStatuses');
-  const { unknown, lacking } = sorted(
+  if (getStatuses(pod).length === 0) return falseCondition(type, 'UnknownContainerStatuses');
+  const { unknown, lacking: failing } = classifyContainers(
     pod,
-    [...inits(pod).filter(isSidecar), ...pod.spec!.containers],
+    [...getInitContainers(pod).filter(isSidecar), ...pod.spec!.containers],
     ({ ready }) => ready,
   );
-  if (phase === 'Failed') return no(type, 'PodFailed');
-  if (phase === 'Succeeded' && unknown.length === 0) return no(type, 'PodCompleted');
-  const message = told({ unknown, unready: lacking });
-  return message ? no(type, 'ContainersNotReady', message) : { type, status: 'True' };
+  if (phase === 'Failed') return falseCondition(type, 'PodFailed');
+  if (phase === 'Succeeded' && unknown.length === 0) return falseCondition(type, 'PodCompleted');
+  const message = formatMessage({ unknown, unready: failing });
+  return message ? falseCondition(type, 'ContainersNotReady', message) : { type, status: 'True' };
 }
 
 /**
@@ -27,15 +27,17 @@ export function containersReady(pod: Pod, phase: PodPhase): PodCondition {
  */
 export function initialized(pod: Pod, phase: PodPhase): PodCondition {
   const type = 'Initialized';
-  if (inits(pod).length > 0 && statuses(pod).length === 0)
-    return no(type, 'UnknownContainerStatuses');
-  const { unknown, lacking } = sorted(pod, inits(pod), ({ ready, started }, container) =>
-    isSidecar(container) ? started === true : ready,
+  if (getInitContainers(pod).length > 0 && getStatuses(pod).length === 0)
+    return falseCondition(type, 'UnknownContainerStatuses');
+  const { unknown, lacking: failing } = classifyContainers(
+    pod,
+    getInitContainers(pod),
+    ({ ready, started }, container) => (isSidecar(container) ? started === true : ready),
   );
   if (phase === 'Succeeded' && unknown.length === 0)
     return { type, status: 'True', reason: 'PodCompleted' };
-  const message = told({ unknown, incomplete: lacking });
-  if (message && !hasStarted(pod)) return no(type, 'ContainersNotInitialized', message);
+  const message = formatMessage({ unknown, incomplete: failing });
+  if (message && !hasStarted(pod)) return falseCondition(type, 'ContainersNotInitialized', message);
   return { type, status: 'True' };
 }
 
@@ -46,14 +48,14 @@ export function initialized(pod: Pod, phase: PodPhase): PodCondition {
 export function isSidecarStarting(pod: Pod): boolean {
   const isStarting = (status: ContainerStatus | undefined) =>
     status?.state?.running !== undefined && status.started !== true;
-  const sidecars = inits(pod).filter(isSidecar);
-  return sidecars.some((sidecar) => isStarting(statusOf(pod, sidecar))) && !hasStarted(pod);
+  const sidecars = getInitContainers(pod).filter(isSidecar);
+  return sidecars.some((sidecar) => isStarting(findStatus(pod, sidecar))) && !hasStarted(pod);
 }
 
 /** Reports whether any of `containers` is running or terminated. A waiting one doesn't count, even if it ran before. */
 function hasStarted(pod: Pod): boolean {
   return pod.spec!.containers.some((container) => {
-    const state = statusOf(pod, container)?.state;
+    const state = findStatus(pod, container)?.state;
     return state?.running !== undefined || state?.terminated !== undefined;
   });
 }
@@ -62,42 +64,44 @@ function isSidecar({ restartPolicy }: Container): boolean {
   return restartPolicy === 'Always';
 }
 
-function inits({ spec }: Pod): Container[] {
+function getInitContainers({ spec }: Pod): Container[] {
   return spec!.initContainers ?? [];
 }
 
-function statuses({ status }: Pod): ContainerStatus[] {
+function getStatuses({ status }: Pod): ContainerStatus[] {
   return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
 }
 
-function statusOf(pod: Pod, { name }: Container): ContainerStatus | undefined {
-  return statuses(pod).find((status) => status.name === name);
+function findStatus(pod: Pod, { name }: Container): ContainerStatus | undefined {
+  return getStatuses(pod).find((status) => status.name === name);
 }
 
-/** Returns the names of the containers that have no status, and of those whose status isn't `good`. */
-function sorted(
+/**
+ * Returns the names of the containers that have no status, and of those whose status fails `isOk`.
+ */
+function classifyContainers(
   pod: Pod,
   containers: readonly Container[],
-  good: (status: ContainerStatus, container: Container) => boolean,
+  isOk: (status: ContainerStatus, container: Container) => boolean,
 ): { unknown: string[]; lacking: string[] } {
   const unknown: string[] = [];
-  const lacking: string[] = [];
+  const failing: string[] = [];
   for (const container of containers) {
-    const status = statusOf(pod, container);
+    const status = findStatus(pod, container);
     if (!status) unknown.push(container.name);
-    else if (!good(status, container)) lacking.push(container.name);
+    else if (!isOk(status, container)) failing.push(container.name);
   }
-  return { unknown, lacking };
+  return { unknown, lacking: failing };
 }
 
 /** Formats `containers with unknown status: [a b], containers with unready status: [c]`, or '' if all lists are empty. */
-function told(names: Record<string, string[]>): string {
+function formatMessage(names: Record<string, string[]>): string {
   return Object.entries(names)
     .filter(([, list]) => list.length > 0)
-    .map(([what, list]) => `containers with ${what} status: [${list.join(' ')}]`)
+    .map(([kind, list]) => `containers with ${kind} status: [${list.join(' ')}]`)
     .join(', ');
 }
 
-function no(type: string, reason: string, message?: string): PodCondition {
+function falseCondition(type: string, reason: string, message?: string): PodCondition {
   return { type, status: 'False', reason, ...(message && { message }) };
 }

@@ -2,90 +2,92 @@ import { expect, it } from 'vitest';
 import type { Container, Pod, ResourceRequirements } from '../../kubernetes.ts';
 import { qosClass, withDefaultRequests } from './quality-of-service.ts';
 
-const one = (resources?: ResourceRequirements): Container => {
+const container = (resources?: ResourceRequirements): Container => {
   return { name: 'app', ...(resources && { resources }) };
 };
 const podWith = (...containers: Container[]): Pod => ({ spec: { containers } });
-const same = (cpu: string, memory: string): Container => {
-  return one({ limits: { cpu, memory }, requests: { cpu, memory } });
+const guaranteed = (cpu: string, memory: string): Container => {
+  return container({ limits: { cpu, memory }, requests: { cpu, memory } });
 };
 
-it('a limit stands in for a request that is missing, resource by resource', () => {
+it('defaults each missing request to its limit', () => {
   const limits = { cpu: '1', memory: '1Gi', 'example.com/gpu': '2' };
-  const found = withDefaultRequests(podWith(one({ limits, requests: { cpu: '500m' } })));
-  expect(found.spec?.containers[0]?.resources).toEqual({
+  const result = withDefaultRequests(podWith(container({ limits, requests: { cpu: '500m' } })));
+  expect(result.spec?.containers[0]?.resources).toEqual({
     limits,
     requests: { cpu: '500m', memory: '1Gi', 'example.com/gpu': '2' },
   });
 });
 
-it('init containers get theirs, too; what has no limits stays as it is', () => {
+it('defaults init containers too, and leaves containers without limits unchanged', () => {
   const spec = {
-    initContainers: [one({ limits: { cpu: '1' } })],
-    containers: [one(), one({ requests: { cpu: '1' } })],
+    initContainers: [container({ limits: { cpu: '1' } })],
+    containers: [container(), container({ requests: { cpu: '1' } })],
   };
-  const found = withDefaultRequests({ metadata: { name: 'web' }, spec });
-  expect(found.metadata, 'The rest of the Pod').toEqual({ name: 'web' });
-  expect(found.spec?.initContainers?.[0]?.resources?.requests).toEqual({ cpu: '1' });
-  expect(found.spec?.containers[0]?.resources?.requests ?? {}, 'Without limits').toEqual({});
-  expect(found.spec?.containers[1]?.resources?.requests).toEqual({ cpu: '1' });
+  const result = withDefaultRequests({ metadata: { name: 'web' }, spec });
+  expect(result.metadata, 'The rest of the Pod').toEqual({ name: 'web' });
+  expect(result.spec?.initContainers?.[0]?.resources?.requests).toEqual({ cpu: '1' });
+  expect(result.spec?.containers[0]?.resources?.requests ?? {}, 'Without limits').toEqual({});
+  expect(result.spec?.containers[1]?.resources?.requests).toEqual({ cpu: '1' });
 });
 
-it('the Pod that was given is not changed', () => {
-  const given = podWith(one({ limits: { cpu: '1' } }));
-  const before = structuredClone(given);
-  withDefaultRequests(given);
-  expect(given).toEqual(before);
+it('doesn’t mutate the input Pod', () => {
+  const input = podWith(container({ limits: { cpu: '1' } }));
+  const before = structuredClone(input);
+  withDefaultRequests(input);
+  expect(input).toEqual(before);
 });
 
-it('without requests and limits it is BestEffort', () => {
-  expect(qosClass(podWith(one(), one({})))).toBe('BestEffort');
-  expect(qosClass(podWith(one({ requests: { cpu: '0' }, limits: {} }))), 'cpu: 0').toBe(
+it('classifies a Pod without requests or limits as BestEffort', () => {
+  expect(qosClass(podWith(container(), container({})))).toBe('BestEffort');
+  expect(qosClass(podWith(container({ requests: { cpu: '0' }, limits: {} }))), 'cpu: 0').toBe(
     'BestEffort',
   );
 });
 
-it('only cpu and memory count', () => {
+it('considers only CPU and memory', () => {
   const gpu = { 'example.com/gpu': '1' };
-  expect(qosClass(podWith(one({ requests: gpu, limits: gpu })))).toBe('BestEffort');
-  const more = one({
+  expect(qosClass(podWith(container({ requests: gpu, limits: gpu })))).toBe('BestEffort');
+  const withGpu = container({
     limits: { cpu: '1', memory: '1Gi', ...gpu },
     requests: { cpu: '1', memory: '1Gi' },
   });
-  expect(qosClass(podWith(more)), 'The request for the gpu is missing').toBe('Guaranteed');
+  expect(qosClass(podWith(withGpu)), 'The request for the gpu is missing').toBe('Guaranteed');
 });
 
-it('with limits and equal requests for both in each container it is Guaranteed', () => {
-  expect(qosClass(podWith(same('1', '1Gi'), same('2', '4Gi')))).toBe('Guaranteed');
-  const values = one({
+it('classifies a Pod as Guaranteed if all CPU and memory requests equal their limits', () => {
+  expect(qosClass(podWith(guaranteed('1', '1Gi'), guaranteed('2', '4Gi')))).toBe('Guaranteed');
+  const mixedUnits = container({
     limits: { cpu: '1', memory: '1Gi' },
     requests: { cpu: '1000m', memory: '1024Mi' },
   });
-  expect(qosClass(podWith(values)), '1000m of 1, 1024Mi of 1Gi').toBe('Guaranteed');
+  expect(qosClass(podWith(mixedUnits)), '1000m of 1, 1024Mi of 1Gi').toBe('Guaranteed');
 });
 
-it('less than the limit is Burstable', () => {
+it('classifies a Pod as Burstable if a request is below its limit or has none', () => {
   const limits = { cpu: '1', memory: '1Gi' };
   const requests = { cpu: '1', memory: '512Mi' };
-  expect(qosClass(podWith(one({ limits, requests })))).toBe('Burstable');
-  expect(qosClass(podWith(one({ requests }))), 'No limits').toBe('Burstable');
+  expect(qosClass(podWith(container({ limits, requests })))).toBe('Burstable');
+  expect(qosClass(podWith(container({ requests }))), 'No limits').toBe('Burstable');
 });
 
-it('without a limit for both it is Burstable, however equal', () => {
+it('classifies a Pod as Burstable if only one of CPU and memory has a limit', () => {
   const cpu = { cpu: '1' };
-  expect(qosClass(podWith(one({ limits: cpu, requests: cpu })))).toBe('Burstable');
+  expect(qosClass(podWith(container({ limits: cpu, requests: cpu })))).toBe('Burstable');
   const memory = { memory: '1Gi' };
-  expect(qosClass(podWith(one({ limits: memory, requests: memory })))).toBe('Burstable');
+  expect(qosClass(podWith(container({ limits: memory, requests: memory })))).toBe('Burstable');
 });
 
-it('one container that promises less makes the Pod Burstable', () => {
-  expect(qosClass(podWith(same('1', '1Gi'), one())), 'Guaranteed and BestEffort').toBe('Burstable');
-  const spec = { initContainers: [one()], containers: [same('1', '1Gi')] };
+it('classifies a Pod as Burstable if any one container has weaker guarantees', () => {
+  expect(qosClass(podWith(guaranteed('1', '1Gi'), container())), 'Guaranteed and BestEffort').toBe(
+    'Burstable',
+  );
+  const spec = { initContainers: [container()], containers: [guaranteed('1', '1Gi')] };
   expect(qosClass({ spec }), 'An init container without resources').toBe('Burstable');
-  const burstable = one({ requests: { cpu: '1' } });
+  const burstable = container({ requests: { cpu: '1' } });
   expect(qosClass(podWith(burstable, burstable)), 'Both are Burstable').toBe('Burstable');
 });
 
-it('defaults are not filled in on the way', () => {
-  expect(qosClass(podWith(one({ limits: { cpu: '1', memory: '1Gi' } })))).toBe('Burstable');
+it('doesn’t default missing requests when computing the class', () => {
+  expect(qosClass(podWith(container({ limits: { cpu: '1', memory: '1Gi' } })))).toBe('Burstable');
 });

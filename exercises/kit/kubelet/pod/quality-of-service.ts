@@ -42,7 +42,7 @@ function containerClass({ resources = {} }: Container): QosClass {
   }));
   if (amounts.some(({ request, limit }) => compareQuantities(request, limit) !== 0))
     return 'Burstable';
-  const promised = amounts.filter(({ limit }) => compareQuantities(limit, '0') > 0);
-  if (promised.length === 0) return 'BestEffort';
-  return promised.length === amounts.length ? 'Guaranteed' : 'Burstable';
+  const limited = amounts.filter(({ limit }) => compareQuantities(limit, '0') > 0);
+  if (limited.length === 0) return 'BestEffort';
+  return limited.length === amounts.length ? 'Guaranteed' : 'Burstable';
 }
