@@ -1,6 +1,6 @@
 import { chanceOf, type PacketHost } from './packet.ts';
+import { addStep, type PacketPath } from './packet-path.ts';
 import type { IptablesRule, IptablesRules, IptablesTableName, IptablesTarget } from './rule.ts';
-import { addStep, type PacketPath } from './traveller.ts';
 
 /** The results of walking a chain. Random rules split a traveller into several. */
 interface Ways {

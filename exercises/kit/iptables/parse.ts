@@ -3,8 +3,8 @@ import { IptablesError, Refusal } from './iptables-error.ts';
 import { checkJumps } from './jumps.ts';
 import { optionsOf } from './options.ts';
 import type { IptablesRule, IptablesRules, IptablesTableName } from './rule.ts';
+import { splitWords } from './split-words.ts';
 import { parseTarget } from './target.ts';
-import { splitWords } from './words.ts';
 
 interface MutableChain {
   readonly policy?: 'ACCEPT' | 'DROP';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { tellOutcomes, tellStep } from './format-outcome.ts';
 import type { Packet, PacketHost } from './packet.ts';
 import { parseIptables } from './parse.ts';
-import { tellOutcomes, tellStep } from './tell.ts';
 import { tracePacket } from './trace.ts';
 
 const host: PacketHost = { addresses: ['192.168.0.2'] };

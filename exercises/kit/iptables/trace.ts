@@ -1,7 +1,7 @@
 import { walkChain } from './chain-walk.ts';
 import { isLocal, type Packet, type PacketHost } from './packet.ts';
+import { type PacketOutcome, type PacketPath, toOutcome } from './packet-path.ts';
 import type { IptablesRules, IptablesTableName } from './rule.ts';
-import { type PacketOutcome, type PacketPath, toOutcome } from './traveller.ts';
 
 type Hook = readonly [table: IptablesTableName, chain: string];
 

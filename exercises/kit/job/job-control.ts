@@ -10,9 +10,9 @@ import { isPodReady } from '../replicaset/pod-worth.ts';
 import { slowStart } from '../replicaset/slow-start.ts';
 import { parseTime } from '../time.ts';
 import { unlessGone } from '../unless-gone.ts';
+import { createJobPod } from './create-job-pod.ts';
 import { jobFinalizer, podOutcome } from './job-pods.ts';
 import { isJobFinished, jobStartTime } from './job-status.ts';
-import { createJobPod } from './own-job-pod.ts';
 
 /** The dependencies of a JobControl. */
 export interface JobControlDeps {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { tellOutcomes } from '../iptables/format-outcome.ts';
 import { parseIptables } from '../iptables/parse.ts';
-import { tellOutcomes } from '../iptables/tell.ts';
 import { tracePacket } from '../iptables/trace.ts';
 import { restoreInput } from './restore-input.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Node } from '../../kubernetes.ts';
-import { reconciled } from './own-labels.ts';
+import { reconciled } from './owned-labels.ts';
 
 const attach = 'volumes.kubernetes.io/controller-managed-attach-detach';
 const node = (labels: Record<string, string>, annotations?: Record<string, string>) => ({

@@ -1,4 +1,4 @@
-import type { PacketOutcome, PacketStep } from './traveller.ts';
+import type { PacketOutcome, PacketStep } from './packet-path.ts';
 
 /** Formats an outcome: `to 10.180.0.1:80, masqueraded` or `REJECT`. */
 export function tellOutcome({ verdict, masqueraded, destination, port }: PacketOutcome): string {
