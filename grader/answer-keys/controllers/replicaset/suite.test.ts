@@ -4,11 +4,11 @@
 import { testCounting } from './groups/counting.ts';
 import { testCreating } from './groups/creating.ts';
 import { testDeleting } from './groups/deleting.ts';
-import { testWakingUp } from './groups/waking-up.ts';
-import { testWhoGoesFirst } from './groups/who-goes-first.ts';
+import { testEventHandlers } from './groups/waking-up.ts';
+import { testDeletionOrder } from './groups/who-goes-first.ts';
 
 testCounting();
 testCreating();
-testWhoGoesFirst();
+testDeletionOrder();
 testDeleting();
-testWakingUp();
+testEventHandlers();

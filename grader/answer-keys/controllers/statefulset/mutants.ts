@@ -2,7 +2,7 @@ import type { Mutant } from '../../../author/mutant.ts';
 
 const update = 'Rolling updates > ';
 
-/** Mistakes that people make with Pods that have names. */
+/** Common mistakes in the StatefulSet exercise. The suite must catch each one. */
 export const mutants: Mutant[] = [
   {
     name: 'reads-numbers-with-letters-behind-them',

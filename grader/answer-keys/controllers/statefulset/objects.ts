@@ -1,20 +1,26 @@
 import { formatTime, type Pod, type StatefulSet, type Stored } from 'course/kit';
 
-/** The time at which all calls are made: that of the kit's manualClock at its beginning. */
+/** The current time in every call. It matches the start time of the kit's manualClock. */
 export const now = Date.parse('2025-01-01T00:00:00Z');
 
-/** The revisions of the tests: that of the template now, those of the two before it, and names that look like the new one. */
+/**
+ * Revision names: the current template, its two predecessors, and two names that share a prefix
+ * with the current one.
+ */
 export const revisions = {
   older: 'web-older',
   old: 'web-old',
   new: 'web-new',
   longer: 'web-new2',
   shorter: 'web-ne',
-  /** The Pod has no revision. */
+  /** For a Pod without a revision label. */
   none: '',
 } as const;
 
-/** In which state a Pod of a test is. One that is `ending` still runs and is ready, but it is being deleted. */
+/**
+ * The state of a test Pod. `starting` is running but not ready, and `ending` is running and ready
+ * but being deleted.
+ */
 export type PodState =
   | 'ready'
   | 'starting'
@@ -24,15 +30,20 @@ export type PodState =
   | 'unknown'
   | 'ending';
 
-/** The Pods of a test by their ordinals. `old ready`: made from the old template. */
-export type Pods = Readonly<Record<number, PodState | `${keyof typeof revisions} ${PodState}`>>;
+/**
+ * Pod states by ordinal. A prefix selects the revision: `old ready` is a ready Pod from the old
+ * template.
+ */
+export type PodStates = Readonly<
+  Record<number, PodState | `${keyof typeof revisions} ${PodState}`>
+>;
 
 type Spec = Omit<Partial<NonNullable<StatefulSet['spec']>>, 'replicas'>;
 
 const labels = { app: 'web' };
 
-/** The StatefulSet `web`, whose template has changed. */
-export function web(replicas: number | undefined, more: Spec = {}): Stored<StatefulSet> {
+/** Builds the StatefulSet `web`, partway through an update from the old revision to the new one. */
+export function web(replicas: number | undefined, overrides: Spec = {}): Stored<StatefulSet> {
   return {
     metadata: {
       name: 'web',
@@ -46,23 +57,23 @@ export function web(replicas: number | undefined, more: Spec = {}): Stored<State
       serviceName: 'web',
       selector: { matchLabels: labels },
       template: {},
-      ...more,
+      ...overrides,
     },
     status: { replicas: 0, currentRevision: revisions.old, updateRevision: revisions.new },
   } as Stored<StatefulSet>;
 }
 
-/** Since when a Pod is ready, if a test does not say it. */
-const longAgo = 3600;
+/** By default, a test Pod has been ready for an hour. */
+const defaultAgeSeconds = 3600;
 
-/** A Pod with this name. With an empty `revision`, it has no such label. */
+/** Builds a Pod. An empty `revision` omits the revision label. */
 export function pod(
   name: string,
   state: PodState = 'ready',
   {
     revision = revisions.new as string,
-    readyForSeconds = longAgo,
-    isGoing = state === 'ending',
+    readyForSeconds = defaultAgeSeconds,
+    isGoing: isTerminating = state === 'ending',
     isReady = state === 'ready' || state === 'ending',
   } = {},
 ): Stored<Pod> {
@@ -73,9 +84,9 @@ export function pod(
       namespace: 'default',
       uid: `u-${name}`,
       resourceVersion: '1',
-      creationTimestamp: formatTime(now - longAgo * 1000),
+      creationTimestamp: formatTime(now - defaultAgeSeconds * 1000),
       labels: { ...labels, ...(revision && { 'controller-revision-hash': revision }) },
-      ...(isGoing && { deletionTimestamp: formatTime(now + 30_000) }),
+      ...(isTerminating && { deletionTimestamp: formatTime(now + 30_000) }),
     },
     status: {
       phase: phases[state],
@@ -94,11 +105,17 @@ const phases: Readonly<Record<PodState, string>> = {
   unknown: 'Unknown',
 };
 
-/** The Pods of `web`, the first one last: nobody promises an order. */
-export function listPods(pods: Pods): Stored<Pod>[] {
-  const made = Object.entries(pods).map(([ordinal, text]: [string, string]) => {
-    const [state, age = 'new'] = text.split(' ').reverse() as [PodState, keyof typeof revisions];
-    return pod(`web-${ordinal}`, state, { revision: revisions[age] });
+/**
+ * Builds the Pods of `web`. The first is moved to the end, because solutions can't rely on the
+ * order.
+ */
+export function buildPods(pods: PodStates): Stored<Pod>[] {
+  const list = Object.entries(pods).map(([ordinal, text]: [string, string]) => {
+    const [state, revisionKey = 'new'] = text.split(' ').reverse() as [
+      PodState,
+      keyof typeof revisions,
+    ];
+    return pod(`web-${ordinal}`, state, { revision: revisions[revisionKey] });
   });
-  return [...made.slice(1), ...made.slice(0, 1)];
+  return [...list.slice(1), ...list.slice(0, 1)];
 }

@@ -1,4 +1,5 @@
-// The groups in the order of the brief. Each file's are in a function: what is imported for its effect alone is left out of a bundle.
+// The groups run in the order of the brief. Each file exports a function, because the bundler drops
+// side-effect-only imports.
 // @seed 828845233
 
 import { testCreating } from './groups/creating.ts';

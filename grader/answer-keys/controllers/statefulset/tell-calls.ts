@@ -2,56 +2,61 @@ import type { Pod, StatefulSet, Stored } from 'course/kit';
 import type { Plan } from '#exercise/controllers/statefulset';
 import { revisions } from './objects.ts';
 
-/** A call of `planPods` in few words, with the facts that decide. A status that is late is one of them. */
-export function tellPlan(
+/**
+ * Formats a `planPods` call for a failure message, showing only the inputs that matter. The status
+ * is included when it's stale.
+ */
+export function formatPlanCall(
   { spec, status }: StatefulSet,
   pods: readonly Stored<Pod>[],
-  newest: string,
+  newestRevision: string,
   plan?: Plan,
 ): string {
-  const told = pods.map((pod) => tellPod(pod, newest)).sort();
-  const seen = status?.updateRevision ?? newest;
+  const formattedPods = pods.map((pod) => formatPod(pod, newestRevision)).sort();
+  const observedRevision = status?.updateRevision ?? newestRevision;
   return [
-    `planPods(web, pods, "${newest}", now)${plan ? ` -> ${JSON.stringify(plan)}` : ''}`,
-    `  web.spec: ${tellSpec(spec)}`,
-    ...(seen === newest ? [] : [`  web.status.updateRevision: "${seen}"`]),
-    `  pods: ${told.join(', ') || 'none'}`,
+    `planPods(web, pods, "${newestRevision}", now)${plan ? ` -> ${JSON.stringify(plan)}` : ''}`,
+    `  web.spec: ${formatSpec(spec)}`,
+    ...(observedRevision === newestRevision
+      ? []
+      : [`  web.status.updateRevision: "${observedRevision}"`]),
+    `  pods: ${formattedPods.join(', ') || 'none'}`,
   ].join('\n');
 }
 
-/** What a StatefulSet of a test wants, without what is the same in all tests. */
-export function tellSpec(spec: StatefulSet['spec']): string {
+/** Formats a spec, omitting the fields that are the same in every test. */
+export function formatSpec(spec: StatefulSet['spec']): string {
   const {
     serviceName: _,
     selector: __,
     template: ___,
     volumeClaimTemplates: ____,
-    ...wish
+    ...relevant
   } = spec!;
-  return JSON.stringify(wish);
+  return JSON.stringify(relevant);
 }
 
-/** `web-1 (old, not ready)`. */
-export function tellPod({ metadata, status }: Stored<Pod>, newest: string): string {
+/** Formats a Pod, for example `web-1 (old, not ready)`. */
+export function formatPod({ metadata, status }: Stored<Pod>, newestRevision: string): string {
   const revision = metadata.labels?.['controller-revision-hash'];
-  const facts = [
-    ...(revision === newest ? [] : [tellAge(revision)]),
+  const attributes = [
+    ...(revision === newestRevision ? [] : [formatRevision(revision)]),
     ...(metadata.deletionTimestamp ? ['being deleted'] : []),
-    tellStatus(status),
+    formatStatus(status),
   ];
-  return `${metadata.name} (${facts.join(', ')})`;
+  return `${metadata.name} (${attributes.join(', ')})`;
 }
 
-/** Only a revision with an unusual name is told by its name. */
-function tellAge(revision: string | undefined): string {
+/** Shortens the old revision to `old`, and shows any other by name. */
+function formatRevision(revision: string | undefined): string {
   if (!revision) return 'without a revision';
   return revision.startsWith(revisions.old) ? 'old' : `revision ${revision}`;
 }
 
-function tellStatus(status: Pod['status']): string {
+function formatStatus(status: Pod['status']): string {
   const { phase = 'Pending', conditions = [] } = status ?? {};
   if (phase !== 'Running') return phase;
-  return conditions.some(({ type, status: is }) => type === 'Ready' && is === 'True')
+  return conditions.some(({ type, status: value }) => type === 'Ready' && value === 'True')
     ? 'ready'
     : 'not ready';
 }

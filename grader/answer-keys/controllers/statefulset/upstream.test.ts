@@ -4,75 +4,79 @@ import { now, pod, revisions, web } from './objects.ts';
 import * as reference from './reference.ts';
 import {
   availabilityCases,
+  minReadyCases,
   nameCases,
   parallelCases,
   readyCases,
   type ScaleCase,
   scaleCases,
   updateCases,
-  waitCases,
 } from './upstream-cases.ts';
 import { World } from './world.ts';
 
 const { needOf, ordinalOf, planPods } = reference;
 const policies = ['OrderedReady', 'Parallel'];
-const failed = new ApiError({ code: 500, reason: 'InternalError', message: 'API server failed' });
+const serverError = new ApiError({
+  code: 500,
+  reason: 'InternalError',
+  message: 'API server failed',
+});
 
-describe('the reference agrees with the tests of Kubernetes', () => {
+describe('the reference solution passes the upstream Kubernetes tests', () => {
   it.each(nameCases)('TestGetParentNameAndOrdinal: %s', (name, ordinal) => {
     expect(ordinalOf(pod(name))).toBe(ordinal);
   });
 
   it.each(readyCases)('TestIsRunningAndReady: $about', ({ phase, ready, healthy }) => {
-    const { status, ...made } = pod('foo-1', ready ? 'ready' : 'starting');
-    const seen = { ...made, ...(phase && { status: { ...status, phase } }) };
-    expect(needOf(web(3), seen, now)).toBe(healthy ? 'nothing' : 'wait');
+    const { status, ...built } = pod('foo-1', ready ? 'ready' : 'starting');
+    const observed = { ...built, ...(phase && { status: { ...status, phase } }) };
+    expect(needOf(web(3), observed, now)).toBe(healthy ? 'nothing' : 'wait');
   });
 
   it.each(availabilityCases)(
     'TestStatefulSetAvailability: $about',
     ({ readyForSeconds, available }) => {
-      const made = pod('foo-0', 'ready', { readyForSeconds });
-      const need = needOf(web(1, { minReadySeconds: 3600 }), made, now);
+      const built = pod('foo-0', 'ready', { readyForSeconds });
+      const need = needOf(web(1, { minReadySeconds: 3600 }), built, now);
       expect(need).toBe(available ? 'nothing' : 'wait');
     },
   );
 
   for (const podManagementPolicy of policies) {
-    it.each(scaleCases)(`TestStatefulSetControl: $test, ${podManagementPolicy}`, (each) => {
+    it.each(scaleCases)(`TestStatefulSetControl: $test, ${podManagementPolicy}`, (testCase) => {
       const world = new World(reference);
-      if (each.refuses === 'create')
-        world.cluster.fail({ verb: 'create', resource: 'pods', nth: 2, error: failed });
-      world.create({ ...each.spec, podManagementPolicy });
-      settle(world);
-      disturb(world, each);
-      if (each.later !== undefined) world.change({ replicas: each.later });
-      settle(world);
-      expect(world.pods).toEqual(each.ordinals.map((ordinal) => `web-${ordinal} old`));
+      if (testCase.rejectedVerb === 'create')
+        world.cluster.fail({ verb: 'create', resource: 'pods', nth: 2, error: serverError });
+      world.create({ ...testCase.spec, podManagementPolicy });
+      settleWithRetries(world);
+      injectFailures(world, testCase);
+      if (testCase.scaleTo !== undefined) world.update({ replicas: testCase.scaleTo });
+      settleWithRetries(world);
+      expect(world.pods).toEqual(testCase.ordinals.map((ordinal) => `web-${ordinal} old`));
     });
 
-    it.each(updateCases)(`$test: from $from to $to, ${podManagementPolicy}`, (each) => {
-      const { strategy, from, to, images, next, imagesThen } = each;
+    it.each(updateCases)(`$test: from $from to $to, ${podManagementPolicy}`, (testCase) => {
+      const { strategy, from, to, images, next, finalImages } = testCase;
       const world = new World(reference);
-      const imagesOf = () => world.pods.map((text) => text.split(' ')[1]).join(' ');
+      const getImages = () => world.pods.map((text) => text.split(' ')[1]).join(' ');
       world.create({
         replicas: from,
         podManagementPolicy,
         ...(strategy && { updateStrategy: strategy }),
       });
       world.settle();
-      world.change({ image: 'new', replicas: to });
+      world.update({ image: 'new', replicas: to });
       world.settle();
-      expect(imagesOf()).toBe(images);
+      expect(getImages()).toBe(images);
       if (!next) return;
-      if (next === 'roll back') world.change({ image: 'old' });
+      if (next === 'roll back') world.update({ image: 'old' });
       else {
-        world.change({ replicas: 0 });
+        world.update({ replicas: 0 });
         world.settle();
-        world.change({ replicas: to });
+        world.update({ replicas: to });
       }
       world.settle();
-      expect(imagesOf()).toBe(imagesThen);
+      expect(getImages()).toBe(finalImages);
     });
   }
 
@@ -86,31 +90,34 @@ describe('the reference agrees with the tests of Kubernetes', () => {
     ]);
   });
 
-  it.each(waitCases)('$test: ready for $readyForSeconds s', (each) => {
-    const { spec, pods, readyForSeconds, plan } = each;
+  it.each(minReadyCases)('$test: ready for $readyForSeconds s', (testCase) => {
+    const { spec, pods, readyForSeconds, plan } = testCase;
     const old = { revision: revisions.old, readyForSeconds };
-    const made = Array.from({ length: pods }, (_, i) => pod(`web-${i}`, 'ready', old));
-    const { replicas, ...more } = spec;
-    expect(planPods(web(replicas, more), made, revisions.new, now)).toEqual(plan);
+    const built = Array.from({ length: pods }, (_, i) => pod(`web-${i}`, 'ready', old));
+    const { replicas, ...overrides } = spec;
+    expect(planPods(web(replicas, overrides), built, revisions.new, now)).toEqual(plan);
   });
 });
 
-/** Pods get lost or end, and the apiserver refuses to delete one. */
-function disturb(world: World, { lost = [], ends, refuses }: ScaleCase): void {
+/** Injects the case's failures: lost Pods, a finished Pod, or a rejected delete. */
+function injectFailures(
+  world: World,
+  { lostOrdinals = [], terminalPhase, rejectedVerb }: ScaleCase,
+): void {
   const { server } = world.cluster;
-  for (const ordinal of lost)
+  for (const ordinal of lostOrdinals)
     server.delete('pods', 'default', `web-${ordinal}`, { gracePeriodSeconds: 0 });
-  if (ends) {
+  if (terminalPhase) {
     const first = server.get('pods', 'default', 'web-0');
-    server.updateStatus('pods', { ...first, status: { ...first.status, phase: ends } });
+    server.updateStatus('pods', { ...first, status: { ...first.status, phase: terminalPhase } });
   }
-  if (refuses === 'delete')
-    world.cluster.fail({ verb: 'delete', resource: 'pods', nth: 1, error: failed });
+  if (rejectedVerb === 'delete')
+    world.cluster.fail({ verb: 'delete', resource: 'pods', nth: 1, error: serverError });
 }
 
-/** Lets the queue try again what was refused, too. */
-function settle(world: World): void {
-  for (let turn = 0; turn < 3; turn++) {
+/** Settles the cluster, advancing the clock so that the queue also retries rejected requests. */
+function settleWithRetries(world: World): void {
+  for (let round = 0; round < 3; round++) {
     world.settle();
     world.cluster.clock.advance(60_000);
   }

@@ -2,25 +2,28 @@ import { keyOf, type StatefulSet } from 'course/kit';
 import type * as Exercise from '#exercise/controllers/statefulset';
 import { attachCalls, attachTrace, FakeCluster } from '#suite';
 import { StatefulSetController } from '../../../../exercises/small-cluster/workloads/statefulset/statefulset-controller.ts';
-import { tellPlan } from './tell-calls.ts';
+import { formatPlanCall } from './tell-calls.ts';
 
 type Spec = NonNullable<StatefulSet['spec']>;
 
-/** How many plans a failure tells, counted from the last. */
-const mostPlans = 5;
+/** The number of recent `planPods` calls that a failure shows. */
+const maxPlansShown = 5;
 
-/** A cluster with the given controller, which asks the graded functions. Kubelets work when a test says so. */
+/**
+ * A fake cluster in which the provided StatefulSet controller calls the functions under test.
+ * Kubelets act only when a test lets them.
+ */
 export class World {
   readonly cluster = new FakeCluster();
   readonly #worker;
-  readonly #told: string[] = [];
+  readonly #trace: string[] = [];
 
   constructor(planner: Pick<typeof Exercise, 'planPods' | 'revisionFor'>) {
     const { cluster } = this;
     const { client, clock, events } = cluster;
     const queue = cluster.queue();
     const plans: string[] = [];
-    attachCalls(() => plans.slice(-mostPlans));
+    attachCalls(() => plans.slice(-maxPlansShown));
     const controller = new StatefulSetController({
       client,
       clock,
@@ -28,10 +31,10 @@ export class World {
       queue,
       planner: {
         ...planner,
-        planPods: (set, pods, newest, now) => {
-          plans.push(tellPlan(set, pods, newest));
-          const plan = planner.planPods(set, pods, newest, now);
-          plans[plans.length - 1] = tellPlan(set, pods, newest, plan);
+        planPods: (set, pods, newestRevision, now) => {
+          plans.push(formatPlanCall(set, pods, newestRevision));
+          const plan = planner.planPods(set, pods, newestRevision, now);
+          plans[plans.length - 1] = formatPlanCall(set, pods, newestRevision, plan);
           return plan;
         },
       },
@@ -39,11 +42,11 @@ export class World {
       pods: cluster.informer('pods'),
     });
     this.#worker = { controller, queue };
-    attachTrace(() => this.#told);
+    attachTrace(() => this.#trace);
   }
 
   /** Creates the StatefulSet `web`. */
-  create(more: Partial<Spec>): void {
+  create(overrides: Partial<Spec>): void {
     const labels = { app: 'web' };
     const template = { metadata: { labels }, spec: { containers: [container('old')] } };
     const claim = { metadata: { name: 'disk' }, spec: { accessModes: ['ReadWriteOnce'] } };
@@ -52,54 +55,57 @@ export class World {
       selector: { matchLabels: labels },
       template,
       volumeClaimTemplates: [claim],
-      ...more,
+      ...overrides,
     };
     this.cluster.server.create('statefulsets', { metadata: { name: 'web' }, spec });
-    this.#told.push(`You create the StatefulSet web: ${JSON.stringify(more)}.`);
+    this.#trace.push(`You create the StatefulSet web: ${JSON.stringify(overrides)}.`);
   }
 
-  /** Changes the spec of `web`; `image` is that of its template. */
-  change({ image, ...more }: Partial<Spec> & { image?: string }): void {
+  /** Updates the spec of `web`. `image` sets the image in its Pod template. */
+  update({ image, ...overrides }: Partial<Spec> & { image?: string }): void {
     const set = this.cluster.server.get('statefulsets', 'default', 'web');
     const { template } = set.spec!;
     const changed = image ? { ...template, spec: { containers: [container(image)] } } : template;
-    const spec = { ...set.spec!, template: changed, ...more };
+    const spec = { ...set.spec!, template: changed, ...overrides };
     this.cluster.server.update('statefulsets', { ...set, spec });
-    const change = { ...(image && { image }), ...more };
-    this.#told.push(`You change the StatefulSet web: ${JSON.stringify(change)}.`);
+    const change = { ...(image && { image }), ...overrides };
+    this.#trace.push(`You change the StatefulSet web: ${JSON.stringify(change)}.`);
   }
 
-  /** Deletes a Pod; by force, it is gone at once. */
-  delete(name: string, how?: 'by force'): void {
-    this.cluster.server.delete('pods', 'default', name, how && { gracePeriodSeconds: 0 });
-    this.#told.push(`You delete ${name}${how ? ` ${how}` : ''}.`);
+  /** Deletes a Pod. A forced deletion skips the grace period. */
+  delete(name: string, mode?: 'by force'): void {
+    this.cluster.server.delete('pods', 'default', name, mode && { gracePeriodSeconds: 0 });
+    this.#trace.push(`You delete ${name}${mode ? ` ${mode}` : ''}.`);
   }
 
-  /** The controller works until it has nothing left to do. Gives its writes of Pods: `create web-0`. */
-  work(): string[] {
+  /** Runs the controller until it's idle and returns its Pod writes, such as `create web-0`. */
+  runController(): string[] {
     this.cluster.settle(this.#worker);
     const writes = this.cluster
       .takeWrites()
       .filter(({ resource }) => resource === 'pods')
       .map(({ verb, key }) => `${verb} ${key.replace('default/', '')}`);
-    const done = writes.map((write) => write.replace(' ', 's '));
-    this.#told.push(`The controller ${done.join(', ') || 'changes no Pods'}.`);
+    const actions = writes.map((write) => write.replace(' ', 's '));
+    this.#trace.push(`The controller ${actions.join(', ') || 'changes no Pods'}.`);
     return writes;
   }
 
-  /** Controller and kubelets take turns until nothing changes. Gives all writes of Pods in their order. */
+  /**
+   * Alternates between the controller and the kubelets until nothing changes. Returns all Pod
+   * writes in order.
+   */
   settle(): string[] {
-    const all: string[] = [];
-    for (let turn = 0; turn < 100; turn++) {
-      const writes = this.work();
-      if (turn > 0 && writes.length === 0) return all;
-      all.push(...writes);
+    const allWrites: string[] = [];
+    for (let round = 0; round < 100; round++) {
+      const writes = this.runController();
+      if (round > 0 && writes.length === 0) return allWrites;
+      allWrites.push(...writes);
       this.cluster.runPods();
     }
     throw new Error('the controller is still changing Pods after 100 rounds');
   }
 
-  /** The Pods with their images: `web-0 old`. */
+  /** The Pods and their images, such as `web-0 old`. */
   get pods(): string[] {
     return this.cluster.server
       .list('pods')
@@ -107,7 +113,7 @@ export class World {
       .sort();
   }
 
-  /** The claims, sorted. */
+  /** The sorted names of the PersistentVolumeClaims. */
   get claims(): string[] {
     const { items } = this.cluster.server.list('persistentvolumeclaims');
     return items.map((claim) => keyOf(claim).replace('default/', '')).sort();

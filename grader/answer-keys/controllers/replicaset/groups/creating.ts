@@ -1,13 +1,13 @@
 import { ApiError } from 'course/kit';
 import { describe, it } from 'vitest';
 import { failed, nameOf, other, own, pod, web } from '../objects.ts';
-import { world } from './graded-world.ts';
+import { createWorld } from './graded-world.ts';
 
 /** Creating the missing Pods, and each only once. */
 export function testCreating(): void {
   describe('Creating', () => {
     it('creates the missing Pods (rule 5)', () => {
-      const w = world({ replicaSets: [web(3)], pods: [own('a')] });
+      const w = createWorld({ replicaSets: [web(3)], pods: [own('a')] });
       w.expectSync();
       w.expect(w.writes(), 'The requests that sync sent').toEqual([
         'create a Pod of web',
@@ -16,36 +16,36 @@ export function testCreating(): void {
     });
 
     it('creates nothing when there are enough Pods (rule 5)', () => {
-      const w = world({ replicaSets: [web(2)], pods: [own('a'), own('b')] });
+      const w = createWorld({ replicaSets: [web(2)], pods: [own('a'), own('b')] });
       w.sync();
       w.expect(w.writes(), 'The requests that sync sent').toEqual([]);
     });
 
     it("doesn't replace a Pod that hasn't started yet (rule 5)", () => {
       const pods = [own('a', { phase: 'Pending', node: '' }), own('b', { phase: 'Pending' })];
-      const w = world({ replicaSets: [web(3)], pods });
+      const w = createWorld({ replicaSets: [web(3)], pods });
       w.sync();
       w.expect(w.writes(), 'The requests that sync sent').toEqual(['create a Pod of web']);
     });
 
     it('counts the actual Pods, whatever the stale status says (rule 5)', () => {
       const pods = [own('a'), own('b', { phase: 'Failed' }), own('c', { owner: other })];
-      const w = world({ replicaSets: [web(2, { status: { replicas: 2 } })], pods });
+      const w = createWorld({ replicaSets: [web(2, { status: { replicas: 2 } })], pods });
       w.sync();
       w.expect(w.writes(), 'The stale status says 2 replicas').toEqual(['create a Pod of web']);
     });
 
     it("defaults replicas to 1, and creates nothing when it's 0 (rule 5)", () => {
-      const w = world({ replicaSets: [web(undefined)] });
+      const w = createWorld({ replicaSets: [web(undefined)] });
       w.sync();
       w.expect(w.writes(), 'The requests that sync sent').toEqual(['create a Pod of web']);
-      const none = world({ replicaSets: [web(0)] });
+      const none = createWorld({ replicaSets: [web(0)] });
       none.sync();
       none.expect(none.writes(), 'The requests that sync sent').toEqual([]);
     });
 
     it('creates at most burstReplicas Pods per sync (rule 6)', () => {
-      const w = world({ replicaSets: [web(9)], burstReplicas: 3 });
+      const w = createWorld({ replicaSets: [web(9)], burstReplicas: 3 });
       w.sync();
       w.expect(w.writes(), 'The requests that sync sent').toEqual([
         'create a Pod of web',
@@ -55,7 +55,7 @@ export function testCreating(): void {
     });
 
     it('reports a rejected request in the status, and sync throws the error (rule 7)', () => {
-      const w = world({ replicaSets: [web(9)] });
+      const w = createWorld({ replicaSets: [web(9)] });
       w.fail({ verb: 'create', resource: 'pods', nth: 2, error: failed });
       w.expectSyncToThrow(failed);
       w.expect(w.writes(), 'The requests that sync sent').toEqual([
@@ -74,7 +74,7 @@ export function testCreating(): void {
         [409, 'Conflict'],
       ] as const) {
         const error = new ApiError({ code, reason, message: 'not now' });
-        const w = world({ replicaSets: [web(1)] });
+        const w = createWorld({ replicaSets: [web(1)] });
         w.fail({ verb: 'create', resource: 'pods', error });
         w.expectSyncToThrow(error);
       }
@@ -83,7 +83,7 @@ export function testCreating(): void {
 
   describe('Expectations', () => {
     it("doesn't create Pods again while the cache hasn't seen them (rules 8 to 10)", () => {
-      const w = world({ replicaSets: [web(2)] });
+      const w = createWorld({ replicaSets: [web(2)] });
       w.sync();
       w.expect(w.writes(), 'The requests that sync sent').toEqual([
         'create a Pod of web',
@@ -100,7 +100,7 @@ export function testCreating(): void {
     });
 
     it("doesn't wait for a ReplicaSet with the same name in another namespace (rules 8 and 9)", () => {
-      const w = world({
+      const w = createWorld({
         replicaSets: [web(1), web(1, { metadata: { namespace: 'dev', uid: 'u-dev' } })],
       });
       w.sync('dev/web');
@@ -111,7 +111,7 @@ export function testCreating(): void {
     });
 
     it('resumes once all expected Pods have been observed (rules 8 and 9)', () => {
-      const w = world({ replicaSets: [web(2)] });
+      const w = createWorld({ replicaSets: [web(2)] });
       w.sync();
       w.expect(w.writes(), 'The requests that sync sent').toEqual([
         'create a Pod of web',
@@ -127,7 +127,7 @@ export function testCreating(): void {
     });
 
     it('expects only the Pods that it creates in this sync (rules 6 and 9)', () => {
-      const w = world({ replicaSets: [web(9)], burstReplicas: 2 });
+      const w = createWorld({ replicaSets: [web(9)], burstReplicas: 2 });
       w.sync();
       w.expect(w.writes(), 'The requests that sync sent').toEqual([
         'create a Pod of web',
@@ -140,7 +140,7 @@ export function testCreating(): void {
     });
 
     it('sets the expectation before creating, since the watch may beat the response (rule 9)', () => {
-      const w = world({ replicaSets: [web(2)] });
+      const w = createWorld({ replicaSets: [web(2)] });
       w.afterWrite = () => w.expectations.creationObserved('default/web');
       w.sync();
       w.expect(w.writes(), 'The requests that sync sent').toHaveLength(2);
@@ -148,7 +148,10 @@ export function testCreating(): void {
     });
 
     it("checks expectations before listing, since a Pod that arrives during claiming isn't listed (rule 8)", () => {
-      const w = world({ replicaSets: [web(2)], pods: [pod('a', { labels: { app: 'web' } })] });
+      const w = createWorld({
+        replicaSets: [web(2)],
+        pods: [pod('a', { labels: { app: 'web' } })],
+      });
       w.expectations.expectCreations('default/web', 1);
       w.server.place('pods', own('b'));
       w.afterWrite = () => {
@@ -162,7 +165,10 @@ export function testCreating(): void {
     });
 
     it('still claims Pods and writes the status while waiting (rule 8)', () => {
-      const w = world({ replicaSets: [web(2)], pods: [pod('a', { labels: { app: 'web' } })] });
+      const w = createWorld({
+        replicaSets: [web(2)],
+        pods: [pod('a', { labels: { app: 'web' } })],
+      });
       w.expectations.expectCreations('default/web', 1);
       w.expectSync();
       w.expect(w.writes(), 'The requests that sync sent').toEqual([
@@ -172,7 +178,7 @@ export function testCreating(): void {
     });
 
     it('stops expecting Pods that were rejected or never requested (rule 10)', () => {
-      const w = world({ replicaSets: [web(5)] });
+      const w = createWorld({ replicaSets: [web(5)] });
       w.fail({ verb: 'create', resource: 'pods', nth: 2, error: failed });
       w.sync();
       w.expect(w.writes(), 'The requests that sync sent').toHaveLength(3);
@@ -184,7 +190,7 @@ export function testCreating(): void {
     });
 
     it("doesn't wait, after a rejection, for Pods that were observed before the response (rules 9 and 10)", () => {
-      const w = world({ replicaSets: [web(5)] });
+      const w = createWorld({ replicaSets: [web(5)] });
       w.fail({ verb: 'create', resource: 'pods', nth: 2, error: failed });
       w.afterWrite = () => w.expectations.creationObserved('default/web');
       w.sync();

@@ -1,35 +1,34 @@
 import type { OwnerReference, ReplicaSet } from 'course/kit';
 import { describe, it } from 'vitest';
 import { failed, hoursAgo, own, owner, web } from '../objects.ts';
-import { world } from './graded-world.ts';
+import { createWorld } from './graded-world.ts';
 
-/** Deleting. */
+/** Tests how the controller deletes surplus Pods and tracks the deletions in its expectations. */
 export function testDeleting(): void {
   describe('Deleting', () => {
     it('deletes the surplus Pods, in the order of podsToDelete (rule 13)', () => {
       const pods = [own('a', { ready: hoursAgo(1) }), own('b'), own('c', { phase: 'Pending' })];
-      const w = world({ replicaSets: [web(1)], pods });
-      w.expectSync();
-      w.expect(w.writes().sort(), 'The requests that sync sent').toEqual([
-        'delete default/b',
-        'delete default/c',
-      ]);
+      const world = createWorld({ replicaSets: [web(1)], pods });
+      world.expectSync();
+      world
+        .expect(world.writes().sort(), 'The requests that sync sent')
+        .toEqual(['delete default/b', 'delete default/c']);
     });
 
     it("deletes only the surplus, even if other Pods haven't started either (rule 13)", () => {
       const pods = ['a', 'b', 'c'].map((name) => own(name, { phase: 'Pending', node: '' }));
-      const w = world({ replicaSets: [web(2)], pods });
-      w.sync();
-      w.expect(w.writes(), 'No Pod has a node').toHaveLength(1);
+      const world = createWorld({ replicaSets: [web(2)], pods });
+      world.sync();
+      world.expect(world.writes(), 'No Pod has a node').toHaveLength(1);
     });
 
     it('keeps one Pod when replicas is missing (rules 5 and 13)', () => {
-      const w = world({
+      const world = createWorld({
         replicaSets: [web(undefined)],
         pods: [own('a'), own('b', { phase: 'Pending' })],
       });
-      w.sync();
-      w.expect(w.writes(), 'The requests that sync sent').toEqual(['delete default/b']);
+      world.sync();
+      world.expect(world.writes(), 'The requests that sync sent').toEqual(['delete default/b']);
     });
 
     it('deletes only Pods that it counts (rules 2 and 13)', () => {
@@ -37,16 +36,16 @@ export function testDeleting(): void {
         own('b', { phase: 'Failed' }),
         own('c', { phase: 'Pending', owner: owner('u-other', 'other') }),
       ];
-      const w = world({ replicaSets: [web(0)], pods: [own('a'), ...others] });
-      w.sync();
-      w.expect(w.writes(), 'The requests that sync sent').toEqual(['delete default/a']);
+      const world = createWorld({ replicaSets: [web(0)], pods: [own('a'), ...others] });
+      world.sync();
+      world.expect(world.writes(), 'The requests that sync sent').toEqual(['delete default/a']);
     });
 
     it('deletes at most burstReplicas Pods per sync (rule 6)', () => {
       const pods = ['a', 'b', 'c', 'd'].map((name) => own(name));
-      const w = world({ replicaSets: [web(0)], pods, burstReplicas: 2 });
-      w.sync();
-      w.expect(w.writes(), 'The requests that sync sent').toHaveLength(2);
+      const world = createWorld({ replicaSets: [web(0)], pods, burstReplicas: 2 });
+      world.sync();
+      world.expect(world.writes(), 'The requests that sync sent').toHaveLength(2);
     });
 
     it("includes the same Deployment's other Pods when judging how crowded a node is (rule 13)", () => {
@@ -62,13 +61,15 @@ export function testDeleting(): void {
         own('a', { created: hoursAgo(1) }),
         own('b', { created: hoursAgo(99), node: 'n2' }),
       ];
-      const sister = web(1, { metadata: { ownerReferences: deployment } });
-      const w = world({ replicaSets: [sister, old], pods: [...pods, ...crowd] });
-      w.sync();
-      w.expect(
-        w.writes(),
-        'old belongs to the same Deployment as web, and its Pods are on the same node as b',
-      ).toEqual(['delete default/b']);
+      const sibling = web(1, { metadata: { ownerReferences: deployment } });
+      const world = createWorld({ replicaSets: [sibling, old], pods: [...pods, ...crowd] });
+      world.sync();
+      world
+        .expect(
+          world.writes(),
+          'old belongs to the same Deployment as web, and its Pods are on the same node as b',
+        )
+        .toEqual(['delete default/b']);
     });
 
     it('uses the clock to tell how long a Pod has been ready (rule 13)', () => {
@@ -76,83 +77,88 @@ export function testDeleting(): void {
         own('old', { uid: 'u1', ready: hoursAgo(-10), created: hoursAgo(-9) }),
         own('young', { uid: 'u2', ready: hoursAgo(-59), created: hoursAgo(-9) }),
       ];
-      const w = world({ replicaSets: [web(1)], pods });
-      w.cluster.clock.advance(60 * 3600 * 1000);
-      w.sync();
-      w.expect(
-        w.writes(),
-        'The controller has run for 60 hours. old has been ready for 50 hours, and young for 1 hour',
-      ).toEqual(['delete default/young']);
+      const world = createWorld({ replicaSets: [web(1)], pods });
+      world.cluster.clock.advance(60 * 3600 * 1000);
+      world.sync();
+      world
+        .expect(
+          world.writes(),
+          'The controller has run for 60 hours. old has been ready for 50 hours, and young for 1 hour',
+        )
+        .toEqual(['delete default/young']);
     });
 
     it("doesn't delete more Pods while earlier deletions are in flight (rules 8 and 14)", () => {
       const pods = ['a', 'b', 'c'].map((name) => own(name, { created: hoursAgo(1) }));
-      const w = world({ replicaSets: [web(2)], pods });
-      w.sync();
-      const [first = ''] = w.writes();
-      w.expect(first, 'The first request that sync sent').toMatch(/^delete/);
-      w.sync();
-      w.expect(w.writes(), 'A second sync; the cache has not seen the deletion').toEqual([]);
-      w.expectations.deletionObserved('default/web', first.replace('delete ', ''));
-      w.cluster.deliver();
-      w.expectSatisfied(true, 'The cache shows the deletion');
-      w.sync();
-      w.expect(w.writes(), 'A third sync').toEqual([]);
+      const world = createWorld({ replicaSets: [web(2)], pods });
+      world.sync();
+      const [first = ''] = world.writes();
+      world.expect(first, 'The first request that sync sent').toMatch(/^delete/);
+      world.sync();
+      world
+        .expect(world.writes(), 'A second sync; the cache has not seen the deletion')
+        .toEqual([]);
+      world.expectations.deletionObserved('default/web', first.replace('delete ', ''));
+      world.cluster.deliver();
+      world.expectSatisfied(true, 'The cache shows the deletion');
+      world.sync();
+      world.expect(world.writes(), 'A third sync').toEqual([]);
     });
 
     it('sets the expectation before deleting, since the watch may beat the response (rule 14)', () => {
-      const w = world({ replicaSets: [web(0)], pods: [own('a'), own('b')] });
-      w.afterWrite = (key) => w.expectations.deletionObserved('default/web', key);
-      w.sync();
-      w.expect(w.writes(), 'The requests that sync sent').toHaveLength(2);
-      w.expectSatisfied(true, 'Each deletion is observed before the response to its request');
+      const world = createWorld({ replicaSets: [web(0)], pods: [own('a'), own('b')] });
+      world.afterWrite = (key) => world.expectations.deletionObserved('default/web', key);
+      world.sync();
+      world.expect(world.writes(), 'The requests that sync sent').toHaveLength(2);
+      world.expectSatisfied(true, 'Each deletion is observed before the response to its request');
     });
 
     it('throws when a deletion is rejected, and stops expecting that Pod (rules 7 and 14)', () => {
-      const w = world({ replicaSets: [web(0)], pods: [own('a'), own('b')] });
-      w.fail({ verb: 'delete', resource: 'pods', nth: 1, error: failed });
-      w.expectSyncToThrow(failed);
-      const [refused, done = ''] = w.writes();
-      w.expect(refused ?? '', 'The first request that sync sent').toMatch(/refused with 500$/);
-      w.expect(done, 'The second request that sync sent').toMatch(/^delete default/);
-      w.expect(w.status()?.conditions).toMatchObject([{ reason: 'FailedDelete' }]);
-      w.expectSatisfied(false, 'The other deletion has not been observed yet');
-      w.expectations.deletionObserved('default/web', done.replace('delete ', ''));
-      w.expectSatisfied(true, 'The other deletion was observed');
+      const world = createWorld({ replicaSets: [web(0)], pods: [own('a'), own('b')] });
+      world.fail({ verb: 'delete', resource: 'pods', nth: 1, error: failed });
+      world.expectSyncToThrow(failed);
+      const [rejected, succeeded = ''] = world.writes();
+      world.expect(rejected ?? '', 'The first request that sync sent').toMatch(/refused with 500$/);
+      world.expect(succeeded, 'The second request that sync sent').toMatch(/^delete default/);
+      world.expect(world.status()?.conditions).toMatchObject([{ reason: 'FailedDelete' }]);
+      world.expectSatisfied(false, 'The other deletion has not been observed yet');
+      world.expectations.deletionObserved('default/web', succeeded.replace('delete ', ''));
+      world.expectSatisfied(true, 'The other deletion was observed');
     });
 
     it('stops expecting every rejected deletion, in any namespace (rule 14)', () => {
       const namespace = 'dev';
       const pods = ['a', 'b', 'c'].map((name) => own(name, { namespace }));
-      const w = world({ replicaSets: [web(0, { metadata: { namespace } })], pods });
-      for (const nth of [1, 2]) w.fail({ verb: 'delete', resource: 'pods', nth, error: failed });
-      w.sync('dev/web');
-      const [, , done = ''] = w.writes();
-      w.expectSatisfied(false, 'The third deletion has not been observed', 'dev/web');
-      w.expectations.deletionObserved('dev/web', done.replace('delete ', ''));
-      w.expectSatisfied(true, 'The third deletion was observed', 'dev/web');
+      const world = createWorld({ replicaSets: [web(0, { metadata: { namespace } })], pods });
+      for (const nth of [1, 2])
+        world.fail({ verb: 'delete', resource: 'pods', nth, error: failed });
+      world.sync('dev/web');
+      const [, , succeeded = ''] = world.writes();
+      world.expectSatisfied(false, 'The third deletion has not been observed', 'dev/web');
+      world.expectations.deletionObserved('dev/web', succeeded.replace('delete ', ''));
+      world.expectSatisfied(true, 'The third deletion was observed', 'dev/web');
     });
 
     it("expects only this sync's deletions, even if the watch beats the response (rules 6 and 14)", () => {
       const pods = ['a', 'b', 'c', 'd'].map((name) => own(name));
-      const w = world({ replicaSets: [web(0)], pods, burstReplicas: 2 });
-      w.fail({ verb: 'delete', resource: 'pods', nth: 1, error: failed });
-      w.afterWrite = (key) => w.expectations.deletionObserved('default/web', key);
-      w.sync();
-      w.expectSatisfied(
+      const world = createWorld({ replicaSets: [web(0)], pods, burstReplicas: 2 });
+      world.fail({ verb: 'delete', resource: 'pods', nth: 1, error: failed });
+      world.afterWrite = (key) => world.expectations.deletionObserved('default/web', key);
+      world.sync();
+      world.expectSatisfied(
         true,
         'It deletes two Pods. One deletion is rejected, and the other reaches the cache before the apiserver responds',
       );
     });
 
     it("doesn't wait or fail when a Pod is already gone (rule 14)", () => {
-      const w = world({ replicaSets: [web(0)], pods: [own('a')] });
-      w.server.delete('pods', 'default', 'a', { gracePeriodSeconds: 0 });
-      w.expectSync();
-      w.expect(w.writes(), 'The requests that sync sent').toEqual([
-        'delete default/a, refused with 404',
-      ]);
-      w.expectSatisfied(true, 'The delete request finds no Pod');
+      const world = createWorld({ replicaSets: [web(0)], pods: [own('a')] });
+      world.server.delete('pods', 'default', 'a', { gracePeriodSeconds: 0 });
+      world.expectSync();
+      world
+        .expect(world.writes(), 'The requests that sync sent')
+        .toEqual(['delete default/a, refused with 404']);
+      world.expectSatisfied(true, 'The delete request finds no Pod');
     });
   });
 }

@@ -4,48 +4,53 @@ import { podsToDelete } from '#exercise/controllers/replicaset';
 import { attachCalls, callAll } from '#suite';
 import { nameOf, start } from '../objects.ts';
 
-/** A call of `podsToDelete`, and the names of the Pods that it must give. */
-interface Asked {
+/** The arguments of a `podsToDelete` call, and the names of the Pods it should return. */
+interface DeletionCase {
   readonly pods: readonly Pod[];
   readonly related: readonly Pod[];
   readonly count: number;
   readonly gone: readonly string[];
 }
 
-/** Makes the calls in one crossing. A failure tells the wrong call alone, with Pods by their names. */
-export function expectGone(calls: readonly Asked[], why: string): void {
-  const answers = callAll(
+/**
+ * Checks the result of each `podsToDelete` call, using a single round trip to the sandbox. A
+ * failure shows only the failing call, with Pods listed by name.
+ */
+export function expectPodsToDelete(calls: readonly DeletionCase[], message: string): void {
+  const results = callAll(
     calls.map(({ pods, related, count }) => ({
       on: podsToDelete,
       args: [pods, related, count, start],
     })),
   );
-  for (const [i, asked] of calls.entries()) {
-    const answer = answers[i] as Pod[];
-    const names = answer.map(nameOf);
+  for (const [i, deletionCase] of calls.entries()) {
+    const result = results[i] as Pod[];
+    const names = result.map(nameOf);
     try {
-      expect(names, why).toEqual(asked.gone);
+      expect(names, message).toEqual(deletionCase.gone);
     } catch (failure) {
-      attachCalls(() => [tellCall(asked, answer)]);
+      attachCalls(() => [formatCall(deletionCase, result)]);
       throw failure;
     }
   }
 }
 
-function tellCall({ pods, related, count }: Asked, answer: readonly Pod[]): string {
-  const listed = (some: readonly Pod[]) => `[${some.map(nameOf).join(', ')}]`;
-  const call = `podsToDelete(${listed(pods)}, ${listed(related)}, ${count}, now)`;
-  return [`${call} -> ${listed(answer)}`, ...[...pods, ...related].map(tellPod)].join('\n  ');
+function formatCall({ pods, related, count }: DeletionCase, result: readonly Pod[]): string {
+  const formatNames = (list: readonly Pod[]) => `[${list.map(nameOf).join(', ')}]`;
+  const call = `podsToDelete(${formatNames(pods)}, ${formatNames(related)}, ${count}, now)`;
+  return [`${call} -> ${formatNames(result)}`, ...[...pods, ...related].map(formatPod)].join(
+    '\n  ',
+  );
 }
 
-/** A Pod by the questions of rule 11. */
-function tellPod(pod: Pod): string {
+/** Formats the properties of a Pod that rule 11 of the brief sorts by. */
+function formatPod(pod: Pod): string {
   const { nodeName } = pod.spec ?? {};
-  const facts = [
+  const attributes = [
     nodeName ? `on ${nodeName}` : `nodeName ${nodeName === '' ? 'empty' : 'missing'}`,
     pod.status?.phase ?? 'no phase',
     isPodReady(pod) ? 'ready' : 'not ready',
     ...(pod.metadata?.deletionTimestamp ? ['being deleted'] : []),
   ];
-  return `${nameOf(pod)}: ${facts.join(', ')}`;
+  return `${nameOf(pod)}: ${attributes.join(', ')}`;
 }

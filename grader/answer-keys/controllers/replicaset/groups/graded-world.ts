@@ -3,30 +3,39 @@ import { ReplicaSetController } from '#exercise/controllers/replicaset';
 import type { Beginning } from '../scene.ts';
 import { World } from '../world.ts';
 
-/** A world with the graded controller in it. */
-export const world = (beginning: Beginning) => new World(ReplicaSetController, beginning);
+/** Creates a fake cluster that runs the learner's controller. */
+export const createWorld = (initialState: Beginning) =>
+  new World(ReplicaSetController, initialState);
 
-/** A world whose failures also tell what `claimOf` gives for each Pod of its first ReplicaSet. */
-export function claimingWorld(beginning: Beginning): World {
-  const { replicaSets: [set] = [], pods = [] } = beginning;
-  const made = world(beginning);
-  const near = pods.filter(({ metadata }) => (metadata?.namespace ?? 'default') === 'default');
-  made.attach(() => near.flatMap((pod) => tellClaim(set!, pod)));
-  return made;
+/**
+ * Like `createWorld`, but a failure also shows what `claimOf` returns for the first ReplicaSet and
+ * each Pod in the default namespace.
+ */
+export function createClaimingWorld(initialState: Beginning): World {
+  const { replicaSets: [set] = [], pods = [] } = initialState;
+  const world = createWorld(initialState);
+  const defaultNamespacePods = pods.filter(
+    ({ metadata }) => (metadata?.namespace ?? 'default') === 'default',
+  );
+  world.attach(() => defaultNamespacePods.flatMap((pod) => describeClaim(set!, pod)));
+  return world;
 }
 
-/** `claimOf` is not exported. But what a sync does with one Pod alone shows its answer. */
-function tellClaim(set: ReplicaSet, pod: Pod): string[] {
-  const alone = new World(ReplicaSetController, { replicaSets: [set], pods: [pod] }, false);
+/**
+ * Infers the result of `claimOf`, which isn't exported, by syncing a cluster that contains only
+ * this Pod.
+ */
+function describeClaim(set: ReplicaSet, pod: Pod): string[] {
+  const isolated = new World(ReplicaSetController, { replicaSets: [set], pods: [pod] }, false);
   try {
-    alone.sync();
+    isolated.sync();
   } catch {
     return [];
   }
-  const isPatched = alone.cluster.writes.some(({ verb }) => verb === 'patch');
-  const counts = alone.status()?.replicas === 1;
-  // A ReplicaSet that is being deleted neither adopts nor releases.
-  const left = set.metadata?.deletionTimestamp ? 'not "count"' : '"leave"';
-  const [kept, dropped] = isPatched ? ['"adopt"', '"release"'] : ['"count"', left];
-  return [`claimOf(web, ${pod.metadata?.name}) -> ${counts ? kept : dropped}`];
+  const isPatched = isolated.cluster.writes.some(({ verb }) => verb === 'patch');
+  const isCounted = isolated.status()?.replicas === 1;
+  // A ReplicaSet that is being deleted neither adopts nor releases Pods.
+  const unclaimed = set.metadata?.deletionTimestamp ? 'not "count"' : '"leave"';
+  const [ifCounted, ifNotCounted] = isPatched ? ['"adopt"', '"release"'] : ['"count"', unclaimed];
+  return [`claimOf(web, ${pod.metadata?.name}) -> ${isCounted ? ifCounted : ifNotCounted}`];
 }

@@ -6,28 +6,28 @@ import { podsToDelete } from '#exercise/controllers/replicaset';
 import { attachCalls, batch, copyBack } from '#suite';
 import { alike, inOrder, type RandomPod, randomPod } from '../model.ts';
 import { hoursAgo, nameOf, pod, secondsAgo, start, values } from '../objects.ts';
-import { expectGone } from './expect-gone.ts';
+import { expectPodsToDelete } from './expect-gone.ts';
 
-/** Deletion order. */
-export function testWhoGoesFirst(): void {
+/** Tests the order in which `podsToDelete` picks Pods. */
+export function testDeletionOrder(): void {
   describe('Deletion order', () => {
-    /** Asks with both in either order, so that a list left as it is does not pass. */
+    /** Passes the two Pods in both orders, so returning the input unsorted doesn't pass. */
     function expectFirst(first: Pod, second: Pod, related: readonly Pod[] = []): void {
-      const why = `Rule 11: Pod "${nameOf(first)}" must be deleted before Pod "${nameOf(second)}"`;
+      const message = `Rule 11: Pod "${nameOf(first)}" must be deleted before Pod "${nameOf(second)}"`;
       const orders = [
         [first, second],
         [second, first],
       ];
-      expectGone(
+      expectPodsToDelete(
         orders.map((pods) => ({ pods, related, count: 1, gone: [nameOf(first)] })),
-        why,
+        message,
       );
     }
 
-    const running = (name: string, facts: Parameters<typeof pod>[1] = {}) =>
-      pod(name, { phase: 'Running', node: 'n1', ...facts });
-    const ready = (name: string, facts: Parameters<typeof pod>[1] = {}) =>
-      running(name, { ready: hoursAgo(5), created: hoursAgo(9), ...facts });
+    const running = (name: string, attributes: Parameters<typeof pod>[1] = {}) =>
+      pod(name, { phase: 'Running', node: 'n1', ...attributes });
+    const ready = (name: string, attributes: Parameters<typeof pod>[1] = {}) =>
+      running(name, { ready: hoursAgo(5), created: hoursAgo(9), ...attributes });
 
     it("deletes a Pod without a node before one with a node, even if it's ready (rule 11)", () => {
       expectFirst(pod('no-node', { phase: 'Running', ready: hoursAgo(9) }), running('placed'));
@@ -85,32 +85,40 @@ export function testWhoGoesFirst(): void {
     });
 
     it('moves on to the next criterion on a tie, whatever the tied value (rule 11)', () => {
-      const [cheap, dear] = [{ cost: '-1' }, { cost: '1' }];
+      const [cheap, expensive] = [{ cost: '-1' }, { cost: '1' }];
       expectFirst(
-        pod('Pending', { phase: 'Pending', ...dear }),
+        pod('Pending', { phase: 'Pending', ...expensive }),
         pod('Running', { phase: 'Running', ...cheap }),
       );
       expectFirst(
         pod('cheap', { phase: 'Pending', ...cheap }),
-        pod('dear', { phase: 'Pending', ...dear }),
+        pod('dear', { phase: 'Pending', ...expensive }),
       );
       for (const phase of ['Pending', 'Unknown', 'Running']) {
-        expectFirst(running('unready', { phase, ...dear }), ready('ready', { phase, ...cheap }));
-        expectFirst(running('cheap', { phase, ...cheap }), running('dear', { phase, ...dear }));
+        expectFirst(
+          running('unready', { phase, ...expensive }),
+          ready('ready', { phase, ...cheap }),
+        );
+        expectFirst(
+          running('cheap', { phase, ...cheap }),
+          running('dear', { phase, ...expensive }),
+        );
       }
     });
 
     it('treats an empty nodeName as no node, and no phase as Pending (rule 11)', () => {
-      for (const facts of [{ node: '' }, { phase: 'Pending' }]) {
-        expectFirst(pod('cheap', facts), pod('costs-1', { cost: '1' }));
-        expectFirst(pod('cheap'), pod('costs-1', { ...facts, cost: '1' }));
+      for (const attributes of [{ node: '' }, { phase: 'Pending' }]) {
+        expectFirst(pod('cheap', attributes), pod('costs-1', { cost: '1' }));
+        expectFirst(pod('cheap'), pod('costs-1', { ...attributes, cost: '1' }));
       }
     });
 
     it("counts only active Pods toward a node's crowding (rule 11)", () => {
-      const ended = ['Failed', 'Succeeded'].map((phase) => running(phase, { phase, node: 'n2' }));
-      const leaving = running('leaving', { deleted: secondsAgo(1), node: 'n2' });
-      const related = [...ended, leaving, pod('starts', { phase: 'Pending', node: 'n1' })];
+      const finished = ['Failed', 'Succeeded'].map((phase) =>
+        running(phase, { phase, node: 'n2' }),
+      );
+      const terminating = running('leaving', { deleted: secondsAgo(1), node: 'n2' });
+      const related = [...finished, terminating, pod('starts', { phase: 'Pending', node: 'n1' })];
       expectFirst(ready('crowded'), ready('alone', { node: 'n2' }), related);
     });
 
@@ -131,10 +139,10 @@ export function testWhoGoesFirst(): void {
 
     it('returns the requested number of Pods in order, or all of them if there are fewer (rule 12)', () => {
       const pods = [ready('d'), running('c'), pod('b', { phase: 'Pending', node: 'n1' }), pod('a')];
-      const asked = [0, 2, 4, 9].map((count) => {
+      const calls = [0, 2, 4, 9].map((count) => {
         return { pods, related: [], count, gone: ['a', 'b', 'c', 'd'].slice(0, count) };
       });
-      expectGone(asked, 'Rule 12: the Pods that podsToDelete returned');
+      expectPodsToDelete(calls, 'Rule 12: the Pods that podsToDelete returned');
     });
 
     it('considers every Pod, however many there are (rule 12)', () => {
@@ -163,22 +171,23 @@ export function testWhoGoesFirst(): void {
         fc.array(randomPod, { minLength: 11, maxLength: 14 }),
       );
       const property = fc.property(casesOf(pods, 60), (cases) => {
-        const made = cases.map((each) => each.map((facts, i) => pod(`p${i}`, facts)));
-        const asked = made.map((each) => [each, each, each.length - 1, start]);
-        for (const [i, gone] of (values(batch(podsToDelete, asked)) as Pod[][]).entries()) {
-          const facts = cases[i]!;
-          const got = gone.map((each) => Number(nameOf(each).slice(1)));
-          const expected = inOrder(facts).slice(0, -1);
-          // Of Pods that nothing tells apart any may go first.
-          if (alike(facts, got, expected)) continue;
-          expect(inWords(got), told(facts)).toBe(inWords(expected));
+        const podLists = cases.map((each) => each.map((attributes, i) => pod(`p${i}`, attributes)));
+        const calls = podLists.map((each) => [each, each, each.length - 1, start]);
+        for (const [i, deleted] of (values(batch(podsToDelete, calls)) as Pod[][]).entries()) {
+          const attributes = cases[i]!;
+          const actual = deleted.map((each) => Number(nameOf(each).slice(1)));
+          const expected = inOrder(attributes).slice(0, -1);
+          // Pods that tie on every criterion may be deleted in any order.
+          if (alike(attributes, actual, expected)) continue;
+          expect(formatOrder(actual), formatPods(attributes)).toBe(formatOrder(expected));
         }
       });
       fc.assert(property, { numRuns: 1 });
     });
 
-    const inWords = (places: readonly number[]) => places.map((at) => `p${at}`).join(' ');
-    const told = (pods: readonly RandomPod[]) =>
-      pods.map((facts, i) => `p${i}: ${JSON.stringify(facts)}`).join('\n');
+    const formatOrder = (indexes: readonly number[]) =>
+      indexes.map((index) => `p${index}`).join(' ');
+    const formatPods = (pods: readonly RandomPod[]) =>
+      pods.map((attributes, i) => `p${i}: ${JSON.stringify(attributes)}`).join('\n');
   });
 }

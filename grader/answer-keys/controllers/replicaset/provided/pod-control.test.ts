@@ -1,83 +1,83 @@
 import type { OwnerReference, ReplicaSet } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { bug, failed, hoursAgo, mine, nameOf, own, owner, secondsAgo, web } from '../objects.ts';
-import { world } from './reference-world.ts';
+import { createReferenceWorld } from './reference-world.ts';
 
-describe('Pods are created and deleted', () => {
-  it('a new Pod is the template’s, in the namespace, and its own', () => {
+describe('creating and deleting Pods', () => {
+  it("creates a Pod from the template, in the ReplicaSet's namespace and owned by it", () => {
     const metadata = {
       labels: { app: 'web', tier: 'front' },
       annotations: { note: 'yes' },
       finalizers: ['example.org/f'],
     };
     const spec = { containers: [{ name: 'c', image: 'i' }] };
-    const w = world({
+    const world = createReferenceWorld({
       replicaSets: [
         web(1, { metadata: { namespace: 'shop' }, spec: { template: { metadata, spec } } }),
       ],
     });
-    w.sync('shop/web');
-    const [made] = w.pods();
-    expect(made).toMatchObject({ metadata: { ...metadata, namespace: 'shop' }, spec });
-    expect(made?.metadata.generateName).toBe('web-');
-    expect(made?.metadata.ownerReferences).toEqual([mine]);
+    world.sync('shop/web');
+    const [created] = world.pods();
+    expect(created).toMatchObject({ metadata: { ...metadata, namespace: 'shop' }, spec });
+    expect(created?.metadata.generateName).toBe('web-');
+    expect(created?.metadata.ownerReferences).toEqual([mine]);
   });
 
-  it('a ReplicaSet that is being deleted creates nothing', () => {
+  it("doesn't create Pods while the ReplicaSet is being deleted", () => {
     const metadata = { deletionTimestamp: secondsAgo(1), finalizers: ['x'] };
-    const w = world({ replicaSets: [web(2, { metadata })] });
-    w.sync();
-    w.expect(w.writes()).toEqual([]);
+    const world = createReferenceWorld({ replicaSets: [web(2, { metadata })] });
+    world.sync();
+    world.expect(world.writes()).toEqual([]);
   });
 
-  it('an error that is no refusal is let through', () => {
-    const w = world({ replicaSets: [web(1)] });
-    w.fail({ verb: 'create', resource: 'pods', error: bug });
-    expect(() => w.sync()).toThrow('a bug');
+  it("rethrows a create error that isn't an ApiError", () => {
+    const world = createReferenceWorld({ replicaSets: [web(1)] });
+    world.fail({ verb: 'create', resource: 'pods', error: bug });
+    expect(() => world.sync()).toThrow('a bug');
   });
 
-  it('an error that is no refusal is let through', () => {
-    const w = world({ replicaSets: [web(0)], pods: [own('a')] });
-    w.fail({ verb: 'delete', resource: 'pods', error: bug });
-    expect(() => w.sync()).toThrow('a bug');
+  it("rethrows a delete error that isn't an ApiError", () => {
+    const world = createReferenceWorld({ replicaSets: [web(0)], pods: [own('a')] });
+    world.fail({ verb: 'delete', resource: 'pods', error: bug });
+    expect(() => world.sync()).toThrow('a bug');
   });
 
-  it('each Pod that is created or deleted is an event', () => {
-    const w = world({ replicaSets: [web(2)] });
-    w.sync();
-    const names = w.pods().map(nameOf);
-    const more = world({ replicaSets: [web(0)], pods: [own('a')] });
-    more.sync();
-    expect([...w.cluster.told, ...more.cluster.told]).toEqual([
-      ...names.map((name) => told('Normal', 'SuccessfulCreate', `Created pod: ${name}`)),
-      told('Normal', 'SuccessfulDelete', 'Deleted pod: a'),
+  it('records an event for each Pod it creates or deletes', () => {
+    const world = createReferenceWorld({ replicaSets: [web(2)] });
+    world.sync();
+    const names = world.pods().map(nameOf);
+    const scalingDown = createReferenceWorld({ replicaSets: [web(0)], pods: [own('a')] });
+    scalingDown.sync();
+    expect([...world.cluster.told, ...scalingDown.cluster.told]).toEqual([
+      ...names.map((name) => expectedEvent('Normal', 'SuccessfulCreate', `Created pod: ${name}`)),
+      expectedEvent('Normal', 'SuccessfulDelete', 'Deleted pod: a'),
     ]);
   });
 
-  it('so is each refusal, but not that a Pod is gone already', () => {
-    const w = world({ replicaSets: [web(1)] });
-    w.fail({ verb: 'create', resource: 'pods', error: failed });
-    w.expect(w.refused()).toBe(true);
-    const more = world({ replicaSets: [web(0)], pods: [own('a')] });
-    more.fail({ verb: 'delete', resource: 'pods', error: failed });
-    more.expect(more.refused()).toBe(true);
-    const gone = world({ replicaSets: [web(0)], pods: [own('a')] });
+  it('records a warning for each rejected request, unless the Pod is already gone', () => {
+    const world = createReferenceWorld({ replicaSets: [web(1)] });
+    world.fail({ verb: 'create', resource: 'pods', error: failed });
+    world.expect(world.refused()).toBe(true);
+    const scalingDown = createReferenceWorld({ replicaSets: [web(0)], pods: [own('a')] });
+    scalingDown.fail({ verb: 'delete', resource: 'pods', error: failed });
+    scalingDown.expect(scalingDown.refused()).toBe(true);
+    const gone = createReferenceWorld({ replicaSets: [web(0)], pods: [own('a')] });
     gone.server.delete('pods', 'default', 'a', { gracePeriodSeconds: 0 });
     gone.sync();
-    expect([...w.cluster.told, ...more.cluster.told, ...gone.cluster.told]).toEqual([
-      told('Warning', 'FailedCreate', 'Error creating: etcd is away'),
-      told('Warning', 'FailedDelete', 'Error deleting: etcd is away'),
+    expect([...world.cluster.told, ...scalingDown.cluster.told, ...gone.cluster.told]).toEqual([
+      expectedEvent('Warning', 'FailedCreate', 'Error creating: etcd is away'),
+      expectedEvent('Warning', 'FailedDelete', 'Error deleting: etcd is away'),
     ]);
   });
 
-  const told = (type: string, reason: string, message: string) => ({
+  const expectedEvent = (type: string, reason: string, message: string) => ({
     about: 'ReplicaSet default/web',
     type,
     reason,
     message,
   });
 
-  it('sisters of the same Deployment crowd a node, too', () => {
+  it("counts the Pods of the same Deployment's other ReplicaSets toward a node's crowding", () => {
     const set = (name: string, ownerReferences: OwnerReference[]): ReplicaSet => ({
       metadata: { name, uid: `u-${name}`, ownerReferences },
       spec: { selector: { matchLabels: { app: name } } },
@@ -99,16 +99,19 @@ describe('Pods are created and deleted', () => {
       ...podsOf('other', 'n1'),
       ...podsOf('bare', 'n1'),
     ];
-    const mineToo = web(1, { metadata: { ownerReferences: deployment } });
-    const w = world({ replicaSets: [mineToo, ...replicaSets], pods });
-    w.sync();
-    w.expect(w.writes(), 'old is the only sister of web').toEqual(['delete default/b']);
+    const ownedWeb = web(1, { metadata: { ownerReferences: deployment } });
+    const world = createReferenceWorld({ replicaSets: [ownedWeb, ...replicaSets], pods });
+    world.sync();
+    world.expect(world.writes(), 'old is the only sibling of web').toEqual(['delete default/b']);
     const crowd = podsOf('bare', 'n2');
-    const few = [...pods.slice(0, 2), ...crowd];
-    const alone = world({ replicaSets: [web(1), set('bare', [])], pods: few });
-    alone.sync();
-    alone
-      .expect(alone.writes(), 'Without a controller web has no sisters')
+    const fewerPods = [...pods.slice(0, 2), ...crowd];
+    const standalone = createReferenceWorld({
+      replicaSets: [web(1), set('bare', [])],
+      pods: fewerPods,
+    });
+    standalone.sync();
+    standalone
+      .expect(standalone.writes(), 'Without a controller web has no siblings')
       .toEqual(['delete default/a']);
   });
 });

@@ -2,25 +2,25 @@ import { comparePodWorth, type Pod } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { hoursAgo, nameOf, pod, secondsAgo, start } from '../objects.ts';
 
-describe('Which of two Pods would be missed less', () => {
+describe('comparePodWorth', () => {
   function expectFirst(first: Pod, second: Pod): void {
-    const compared = `${nameOf(first)} and ${nameOf(second)}`;
-    expect(comparePodWorth(first, second, [], start), compared).toBeLessThan(0);
-    expect(comparePodWorth(second, first, [], start), `${compared}, swapped`).toBeGreaterThan(0);
+    const label = `${nameOf(first)} and ${nameOf(second)}`;
+    expect(comparePodWorth(first, second, [], start), label).toBeLessThan(0);
+    expect(comparePodWorth(second, first, [], start), `${label}, swapped`).toBeGreaterThan(0);
   }
 
-  const running = (name: string, facts: Parameters<typeof pod>[1] = {}) =>
-    pod(name, { phase: 'Running', node: 'n1', ...facts });
-  const ready = (name: string, facts: Parameters<typeof pod>[1] = {}) =>
-    running(name, { ready: hoursAgo(5), created: hoursAgo(9), ...facts });
+  const running = (name: string, attributes: Parameters<typeof pod>[1] = {}) =>
+    pod(name, { phase: 'Running', node: 'n1', ...attributes });
+  const ready = (name: string, attributes: Parameters<typeof pod>[1] = {}) =>
+    running(name, { ready: hoursAgo(5), created: hoursAgo(9), ...attributes });
 
-  it('the cheaper one first; none costs 0', () => {
+  it('ranks the lower deletion cost first, with a default of 0', () => {
     expectFirst(ready('ten', { cost: '10' }), ready('hundred', { cost: '100' }));
     expectFirst(ready('none'), ready('one', { cost: '1' }));
     expectFirst(ready('minus', { cost: '-5' }), ready('none'));
   });
 
-  it('a cost that is no whole number is 0', () => {
+  it("treats a cost that isn't a canonical 32-bit integer as 0", () => {
     for (const cost of ['+10', '008', 'much', '1.5', '2147483648', '-2147483649', ''])
       expectFirst(ready('cheap', { cost: '-1' }), ready(`"${cost}"`, { cost }));
     for (const cost of ['+10', '008', '2147483648'])
@@ -29,7 +29,7 @@ describe('Which of two Pods would be missed less', () => {
     expectFirst(ready('least', { cost: '-2147483648' }), ready('less', { cost: '-2147483647' }));
   });
 
-  it('the one that became ready later first, if that is much later', () => {
+  it('ranks a Pod that became ready much more recently first', () => {
     expectFirst(ready('2-hours', { ready: hoursAgo(2) }), ready('5-hours'));
     expectFirst(ready('no-time', { ready: true }), ready('now', { ready: secondsAgo(0) }));
     expectFirst(
@@ -38,7 +38,7 @@ describe('Which of two Pods would be missed less', () => {
     );
   });
 
-  it('ages of about the same size are decided by the uid', () => {
+  it('compares uids when the ages are of the same magnitude', () => {
     expectFirst(ready('8-hours', { ready: hoursAgo(8), uid: 'a' }), ready('5-hours', { uid: 'b' }));
     expectFirst(ready('5-hours', { uid: 'a' }), ready('8-hours', { ready: hoursAgo(8), uid: 'b' }));
     expectFirst(
@@ -47,9 +47,9 @@ describe('Which of two Pods would be missed less', () => {
     );
   });
 
-  it('a time that is still to come is younger than any other', () => {
+  it('treats a future timestamp as younger than any past one', () => {
     expectFirst(
-      ready('to-come', { ready: secondsAgo(-60) }),
+      ready('future', { ready: secondsAgo(-60) }),
       ready('a-second', { ready: secondsAgo(1) }),
     );
     expectFirst(
@@ -58,19 +58,19 @@ describe('Which of two Pods would be missed less', () => {
     );
   });
 
-  it('two times that are still to come, or just now, are as young, and the uid decides', () => {
-    const toCome = (uid: string) => ready(`to-come-${uid}`, { ready: secondsAgo(-60), uid });
+  it('treats future and current timestamps as equally young, and compares uids', () => {
+    const future = (uid: string) => ready(`future-${uid}`, { ready: secondsAgo(-60), uid });
     const now = (uid: string) => ready(`now-${uid}`, { ready: secondsAgo(0), uid });
-    expectFirst(toCome('a'), now('b'));
-    expectFirst(now('a'), toCome('b'));
+    expectFirst(future('a'), now('b'));
+    expectFirst(now('a'), future('b'));
   });
 
-  it('no uid comes before any other', () => {
+  it('ranks a missing uid before any other', () => {
     expectFirst(ready('none', { ready: hoursAgo(8) }), ready('A', { uid: 'A' }));
     expectFirst(ready('none'), ready('A', { ready: hoursAgo(8), uid: 'A' }));
   });
 
-  it('the one with the most restarts in any one container first', () => {
+  it('ranks the Pod with the most restarts in a single container first', () => {
     expectFirst(ready('restarts', { restarts: [0, 3] }), ready('calm', { restarts: [2, 2] }));
     expectFirst(
       ready('once', { restarts: [1], created: hoursAgo(99) }),
@@ -78,7 +78,7 @@ describe('Which of two Pods would be missed less', () => {
     );
   });
 
-  it('the one that was created later first, if that is much later', () => {
+  it('ranks a Pod that was created much more recently first', () => {
     expectFirst(ready('young', { created: hoursAgo(6) }), ready('old', { created: hoursAgo(99) }));
     expectFirst(
       running('young', { created: hoursAgo(1) }),
@@ -91,7 +91,7 @@ describe('Which of two Pods would be missed less', () => {
     expectFirst(running('no-time'), running('young', { created: secondsAgo(1) }));
   });
 
-  it('the ready times of Pods that are not ready do not count', () => {
+  it("ignores the Ready transition time of Pods that aren't ready", () => {
     const unready = (name: string, since: string, created: string): Pod => ({
       ...running(name, { created }),
       status: {

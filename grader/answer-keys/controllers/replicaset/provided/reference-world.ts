@@ -2,5 +2,9 @@ import { ReplicaSetController } from '../reference.ts';
 import type { Beginning } from '../scene.ts';
 import { World } from '../world.ts';
 
-/** A world in which the reference's controller uses what the kit gives. */
-export const world = (beginning: Beginning) => new World(ReplicaSetController, beginning);
+/**
+ * Creates a fake cluster that runs the reference controller, for testing the provided code it
+ * calls.
+ */
+export const createReferenceWorld = (initialState: Beginning) =>
+  new World(ReplicaSetController, initialState);

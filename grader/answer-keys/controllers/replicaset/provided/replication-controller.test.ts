@@ -1,18 +1,18 @@
 import { type ReplicationController, replicaSetOf } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 
-describe('The older form', () => {
-  it('only the selector is another: a plain map', () => {
+describe('replicaSetOf', () => {
+  it('converts a ReplicationController, changing only its selector to matchLabels', () => {
     const template = { metadata: { labels: { app: 'web', tier: 'x' } } };
-    const old: ReplicationController = {
+    const controller: ReplicationController = {
       metadata: { name: 'web', namespace: 'shop' },
       spec: { replicas: 2, minReadySeconds: 5, selector: { app: 'web' }, template },
       status: { replicas: 1 },
     };
-    expect(replicaSetOf(old)).toEqual({
+    expect(replicaSetOf(controller)).toEqual({
       apiVersion: 'apps/v1',
       kind: 'ReplicaSet',
-      metadata: old.metadata,
+      metadata: controller.metadata,
       spec: {
         replicas: 2,
         minReadySeconds: 5,
@@ -21,12 +21,12 @@ describe('The older form', () => {
       },
       status: { replicas: 1 },
     });
-    const { spec } = replicaSetOf({ ...old, spec: { template } });
+    const { spec } = replicaSetOf({ ...controller, spec: { template } });
     expect(spec?.selector, 'Without a selector').toEqual({
       matchLabels: { app: 'web', tier: 'x' },
     });
-    for (const bare of [{ template: {} }, {}])
-      expect(replicaSetOf({ spec: bare }).spec?.selector, 'Without labels').toEqual({
+    for (const unlabeledSpec of [{ template: {} }, {}])
+      expect(replicaSetOf({ spec: unlabeledSpec }).spec?.selector, 'Without labels').toEqual({
         matchLabels: {},
       });
   });

@@ -1,26 +1,26 @@
 import { slowStart } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 
-describe('Slow start', () => {
-  /** Work that fails at these calls, counted from 1. */
+describe('slowStart', () => {
+  /** Creates a function that counts its calls and throws on the given ones (1-based). */
   function workFailingAt(...calls: number[]) {
-    let made = 0;
+    let callCount = 0;
     const work = () => {
-      made += 1;
-      if (calls.includes(made)) throw new Error(`call ${made}`);
+      callCount += 1;
+      if (calls.includes(callCount)) throw new Error(`call ${callCount}`);
     };
-    return { work, made: () => made };
+    return { work, callCount: () => callCount };
   }
 
-  it('all goes well: everything is done', () => {
+  it('makes every call when none fails', () => {
     for (const count of [0, 1, 10]) {
-      const { work, made } = workFailingAt();
+      const { work, callCount } = workFailingAt();
       const { done, error } = slowStart(count, work);
-      expect([done, error, made()], `${count} calls`).toEqual([count, undefined, count]);
+      expect([done, error, callCount()], `${count} calls`).toEqual([count, undefined, count]);
     }
   });
 
-  it('after a failure nothing new is begun: 1, 2, 4, 8', () => {
+  it('runs batches of 1, 2, 4, 8 and starts no new batch after a failure', () => {
     const expected = [
       [1, 1, 0],
       [2, 3, 2],
@@ -30,20 +30,19 @@ describe('Slow start', () => {
       [8, 15, 14],
       [16, 20, 19],
     ];
-    for (const [at, calls, successes] of expected) {
-      const { work, made } = workFailingAt(at!);
+    for (const [failingCall, calls, successes] of expected) {
+      const { work, callCount } = workFailingAt(failingCall!);
       const { done, error } = slowStart(20, work);
-      expect([made(), done, (error as Error).message], `20 wanted, call ${at} fails`).toEqual([
-        calls,
-        successes,
-        `call ${at}`,
-      ]);
+      expect(
+        [callCount(), done, (error as Error).message],
+        `20 wanted, call ${failingCall} fails`,
+      ).toEqual([calls, successes, `call ${failingCall}`]);
     }
   });
 
-  it('of several failures the first is told', () => {
-    const { work, made } = workFailingAt(5, 7);
+  it('returns the first of several errors', () => {
+    const { work, callCount } = workFailingAt(5, 7);
     const { done, error } = slowStart(10, work);
-    expect([made(), done, (error as Error).message]).toEqual([7, 5, 'call 5']);
+    expect([callCount(), done, (error as Error).message]).toEqual([7, 5, 'call 5']);
   });
 });

@@ -2,18 +2,18 @@ import { formatTime, type ReplicaSetStatus, replicaSetStatus as statusOf } from 
 import { describe, expect, it } from 'vitest';
 import { hoursAgo, own, secondsAgo, start, web } from '../objects.ts';
 
-describe('The status', () => {
+describe('statusOf', () => {
   const counts = (status: ReplicaSetStatus) => {
     const { replicas, fullyLabeledReplicas, readyReplicas, availableReplicas } = status;
     return [replicas, fullyLabeledReplicas ?? 0, readyReplicas ?? 0, availableReplicas ?? 0];
   };
   const conditions = (status: ReplicaSetStatus) => status.conditions ?? [];
 
-  it('no Pods: zeros', () => {
+  it('reports zero counts when there are no Pods', () => {
     expect(counts(statusOf(web(2), [], start))).toEqual([0, 0, 0, 0]);
   });
 
-  it('counts the Pods, those with all labels of the template, the ready ones', () => {
+  it('counts total, fully labeled and ready Pods', () => {
     const template = { metadata: { labels: { app: 'web', tier: 'front' } } };
     const pods = [
       own('a', { ready: hoursAgo(1), labels: { app: 'web', tier: 'front', more: 'x' } }),
@@ -22,13 +22,13 @@ describe('The status', () => {
       own('d', { phase: 'Pending', labels: { app: 'web', tier: 'front' } }),
     ];
     expect(counts(statusOf(web(4, { spec: { template } }), pods, start))).toEqual([4, 2, 2, 2]);
-    const bare = web(1, { spec: { template: {} } });
-    expect(counts(statusOf(bare, [own('a')], start)), 'A template without labels').toEqual([
+    const unlabeled = web(1, { spec: { template: {} } });
+    expect(counts(statusOf(unlabeled, [own('a')], start)), 'A template without labels').toEqual([
       1, 1, 0, 0,
     ]);
   });
 
-  it('available is who has been ready for longer than minReadySeconds', () => {
+  it('counts a Pod as available once it has been ready for longer than minReadySeconds', () => {
     const pods = [9, 11, 3600].map((seconds) => own('a', { ready: secondsAgo(seconds) }));
     const slow = web(3, { spec: { minReadySeconds: 10 } });
     expect(counts(statusOf(slow, pods, start))).toEqual([3, 3, 3, 2]);
@@ -39,7 +39,7 @@ describe('The status', () => {
     expect(counts(statusOf(slow, [own('a')], start)), 'Not ready at all').toEqual([1, 1, 0, 0]);
   });
 
-  it('without minReadySeconds whoever is ready is available', () => {
+  it('counts every ready Pod as available without minReadySeconds', () => {
     const pods = [own('a', { ready: true }), own('b', { ready: secondsAgo(0) })];
     expect(counts(statusOf(web(2), pods, start))).toEqual([2, 2, 2, 2]);
     expect(counts(statusOf(web(2, { spec: { minReadySeconds: 0 } }), pods, start))).toEqual([
@@ -47,13 +47,13 @@ describe('The status', () => {
     ]);
   });
 
-  it('says which generation it is about', () => {
+  it('sets observedGeneration to the current generation', () => {
     const status = { replicas: 0, observedGeneration: 3 };
     const changed = web(2, { metadata: { generation: 4 }, status });
     expect(statusOf(changed, [], start).observedGeneration).toBe(4);
   });
 
-  it('a failure becomes a condition, with a reason by what was to be done', () => {
+  it('turns a failure into a condition with the reason FailedCreate or FailedDelete', () => {
     const failure = (reason: string) => ({
       type: 'ReplicaFailure',
       status: 'True',
@@ -76,26 +76,28 @@ describe('The status', () => {
     ]);
   });
 
-  it('neither the ReplicaSet nor a Pod need have any parts', () => {
+  it('handles a ReplicaSet and Pods with no fields', () => {
     const status = statusOf({}, [{}, {}], start, 'quota');
     expect(counts(status)).toEqual([2, 2, 0, 0]);
     expect(status.observedGeneration ?? 0).toBe(0);
-    const untold = { spec: { selector: {} } };
-    expect(counts(statusOf(untold, [{}], start)), 'Without a template').toEqual([1, 1, 0, 0]);
+    const withoutTemplate = { spec: { selector: {} } };
+    expect(counts(statusOf(withoutTemplate, [{}], start)), 'Without a template').toEqual([
+      1, 1, 0, 0,
+    ]);
     expect(conditions(status)).toMatchObject([{ reason: 'FailedDelete' }]);
   });
 
-  it('as many Pods as wanted are not too few', () => {
+  it('reports FailedDelete when the Pod count equals replicas', () => {
     expect(conditions(statusOf(web(1), [own('a')], start, 'no'))).toMatchObject([
       { reason: 'FailedDelete' },
     ]);
   });
 
-  it('an empty message is a failure, too', () => {
+  it('treats an empty message as a failure', () => {
     expect(conditions(statusOf(web(2), [], start, ''))).toMatchObject([{ message: '' }]);
   });
 
-  it('a failure that stands there already stays as it is', () => {
+  it('leaves an existing ReplicaFailure condition unchanged', () => {
     const before = [
       { type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message: 'first' },
     ];
@@ -103,13 +105,13 @@ describe('The status', () => {
     expect(conditions(statusOf(failing, [], start, 'second'))).toEqual(before);
   });
 
-  it('without a failure the condition goes; others stay', () => {
+  it('removes ReplicaFailure when there is no failure, and keeps other conditions', () => {
     const other = { type: 'Else', status: 'True' };
     const before = [other, { type: 'ReplicaFailure', status: 'True' }];
     const failing = web(2, { status: { replicas: 0, conditions: before } });
     expect(conditions(statusOf(failing, [], start))).toEqual([other]);
-    const fine = web(2, { status: { replicas: 0, conditions: [other] } });
-    expect(conditions(statusOf(fine, [], start, 'no'))).toMatchObject([
+    const healthy = web(2, { status: { replicas: 0, conditions: [other] } });
+    expect(conditions(statusOf(healthy, [], start, 'no'))).toMatchObject([
       other,
       { type: 'ReplicaFailure' },
     ]);

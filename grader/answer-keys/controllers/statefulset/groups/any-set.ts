@@ -4,24 +4,27 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { planPods } from '#exercise/controllers/statefulset';
 import { oneOf, withGaps } from '#lifelike';
-import { planPods as planRightly } from '#reference/controllers/statefulset';
+import { planPods as referencePlanPods } from '#reference/controllers/statefulset';
 import { attachCalls, callAll, copyBack } from '#suite';
 import { now, type PodState, pod, revisions, web } from '../objects.ts';
-import { tellPlan, tellPod, tellSpec } from '../tell-calls.ts';
-import { sorted } from './ask.ts';
+import { formatPlanCall, formatPod, formatSpec } from '../tell-calls.ts';
+import { sortPlan } from './ask.ts';
 
 /** A StatefulSet and its Pods. */
-interface Situation {
+interface PlanInput {
   readonly set: Stored<StatefulSet>;
   readonly pods: readonly Stored<Pod>[];
 }
 
-/** States as they are in a cluster: most Pods are ready. */
+/** Weighted like a real cluster, where most Pods are ready. */
 const state = oneOf<PodState>([
   ...Array<PodState>(12).fill('ready'),
   ...(['starting', 'pending', 'failed', 'succeeded', 'unknown', 'ending'] as const),
 ]);
-/** Most Pods are of the newest revision. Some others have names that begin alike, or none. */
+/**
+ * Most Pods have the newest revision. The rest have the old one, a name that shares a prefix with
+ * the newest, or none.
+ */
 const revision = oneOf([
   ...Array<string>(8).fill(revisions.new),
   ...[revisions.old, revisions.longer, revisions.shorter, revisions.none],
@@ -32,10 +35,10 @@ const updateStrategy = fc
     type: oneOf(['RollingUpdate', 'RollingUpdate', 'OnDelete']),
     rollingUpdate: withGaps({ partition: oneOf([0, 1, 2, 4, 10, 11]) }),
   })
-  .map((both) => (both.type === 'OnDelete' ? { type: both.type } : both));
+  .map((strategy) => (strategy.type === 'OnDelete' ? { type: strategy.type } : strategy));
 
-/** What became of the Pod of one ordinal. */
-interface Fate {
+/** The generated state of one ordinal's Pod. */
+interface PodSlot {
   readonly isThere?: boolean;
   readonly state?: PodState;
   readonly revision: string;
@@ -43,17 +46,17 @@ interface Fate {
 }
 
 const readyForSeconds = oneOf([3600, 3600, 3600, 9]);
-const fate: fc.Arbitrary<Fate> = fc.record({
+const podSlot: fc.Arbitrary<PodSlot> = fc.record({
   isThere: oneOf([...Array<boolean>(11).fill(true), false]),
   state,
   revision,
   readyForSeconds,
 });
-/** In half of the sets all Pods are there and ready, so that a new template has its turn. */
-const calmFate: fc.Arbitrary<Fate> = fc.record({ revision, readyForSeconds });
-const twelve = { minLength: 12, maxLength: 12 };
+/** In half of the sets every Pod exists and is ready, so that rolling updates get exercised. */
+const healthyPodSlot: fc.Arbitrary<PodSlot> = fc.record({ revision, readyForSeconds });
+const exactlyTwelve = { minLength: 12, maxLength: 12 };
 
-const situation: fc.Arbitrary<Situation> = fc
+const planInput: fc.Arbitrary<PlanInput> = fc
   .record({
     spec: withGaps({
       replicas: oneOf([0, 1, 2, 3, 12]),
@@ -62,8 +65,8 @@ const situation: fc.Arbitrary<Situation> = fc
       updateStrategy,
     }),
     start: oneOf([0, 0, 1, 9, 98]),
-    fates: fc.oneof(fc.array(calmFate, twelve), fc.array(fate, twelve)),
-    /** Pods that are not wanted, counted from the first ordinal behind those that are. */
+    fates: fc.oneof(fc.array(healthyPodSlot, exactlyTwelve), fc.array(podSlot, exactlyTwelve)),
+    /** Surplus Pods, as offsets from the first ordinal after the wanted range. */
     surplus: fc.array(fc.tuple(oneOf([0, 1, 8, -14]), state), { maxLength: 2 }),
   })
   .map(({ spec: { replicas, ...spec }, start, fates, surplus }) => {
@@ -71,30 +74,34 @@ const situation: fc.Arbitrary<Situation> = fc
     const end = start + (replicas ?? 1);
     const wanted = fates
       .slice(0, replicas ?? 1)
-      .flatMap(({ isThere = true, state, ...more }, i) => {
-        return isThere ? pod(`web-${start + i}`, state, more) : [];
+      .flatMap(({ isThere = true, state, ...options }, i) => {
+        return isThere ? pod(`web-${start + i}`, state, options) : [];
       });
-    const others = new Map(surplus.filter(([at]) => end + at >= 0).map((each) => [each[0], each]));
+    const surplusByOffset = new Map(
+      surplus.filter(([offset]) => end + offset >= 0).map((each) => [each[0], each]),
+    );
     return {
       set,
-      pods: [...others.values()].map(([at, state]) => pod(`web-${end + at}`, state)).concat(wanted),
+      pods: [...surplusByOffset.values()]
+        .map(([offset, state]) => pod(`web-${end + offset}`, state))
+        .concat(wanted),
     };
   });
 
-/** Many of them, told in few words. */
-const situations = casesOf(situation, 150).map((cases) =>
-  Object.assign(cases, { [fc.toStringMethod]: () => cases.map(tellSituation).join('\n') }),
+/** A batch of cases that fast-check prints in compact form. */
+const planInputs = casesOf(planInput, 150).map((cases) =>
+  Object.assign(cases, { [fc.toStringMethod]: () => cases.map(formatPlanInput).join('\n') }),
 );
 
-function tellSituation({ set, pods }: Situation): string {
-  const told = pods.map((pod) => tellPod(pod, revisions.new)).join(', ');
-  return `web.spec: ${tellSpec(set.spec)}\npods: ${told || 'none'}`;
+function formatPlanInput({ set, pods }: PlanInput): string {
+  const formattedPods = pods.map((pod) => formatPod(pod, revisions.new)).join(', ');
+  return `web.spec: ${formatSpec(set.spec)}\npods: ${formattedPods || 'none'}`;
 }
 
-/** The whole plan, for sets and Pods of all kinds. */
-export function testAnySet(): void {
+/** Checks complete plans against the reference solution for random StatefulSets and Pods. */
+export function testRandomSets(): void {
   it('plans correctly for random StatefulSets and Pods (rules 1 to 13)', () => {
-    fc.assert(fc.property(situations, checkPlans), { numRuns: 1 });
+    fc.assert(fc.property(planInputs, checkPlans), { numRuns: 1 });
   });
 
   it("doesn't modify its arguments", () => {
@@ -102,20 +109,20 @@ export function testAnySet(): void {
     const pods = ['web-2', 'web-10', 'web-0'].map((name) => pod(name));
     const { args } = copyBack(planPods, set, pods, revisions.new, now);
     const [setAfter, podsAfter] = args as [typeof set, typeof pods];
-    attachCalls(() => [tellPlan(set, pods, revisions.new)]);
+    attachCalls(() => [formatPlanCall(set, pods, revisions.new)]);
     expect(setAfter.spec, 'The spec belongs to the cache').toEqual(set.spec);
     expect(podsAfter, 'The Pods belong to the cache').toEqual(pods);
   });
 }
 
-function checkPlans(cases: readonly Situation[]): void {
-  const argsOf = ({ set, pods }: Situation) => [set, pods, revisions.new, now] as const;
-  const plans = callAll(cases.map((each) => ({ on: planPods, args: argsOf(each) })));
-  for (const [i, each] of cases.entries()) {
+function checkPlans(cases: readonly PlanInput[]): void {
+  const argsOf = ({ set, pods }: PlanInput) => [set, pods, revisions.new, now] as const;
+  const plans = callAll(cases.map((input) => ({ on: planPods, args: argsOf(input) })));
+  for (const [i, input] of cases.entries()) {
     const plan = plans[i] as ReturnType<typeof planPods>;
-    const expected = sorted(planRightly(...argsOf(each)));
-    const isRight = JSON.stringify(sorted(plan)) === JSON.stringify(expected);
-    if (!isRight) attachCalls(() => [tellPlan(each.set, each.pods, revisions.new, plan)]);
-    expect(sorted(plan)).toEqual(expected);
+    const expected = sortPlan(referencePlanPods(...argsOf(input)));
+    const isCorrect = JSON.stringify(sortPlan(plan)) === JSON.stringify(expected);
+    if (!isCorrect) attachCalls(() => [formatPlanCall(input.set, input.pods, revisions.new, plan)]);
+    expect(sortPlan(plan)).toEqual(expected);
   }
 }

@@ -1,66 +1,81 @@
 import type { Pod, StatefulSet, Stored } from 'course/kit';
 import { needOf, type Plan, planPods, revisionFor } from '#exercise/controllers/statefulset';
 import { attachCalls, callAll } from '#suite';
-import { listPods, now, type Pods, revisions, web } from '../objects.ts';
-import { tellPlan, tellPod, tellSpec } from '../tell-calls.ts';
+import { buildPods, now, type PodStates, revisions, web } from '../objects.ts';
+import { formatPlanCall, formatPod, formatSpec } from '../tell-calls.ts';
 
-/** What a test says of the StatefulSet. Without `replicas`, it has none in its spec. */
-type Wish = Partial<NonNullable<StatefulSet['spec']>>;
+/** The spec fields that a test sets. If `replicas` is omitted, the spec doesn't have it either. */
+type SpecOverrides = Partial<NonNullable<StatefulSet['spec']>>;
 
-/** What the learner's functions plan for `web` and these Pods. `late`: the status does not know the newest revision. `back`: the newest revision is also the current one. */
-export function askPlan({ replicas, ...more }: Wish, pods: Pods, status?: 'late' | 'back'): Plan {
-  const [set, list] = [web(replicas, more), listPods(pods)];
+/**
+ * Calls the learner's `planPods` for `web` and these Pods. With `late`, the status doesn't show the
+ * newest revision yet. With `back` (a rollback), the newest revision is also the current one.
+ */
+export function callPlanPods(
+  { replicas, ...overrides }: SpecOverrides,
+  pods: PodStates,
+  status?: 'late' | 'back',
+): Plan {
+  const [set, list] = [web(replicas, overrides), buildPods(pods)];
   if (status === 'late') set.status!.updateRevision = revisions.old;
   if (status === 'back') set.status!.currentRevision = revisions.new;
   let plan: Plan | undefined;
-  attachCalls(() => [tellPlan(set, list, revisions.new, plan)]);
+  attachCalls(() => [formatPlanCall(set, list, revisions.new, plan)]);
   plan = planPods(set, list, revisions.new, now);
   return plan;
 }
 
-/** What an ordinal of `web` needs that has this Pod, for each of them. */
-export function askNeeds(more: Wish, ...pods: readonly (Stored<Pod> | undefined)[]): unknown[] {
+/** Calls the learner's `needOf` for each Pod. `undefined` stands for an ordinal without a Pod. */
+export function callNeedOf(
+  overrides: SpecOverrides,
+  ...pods: readonly (Stored<Pod> | undefined)[]
+): unknown[] {
   let needs: unknown[] = [];
   attachCalls(() =>
     pods.map((pod, i) => {
-      const told = pod ? tellPod(pod, revisions.new) : 'the ordinal has no Pod';
-      return `needOf(web, ${pod ? 'pod' : 'undefined'}, now)${answer(needs[i])}\n  ${told}`;
+      const description = pod ? formatPod(pod, revisions.new) : 'the ordinal has no Pod';
+      return `needOf(web, ${pod ? 'pod' : 'undefined'}, now)${formatResult(needs[i])}\n  ${description}`;
     }),
   );
-  const set = web(3, more);
+  const set = web(3, overrides);
   needs = callAll(pods.map((pod) => ({ on: needOf, args: [set, pod, now] })));
   return needs;
 }
 
-/** Which revision new Pods with these ordinals are made from, if `web` wants 4 Pods. */
-export function askRevisions(more: Wish, ...ordinals: readonly number[]): unknown[] {
-  const set = web(4, more);
-  let found: unknown[] = [];
+/** Calls the learner's `revisionFor` for each ordinal, with `web` set to 4 replicas. */
+export function callRevisionFor(
+  overrides: SpecOverrides,
+  ...ordinals: readonly number[]
+): unknown[] {
+  const set = web(4, overrides);
+  let results: unknown[] = [];
   attachCalls(() => [
     ...ordinals.map(
-      (each, i) => `revisionFor(web, ${each}, "${revisions.new}")${answer(found[i])}`,
+      (each, i) => `revisionFor(web, ${each}, "${revisions.new}")${formatResult(results[i])}`,
     ),
-    `web.spec: ${tellSpec(set.spec)}\nweb.status.currentRevision: "${revisions.old}"`,
+    `web.spec: ${formatSpec(set.spec)}\nweb.status.currentRevision: "${revisions.old}"`,
   ]);
-  found = callAll(ordinals.map((each) => ({ on: revisionFor, args: [set, each, revisions.new] })));
-  return found;
+  results = callAll(
+    ordinals.map((each) => ({ on: revisionFor, args: [set, each, revisions.new] })),
+  );
+  return results;
 }
 
-function answer(value: unknown): string {
+function formatResult(value: unknown): string {
   return value === undefined ? '' : ` -> ${JSON.stringify(value)}`;
 }
 
-/** A plan that creates these ordinals. */
+/** Returns a plan that creates the Pods with these ordinals. */
 export const create = (...ordinals: number[]): Plan => ({ create: ordinals, delete: [] });
 
-/** A plan that deletes the Pods of these ordinals. */
+/** Returns a plan that deletes the Pods with these ordinals. */
 export const remove = (...ordinals: number[]): Plan => ({ create: [], delete: ordinals });
 
-/** The controller does nothing now. */
+/** A plan that does nothing for now. */
 export const wait: Plan = { create: [], delete: [] };
 
-/** The same plan with its ordinals in order, for plans in which the order does not matter. */
-export function sorted(plan: Plan): Plan {
-  const inOrder = (ordinals: readonly number[] = []) => [...ordinals].sort((a, b) => a - b);
-  return { create: inOrder(plan.create), delete: inOrder(plan.delete) };
+/** Sorts a plan's ordinals, for comparisons in which their order doesn't matter. */
+export function sortPlan(plan: Plan): Plan {
+  const sortOrdinals = (ordinals: readonly number[] = []) => [...ordinals].sort((a, b) => a - b);
+  return { create: sortOrdinals(plan.create), delete: sortOrdinals(plan.delete) };
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { revisionFor } from '#exercise/controllers/statefulset';
 import { revisions, web } from '../objects.ts';
-import { testAnySet } from './any-set.ts';
-import { askPlan, askRevisions, remove, wait } from './ask.ts';
+import { testRandomSets } from './any-set.ts';
+import { callPlanPods, callRevisionFor, remove, wait } from './ask.ts';
 import { testStories } from './stories.ts';
 
 const parallel = { podManagementPolicy: 'Parallel' } as const;
@@ -13,83 +13,86 @@ export function testNewTemplate(): void {
   describe('Rolling updates', () => {
     it('deletes the old Pod with the highest ordinal (rules 11 and 12)', () => {
       const pods = { 0: 'old ready', 1: 'old ready', 2: 'old ready' } as const;
-      expect(askPlan({ replicas: 3 }, pods)).toEqual(remove(2));
-      expect(askPlan({ replicas: 3 }, { ...pods, 2: 'ready' }), 'web-2 is new').toEqual(remove(1));
+      expect(callPlanPods({ replicas: 3 }, pods)).toEqual(remove(2));
+      expect(callPlanPods({ replicas: 3 }, { ...pods, 2: 'ready' }), 'web-2 is new').toEqual(
+        remove(1),
+      );
     });
 
     it('does nothing when all Pods are new (rule 12)', () => {
-      expect(askPlan({ replicas: 2 }, { 0: 'ready', 1: 'ready' })).toEqual(wait);
+      expect(callPlanPods({ replicas: 2 }, { 0: 'ready', 1: 'ready' })).toEqual(wait);
     });
 
     it('scales down before it updates (rules 9 and 12)', () => {
       const pods = { 0: 'old ready', 1: 'old ready', 2: 'ready' } as const;
-      expect(askPlan({ replicas: 2 }, pods), 'web-2 is surplus').toEqual(remove(2));
+      expect(callPlanPods({ replicas: 2 }, pods), 'web-2 is surplus').toEqual(remove(2));
     });
 
     it('replaces Pods one at a time, even with Parallel (rule 13)', () => {
       const pods = { 0: 'old ready', 1: 'old ready' } as const;
       const set = { replicas: 3, ...parallel };
-      expect(askPlan(set, { ...pods, 2: 'old ready' })).toEqual(remove(2));
-      expect(askPlan(set, { ...pods, 2: 'old ending' })).toEqual(wait);
-      expect(askPlan(set, { ...pods, 2: 'starting' })).toEqual(wait);
-      expect(askPlan(set, { ...pods, 2: 'ready' })).toEqual(remove(1));
+      expect(callPlanPods(set, { ...pods, 2: 'old ready' })).toEqual(remove(2));
+      expect(callPlanPods(set, { ...pods, 2: 'old ending' })).toEqual(wait);
+      expect(callPlanPods(set, { ...pods, 2: 'starting' })).toEqual(wait);
+      expect(callPlanPods(set, { ...pods, 2: 'ready' })).toEqual(remove(1));
     });
 
     it('pauses for any unavailable new Pod, even below the highest ordinal (rule 13)', () => {
       const set = { replicas: 3, ...parallel };
       for (const state of ['pending', 'unknown', 'ending', 'old ending'] as const)
-        expect(askPlan(set, { 0: 'old ready', 1: state, 2: 'ready' })).toEqual(wait);
+        expect(callPlanPods(set, { 0: 'old ready', 1: state, 2: 'ready' })).toEqual(wait);
     });
 
     it("replaces one Pod if replicas isn't set, and none if it's 0 (rules 2 and 12)", () => {
-      expect(askPlan({}, { 0: 'old ready' })).toEqual(remove(0));
-      expect(askPlan({ replicas: 0 }, {})).toEqual(wait);
+      expect(callPlanPods({}, { 0: 'old ready' })).toEqual(remove(0));
+      expect(callPlanPods({ replicas: 0 }, {})).toEqual(wait);
     });
 
     it('orders ordinals numerically, so 10 is replaced before 9 (rule 12)', () => {
       const set = { replicas: 2, ordinals: { start: 9 } };
-      expect(askPlan(set, { 9: 'old ready', 10: 'old ready' })).toEqual(remove(10));
+      expect(callPlanPods(set, { 9: 'old ready', 10: 'old ready' })).toEqual(remove(10));
     });
 
     it("waits for the new Pod's minReadySeconds with Parallel (rule 13)", () => {
       const set = { replicas: 2, minReadySeconds: 7200, ...parallel };
-      const plan = askPlan(set, { 0: 'old ready', 1: 'ready' });
+      const plan = callPlanPods(set, { 0: 'old ready', 1: 'ready' });
       expect(plan, 'web-1 has been ready for 3600 seconds').toEqual(wait);
     });
 
     it("replaces an old Pod even if it isn't ready (rule 12)", () => {
       const pods = { 0: 'ready', 1: 'old starting' } as const;
-      expect(askPlan({ replicas: 2, ...parallel }, pods)).toEqual(remove(1));
+      expect(callPlanPods({ replicas: 2, ...parallel }, pods)).toEqual(remove(1));
     });
 
     it("doesn't let a lower ordinal hold up higher ones (rules 12 and 13)", () => {
       const pods = { 0: 'starting', 1: 'ready', 2: 'old ready' } as const;
-      expect(askPlan({ replicas: 3, ...parallel }, pods)).toEqual(remove(2));
+      expect(callPlanPods({ replicas: 3, ...parallel }, pods)).toEqual(remove(2));
       const going = { ...pods, 0: 'ready', 1: 'old ending' } as const;
-      expect(askPlan({ replicas: 3, ...parallel }, going)).toEqual(remove(2));
+      expect(callPlanPods({ replicas: 3, ...parallel }, going)).toEqual(remove(2));
       const kept = { replicas: 3, ...parallel, ...partition(1) };
-      expect(askPlan(kept, { ...pods, 0: 'old starting' }), 'web-0 keeps the old template').toEqual(
-        remove(2),
-      );
+      expect(
+        callPlanPods(kept, { ...pods, 0: 'old starting' }),
+        'web-0 keeps the old template',
+      ).toEqual(remove(2));
     });
 
     it('treats every revision but the newest as old (rule 12)', () => {
       const pods = { 0: 'old ready', 1: 'older ready' } as const;
       const about = 'web-1 has the first revision and web-0 the second, and now there is a third';
-      expect(askPlan({ replicas: 2 }, pods), about).toEqual(remove(1));
+      expect(callPlanPods({ replicas: 2 }, pods), about).toEqual(remove(1));
     });
 
     it('treats a Pod as old if its revision only shares a prefix or is missing (rule 12)', () => {
       for (const age of ['longer', 'shorter', 'none'] as const)
-        expect(askPlan({ replicas: 1 }, { 0: `${age} ready` })).toEqual(remove(0));
+        expect(callPlanPods({ replicas: 1 }, { 0: `${age} ready` })).toEqual(remove(0));
     });
 
     it('uses updateRevision rather than a stale status (rule 12)', () => {
-      expect(askPlan({ replicas: 1 }, { 0: 'old ready' }, 'late')).toEqual(remove(0));
+      expect(callPlanPods({ replicas: 1 }, { 0: 'old ready' }, 'late')).toEqual(remove(0));
     });
 
     it('treats the newer Pods as old after a rollback (rule 12)', () => {
-      const plan = askPlan({ replicas: 2 }, { 0: 'ready', 1: 'old ready' }, 'back');
+      const plan = callPlanPods({ replicas: 2 }, { 0: 'ready', 1: 'old ready' }, 'back');
       expect(plan, 'web.status.currentRevision is the same as updateRevision').toEqual(remove(1));
     });
 
@@ -102,54 +105,59 @@ export function testNewTemplate(): void {
 
     it("doesn't wait for surplus Pods with Parallel (rules 10 and 12)", () => {
       const pods = { 0: 'old ready', 1: 'ending' } as const;
-      expect(askPlan({ replicas: 1, ...parallel }, pods)).toEqual(remove(0));
+      expect(callPlanPods({ replicas: 1, ...parallel }, pods)).toEqual(remove(0));
     });
 
     it('keeps the old template on as many low ordinals as partition says (rule 11)', () => {
       const pods = { 0: 'old ready', 1: 'old ready', 2: 'old ready', 3: 'ready' } as const;
       const set = { replicas: 4, ...partition(2) };
-      expect(askPlan(set, pods)).toEqual(remove(2));
-      expect(askPlan(set, { ...pods, 2: 'ready' }), 'web-2 is new').toEqual(wait);
+      expect(callPlanPods(set, pods)).toEqual(remove(2));
+      expect(callPlanPods(set, { ...pods, 2: 'ready' }), 'web-2 is new').toEqual(wait);
       for (const count of [4, 5, 9])
-        expect(askPlan({ replicas: 4, ...partition(count) }, pods)).toEqual(wait);
+        expect(callPlanPods({ replicas: 4, ...partition(count) }, pods)).toEqual(wait);
     });
 
     it('counts the partition from the first wanted ordinal (rule 11)', () => {
       const set = { replicas: 2, ordinals: { start: 5 }, ...partition(1) };
-      expect(askPlan(set, { 5: 'old ready', 6: 'old ready' })).toEqual(remove(6));
-      expect(askPlan(set, { 5: 'old ready', 6: 'ready' })).toEqual(wait);
+      expect(callPlanPods(set, { 5: 'old ready', 6: 'old ready' })).toEqual(remove(6));
+      expect(callPlanPods(set, { 5: 'old ready', 6: 'ready' })).toEqual(wait);
     });
 
     it("updates every ordinal if partition isn't set (rule 11)", () => {
       const set = { replicas: 1, updateStrategy: { type: 'RollingUpdate' } };
-      expect(askPlan(set, { 0: 'old ready' })).toEqual(remove(0));
+      expect(callPlanPods(set, { 0: 'old ready' })).toEqual(remove(0));
     });
 
     it('treats an empty rollingUpdate as a partition of 0 (rule 11)', () => {
       for (const set of [partition(0), { updateStrategy: { rollingUpdate: {} } }]) {
-        expect(askPlan(set, { 0: 'old ready' })).toEqual(remove(0));
-        expect(askPlan({ ...set, ordinals: { start: 9 } }, { 9: 'old ready' })).toEqual(remove(9));
+        expect(callPlanPods(set, { 0: 'old ready' })).toEqual(remove(0));
+        expect(callPlanPods({ ...set, ordinals: { start: 9 } }, { 9: 'old ready' })).toEqual(
+          remove(9),
+        );
       }
     });
 
     it('leaves old Pods alone with OnDelete (rule 11)', () => {
       const set = { replicas: 1, updateStrategy: { type: 'OnDelete' } };
-      expect(askPlan(set, { 0: 'old ready' })).toEqual(wait);
+      expect(callPlanPods(set, { 0: 'old ready' })).toEqual(wait);
       const updateStrategy = { type: 'OnDelete', rollingUpdate: { partition: 1 } };
       expect(
-        askPlan({ replicas: 2, updateStrategy, ...parallel }, { 0: 'old ready', 1: 'old ready' }),
+        callPlanPods(
+          { replicas: 2, updateStrategy, ...parallel },
+          { 0: 'old ready', 1: 'old ready' },
+        ),
       ).toEqual(wait);
     });
 
     it('creates a Pod from the newest revision, unless its ordinal keeps the old one (rule 14)', () => {
       const [old, newest] = [revisions.old, revisions.new];
-      expect(askRevisions({}, 0, 3)).toEqual([newest, newest]);
-      expect(askRevisions({ updateStrategy: { type: 'OnDelete' } }, 0)).toEqual([newest]);
-      expect(askRevisions(partition(2), 0, 1, 2, 3)).toEqual([old, old, newest, newest]);
+      expect(callRevisionFor({}, 0, 3)).toEqual([newest, newest]);
+      expect(callRevisionFor({ updateStrategy: { type: 'OnDelete' } }, 0)).toEqual([newest]);
+      expect(callRevisionFor(partition(2), 0, 1, 2, 3)).toEqual([old, old, newest, newest]);
       for (const count of [4, 5])
-        expect(askRevisions(partition(count), 0, 1, 2, 3)).toEqual([old, old, old, old]);
+        expect(callRevisionFor(partition(count), 0, 1, 2, 3)).toEqual([old, old, old, old]);
       const moved = { ...partition(2), ordinals: { start: 5 } };
-      expect(askRevisions(moved, 5, 6, 7), 'the first ordinal is 5').toEqual([old, old, newest]);
+      expect(callRevisionFor(moved, 5, 6, 7), 'the first ordinal is 5').toEqual([old, old, newest]);
     });
 
     it('uses the newest revision while there is no currentRevision (rule 14)', () => {
@@ -161,7 +169,7 @@ export function testNewTemplate(): void {
       );
     });
 
-    testAnySet();
+    testRandomSets();
     testStories();
   });
 }

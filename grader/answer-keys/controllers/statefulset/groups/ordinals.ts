@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ordinalOf, wantedOrdinals } from '#exercise/controllers/statefulset';
 import { attachCalls, callAll } from '#suite';
 import { now, type PodState, pod, web } from '../objects.ts';
-import { askNeeds } from './ask.ts';
+import { callNeedOf } from './ask.ts';
 
 function ordinals(...names: string[]): unknown[] {
   let found: unknown[] = [];
@@ -50,18 +50,18 @@ export function testOrdinals(): void {
 /** What one ordinal needs. */
 export function testOneOrdinal(): void {
   const needs = (...states: PodState[]) =>
-    askNeeds({}, ...states.map((state) => pod('web-1', state)));
+    callNeedOf({}, ...states.map((state) => pod('web-1', state)));
 
   describe('What an ordinal needs', () => {
     it('returns create if there is no Pod, and nothing for an available one (rules 3 and 6)', () => {
-      expect(askNeeds({}, undefined, pod('web-1'))).toEqual(['create', 'nothing']);
+      expect(callNeedOf({}, undefined, pod('web-1'))).toEqual(['create', 'nothing']);
     });
 
     it('waits for a Pod that is being deleted, which still has its name and disk (rule 4)', () => {
       expect(needs('ending')).toEqual(['wait']);
       const stuck = pod('web-1', 'ending');
       Object.assign(stuck.metadata, { deletionTimestamp: formatTime(now - 24 * 3_600_000) });
-      expect(askNeeds({}, stuck), 'Its deletionTimestamp was a day ago').toEqual(['wait']);
+      expect(callNeedOf({}, stuck), 'Its deletionTimestamp was a day ago').toEqual(['wait']);
     });
 
     it('deletes a finished Pod, whether it succeeded or failed (rule 5)', () => {
@@ -70,14 +70,14 @@ export function testOneOrdinal(): void {
 
     it('deletes a finished Pod, even if it last reported Ready (rules 5 and 6)', () => {
       const lost = pod('web-1', 'failed', { isReady: true });
-      expect(askNeeds({}, lost), 'The phase is Failed, and the Ready condition is True').toEqual([
+      expect(callNeedOf({}, lost), 'The phase is Failed, and the Ready condition is True').toEqual([
         'delete',
       ]);
     });
 
     it('deletes a finished Pod only once (rules 4 and 5)', () => {
       const going = pod('web-1', 'failed', { isGoing: true });
-      expect(askNeeds({}, going)).toEqual(['wait']);
+      expect(callNeedOf({}, going)).toEqual(['wait']);
     });
 
     it("waits for a Pod that isn't ready (rule 6)", () => {
@@ -90,16 +90,16 @@ export function testOneOrdinal(): void {
         return { name: `c${i}`, image: 'web', imageID: '', ready: false, restartCount: 7, state };
       });
       expect(
-        askNeeds({}, crashing),
+        callNeedOf({}, crashing),
         'Its containers keep crashing, but its phase is Running',
       ).toEqual(['wait']);
       const { status: _, ...unseen } = pod('web-1');
-      expect(askNeeds({}, unseen), 'It is so new that it has no status').toEqual(['wait']);
+      expect(callNeedOf({}, unseen), 'It is so new that it has no status').toEqual(['wait']);
     });
 
     it('waits until a Pod has been ready for minReadySeconds (rule 6)', () => {
       const readyFor = (readyForSeconds: number) => pod('web-1', 'ready', { readyForSeconds });
-      const answers = askNeeds({ minReadySeconds: 10 }, readyFor(9), readyFor(10));
+      const answers = callNeedOf({ minReadySeconds: 10 }, readyFor(9), readyFor(10));
       expect(
         answers,
         'minReadySeconds is 10; the Pod has been ready for 9 s, then for 10 s',
