@@ -4,8 +4,8 @@
 import { testCounting } from './groups/counting.ts';
 import { testCreating } from './groups/creating.ts';
 import { testDeleting } from './groups/deleting.ts';
-import { testEventHandlers } from './groups/waking-up.ts';
-import { testDeletionOrder } from './groups/who-goes-first.ts';
+import { testDeletionOrder } from './groups/deletion-order.ts';
+import { testEventHandlers } from './groups/event-handlers.ts';
 
 testCounting();
 testCreating();

@@ -2,7 +2,7 @@ import { keyOf, type StatefulSet } from 'course/kit';
 import type * as Exercise from '#exercise/controllers/statefulset';
 import { attachCalls, attachTrace, FakeCluster } from '#suite';
 import { StatefulSetController } from '../../../../exercises/small-cluster/workloads/statefulset/statefulset-controller.ts';
-import { formatPlanCall } from './tell-calls.ts';
+import { formatPlanCall } from './format-calls.ts';
 
 type Spec = NonNullable<StatefulSet['spec']>;
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { isActive } from '#exercise/controllers/replicaset';
 import { callAll } from '#suite';
 import { mine, other, own, owner, pod, secondsAgo, web } from '../objects.ts';
-import { createClaimingWorld as world } from './graded-world.ts';
+import { createClaimingWorld as world } from './create-world.ts';
 
 /** Which Pods count, and to whom they belong. */
 export function testCounting(): void {

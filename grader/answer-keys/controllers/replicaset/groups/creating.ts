@@ -1,7 +1,7 @@
 import { ApiError } from 'course/kit';
 import { describe, it } from 'vitest';
 import { failed, nameOf, other, own, pod, web } from '../objects.ts';
-import { createWorld } from './graded-world.ts';
+import { createWorld } from './create-world.ts';
 
 /** Creating the missing Pods, and each only once. */
 export function testCreating(): void {

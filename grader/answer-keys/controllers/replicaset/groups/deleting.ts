@@ -1,7 +1,7 @@
 import type { OwnerReference, ReplicaSet } from 'course/kit';
 import { describe, it } from 'vitest';
 import { failed, hoursAgo, own, owner, web } from '../objects.ts';
-import { createWorld } from './graded-world.ts';
+import { createWorld } from './create-world.ts';
 
 /** Tests how the controller deletes surplus Pods and tracks the deletions in its expectations. */
 export function testDeleting(): void {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PodStates } from '../objects.ts';
-import { callPlanPods, create, remove, sortPlan, wait } from './ask.ts';
+import { callPlanPods, create, remove, sortPlan, wait } from './calls.ts';
 
 /** Returns `count` ready Pods, starting at ordinal 0. */
 export const readyPods = (count: number): PodStates =>

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { revisionFor } from '#exercise/controllers/statefulset';
 import { revisions, web } from '../objects.ts';
-import { testRandomSets } from './any-set.ts';
-import { callPlanPods, callRevisionFor, remove, wait } from './ask.ts';
+import { callPlanPods, callRevisionFor, remove, wait } from './calls.ts';
+import { testRandomSets } from './random-sets.ts';
 import { testStories } from './stories.ts';
 
 const parallel = { podManagementPolicy: 'Parallel' } as const;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ordinalOf, wantedOrdinals } from '#exercise/controllers/statefulset';
 import { attachCalls, callAll } from '#suite';
 import { now, type PodState, pod, web } from '../objects.ts';
-import { callNeedOf } from './ask.ts';
+import { callNeedOf } from './calls.ts';
 
 function ordinals(...names: string[]): unknown[] {
   let found: unknown[] = [];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { callPlanPods, create, remove, sortPlan, wait } from './ask.ts';
+import { callPlanPods, create, remove, sortPlan, wait } from './calls.ts';
 import { readyPods } from './creating.ts';
 
 /** Pods whose ordinals are not wanted go. */

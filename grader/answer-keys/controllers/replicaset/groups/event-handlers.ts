@@ -4,7 +4,7 @@ import * as reference from '#reference/controllers/replicaset';
 import { anyBeginnings, syncAll } from '../arbitraries/clusters.ts';
 import { failed, nameOf, own, web } from '../objects.ts';
 import { World } from '../world.ts';
-import { createWorld } from './graded-world.ts';
+import { createWorld } from './create-world.ts';
 
 /** Tests the informer event handlers, then runs end-to-end scenarios. */
 export function testEventHandlers(): void {

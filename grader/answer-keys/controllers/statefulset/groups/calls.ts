@@ -1,8 +1,8 @@
 import type { Pod, StatefulSet, Stored } from 'course/kit';
 import { needOf, type Plan, planPods, revisionFor } from '#exercise/controllers/statefulset';
 import { attachCalls, callAll } from '#suite';
+import { formatPlanCall, formatPod, formatSpec } from '../format-calls.ts';
 import { buildPods, now, type PodStates, revisions, web } from '../objects.ts';
-import { formatPlanCall, formatPod, formatSpec } from '../tell-calls.ts';
 
 /** The spec fields that a test sets. If `replicas` is omitted, the spec doesn't have it either. */
 type SpecOverrides = Partial<NonNullable<StatefulSet['spec']>>;

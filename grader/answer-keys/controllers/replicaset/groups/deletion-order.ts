@@ -6,7 +6,7 @@ import { podsToDelete } from '#exercise/controllers/replicaset';
 import { attachCalls, batch, copyBack } from '#suite';
 import { alike, inOrder, type RandomPod, randomPod } from '../model.ts';
 import { hoursAgo, nameOf, pod, secondsAgo, start, values } from '../objects.ts';
-import { expectPodsToDelete } from './expect-gone.ts';
+import { expectPodsToDelete } from './expect-pods-to-delete.ts';
 
 /** Tests the order in which `podsToDelete` picks Pods. */
 export function testDeletionOrder(): void {

@@ -6,9 +6,9 @@ import { planPods } from '#exercise/controllers/statefulset';
 import { oneOf, withGaps } from '#lifelike';
 import { planPods as referencePlanPods } from '#reference/controllers/statefulset';
 import { attachCalls, callAll, copyBack } from '#suite';
+import { formatPlanCall, formatPod, formatSpec } from '../format-calls.ts';
 import { now, type PodState, pod, revisions, web } from '../objects.ts';
-import { formatPlanCall, formatPod, formatSpec } from '../tell-calls.ts';
-import { sortPlan } from './ask.ts';
+import { sortPlan } from './calls.ts';
 
 /** A StatefulSet and its Pods. */
 interface PlanInput {
