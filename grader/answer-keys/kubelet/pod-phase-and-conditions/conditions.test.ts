@@ -1,32 +1,40 @@
 import { containersReady, initialized, type PodCondition } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { podOf, type Scene, told } from './pods.ts';
+import { createPod, describeScenario, type Scenario } from './pods.ts';
 
 type Phase = 'Pending' | 'Running' | 'Succeeded' | 'Failed';
-type Made = (pod: ReturnType<typeof podOf>, phase: Phase) => PodCondition;
+type ConditionGenerator = (pod: ReturnType<typeof createPod>, phase: Phase) => PodCondition;
 
-/** The condition without its type, which has a test of its own. */
-function expectCondition(make: Made, scene: Scene, phase: Phase, ...rest: string[]): void {
-  const [status, reason, message] = rest;
-  const { type: _, ...condition } = make(podOf(scene), phase);
-  expect(condition, `${told(scene)}; phase ${phase}`).toEqual({
+/**
+ * Checks a condition's status, reason and message, given in that order. Its type is tested
+ * separately.
+ */
+function expectCondition(
+  generate: ConditionGenerator,
+  scenario: Scenario,
+  phase: Phase,
+  ...expected: string[]
+): void {
+  const [status, reason, message] = expected;
+  const { type: _, ...condition } = generate(createPod(scenario), phase);
+  expect(condition, `${describeScenario(scenario)}; phase ${phase}`).toEqual({
     status,
     ...(reason && { reason }),
     ...(message && { message }),
   });
 }
 
-describe('the conditions that the kit gives', () => {
-  it('each condition has its type and a status that is a text', () => {
-    const pod = podOf({ main: { app: 'ready' } });
+describe("the kit's containersReady and initialized", () => {
+  it('return a condition with its type and a string status', () => {
+    const pod = createPod({ main: { app: 'ready' } });
     expect(containersReady(pod, 'Running')).toEqual({ type: 'ContainersReady', status: 'True' });
     expect(initialized(pod, 'Running')).toEqual({ type: 'Initialized', status: 'True' });
   });
 
-  it('without any status the containers are unknown', () => {
-    const scene = { main: { app: null } };
+  it('report unknown containers when the Pod has no container statuses', () => {
+    const scenario = { main: { app: null } };
     for (const phase of ['Pending', 'Failed', 'Succeeded'] as const)
-      expectCondition(containersReady, scene, phase, 'False', 'UnknownContainerStatuses');
+      expectCondition(containersReady, scenario, phase, 'False', 'UnknownContainerStatuses');
     const init = { init: { init: 'ended 0' as const }, main: { app: null } };
     expectCondition(
       ...([containersReady, init, 'Pending', 'False', 'ContainersNotReady'] as const),
@@ -34,19 +42,19 @@ describe('the conditions that the kit gives', () => {
     );
   });
 
-  it('a Pod that has ended is not ready, whatever its containers say', () => {
-    const scene: Scene = { main: { app: 'ready' } };
-    expectCondition(containersReady, scene, 'Failed', 'False', 'PodFailed');
-    expectCondition(containersReady, scene, 'Succeeded', 'False', 'PodCompleted');
-    const half: Scene = { main: { app: 'ended 0', log: null } };
-    expectCondition(containersReady, half, 'Failed', 'False', 'PodFailed');
+  it('report a finished Pod as not ready, regardless of its container statuses', () => {
+    const scenario: Scenario = { main: { app: 'ready' } };
+    expectCondition(containersReady, scenario, 'Failed', 'False', 'PodFailed');
+    expectCondition(containersReady, scenario, 'Succeeded', 'False', 'PodCompleted');
+    const partlyUnknown: Scenario = { main: { app: 'ended 0', log: null } };
+    expectCondition(containersReady, partlyUnknown, 'Failed', 'False', 'PodFailed');
     expectCondition(
-      ...([containersReady, half, 'Succeeded', 'False', 'ContainersNotReady'] as const),
+      ...([containersReady, partlyUnknown, 'Succeeded', 'False', 'ContainersNotReady'] as const),
       'containers with unknown status: [log], containers with unready status: [app]',
     );
   });
 
-  it('the message names the containers that are not ready, in their order', () => {
+  it('list the unready containers in spec order', () => {
     expectCondition(
       ...([containersReady, { main: { b: 'runs', a: 'waits', c: 'ready' } }, 'Running'] as const),
       ...(['False', 'ContainersNotReady', 'containers with unready status: [b a]'] as const),
@@ -58,24 +66,24 @@ describe('the conditions that the kit gives', () => {
     );
   });
 
-  it('sidecars have to be ready, too, and come first; plain init containers do not count', () => {
+  it('require sidecars to be ready and list them first, but ignore regular init containers', () => {
     const init = { init: 'ended 1', side1: 'ready', side2: 'runs, started' } as const;
     expectCondition(
       ...([containersReady, { init, main: { app: 'runs' } }, 'Running'] as const),
       ...(['False', 'ContainersNotReady'] as const),
       'containers with unready status: [side2 app]',
     );
-    const plain: Scene = { init: { init: 'ended 1' }, main: { app: 'ready' } };
-    expectCondition(containersReady, plain, 'Running', 'True');
+    const withRegularInit: Scenario = { init: { init: 'ended 1' }, main: { app: 'ready' } };
+    expectCondition(containersReady, withRegularInit, 'Running', 'True');
   });
 
-  it('with init containers and no status at all, it is not known whether they are done', () => {
-    const scene = { init: { init: null }, main: { app: null } };
-    expectCondition(initialized, scene, 'Pending', 'False', 'UnknownContainerStatuses');
+  it('report UnknownContainerStatuses for a Pod with init containers and no statuses', () => {
+    const scenario = { init: { init: null }, main: { app: null } };
+    expectCondition(initialized, scenario, 'Pending', 'False', 'UnknownContainerStatuses');
     expectCondition(initialized, { main: { app: null } }, 'Pending', 'True');
   });
 
-  it('a plain init container is finished when it is ready, a sidecar when it is started', () => {
+  it('treat a regular init container as complete once ready, and a sidecar once started', () => {
     const init = { a: 'ended 0', side1: 'runs', side2: 'runs, started', b: 'waits' } as const;
     expectCondition(
       ...([initialized, { init, main: { app: 'waits' } }, 'Pending'] as const),
@@ -86,7 +94,7 @@ describe('the conditions that the kit gives', () => {
     expectCondition(initialized, { init: done, main: { app: 'waits' } }, 'Pending', 'True');
   });
 
-  it('init containers without a status are named first', () => {
+  it('list init containers without a status before incomplete ones', () => {
     const init = { a: 'runs', b: null } as const;
     expectCondition(
       ...([initialized, { init, main: { app: 'waits' } }, 'Pending'] as const),
@@ -95,10 +103,10 @@ describe('the conditions that the kit gives', () => {
     );
   });
 
-  it('a Pod that has been under way stays initialized', () => {
-    const restarting: Scene = { init: { side: 'waits after 1' }, main: { app: 'runs' } };
+  it('keep a Pod initialized while a main container is running or terminated', () => {
+    const restarting: Scenario = { init: { side: 'waits after 1' }, main: { app: 'runs' } };
     expectCondition(initialized, restarting, 'Running', 'True');
-    const ended: Scene = { init: { init: null }, main: { app: 'ended 1' } };
+    const ended: Scenario = { init: { init: null }, main: { app: 'ended 1' } };
     expectCondition(initialized, ended, 'Running', 'True');
     expectCondition(
       ...([initialized, { ...ended, main: { app: 'waits after 1' } }, 'Running'] as const),
@@ -106,16 +114,16 @@ describe('the conditions that the kit gives', () => {
     );
   });
 
-  it('a Pod that has succeeded was initialized', () => {
-    const scene: Scene = { init: { init: 'ended 0' }, main: { app: 'ended 0' } };
-    expectCondition(initialized, scene, 'Succeeded', 'True', 'PodCompleted');
+  it('report a succeeded Pod as initialized', () => {
+    const scenario: Scenario = { init: { init: 'ended 0' }, main: { app: 'ended 0' } };
+    expectCondition(initialized, scenario, 'Succeeded', 'True', 'PodCompleted');
     expectCondition(initialized, { main: { app: 'ended 0' } }, 'Succeeded', 'True', 'PodCompleted');
-    const forgotten: Scene = { init: { init: null }, main: { app: 'ended 0' } };
-    expectCondition(initialized, forgotten, 'Succeeded', 'True');
+    const missingInitStatus: Scenario = { init: { init: null }, main: { app: 'ended 0' } };
+    expectCondition(initialized, missingInitStatus, 'Succeeded', 'True');
   });
 
-  it('gates are no matter of the containers', () => {
-    const scene: Scene = { main: { app: 'ready' }, gates: ['lb'] };
-    expectCondition(containersReady, scene, 'Running', 'True');
+  it('ignore readiness gates', () => {
+    const scenario: Scenario = { main: { app: 'ready' }, gates: ['lb'] };
+    expectCondition(containersReady, scenario, 'Running', 'True');
   });
 });

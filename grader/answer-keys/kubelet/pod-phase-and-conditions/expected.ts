@@ -1,28 +1,32 @@
 import { expect } from 'vitest';
 import { podPhase } from '#exercise/kubelet/pod-phase-and-conditions';
 import { attachCalls, batch } from '#suite';
-import { podOf, type Scene, told } from './pods.ts';
+import { createPod, describeScenario, type Scenario } from './pods.ts';
 
 const policies = ['Always', 'OnFailure', 'Never'] as const;
 
-export type Case = readonly [scene: Scene, phase: string];
+export type Case = readonly [scene: Scenario, phase: string];
 
-/** Asks for many phases in one crossing and compares them one by one. */
+/**
+ * Calls the learner's `podPhase` for all cases in one sandbox round trip, then checks each result.
+ */
 export function expectPhases(cases: readonly Case[], ended = false): void {
-  const found = batch(
+  const outcomes = batch(
     podPhase,
-    cases.map(([scene]) => [podOf(scene), ended]),
+    cases.map(([scenario]) => [createPod(scenario), ended]),
   );
-  for (const [i, [scene, phase]] of cases.entries()) {
-    const one = found[i]!;
+  for (const [i, [scenario, phase]] of cases.entries()) {
+    const outcome = outcomes[i]!;
     const call = `podPhase(pod, ${ended})`;
-    attachCalls(() => ['error' in one ? `${call}\n  ${told(scene)}` : call]);
-    if ('error' in one) throw one.error;
-    expect(one.value, `${told(scene)}${ended ? '; ended is true' : ''}`).toBe(phase);
+    attachCalls(() => ['error' in outcome ? `${call}\n  ${describeScenario(scenario)}` : call]);
+    if ('error' in outcome) throw outcome.error;
+    expect(outcome.value, `${describeScenario(scenario)}${ended ? '; ended is true' : ''}`).toBe(
+      phase,
+    );
   }
 }
 
-/** The same phase is expected of these containers under each policy. */
-export function underAll(main: Scene['main'], phase: string): Case[] {
+/** Returns one case per restart policy, all with the same containers and expected phase. */
+export function forAllPolicies(main: Scenario['main'], phase: string): Case[] {
   return policies.map((policy) => [{ policy, main: main! }, phase]);
 }

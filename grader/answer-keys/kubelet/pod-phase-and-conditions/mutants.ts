@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make when they tell how a Pod is, each as one change to the reference. */
+/** Common mistakes in computing a Pod's status, each a single edit to the reference solution. */
 export const mutants: Mutant[] = [
   {
     name: 'is-running-when-any-runs',

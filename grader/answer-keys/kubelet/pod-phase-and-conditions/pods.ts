@@ -1,7 +1,10 @@
 import type { Container, ContainerState, ContainerStatus, Pod, PodCondition } from 'course/kit';
 
-/** What is known of a container, by a word. `null`: it has no status. */
-export type Known =
+/**
+ * Shorthand for a container's status. A number is an exit code, `after` refers to `lastState`,
+ * `says nothing` is a status without a state, and `null` is no status at all.
+ */
+export type StateShorthand =
   | null
   | 'runs'
   | 'waits'
@@ -16,7 +19,7 @@ export type Known =
   | 'runs, started'
   | 'ready';
 
-export const allKnown = [
+export const allStates = [
   ...([
     'runs',
     'waits',
@@ -29,45 +32,51 @@ export const allKnown = [
   ...(['says nothing', 'says nothing after 1', null] as const),
 ];
 
-/** The state of a container that has ended. */
-export const ended = (exitCode: number): ContainerState => ({ terminated: { exitCode } });
-const states: Record<Exclude<Known, null>, Partial<ContainerStatus>> = {
+/** Returns a terminated container state. */
+export const terminatedWith = (exitCode: number): ContainerState => ({ terminated: { exitCode } });
+const statusByShorthand: Record<Exclude<StateShorthand, null>, Partial<ContainerStatus>> = {
   runs: { state: { running: {} } },
   'runs, started': { state: { running: {} }, started: true },
   ready: { state: { running: {} }, started: true, ready: true },
   waits: { state: { waiting: {} } },
-  // The scene says how.
+  // The scenario supplies the state through `app`.
   ended: {},
-  'ended 0': { state: ended(0) },
-  'ended 1': { state: ended(1) },
-  'ended 137': { state: ended(137) },
-  'waits after 0': { state: { waiting: {} }, lastState: ended(0) },
-  'waits after 1': { state: { waiting: {} }, lastState: ended(1) },
+  'ended 0': { state: terminatedWith(0) },
+  'ended 1': { state: terminatedWith(1) },
+  'ended 137': { state: terminatedWith(137) },
+  'waits after 0': { state: { waiting: {} }, lastState: terminatedWith(0) },
+  'waits after 1': { state: { waiting: {} }, lastState: terminatedWith(1) },
   'says nothing': {},
-  'says nothing after 1': { lastState: ended(1) },
+  'says nothing after 1': { lastState: terminatedWith(1) },
 };
 
-/** Containers by name; a name that begins with `side` is a sidecar where it stands under `init`. */
-export interface Scene {
+/**
+ * A compact description of a Pod. `init` and `main` map container names to states. An init
+ * container whose name starts with `side` is a sidecar.
+ */
+export interface Scenario {
   readonly policy?: 'Always' | 'OnFailure' | 'Never';
-  readonly init?: Readonly<Record<string, Known>>;
-  readonly main?: Readonly<Record<string, Known>>;
+  readonly init?: Readonly<Record<string, StateShorthand>>;
+  readonly main?: Readonly<Record<string, StateShorthand>>;
   readonly gates?: readonly string[];
   readonly conditions?: readonly PodCondition[];
   readonly phase?: string;
   readonly isBeingDeleted?: boolean;
-  /** More of what the status of `app` says. */
+  /** Extra status fields for the container named `app`. */
   readonly app?: Partial<ContainerStatus>;
 }
 
-/** A Pod in which so much is known. No more than the functions look at, so that a failed test tells it in a line. */
-export function podOf(scene: Scene): Pod {
-  const { policy, init = {}, main = { app: null }, gates, conditions, phase, app } = scene;
+/**
+ * Builds the Pod for a scenario. It has only the fields that the exercise reads, so that a failure
+ * message can show it on one line.
+ */
+export function createPod(scenario: Scenario): Pod {
+  const { policy, init = {}, main = { app: null }, gates, conditions, phase, app } = scenario;
   const inits = Object.keys(init).map((name): Container => {
     return { name, ...(name.startsWith('side') && { restartPolicy: 'Always' }) };
   });
   return {
-    ...(scene.isBeingDeleted && { metadata: { deletionTimestamp: '2025-01-01T00:00:30Z' } }),
+    ...(scenario.isBeingDeleted && { metadata: { deletionTimestamp: '2025-01-01T00:00:30Z' } }),
     spec: {
       ...(policy && { restartPolicy: policy }),
       ...(inits.length > 0 && { initContainers: inits }),
@@ -77,38 +86,40 @@ export function podOf(scene: Scene): Pod {
     status: {
       ...(phase && { phase }),
       ...(conditions && { conditions: [...conditions] }),
-      ...listed('initContainerStatuses', init),
-      ...listed('containerStatuses', main, app),
+      ...createStatusField('initContainerStatuses', init),
+      ...createStatusField('containerStatuses', main, app),
     },
   };
 }
 
-function listed(
+function createStatusField(
   field: string,
-  known: Readonly<Record<string, Known>>,
-  app: Scene['app'] = {},
+  containers: Readonly<Record<string, StateShorthand>>,
+  app: Scenario['app'] = {},
 ): object {
-  const list = Object.entries(known).flatMap(([name, what]) =>
-    what === null ? [] : [{ name, ready: false, ...states[what], ...(name === 'app' && app) }],
+  const statuses = Object.entries(containers).flatMap(([name, state]) =>
+    state === null
+      ? []
+      : [{ name, ready: false, ...statusByShorthand[state], ...(name === 'app' && app) }],
   );
-  return list.length === 0 ? {} : { [field]: list };
+  return statuses.length === 0 ? {} : { [field]: statuses };
 }
 
-/** The scene in words, for a failed test. */
-export function told(scene: Scene): string {
-  const { policy = 'Always', init = {}, main = { app: null }, isBeingDeleted, app } = scene;
-  const part = (containers: Readonly<Record<string, Known>>) =>
+/** Describes a scenario for a failure message. */
+export function describeScenario(scenario: Scenario): string {
+  const { policy = 'Always', init = {}, main = { app: null }, isBeingDeleted, app } = scenario;
+  const describeContainers = (containers: Readonly<Record<string, StateShorthand>>) =>
     Object.entries(containers)
       .map(
-        ([name, what]) =>
-          `${name}${name.startsWith('side') ? ' (a sidecar)' : ''} ${inWords(what)}`,
+        ([name, state]) =>
+          `${name}${name.startsWith('side') ? ' (a sidecar)' : ''} ${describeState(state)}`,
       )
       .join(', ');
-  const inits = part(init);
+  const inits = describeContainers(init);
   return [
     `restartPolicy ${policy}`,
     inits && `init: ${inits}`,
-    part(main),
+    describeContainers(main),
     app && `the status of app has ${JSON.stringify(app)}`,
     isBeingDeleted && 'the Pod has a deletionTimestamp',
   ]
@@ -116,10 +127,13 @@ export function told(scene: Scene): string {
     .join('; ');
 }
 
-/** `ended 1` is `terminated with exit code 1`; `waits after 1` is `waits after exit code 1`. */
-function inWords(known: Known): string {
-  if (known === null) return 'has no status';
-  if (known === 'says nothing') return 'has a status without a state';
-  if (known === 'says nothing after 1') return 'has no state, only a lastState with exit code 1';
-  return known.replace('ended ', 'terminated with ').replace(/(?=\d)/, 'exit code ');
+/**
+ * Spells out a shorthand state: `ended 1` becomes `terminated with exit code 1`, and
+ * `waits after 1` becomes `waits after exit code 1`.
+ */
+function describeState(state: StateShorthand): string {
+  if (state === null) return 'has no status';
+  if (state === 'says nothing') return 'has a status without a state';
+  if (state === 'says nothing after 1') return 'has no state, only a lastState with exit code 1';
+  return state.replace('ended ', 'terminated with ').replace(/(?=\d)/, 'exit code ');
 }

@@ -1,15 +1,15 @@
-// The groups of the suite, in the order of the brief. Each file holds those of one part.
+// Registers the test groups in the order of the brief.
 // @seed 126840370
-import { testBeforeItStarts } from './groups/before-it-starts.ts';
+import { testInitContainers } from './groups/before-it-starts.ts';
 import { testNextStatus } from './groups/next-status.ts';
 import { testPhase } from './groups/phase.ts';
 import { testReady } from './groups/ready.ts';
 import { testSidecars } from './groups/sidecars.ts';
-import { testWhenItEnds } from './groups/when-it-ends.ts';
+import { testStoppedContainers } from './groups/when-it-ends.ts';
 
 testPhase();
-testWhenItEnds();
-testBeforeItStarts();
+testStoppedContainers();
+testInitContainers();
 testSidecars();
 testReady();
 testNextStatus();

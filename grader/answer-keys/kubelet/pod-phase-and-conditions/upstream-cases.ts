@@ -1,12 +1,12 @@
-import type { Known, Scene } from './pods.ts';
+import type { Scenario, StateShorthand } from './pods.ts';
 
-/** Where a case comes from in kubernetes: file, test and what the case is about, in our words. */
+/** A case's source in the Kubernetes repository: the file, the test, and our own description. */
 export type Origin = readonly [file: string, test: string, about: string];
 
-/** A Pod, whether it has ended, and its phase. */
+/** A Pod, the `ended` argument to `podPhase`, and the expected phase. */
 export interface PhaseCase {
   readonly origin: Origin;
-  readonly scene: Scene;
+  readonly scenario: Scenario;
   readonly ended: boolean;
   readonly phase: string;
 }
@@ -14,130 +14,144 @@ export interface PhaseCase {
 type Row = readonly [
   about: string,
   phase: string,
-  main: Readonly<Record<string, Known>>,
-  init?: Known,
+  main: Readonly<Record<string, StateShorthand>>,
+  init?: StateShorthand,
   ended?: 'ended',
 ];
 
 const file = 'pkg/kubelet/kubelet_pods_test.go';
 
-/** The rows of one test table; `init` says of which kind its init container is. */
-function table(
+/**
+ * Converts the rows of one upstream test table to cases. `kind` selects the init container: none,
+ * regular or sidecar.
+ */
+function casesFromTable(
   test: string,
-  policy: Scene['policy'],
+  policy: Scenario['policy'],
   kind: 'none' | 'init' | 'side',
   rows: readonly Row[],
 ): PhaseCase[] {
-  return rows.map(([about, phase, main, init = null, ended]) => ({
-    ...{ origin: [file, test, about], phase, ended: ended !== undefined },
+  return rows.map(([description, phase, main, init = null, ended]) => ({
+    ...{ origin: [file, test, description], phase, ended: ended !== undefined },
     scene: { ...(policy && { policy }), main, ...(kind !== 'none' && { init: { [kind]: init } }) },
   }));
 }
 
-const nothing = { a: null, b: null } as const;
-const run = { a: 'runs', b: 'runs' } as const;
-const good = { a: 'ended 0', b: 'ended 0' } as const;
-const bad = { a: 'ended 1', b: 'ended 1' } as const;
-const one = { a: 'runs', b: null } as const;
+const noStatuses = { a: null, b: null } as const;
+const allRunning = { a: 'runs', b: 'runs' } as const;
+const allSucceeded = { a: 'ended 0', b: 'ended 0' } as const;
+const allFailed = { a: 'ended 1', b: 'ended 1' } as const;
+const oneRunning = { a: 'runs', b: null } as const;
 
 export const phaseCases: readonly PhaseCase[] = [
-  ...table('TestPodPhaseWithRestartAlways', 'Always', 'none', [
-    ['nothing yet', 'Pending', nothing],
-    ['all run', 'Running', run],
-    ['all stopped', 'Running', good],
-    ['all stopped, the Pod has ended: well', 'Succeeded', good, null, 'ended'],
-    ['all stopped, the Pod has ended: badly', 'Failed', bad, null, 'ended'],
+  ...casesFromTable('TestPodPhaseWithRestartAlways', 'Always', 'none', [
+    ['nothing yet', 'Pending', noStatuses],
+    ['all run', 'Running', allRunning],
+    ['all stopped', 'Running', allSucceeded],
+    ['all succeeded in a terminal Pod', 'Succeeded', allSucceeded, null, 'ended'],
+    ['all failed in a terminal Pod', 'Failed', allFailed, null, 'ended'],
     ['one runs, one stopped', 'Running', { a: 'runs', b: 'ended 0' }],
-    ['one runs, one unknown', 'Pending', one],
+    ['one runs, one unknown', 'Pending', oneRunning],
     ['one runs, one waits', 'Pending', { a: 'runs', b: 'waits' }],
     ['one runs, one in a crash loop', 'Running', { a: 'runs', b: 'waits after 0' }],
   ]),
-  ...table('TestPodPhaseWithRestartNever', 'Never', 'none', [
-    ['nothing yet', 'Pending', nothing],
-    ['all run', 'Running', run],
-    ['all succeeded', 'Succeeded', good],
-    ['all failed', 'Failed', bad],
+  ...casesFromTable('TestPodPhaseWithRestartNever', 'Never', 'none', [
+    ['nothing yet', 'Pending', noStatuses],
+    ['all run', 'Running', allRunning],
+    ['all succeeded', 'Succeeded', allSucceeded],
+    ['all failed', 'Failed', allFailed],
     ['one runs, one succeeded', 'Running', { a: 'runs', b: 'ended 0' }],
-    ['one runs, one unknown', 'Pending', one],
+    ['one runs, one unknown', 'Pending', oneRunning],
     ['one runs, one waits', 'Pending', { a: 'runs', b: 'waits' }],
   ]),
-  ...table('TestPodPhaseWithRestartOnFailure', 'OnFailure', 'none', [
-    ['nothing yet', 'Pending', nothing],
-    ['all run', 'Running', run],
-    ['all succeeded', 'Succeeded', good],
-    ['all failed', 'Running', bad],
+  ...casesFromTable('TestPodPhaseWithRestartOnFailure', 'OnFailure', 'none', [
+    ['nothing yet', 'Pending', noStatuses],
+    ['all run', 'Running', allRunning],
+    ['all succeeded', 'Succeeded', allSucceeded],
+    ['all failed', 'Running', allFailed],
     ['one runs, one succeeded', 'Running', { a: 'runs', b: 'ended 0' }],
-    ['one runs, one unknown', 'Pending', one],
+    ['one runs, one unknown', 'Pending', oneRunning],
     ['one runs, one waits', 'Pending', { a: 'runs', b: 'waits' }],
     ['one runs, one in a crash loop', 'Running', { a: 'runs', b: 'waits after 0' }],
   ]),
-  ...table('TestPodPhaseWithRestartNeverInitContainers', 'Never', 'init', [
-    ['nothing yet', 'Pending', nothing],
-    ['init runs', 'Pending', nothing, 'runs'],
-    ['init failed', 'Failed', nothing, 'ended 1'],
-    ['init waits after a success', 'Pending', nothing, 'waits after 0'],
-    ['init waits after a failure', 'Failed', nothing, 'waits after 1'],
-    ['init waits', 'Pending', nothing, 'waits'],
-    ['init succeeded, all run', 'Running', run, 'ended 0'],
+  ...casesFromTable('TestPodPhaseWithRestartNeverInitContainers', 'Never', 'init', [
+    ['nothing yet', 'Pending', noStatuses],
+    ['init runs', 'Pending', noStatuses, 'runs'],
+    ['init failed', 'Failed', noStatuses, 'ended 1'],
+    ['init waits after a success', 'Pending', noStatuses, 'waits after 0'],
+    ['init waits after a failure', 'Failed', noStatuses, 'waits after 1'],
+    ['init waits', 'Pending', noStatuses, 'waits'],
+    ['init succeeded, all run', 'Running', allRunning, 'ended 0'],
   ]),
-  ...table('TestPodPhaseWithRestartNeverRestartableInitContainers', 'Never', 'side', [
-    ['nothing yet', 'Pending', nothing],
-    ['sidecar runs', 'Pending', nothing, 'runs'],
-    ['sidecar stopped', 'Pending', nothing, 'ended 0'],
-    ['sidecar waits after a success', 'Pending', nothing, 'waits after 0'],
-    ['sidecar waits after a failure', 'Pending', nothing, 'waits after 1'],
-    ['sidecar waits', 'Pending', nothing, 'waits'],
-    ['sidecar started, one runs', 'Pending', one, 'runs, started'],
-    ['sidecar started, all succeeded', 'Running', good, 'runs, started'],
-    ['sidecar runs, all succeeded', 'Running', good, 'runs'],
-    ['everything succeeded', 'Succeeded', good, 'ended 0'],
-    ['sidecar failed, all succeeded', 'Succeeded', good, 'ended 1'],
-    ['sidecar waits after a success, all succeeded', 'Succeeded', good, 'waits after 0'],
-    ['sidecar waits after a failure, all succeeded', 'Succeeded', good, 'waits after 1'],
+  ...casesFromTable('TestPodPhaseWithRestartNeverRestartableInitContainers', 'Never', 'side', [
+    ['nothing yet', 'Pending', noStatuses],
+    ['sidecar runs', 'Pending', noStatuses, 'runs'],
+    ['sidecar stopped', 'Pending', noStatuses, 'ended 0'],
+    ['sidecar waits after a success', 'Pending', noStatuses, 'waits after 0'],
+    ['sidecar waits after a failure', 'Pending', noStatuses, 'waits after 1'],
+    ['sidecar waits', 'Pending', noStatuses, 'waits'],
+    ['sidecar started, one runs', 'Pending', oneRunning, 'runs, started'],
+    ['sidecar started, all succeeded', 'Running', allSucceeded, 'runs, started'],
+    ['sidecar runs, all succeeded', 'Running', allSucceeded, 'runs'],
+    ['everything succeeded', 'Succeeded', allSucceeded, 'ended 0'],
+    ['sidecar failed, all succeeded', 'Succeeded', allSucceeded, 'ended 1'],
+    ['sidecar waits after a success, all succeeded', 'Succeeded', allSucceeded, 'waits after 0'],
+    ['sidecar waits after a failure, all succeeded', 'Succeeded', allSucceeded, 'waits after 1'],
   ]),
-  ...table('TestPodPhaseWithRestartAlwaysRestartableInitContainers', 'Always', 'side', [
-    ['sidecar waits after a success', 'Pending', nothing, 'waits after 0'],
-    ['sidecar waits after a failure', 'Pending', nothing, 'waits after 1'],
-    ['sidecar waits', 'Pending', nothing, 'waits'],
-    ['sidecar started, one runs', 'Pending', one, 'runs, started'],
-    ['sidecar started, all run', 'Running', run, 'runs, started'],
-    ['sidecar runs, all run', 'Running', run, 'runs'],
-    ['sidecar stopped, all run', 'Running', run, 'ended 0'],
-    ['sidecar in a crash loop, all run', 'Running', run, 'waits after 0'],
-    ['sidecar failed, all succeeded, ended', 'Succeeded', good, 'ended 1', 'ended'],
-    ['everything succeeded, ended', 'Succeeded', good, 'ended 0', 'ended'],
+  ...casesFromTable('TestPodPhaseWithRestartAlwaysRestartableInitContainers', 'Always', 'side', [
+    ['sidecar waits after a success', 'Pending', noStatuses, 'waits after 0'],
+    ['sidecar waits after a failure', 'Pending', noStatuses, 'waits after 1'],
+    ['sidecar waits', 'Pending', noStatuses, 'waits'],
+    ['sidecar started, one runs', 'Pending', oneRunning, 'runs, started'],
+    ['sidecar started, all run', 'Running', allRunning, 'runs, started'],
+    ['sidecar runs, all run', 'Running', allRunning, 'runs'],
+    ['sidecar stopped, all run', 'Running', allRunning, 'ended 0'],
+    ['sidecar in a crash loop, all run', 'Running', allRunning, 'waits after 0'],
+    ['sidecar failed, all succeeded, ended', 'Succeeded', allSucceeded, 'ended 1', 'ended'],
+    ['everything succeeded, ended', 'Succeeded', allSucceeded, 'ended 0', 'ended'],
   ]),
   ...(
     [
-      ['all run at once', 'Pending', 'runs', 'runs'],
+      ['all containers running at once', 'Pending', 'runs', 'runs'],
       ['stopped, while both init containers run', 'Pending', 'runs', 'ended 0'],
       ['stopped, while the sidecar runs', 'Running', 'ended 0', 'ended 0'],
-      ['runs, and so does the sidecar', 'Running', 'ended 0', 'runs'],
+      ['container and sidecar both running', 'Running', 'ended 0', 'runs'],
     ] as const
   ).map(
-    ([about, phase, init, a]): PhaseCase => ({
-      ...{ origin: [file, 'TestPodPhaseWithRestartAlwaysAndPodHasRun', about], phase },
-      ...{ ended: false, scene: { policy: 'Always', init: { init, side: 'runs' }, main: { a } } },
+    ([description, phase, init, a]): PhaseCase => ({
+      ...{ origin: [file, 'TestPodPhaseWithRestartAlwaysAndPodHasRun', description], phase },
+      ...{
+        ended: false,
+        scenario: { policy: 'Always', init: { init, side: 'runs' }, main: { a } },
+      },
     }),
   ),
 ];
 
-/** The whole status, as far as these functions make it. */
+/** A case for `nextStatus`, limited to the status fields that this exercise computes. */
 export interface StatusCase {
   readonly origin: Origin;
-  readonly scene: Scene;
+  readonly scenario: Scenario;
   readonly ended: boolean;
   readonly phase: string;
-  /** Of Initialized, Ready, ContainersReady: status and reason. */
+  /** The expected status and reason by condition type (Initialized, Ready, ContainersReady). */
   readonly conditions: Readonly<Record<string, string>>;
 }
 
-const status = (about: string): Origin => [file, 'Test_generateAPIPodStatus', about];
+const statusOrigin = (description: string): Origin => [
+  file,
+  'Test_generateAPIPodStatus',
+  description,
+];
 
 export const statusCases: readonly StatusCase[] = [
   {
-    ...{ origin: status('a Pod that has succeeded stays so'), ended: false, phase: 'Succeeded' },
-    scene: {
+    ...{
+      origin: statusOrigin('a succeeded Pod stays Succeeded'),
+      ended: false,
+      phase: 'Succeeded',
+    },
+    scenario: {
       policy: 'Always',
       phase: 'Succeeded',
       main: { a: 'waits after 1', b: 'waits after 1' },
@@ -148,13 +162,21 @@ export const statusCases: readonly StatusCase[] = [
     },
   },
   {
-    ...{ origin: status('the Pod was deleted, and has ended badly'), ended: true, phase: 'Failed' },
-    scene: { policy: 'Always', main: { a: 'waits after 1', b: 'waits after 1' } },
+    ...{
+      origin: statusOrigin('a deleted Pod whose containers failed is Failed'),
+      ended: true,
+      phase: 'Failed',
+    },
+    scenario: { policy: 'Always', main: { a: 'waits after 1', b: 'waits after 1' } },
     conditions: { Ready: 'False PodFailed', ContainersReady: 'False PodFailed' },
   },
   {
-    ...{ origin: status('running can become pending again'), ended: false, phase: 'Pending' },
-    scene: { policy: 'Always', phase: 'Running', main: { a: 'waits', b: 'waits' } },
+    ...{
+      origin: statusOrigin('a Running Pod can return to Pending'),
+      ended: false,
+      phase: 'Pending',
+    },
+    scenario: { policy: 'Always', phase: 'Running', main: { a: 'waits', b: 'waits' } },
     conditions: { Initialized: 'True' },
   },
 ];

@@ -1,11 +1,14 @@
 import { formatTime } from 'course/kit';
 import fc from 'fast-check';
 import { oneOf } from '#lifelike';
-import type { Facts, Round } from './model.ts';
-import { podWith, start, terminated, withNeighbours } from './pods.ts';
+import type { Round, WorkerConfig } from './model.ts';
+import { podWith, start, terminated, withOtherContainers } from './pods.ts';
 
-/** What happens to a container before a round. */
-type Event =
+/**
+ * What happens before a tick. `answers` is a successful probe, `fails` a failed one, and `breaks` a
+ * probe that throws. `is deleted` and `ends` apply to the Pod.
+ */
+type LifecycleEvent =
   | 'answers'
   | 'fails'
   | 'breaks'
@@ -16,28 +19,29 @@ type Event =
   | 'ends'
   | 'runs for a month';
 
-const event = fc.oneof(
-  { weight: 8, arbitrary: fc.constant<Event>('answers') },
-  { weight: 8, arbitrary: fc.constant<Event>('fails') },
+const anyEvent = fc.oneof(
+  { weight: 8, arbitrary: fc.constant<LifecycleEvent>('answers') },
+  { weight: 8, arbitrary: fc.constant<LifecycleEvent>('fails') },
   ...(['breaks', 'starts up', 'crashes', 'is replaced'] as const).map((arbitrary) => ({
     weight: 2,
-    arbitrary: fc.constant<Event>(arbitrary),
+    arbitrary: fc.constant<LifecycleEvent>(arbitrary),
   })),
   ...(['is deleted', 'ends', 'runs for a month'] as const).map((arbitrary) => ({
     weight: 1,
-    arbitrary: fc.constant<Event>(arbitrary),
+    arbitrary: fc.constant<LifecycleEvent>(arbitrary),
   })),
 );
 
-/** A worker and the life of its container. */
-export interface Life extends Facts {
-  readonly events: readonly Event[];
+/** A worker's configuration and the events in its container's lifecycle. */
+export interface Lifecycle extends WorkerConfig {
+  readonly events: readonly LifecycleEvent[];
+  /** Whether the Pod's restartPolicy is Never. */
   readonly never: boolean;
   readonly isSidecar: boolean;
   readonly rounds: readonly Round[];
 }
 
-export const life: fc.Arbitrary<Life> = fc
+export const anyLifecycle: fc.Arbitrary<Lifecycle> = fc
   .record({
     type: fc.constantFrom('startup', 'liveness', 'readiness'),
     success: fc.integer({ min: 1, max: 3 }),
@@ -45,46 +49,53 @@ export const life: fc.Arbitrary<Life> = fc
     delay: fc.constantFrom(0, 0, 15),
     never: fc.boolean(),
     isSidecar: oneOf([false, false, true]),
-    events: fc.array(event, { minLength: 1, maxLength: 14 }),
+    events: fc.array(anyEvent, { minLength: 1, maxLength: 14 }),
   })
-  .map(lifeOf);
+  .map(createLifecycle);
 
-/** The rounds of this life. It is told in words where a test fails. */
-export function lifeOf(facts: Omit<Life, 'rounds'>): Life {
+/** Adds the rounds to a lifecycle, along with a description that fast-check prints on failure. */
+export function createLifecycle(spec: Omit<Lifecycle, 'rounds'>): Lifecycle {
   return Object.assign(
-    { ...facts, rounds: roundsOf(facts) },
-    { [fc.toStringMethod]: () => told(facts) },
+    { ...spec, rounds: createRounds(spec) },
+    { [fc.toStringMethod]: () => describeLifecycle(spec) },
   );
 }
 
-export function told(facts: Omit<Life, 'rounds'>): string {
-  const { type, success, failure, delay, never, isSidecar, events } = facts;
+export function describeLifecycle(spec: Omit<Lifecycle, 'rounds'>): string {
+  const { type, success, failure, delay, never, isSidecar, events } = spec;
   const policy = never ? ', restartPolicy Never' : '';
   return `a ${type} worker (successThreshold ${success}, failureThreshold ${failure}, initialDelaySeconds ${delay}${policy}) whose ${isSidecar ? 'sidecar' : 'container'}, initially not started, goes through these events: ${events.join(', ')}`;
 }
 
-/** A round every ten seconds. */
-function roundsOf({ events, never, isSidecar }: Omit<Life, 'rounds'>): Round[] {
-  let [lives, started, deleted, ended, born, now] = [1, false, false, false, start, start];
-  return events.map((what, i) => {
-    if (i > 0) now += what === 'runs for a month' ? 30 * 86_400_000 : 10_000;
-    if (what === 'is replaced') [lives, started, born] = [lives + 1, false, now];
-    if (what === 'starts up') started = true;
-    if (what === 'is deleted') deleted = true;
-    if (what === 'ends') ended = true;
+/** Converts the events to rounds, normally ten seconds apart. */
+function createRounds({ events, never, isSidecar }: Omit<Lifecycle, 'rounds'>): Round[] {
+  let [instance, started, deleted, ended, startedAtMs, now] = [
+    1,
+    false,
+    false,
+    false,
+    start,
+    start,
+  ];
+  return events.map((event, i) => {
+    if (i > 0) now += event === 'runs for a month' ? 30 * 86_400_000 : 10_000;
+    if (event === 'is replaced') [instance, started, startedAtMs] = [instance + 1, false, now];
+    if (event === 'starts up') started = true;
+    if (event === 'is deleted') deleted = true;
+    if (event === 'ends') ended = true;
     const pod = podWith({
-      id: `containerd://${'4f1a'.repeat(15)}${lives}`,
-      state: what === 'crashes' ? terminated : { running: { startedAt: formatTime(born) } },
+      id: `containerd://${'4f1a'.repeat(15)}${instance}`,
+      state: event === 'crashes' ? terminated : { running: { startedAt: formatTime(startedAtMs) } },
       started,
       ...(ended && { phase: 'Failed' }),
       ...(never && { restartPolicy: 'Never' }),
       deleted,
     });
     return {
-      pod: withNeighbours(pod, isSidecar),
+      pod: withOtherContainers(pod, isSidecar),
       status: pod.status!.containerStatuses![0]!,
       now,
-      answer: what === 'breaks' ? null : what === 'fails' ? 'failure' : 'success',
+      answer: event === 'breaks' ? null : event === 'fails' ? 'failure' : 'success',
     };
   });
 }

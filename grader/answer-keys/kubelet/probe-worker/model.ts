@@ -1,30 +1,36 @@
 import { type ContainerStatus, type Pod, type ProbeResult, parseTime } from 'course/kit';
-import type { Type } from './pods.ts';
+import type { ProbeKind } from './pods.ts';
 
-/** What was seen of a worker after a round. */
-export interface Believed {
+/**
+ * What a test observes after a tick: its return value (`goesOn`), whether it ran the probe
+ * (`asked`), and the worker's result.
+ */
+export interface Observation {
   readonly goesOn: boolean;
   readonly asked: boolean;
   readonly result: ProbeResult | undefined;
 }
 
-/** What is to be seen, and the rule that decides it. */
-export interface Expected extends Believed {
+/** The expected observation, with the rule of the brief that determines it. */
+export interface ExpectedObservation extends Observation {
   readonly rule: string;
 }
 
-/** One round of a container's life: what is seen, when, and what the probe would say (null: it throws). */
+/** The inputs for one tick. `answer` is what the probe returns, or null if it throws. */
 export interface Round {
   readonly pod: Pod;
-  /** That of the container. */
+  /** The status of the probed container. */
   readonly status: ContainerStatus;
   readonly now: number;
   readonly answer: 'success' | 'failure' | null;
 }
 
-/** The facts of a worker that the model needs, thresholds given in full. */
-export interface Facts {
-  readonly type: Type;
+/**
+ * A worker's configuration. `success` and `failure` are the thresholds, with defaults applied, and
+ * `delay` is the initial delay in seconds.
+ */
+export interface WorkerConfig {
+  readonly type: ProbeKind;
   readonly success: number;
   readonly failure: number;
   readonly delay: number;
@@ -32,56 +38,62 @@ export interface Facts {
 }
 
 /**
- * What a worker believes after each round, from the list of all answers: no counters to get wrong.
- * `forgets`: the row of answers ends with its container, which the rules leave open.
+ * Computes the expected observation for each round. It keeps the full list of answers, so there are
+ * no counters to get wrong. The rules leave open whether a new container resets the streak, so
+ * `resetsStreak` selects that.
  */
-export function believed(facts: Facts, rounds: readonly Round[], forgets: boolean): Expected[] {
-  const told: Expected[] = [];
-  let [id, result, held] = ['', undefined as ProbeResult | undefined, false];
+export function expectedObservations(
+  config: WorkerConfig,
+  rounds: readonly Round[],
+  resetsStreak: boolean,
+): ExpectedObservation[] {
+  const observations: ExpectedObservation[] = [];
+  let [id, result, onHold] = ['', undefined as ProbeResult | undefined, false];
   let answers: string[] = [];
   for (const { pod, status, now, answer } of rounds) {
     if (pod.status!.phase === 'Failed' || pod.status!.phase === 'Succeeded') {
-      told.push({ goesOn: false, asked: false, result, rule: 'rule 6' });
+      observations.push({ goesOn: false, asked: false, result, rule: 'rule 6' });
       break;
     }
     if (status.containerID !== id) {
       id = status.containerID!;
       result = { liveness: 'success', readiness: 'failure', startup: 'unknown' }[
-        facts.type
+        config.type
       ] as ProbeResult;
-      held = false;
-      if (forgets) answers = [];
+      onHold = false;
+      if (resetsStreak) answers = [];
     }
     let [goesOn, asked, rule] = [true, false, 'rules 2 and 3'];
     const { running, terminated } = status.state!;
-    if (held) rule = 'rule 11, on hold';
+    if (onHold) rule = 'rule 11, on hold';
     else if (!running) {
       rule = 'rules 7 and 8';
       result = 'failure';
-      goesOn = !terminated || pod.spec?.restartPolicy !== 'Never' || facts.isSidecar;
-    } else if (pod.metadata?.deletionTimestamp && facts.type !== 'readiness') {
+      goesOn = !terminated || pod.spec?.restartPolicy !== 'Never' || config.isSidecar;
+    } else if (pod.metadata?.deletionTimestamp && config.type !== 'readiness') {
       rule = 'rule 9';
       result = 'success';
       goesOn = false;
-    } else if (now < parseTime(running.startedAt!) + facts.delay * 1000) rule = 'rule 4';
-    else if (status.started === (facts.type === 'startup')) rule = 'rule 5';
+    } else if (now < parseTime(running.startedAt!) + config.delay * 1000) rule = 'rule 4';
+    else if (status.started === (config.type === 'startup')) rule = 'rule 5';
     else {
       asked = true;
       if (answer) answers.push(answer);
       const last = (count: number) => answers.slice(-count).join();
-      const all = (what: string, count: number) => last(count) === Array(count).fill(what).join();
-      if (answer === 'success' && all('success', facts.success)) {
+      const isStreak = (value: string, count: number) =>
+        last(count) === Array(count).fill(value).join();
+      if (answer === 'success' && isStreak('success', config.success)) {
         result = 'success';
-        held = facts.type === 'startup';
+        onHold = config.type === 'startup';
       }
-      if (answer === 'failure' && all('failure', facts.failure)) {
+      if (answer === 'failure' && isStreak('failure', config.failure)) {
         result = 'failure';
-        held = facts.type !== 'readiness';
+        onHold = config.type !== 'readiness';
       }
-      if (held) answers = [];
+      if (onHold) answers = [];
     }
-    told.push({ goesOn, asked, result, rule });
+    observations.push({ goesOn, asked, result, rule });
     if (!goesOn) break;
   }
-  return told;
+  return observations;
 }

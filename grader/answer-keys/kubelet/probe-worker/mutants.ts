@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with probes, each as one change to the reference. */
+/** Common mistakes in a probe worker, each a single edit to the reference solution. */
 export const mutants: Mutant[] = [
   {
     name: 'believes-that-a-new-container-is-ready',

@@ -7,46 +7,50 @@ import {
   type Probe,
 } from 'course/kit';
 
-/** When the containers of these tests start, and a moment well after it. */
+/** The time at which test containers start, in epoch milliseconds. `later` is an hour after it. */
 export const start = 1735689600000;
 export const later = start + 3_600_000;
 
-export type Type = 'startup' | 'liveness' | 'readiness';
+export type ProbeKind = 'startup' | 'liveness' | 'readiness';
 
-/** A container with one probe. */
-export function containerWith(type: Type, probe: Probe = {}, more: Partial<Container> = {}) {
-  return { name: 'app', [`${type}Probe`]: probe, ...more } as Container;
+/** Creates a container with a single probe. */
+export function containerWith(
+  type: ProbeKind,
+  probe: Probe = {},
+  overrides: Partial<Container> = {},
+) {
+  return { name: 'app', [`${type}Probe`]: probe, ...overrides } as Container;
 }
 
 export const running: ContainerState = { running: { startedAt: formatTime(start) } };
 export const waiting: ContainerState = { waiting: { reason: 'CrashLoopBackOff' } };
 export const terminated: ContainerState = { terminated: { exitCode: 1 } };
 
-/** The deletionTimestamp says until when the containers have time to end, so it is in the future. */
-const endOfGrace = '2099-01-01T00:00:00Z';
+/** A deletionTimestamp marks the end of the grace period, so it lies in the future. */
+const gracePeriodEnd = '2099-01-01T00:00:00Z';
 
-/** What of a Pod matters to a worker. */
-export interface Seen {
+/** The Pod fields that affect a probe worker. */
+export interface PodOptions {
   readonly id?: string;
   readonly state?: ContainerState;
   readonly started?: boolean;
   readonly phase?: string;
   readonly restartPolicy?: string;
   readonly deleted?: boolean;
-  /** When the Pod was started, which can be long before its container. */
+  /** The Pod's start time, which can be long before the container's. */
   readonly startTime?: string;
-  /** Other fields of the container's status. */
+  /** Extra container status fields. */
   readonly more?: Partial<ContainerStatus>;
 }
 
-/** A Pod whose container `app` is seen like this: running and started unless said otherwise. */
-export function podWith(seen: Seen = {}): Pod {
-  const { id = 'a', state = running, started = true, phase, restartPolicy, deleted } = seen;
-  const { startTime, more } = seen;
-  // No more than a worker looks at: what decides must not drown when a failed test tells its calls.
+/** Creates a Pod with one container, `app`, which is running and started by default. */
+export function podWith(options: PodOptions = {}): Pod {
+  const { id = 'a', state = running, started = true, phase, restartPolicy, deleted } = options;
+  const { startTime, more } = options;
+  // Include only what a worker reads, so that the relevant fields stand out in a failure message.
   const entry = { name: 'app', containerID: id, started, state, ...more } as ContainerStatus;
   return {
-    ...(deleted && { metadata: { deletionTimestamp: endOfGrace } }),
+    ...(deleted && { metadata: { deletionTimestamp: gracePeriodEnd } }),
     ...(restartPolicy && { spec: { restartPolicy, containers: [] } }),
     status: {
       ...(phase && { phase }),
@@ -56,14 +60,17 @@ export function podWith(seen: Seen = {}): Pod {
   };
 }
 
-/** The same Pod with two more containers, whose names are like that of ours. A sidecar stands among the init containers. */
-export function withNeighbours({ status, ...rest }: Pod, isSidecar: boolean): Pod {
-  const own = status!.containerStatuses![0]!;
+/**
+ * Adds two containers with names similar to `app`. For a sidecar, `app` is listed among the init
+ * containers.
+ */
+export function withOtherContainers({ status, ...rest }: Pod, isSidecar: boolean): Pod {
+  const app = status!.containerStatuses![0]!;
   const [app2, ap] = ['app2', 'ap'].map(
-    (name) => ({ ...own, name, containerID: name, state: waiting }) as ContainerStatus,
+    (name) => ({ ...app, name, containerID: name, state: waiting }) as ContainerStatus,
   ) as [ContainerStatus, ContainerStatus];
   const statuses = isSidecar
-    ? { containerStatuses: [app2], initContainerStatuses: [ap, own] }
-    : { containerStatuses: [app2, own, ap] };
+    ? { containerStatuses: [app2], initContainerStatuses: [ap, app] }
+    : { containerStatuses: [app2, app, ap] };
   return { ...rest, status: { ...status, ...statuses } };
 }

@@ -7,8 +7,8 @@ import {
 } from '../../../../exercises/kubelet/probe-worker/stub.ts';
 import { podWith } from './pods.ts';
 
-describe('what the stub gives', () => {
-  it('withDefaults fills in what is absent or 0, and keeps all else', () => {
+describe('functions provided by the stub', () => {
+  it('withDefaults defaults missing or zero fields and keeps the rest', () => {
     const defaults = {
       periodSeconds: 10,
       timeoutSeconds: 1,
@@ -30,30 +30,32 @@ describe('what the stub gives', () => {
     expect(withDefaults(full)).toEqual(full);
   });
 
-  it('resultOf knows a success of each kind', () => {
-    const findGood = (outcomes: Outcome[]) =>
+  it('resultOf recognizes success for HTTP, exec, gRPC and TCP probes', () => {
+    const filterSuccesses = (outcomes: Outcome[]) =>
       outcomes.filter((outcome) => resultOf(outcome) === 'success');
     const http = [101, 199, 200, 204, 301, 399, 400, 404, 500].map((httpStatus) => ({
       httpStatus,
     }));
-    expect(findGood(http)).toEqual(http.slice(2, 6));
-    expect(findGood([0, 1, 2, 137].map((exitCode) => ({ exitCode })))).toEqual([{ exitCode: 0 }]);
-    const others = (['SERVING', 'NOT_SERVING', 'UNKNOWN', 'SERVICE_UNKNOWN'] as const).map(
+    expect(filterSuccesses(http)).toEqual(http.slice(2, 6));
+    expect(filterSuccesses([0, 1, 2, 137].map((exitCode) => ({ exitCode })))).toEqual([
+      { exitCode: 0 },
+    ]);
+    const grpc = (['SERVING', 'NOT_SERVING', 'UNKNOWN', 'SERVICE_UNKNOWN'] as const).map(
       (health) => ({ health }),
     );
-    expect(findGood(others)).toEqual([{ health: 'SERVING' }]);
-    expect(findGood([{ connected: true }, { connected: false }, { timedOut: true }])).toEqual([
-      { connected: true },
-    ]);
+    expect(filterSuccesses(grpc)).toEqual([{ health: 'SERVING' }]);
+    expect(
+      filterSuccesses([{ connected: true }, { connected: false }, { timedOut: true }]),
+    ).toEqual([{ connected: true }]);
   });
 
-  it('findStatus looks among the containers, then among the init containers', () => {
+  it('findStatus searches the containers first, then the init containers', () => {
     const [status] = podWith().status!.containerStatuses!;
-    const [without] = podWith({ id: '' }).status!.containerStatuses!;
+    const [withoutId] = podWith({ id: '' }).status!.containerStatuses!;
     expect(findStatus({}, 'app')).toBeUndefined();
     expect(findStatus({ status: { containerStatuses: [status!] } }, 'other')).toBeUndefined();
     expect(findStatus({ status: { containerStatuses: [status!] } }, 'app')).toBe(status);
-    const both = { containerStatuses: [without!], initContainerStatuses: [status!] };
+    const both = { containerStatuses: [withoutId!], initContainerStatuses: [status!] };
     expect(findStatus({ status: both }, 'app')).toBe(status);
   });
 });

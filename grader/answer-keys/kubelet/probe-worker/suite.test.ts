@@ -1,13 +1,13 @@
-// The groups of the suite, in the order of the brief. Each file holds one of them.
+// Registers the test groups in the order of the brief.
 // @seed 817958518
-import { inARowGroup } from './groups/in-a-row.ts';
-import { lifeGroup } from './groups/life.ts';
-import { onHoldGroup } from './groups/on-hold.ts';
-import { startedAndReadyGroup } from './groups/started-and-ready.ts';
+import { testThresholds } from './groups/in-a-row.ts';
+import { testContainerLifecycle } from './groups/life.ts';
+import { testOnHold } from './groups/on-hold.ts';
+import { testStartedAndReady } from './groups/started-and-ready.ts';
 import { whenToAskGroup } from './groups/when-to-ask.ts';
 
-inARowGroup();
+testThresholds();
 whenToAskGroup();
-lifeGroup();
-onHoldGroup();
-startedAndReadyGroup();
+testContainerLifecycle();
+testOnHold();
+testStartedAndReady();

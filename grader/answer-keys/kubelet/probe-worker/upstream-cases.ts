@@ -1,65 +1,97 @@
 import type { Probe, ProbeResult } from 'course/kit';
-import { type Seen, type Type, terminated, waiting } from './pods.ts';
+import { type PodOptions, type ProbeKind, terminated, waiting } from './pods.ts';
 
-/** Where a case comes from in kubernetes: file, test and what the case is about, in our words. */
+/** A case's source in the Kubernetes repository: the file, the test, and our own description. */
 export type Origin = readonly [file: string, test: string, about: string];
 
-const worker = 'pkg/kubelet/prober/worker_test.go';
-const manager = 'pkg/kubelet/prober/prober_manager_test.go';
-const http = 'pkg/probe/http/http_test.go';
+const workerTestFile = 'pkg/kubelet/prober/worker_test.go';
+const managerTestFile = 'pkg/kubelet/prober/prober_manager_test.go';
+const httpTestFile = 'pkg/probe/http/http_test.go';
 
-/** One round of a new worker: what is seen (null: the Pod has no status), and what comes of it. */
+/** A single tick of a new worker. `podOptions` is null for a Pod without a status. */
 export interface RoundCase {
   readonly origin: Origin;
-  readonly type: Type;
+  readonly type: ProbeKind;
   readonly probe?: Probe;
-  readonly seen: Seen | null;
-  readonly goesOn: boolean;
-  /** Undefined where no result is recorded. */
+  readonly podOptions: PodOptions | null;
+  readonly keepGoing: boolean;
+  /** Undefined if no result is recorded. */
   readonly result?: ProbeResult;
 }
 
-const once = (about: string): Origin => [worker, 'TestDoProbe', about];
-const early: Type[] = ['liveness', 'readiness'];
+const doProbeOrigin = (description: string): Origin => [workerTestFile, 'TestDoProbe', description];
+const probedOnceStarted: ProbeKind[] = ['liveness', 'readiness'];
 
-/** Upstream's table, run there for liveness, readiness and startup. `started` is what lets each of them ask. */
+/**
+ * Upstream runs this table for all three probe types. `started` is set to the value that lets each
+ * type probe.
+ */
 export const roundCases: readonly RoundCase[] = (
   ['liveness', 'readiness', 'startup'] as const
 ).flatMap((type): RoundCase[] => {
-  const started = early.includes(type);
+  const started = probedOnceStarted.includes(type);
   return [
-    { origin: once('no status'), type, seen: null, goesOn: true },
-    { origin: once('the Pod has failed'), type, seen: { started, phase: 'Failed' }, goesOn: false },
-    { origin: once('no container status'), type, seen: { started, id: '' }, goesOn: true },
+    { origin: doProbeOrigin('no status'), type, podOptions: null, keepGoing: true },
     {
-      ...{ origin: once('the container waits'), type, goesOn: true, result: 'failure' },
-      seen: { started, state: waiting, restartPolicy: 'Never' },
+      origin: doProbeOrigin('the Pod has failed'),
+      type,
+      podOptions: { started, phase: 'Failed' },
+      keepGoing: false,
+    },
+    {
+      origin: doProbeOrigin('no container status'),
+      type,
+      podOptions: { started, id: '' },
+      keepGoing: true,
     },
     {
       ...{
-        origin: once('the container has terminated, Never'),
+        origin: doProbeOrigin('the container is waiting'),
         type,
-        goesOn: false,
+        keepGoing: true,
         result: 'failure',
       },
-      seen: { started, state: terminated, restartPolicy: 'Never' },
-    },
-    { origin: once('a success'), type, seen: { started }, goesOn: true, result: 'success' },
-    {
-      ...{ origin: once('the initial delay is over'), type, goesOn: true, result: 'success' },
-      ...{ probe: { initialDelaySeconds: 100 }, seen: { started } },
+      podOptions: { started, state: waiting, restartPolicy: 'Never' },
     },
     {
-      ...{ origin: once('the Pod is deleted'), type, goesOn: type === 'readiness' },
-      ...{ seen: { started, deleted: true }, result: 'success' },
+      ...{
+        origin: doProbeOrigin('the container has terminated, Never'),
+        type,
+        keepGoing: false,
+        result: 'failure',
+      },
+      podOptions: { started, state: terminated, restartPolicy: 'Never' },
+    },
+    {
+      origin: doProbeOrigin('a success'),
+      type,
+      podOptions: { started },
+      keepGoing: true,
+      result: 'success',
+    },
+    {
+      ...{
+        origin: doProbeOrigin('the initial delay is over'),
+        type,
+        keepGoing: true,
+        result: 'success',
+      },
+      ...{ probe: { initialDelaySeconds: 100 }, podOptions: { started } },
+    },
+    {
+      ...{ origin: doProbeOrigin('the Pod is deleted'), type, keepGoing: type === 'readiness' },
+      ...{ podOptions: { started, deleted: true }, result: 'success' },
     },
   ];
 });
 
-/** A row of rounds: `answers` of the probe (`crash`: it panics) and the results after each; `id` names the container of each. */
-export interface RowCase {
+/**
+ * A sequence of ticks. Each has the probe's answer (`crash` means that it panics), the expected
+ * result and optionally a container ID.
+ */
+export interface SequenceCase {
   readonly origin: Origin;
-  readonly type: Type;
+  readonly type: ProbeKind;
   readonly probe: Probe;
   readonly rounds: readonly (readonly [
     answer: 'success' | 'failure' | 'crash',
@@ -69,13 +101,13 @@ export interface RowCase {
 }
 
 const [S, F] = ['success', 'failure'] as const;
-const both = <T>(once: readonly T[]): T[] => [...once, ...once];
+const twice = <T>(items: readonly T[]): T[] => [...items, ...items];
 
-export const rowCases: readonly RowCase[] = [
+export const sequenceCases: readonly SequenceCase[] = [
   {
-    origin: [worker, 'TestFailureThreshold', 'three failures after successes, twice'],
+    origin: [workerTestFile, 'TestFailureThreshold', 'three failures after successes, twice'],
     ...{ type: 'readiness', probe: { successThreshold: 1, failureThreshold: 3 } },
-    rounds: both([
+    rounds: twice([
       [S, S],
       [S, S],
       [S, S],
@@ -87,9 +119,9 @@ export const rowCases: readonly RowCase[] = [
     ]),
   },
   {
-    origin: [worker, 'TestSuccessThreshold', 'three successes after a failure, twice'],
+    origin: [workerTestFile, 'TestSuccessThreshold', 'three successes after a failure, twice'],
     ...{ type: 'readiness', probe: { successThreshold: 3, failureThreshold: 1 } },
-    rounds: both([
+    rounds: twice([
       [S, F],
       [S, F],
       [S, S],
@@ -99,12 +131,12 @@ export const rowCases: readonly RowCase[] = [
     ]),
   },
   {
-    origin: [worker, 'TestStartupProbeSuccessThreshold', 'one success is enough'],
+    origin: [workerTestFile, 'TestStartupProbeSuccessThreshold', 'one success is enough'],
     ...{ type: 'startup', probe: { successThreshold: 1, failureThreshold: 3 } },
     rounds: [[S, S]],
   },
   {
-    origin: [worker, 'TestStartupProbeFailureThreshold', 'the third failure'],
+    origin: [workerTestFile, 'TestStartupProbeFailureThreshold', 'the third failure'],
     ...{ type: 'startup', probe: { successThreshold: 1, failureThreshold: 3 } },
     rounds: [
       [F, 'unknown'],
@@ -114,7 +146,7 @@ export const rowCases: readonly RowCase[] = [
     ],
   },
   {
-    origin: [worker, 'TestHandleCrash', 'a probe that crashes changes nothing'],
+    origin: [workerTestFile, 'TestHandleCrash', 'a probe that crashes changes nothing'],
     ...{ type: 'readiness', probe: {} },
     rounds: [
       [S, S],
@@ -123,7 +155,7 @@ export const rowCases: readonly RowCase[] = [
   },
   {
     origin: [
-      worker,
+      workerTestFile,
       'TestOnHoldOnLivenessOrStartupCheckFailure',
       'liveness on hold until the next container',
     ],
@@ -136,7 +168,7 @@ export const rowCases: readonly RowCase[] = [
   },
   {
     origin: [
-      worker,
+      workerTestFile,
       'TestOnHoldOnLivenessOrStartupCheckFailure',
       'startup on hold until the next container',
     ],
@@ -148,7 +180,7 @@ export const rowCases: readonly RowCase[] = [
     ],
   },
   {
-    origin: [worker, 'TestResultRunOnLivenessCheckFailure', 'the row ends with a hold'],
+    origin: [workerTestFile, 'TestResultRunOnLivenessCheckFailure', 'a hold resets the streak'],
     ...{ type: 'liveness', probe: { successThreshold: 1, failureThreshold: 3 } },
     rounds: [
       [S, S],
@@ -161,7 +193,7 @@ export const rowCases: readonly RowCase[] = [
     ],
   },
   {
-    origin: [worker, 'TestResultRunOnStartupCheckFailure', 'the row ends with a hold'],
+    origin: [workerTestFile, 'TestResultRunOnStartupCheckFailure', 'a hold resets the streak'],
     ...{ type: 'startup', probe: { successThreshold: 1, failureThreshold: 3 } },
     rounds: [
       [F, 'unknown'],
@@ -174,60 +206,85 @@ export const rowCases: readonly RowCase[] = [
   },
 ];
 
-/** What the probes' results make of a container. */
+/** The `started` and `ready` flags expected for a set of probe results. */
 export interface StatusCase {
   readonly origin: Origin;
-  readonly probes: readonly Type[];
-  readonly runs: boolean;
-  readonly results: Partial<Record<Type, ProbeResult>>;
+  readonly probes: readonly ProbeKind[];
+  readonly isRunning: boolean;
+  readonly results: Partial<Record<ProbeKind, ProbeResult>>;
   readonly started: boolean;
   readonly ready: boolean;
 }
 
-const update = (about: string): Origin => [manager, 'TestUpdatePodStatus', about];
+const updateStatusOrigin = (description: string): Origin => [
+  managerTestFile,
+  'TestUpdatePodStatus',
+  description,
+];
 export const statusCases: readonly StatusCase[] = [
   {
-    ...{ origin: update('no probe'), probes: [], runs: true, results: {} },
+    ...{ origin: updateStatusOrigin('no probe'), probes: [], isRunning: true, results: {} },
     ...{ started: true, ready: true },
   },
   {
-    ...{ origin: update('readiness succeeded'), probes: ['readiness'], runs: true },
+    ...{
+      origin: updateStatusOrigin('readiness succeeded'),
+      probes: ['readiness'],
+      isRunning: true,
+    },
     ...{ results: { readiness: S }, started: true, ready: true },
   },
   {
-    ...{ origin: update('readiness failed'), probes: ['readiness'], runs: true },
+    ...{ origin: updateStatusOrigin('readiness failed'), probes: ['readiness'], isRunning: true },
     ...{ results: { readiness: F }, started: true, ready: false },
   },
   {
-    ...{ origin: update('not asked yet'), probes: ['readiness'], runs: true, results: {} },
+    ...{
+      origin: updateStatusOrigin('not asked yet'),
+      probes: ['readiness'],
+      isRunning: true,
+      results: {},
+    },
     ...{ started: true, ready: false },
   },
   {
-    ...{ origin: update('not running, ready before'), probes: ['readiness'], runs: false },
+    ...{
+      origin: updateStatusOrigin('not running, ready before'),
+      probes: ['readiness'],
+      isRunning: false,
+    },
     ...{ results: { readiness: S }, started: false, ready: false },
   },
   {
-    ...{ origin: update('startup succeeded'), probes: ['startup'], runs: true },
+    ...{ origin: updateStatusOrigin('startup succeeded'), probes: ['startup'], isRunning: true },
     ...{ results: { startup: S }, started: true, ready: true },
   },
   {
     ...{
-      origin: update('startup not decided'),
+      origin: updateStatusOrigin('startup not decided'),
       probes: ['startup'],
-      runs: true,
+      isRunning: true,
       results: {},
     },
     ...{ started: false, ready: false },
   },
 ];
 
-/** HTTP statuses of the server and what the probe says. */
+/** HTTP status codes and the probe result for each. */
 export const httpCases: readonly {
   origin: Origin;
   status: number;
   answer: 'success' | 'failure';
 }[] = [
-  { origin: [http, 'TestHTTPProbeChecker', 'a body and 200'], status: 200, answer: S },
-  { origin: [http, 'TestHTTPProbeChecker', 'a moved page'], status: 301, answer: S },
-  { origin: [http, 'TestHTTPProbeChecker', 'an error behind a redirect'], status: 500, answer: F },
+  { origin: [httpTestFile, 'TestHTTPProbeChecker', '200 with a body'], status: 200, answer: S },
+  {
+    origin: [httpTestFile, 'TestHTTPProbeChecker', 'a permanent redirect'],
+    status: 301,
+    answer: S,
+  },
+  {
+    origin: [httpTestFile, 'TestHTTPProbeChecker', 'an error after a redirect'],
+    status: 500,
+    answer: F,
+  },
 ];

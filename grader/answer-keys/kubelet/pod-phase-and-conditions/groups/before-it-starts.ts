@@ -1,11 +1,11 @@
 import { describe, it } from 'vitest';
 import { type Case, expectPhases } from '../expected.ts';
-import type { Known } from '../pods.ts';
+import type { StateShorthand } from '../pods.ts';
 
-export function testBeforeItStarts(): void {
+export function testInitContainers(): void {
   describe('Init containers', () => {
     it("stays Pending while an init container is running or hasn't started (rule 8)", () => {
-      const pending: Known[] = ['runs', 'waits', 'says nothing', null];
+      const pending: StateShorthand[] = ['runs', 'waits', 'says nothing', null];
       expectPhases([
         [{ init: { init: 'runs' }, main: { app: 'runs' } }, 'Pending'],
         ...pending.flatMap((init): Case[] => [
@@ -25,7 +25,7 @@ export function testBeforeItStarts(): void {
     });
 
     it('fails the Pod for a failed init container only with Never (rule 7)', () => {
-      const cases: Known[] = ['ended 1', 'waits after 1'];
+      const cases: StateShorthand[] = ['ended 1', 'waits after 1'];
       expectPhases(
         cases.flatMap((init): Case[] => [
           [{ policy: 'Never', init: { init }, main: { app: null } }, 'Failed'],

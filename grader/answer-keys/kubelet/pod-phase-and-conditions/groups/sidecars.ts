@@ -4,8 +4,14 @@ import { casesOf } from '#cases';
 import { podPhase } from '#exercise/kubelet/pod-phase-and-conditions';
 import { batch } from '#suite';
 import { type Case, expectPhases } from '../expected.ts';
-import { phaseOf } from '../model.ts';
-import { allKnown, type Known, podOf, type Scene, told } from '../pods.ts';
+import { expectedPhase } from '../model.ts';
+import {
+  allStates,
+  createPod,
+  describeScenario,
+  type Scenario,
+  type StateShorthand,
+} from '../pods.ts';
 
 export function testSidecars(): void {
   describe('Sidecars', () => {
@@ -47,7 +53,7 @@ export function testSidecars(): void {
     });
 
     it('ignores a stopped sidecar (rule 10)', () => {
-      const stopped: Known[] = ['ended 0', 'ended 1', 'waits after 0', 'waits after 1'];
+      const stopped: StateShorthand[] = ['ended 0', 'ended 1', 'waits after 0', 'waits after 1'];
       expectPhases(
         stopped.flatMap((side): Case[] => [
           [{ policy: 'Never', init: { side }, main: { app: 'ended 0' } }, 'Succeeded'],
@@ -60,22 +66,22 @@ export function testSidecars(): void {
     });
 
     it('handles every init container and sidecar state under every policy (rules 7 to 10)', () => {
-      const scenes = (['Always', 'OnFailure', 'Never'] as const).flatMap((policy) =>
-        allKnown.flatMap((known): Scene[] => [
-          { policy, init: { init: known, side: 'ended 1' }, main: { app: 'ended 0' } },
-          { policy, init: { side: 'ended 0', side2: known }, main: { app: 'runs' } },
-          { policy, init: { side: known, side2: 'ended 0' }, main: { app: 'waits after 1' } },
+      const scenarios = (['Always', 'OnFailure', 'Never'] as const).flatMap((policy) =>
+        allStates.flatMap((state): Scenario[] => [
+          { policy, init: { init: state, side: 'ended 1' }, main: { app: 'ended 0' } },
+          { policy, init: { side: 'ended 0', side2: state }, main: { app: 'runs' } },
+          { policy, init: { side: state, side2: 'ended 0' }, main: { app: 'waits after 1' } },
         ]),
       );
       for (const ended of [false, true])
         expectPhases(
-          scenes.map((scene) => [scene, phaseOf(scene, ended)]),
+          scenarios.map((scenario) => [scenario, expectedPhase(scenario, ended)]),
           ended,
         );
     });
 
     it("identifies a sidecar by its own restartPolicy, not the Pod's", () => {
-      const pod = podOf({
+      const pod = createPod({
         policy: 'Always',
         init: { init: 'runs' },
         main: { app: 'waits after 1' },
@@ -88,14 +94,14 @@ export function testSidecars(): void {
 
     it('computes the right phase for random Pods (rules 1 to 10)', () => {
       const property = fc.property(casesOf(anyPod, 400), (pods) => {
-        const found = batch(
+        const outcomes = batch(
           podPhase,
-          pods.map(({ scene, ended }) => [podOf(scene), ended]),
+          pods.map(({ scene: scenario, ended }) => [createPod(scenario), ended]),
         );
         for (const [i, pod] of pods.entries()) {
-          const one = found[i]!;
-          if ('error' in one) throw one.error;
-          expect(one.value, describePod(pod)).toBe(phaseOf(pod.scene, pod.ended));
+          const outcome = outcomes[i]!;
+          if ('error' in outcome) throw outcome.error;
+          expect(outcome.value, describePod(pod)).toBe(expectedPhase(pod.scene, pod.ended));
         }
       });
       fc.assert(property, { numRuns: 1 });
@@ -103,27 +109,31 @@ export function testSidecars(): void {
   });
 }
 
-interface Asked {
-  readonly scene: Scene;
+interface PhaseInput {
+  readonly scene: Scenario;
   readonly ended: boolean;
 }
 
-const known = fc.constantFrom(...allKnown, 'runs, started' as const);
-const containers = (names: readonly string[], minKeys: number) =>
-  fc.dictionary(fc.constantFrom(...names), known, { minKeys, maxKeys: 4, noNullPrototype: true });
-
-const anyPod: fc.Arbitrary<Asked> = fc
-  .record({
-    policy: fc.constantFrom('Always' as const, 'OnFailure' as const, 'Never' as const),
-    init: containers(['init1', 'init2', 'side1', 'side2', 'init3'], 0),
-    main: containers(['app', 'log', 'web', 'web2'], 1),
-    ended: fc.boolean(),
-  })
-  .map(({ ended, ...scene }) => {
-    const asked = { scene, ended };
-    return { ...asked, [fc.toStringMethod]: () => describePod(asked) };
+const anyState = fc.constantFrom(...allStates, 'runs, started' as const);
+const anyContainers = (names: readonly string[], minKeys: number) =>
+  fc.dictionary(fc.constantFrom(...names), anyState, {
+    minKeys,
+    maxKeys: 4,
+    noNullPrototype: true,
   });
 
-function describePod({ scene, ended }: Asked): string {
-  return `${told(scene)}${ended ? '; ended is true' : ''}`;
+const anyPod: fc.Arbitrary<PhaseInput> = fc
+  .record({
+    policy: fc.constantFrom('Always' as const, 'OnFailure' as const, 'Never' as const),
+    init: anyContainers(['init1', 'init2', 'side1', 'side2', 'init3'], 0),
+    main: anyContainers(['app', 'log', 'web', 'web2'], 1),
+    ended: fc.boolean(),
+  })
+  .map(({ ended, ...scenario }) => {
+    const input = { scene: scenario, ended };
+    return { ...input, [fc.toStringMethod]: () => describePod(input) };
+  });
+
+function describePod({ scene: scenario, ended }: PhaseInput): string {
+  return `${describeScenario(scenario)}${ended ? '; ended is true' : ''}`;
 }

@@ -1,8 +1,8 @@
 import { describe, it } from 'vitest';
-import { type Case, expectPhases, underAll } from '../expected.ts';
-import { ended, type Known, type Scene } from '../pods.ts';
+import { type Case, expectPhases, forAllPolicies } from '../expected.ts';
+import { type Scenario, type StateShorthand, terminatedWith } from '../pods.ts';
 
-export function testWhenItEnds(): void {
+export function testStoppedContainers(): void {
   describe('Stopped containers', () => {
     it('is Succeeded when all containers have succeeded, unless the policy is Always (rule 5)', () => {
       expectPhases([
@@ -31,7 +31,7 @@ export function testWhenItEnds(): void {
       expectPhases(
         codes.map(
           (code): Case => [
-            { policy: 'Never', main: { app: 'ended' }, app: { state: ended(code) } },
+            { policy: 'Never', main: { app: 'ended' }, app: { state: terminatedWith(code) } },
             'Failed',
           ],
         ),
@@ -40,7 +40,7 @@ export function testWhenItEnds(): void {
 
     it('looks only at the latest exit code, however many restarts came before (rules 1, 5)', () => {
       const policy = 'OnFailure';
-      const restarted = (code: number) => ({ restartCount: 200, lastState: ended(code) });
+      const restarted = (code: number) => ({ restartCount: 200, lastState: terminatedWith(code) });
       const killed = { state: { terminated: { exitCode: 0, reason: 'OOMKilled' } } };
       expectPhases([
         [{ policy, main: { app: 'ended 0' }, app: restarted(1) }, 'Succeeded'],
@@ -53,9 +53,9 @@ export function testWhenItEnds(): void {
     it('checks every one of many containers (rules 2, 5)', () => {
       const many = Object.fromEntries(Array.from({ length: 12 }, (_, i) => [`app${i}`, 'ended 0']));
       expectPhases([
-        [{ policy: 'Never', main: many as Scene['main'] & object }, 'Succeeded'],
+        [{ policy: 'Never', main: many as Scenario['main'] & object }, 'Succeeded'],
         [
-          { policy: 'Never', main: { ...many, app11: 'ended 1' } as Scene['main'] & object },
+          { policy: 'Never', main: { ...many, app11: 'ended 1' } as Scenario['main'] & object },
           'Failed',
         ],
       ]);
@@ -76,12 +76,12 @@ export function testWhenItEnds(): void {
     });
 
     it('is Succeeded or Failed when ended is true, whatever the policy (rule 6)', () => {
-      const failures: Known[] = ['ended 1', 'waits after 0', 'waits after 1'];
+      const failures: StateShorthand[] = ['ended 1', 'waits after 0', 'waits after 1'];
       expectPhases(
         [
-          ...underAll({ app: 'ended 0', log: 'ended 0' }, 'Succeeded'),
-          ...underAll({ app: 'ended 1', log: 'ended 0' }, 'Failed'),
-          ...failures.flatMap((app): Case[] => underAll({ app }, 'Failed')),
+          ...forAllPolicies({ app: 'ended 0', log: 'ended 0' }, 'Succeeded'),
+          ...forAllPolicies({ app: 'ended 1', log: 'ended 0' }, 'Failed'),
+          ...failures.flatMap((app): Case[] => forAllPolicies({ app }, 'Failed')),
         ],
         true,
       );
@@ -97,8 +97,8 @@ export function testWhenItEnds(): void {
     it('gives running and unstarted containers precedence over ended (rules 2, 3, 6)', () => {
       expectPhases(
         [
-          ...underAll({ app: 'ended 0', log: 'runs' }, 'Running'),
-          ...underAll({ app: 'ended 0', log: 'waits' }, 'Pending'),
+          ...forAllPolicies({ app: 'ended 0', log: 'runs' }, 'Running'),
+          ...forAllPolicies({ app: 'ended 0', log: 'waits' }, 'Pending'),
         ],
         true,
       );

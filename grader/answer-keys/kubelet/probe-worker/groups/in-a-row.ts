@@ -1,18 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { type Answer, ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { containerWith, later, podWith } from '../pods.ts';
-import { F, open, probe, resultsAfter, S, types } from './set-up.ts';
+import { F, fakeProbe, probeable, probeTypes, resultsAfter, S } from './set-up.ts';
 
-/** The group of this part. */
-export function inARowGroup(): void {
+export function testThresholds(): void {
   describe('Thresholds', () => {
-    firstResultTests();
-    countingTests();
-    noAnswerTests();
+    initialResultTests();
+    streakTests();
+    probeErrorTests();
   });
 }
 
-function firstResultTests(): void {
+function initialResultTests(): void {
   it('probes a new container for readiness and accepts its first success (rules 1 and 2)', () => {
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     expect(resultsAfter(worker, podWith(), [S])).toEqual([S]);
@@ -26,7 +25,7 @@ function firstResultTests(): void {
   ] as const)
     it(`starts a ${type} worker with the result ${first} (rule 1)`, () => {
       const worker = new ProbeWorker(type, containerWith(type));
-      worker.tick(podWith(open(type)), later, probe(new Error('no answer')).ask);
+      worker.tick(podWith(probeable(type)), later, fakeProbe(new Error('no answer')).ask);
       expect({ containerID: worker.containerID, result: worker.result }).toEqual({
         containerID: 'a',
         result: first,
@@ -41,7 +40,7 @@ function firstResultTests(): void {
   it('resets to the initial result for a new container (rule 1)', () => {
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     expect(resultsAfter(worker, podWith(), [S])).toEqual([S]);
-    worker.tick(podWith({ id: 'b' }), later, probe(new Error('no answer')).ask);
+    worker.tick(podWith({ id: 'b' }), later, fakeProbe(new Error('no answer')).ask);
     expect({ containerID: worker.containerID, result: worker.result }).toEqual({
       containerID: 'b',
       result: F,
@@ -49,12 +48,14 @@ function firstResultTests(): void {
   });
 }
 
-function countingTests(): void {
+function streakTests(): void {
   it('probes once per tick and returns true (rule 2)', () => {
-    for (const type of types) {
-      const { ask, asked } = probe(S);
+    for (const type of probeTypes) {
+      const { ask, asked } = fakeProbe(S);
       const worker = new ProbeWorker(type, containerWith(type));
-      expect(worker.tick(podWith(open(type)), later, ask), `tick of a ${type} worker`).toBe(true);
+      expect(worker.tick(podWith(probeable(type)), later, ask), `tick of a ${type} worker`).toBe(
+        true,
+      );
       expect(asked.times, `Calls to ask in one tick of a ${type} worker`).toBe(1);
     }
   });
@@ -111,15 +112,15 @@ function countingTests(): void {
   });
 }
 
-function noAnswerTests(): void {
+function probeErrorTests(): void {
   it('changes nothing and keeps the streak when ask throws (rule 3)', () => {
     const container = containerWith('readiness', { failureThreshold: 2 });
     const worker = new ProbeWorker('readiness', container);
-    const { ask } = probe(S, F, new Error('no route to host'), F);
-    const seen = [];
+    const { ask } = fakeProbe(S, F, new Error('no route to host'), F);
+    const observed = [];
     for (let i = 0; i < 4; i += 1)
-      seen.push({ tick: worker.tick(podWith(), later, ask), result: worker.result });
-    expect(seen, 'Answers: success, failure, none, failure').toEqual([
+      observed.push({ tick: worker.tick(podWith(), later, ask), result: worker.result });
+    expect(observed, 'Answers: success, failure, none, failure').toEqual([
       { tick: true, result: S },
       { tick: true, result: S },
       { tick: true, result: S },

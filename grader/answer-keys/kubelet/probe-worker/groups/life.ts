@@ -9,12 +9,11 @@ import {
   start,
   terminated,
   waiting,
-  withNeighbours,
+  withOtherContainers,
 } from '../pods.ts';
-import { F, open, probe, resultsAfter, S, types } from './set-up.ts';
+import { F, fakeProbe, probeable, probeTypes, resultsAfter, S } from './set-up.ts';
 
-/** The group of this part. */
-export function lifeGroup(): void {
+export function testContainerLifecycle(): void {
   describe('Container lifecycle', () => {
     stoppedTests();
     deletedTests();
@@ -23,7 +22,7 @@ export function lifeGroup(): void {
 
 function stoppedTests(): void {
   it('sets failure for a crashed container without probing it (rule 7)', () => {
-    const { ask, asked } = probe(S);
+    const { ask, asked } = fakeProbe(S);
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     worker.tick(podWith({ state: terminated }), later, ask);
     expect({ timesAsked: asked.times, result: worker.result }).toEqual({
@@ -33,71 +32,71 @@ function stoppedTests(): void {
   });
 
   it('sets failure for every probe type and every state other than running (rules 7 and 8)', () => {
-    for (const type of types)
+    for (const type of probeTypes)
       for (const state of [waiting, terminated, {}])
         for (const started of [true, false]) {
-          const { ask, asked } = probe(S);
+          const { ask, asked } = fakeProbe(S);
           const what = `${type}, state ${JSON.stringify(state)}, started ${started}`;
-          const [, goesOn, result] = callAll([
+          const [, keepGoing, result] = callAll([
             { new: ProbeWorker, args: [type, containerWith(type)] },
             { on: 0, method: 'tick', args: [podWith({ started, state }), later, ask] },
             { on: 0, get: 'result' },
           ]);
-          expect(goesOn, what).toBe(true);
+          expect(keepGoing, what).toBe(true);
           expect({ timesAsked: asked.times, result }, what).toEqual({ timesAsked: 0, result: F });
         }
   });
 
   it('stops when the Pod has succeeded or failed (rule 6)', () => {
     for (const phase of ['Succeeded', 'Failed']) {
-      const { ask, asked } = probe(S);
+      const { ask, asked } = fakeProbe(S);
       const worker = new ProbeWorker('readiness', containerWith('readiness'));
       expect(worker.tick(podWith({ phase }), later, ask), phase).toBe(false);
       expect(
         { timesAsked: asked.times, containerID: worker.containerID, result: worker.result },
         phase,
       ).toEqual({ timesAsked: 0, containerID: '', result: undefined });
-      const goesOn = worker.tick({ status: { phase } }, later, ask);
-      expect(goesOn, `${phase}, and the container has no status`).toBe(false);
+      const keepGoing = worker.tick({ status: { phase } }, later, ask);
+      expect(keepGoing, `${phase}, and the container has no status`).toBe(false);
     }
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
     for (const phase of ['Pending', 'Running', 'Unknown'])
-      expect(worker.tick(podWith({ phase }), later, probe(S).ask), phase).toBe(true);
-    expect(worker.tick({}, later, probe(S).ask), 'A Pod without a status').toBe(true);
+      expect(worker.tick(podWith({ phase }), later, fakeProbe(S).ask), phase).toBe(true);
+    expect(worker.tick({}, later, fakeProbe(S).ask), 'A Pod without a status').toBe(true);
   });
 
   it("stops when the container has terminated and won't restart (rule 8)", () => {
-    const goesOn = (restartPolicy: string, state = terminated, more = {}) => {
-      const worker = new ProbeWorker('liveness', containerWith('liveness', {}, more));
-      return worker.tick(podWith({ restartPolicy, state }), later, probe(S).ask);
+    const keepGoing = (restartPolicy: string, state = terminated, overrides = {}) => {
+      const worker = new ProbeWorker('liveness', containerWith('liveness', {}, overrides));
+      return worker.tick(podWith({ restartPolicy, state }), later, fakeProbe(S).ask);
     };
-    expect(goesOn('Never'), 'Never, terminated').toBe(false);
-    expect(goesOn('Never', waiting), 'Never, but only waiting').toBe(true);
-    expect(goesOn('OnFailure'), 'OnFailure, terminated').toBe(true);
+    expect(keepGoing('Never'), 'Never, terminated').toBe(false);
+    expect(keepGoing('Never', waiting), 'Never, but only waiting').toBe(true);
+    expect(keepGoing('OnFailure'), 'OnFailure, terminated').toBe(true);
     const done = { terminated: { exitCode: 0 } };
-    expect(goesOn('OnFailure', done), 'OnFailure, terminated with exit code 0').toBe(true);
-    expect(goesOn('Always'), 'Always, terminated').toBe(true);
+    expect(keepGoing('OnFailure', done), 'OnFailure, terminated with exit code 0').toBe(true);
+    expect(keepGoing('Always'), 'Always, terminated').toBe(true);
     const sidecar = { restartPolicy: 'Always' };
-    expect(goesOn('Never', terminated, sidecar), 'Never, but a sidecar').toBe(true);
+    expect(keepGoing('Never', terminated, sidecar), 'Never, but a sidecar').toBe(true);
   });
 
   it('also stops when the container terminates before it has started (rule 8)', () => {
-    for (const type of types) {
+    for (const type of probeTypes) {
       const worker = new ProbeWorker(type, containerWith(type));
       const pod = podWith({ started: false, state: terminated, restartPolicy: 'Never' });
-      expect(worker.tick(pod, later, probe(S).ask), type).toBe(false);
+      expect(worker.tick(pod, later, fakeProbe(S).ask), type).toBe(false);
     }
   });
 
   it('probes a sidecar like any other container (rules 1 and 2)', () => {
     const sidecar = containerWith('readiness', {}, { restartPolicy: 'Always' });
     const worker = new ProbeWorker('readiness', sidecar);
-    expect(resultsAfter(worker, withNeighbours(podWith(), true), [S])).toEqual([S]);
+    expect(resultsAfter(worker, withOtherContainers(podWith(), true), [S])).toEqual([S]);
   });
 
   it('records a new container that has already crashed, and sets failure (rules 1 and 7)', () => {
     const worker = new ProbeWorker('liveness', containerWith('liveness'));
-    worker.tick(podWith({ id: 'b', state: waiting }), later, probe(S).ask);
+    worker.tick(podWith({ id: 'b', state: waiting }), later, fakeProbe(S).ask);
     expect({ containerID: worker.containerID, result: worker.result }).toEqual({
       containerID: 'b',
       result: F,
@@ -108,11 +107,11 @@ function stoppedTests(): void {
 function deletedTests(): void {
   it('never reports a container as dead while its Pod is being deleted (rule 9)', () => {
     for (const type of ['liveness', 'startup'] as const) {
-      const { ask, asked } = probe(F);
+      const { ask, asked } = fakeProbe(F);
       const worker = new ProbeWorker(type, containerWith(type, { failureThreshold: 2 }));
-      const seen = open(type);
-      worker.tick(podWith(seen), later, ask);
-      expect(worker.tick(podWith({ ...seen, deleted: true }), later, ask), type).toBe(false);
+      const podOptions = probeable(type);
+      worker.tick(podWith(podOptions), later, ask);
+      expect(worker.tick(podWith({ ...podOptions, deleted: true }), later, ask), type).toBe(false);
       expect({ timesAsked: asked.times, result: worker.result }, type).toEqual({
         timesAsked: 1,
         result: S,
@@ -123,7 +122,7 @@ function deletedTests(): void {
   it('honors a deletion even after the grace period has expired (rule 9)', () => {
     const worker = new ProbeWorker('liveness', containerWith('liveness'));
     const pod = { ...podWith(), metadata: { deletionTimestamp: formatTime(start) } };
-    expect({ tick: worker.tick(pod, later, probe(F).ask), result: worker.result }).toEqual({
+    expect({ tick: worker.tick(pod, later, fakeProbe(F).ask), result: worker.result }).toEqual({
       tick: false,
       result: S,
     });
@@ -134,21 +133,21 @@ function deletedTests(): void {
     resultsAfter(worker, podWith(), Array(10).fill(S));
     const pod = podWith({ deleted: true });
     expect(resultsAfter(worker, pod, [F, F, F]), 'After ten successes').toEqual([S, S, F]);
-    expect(worker.tick(pod, later, probe(F).ask)).toBe(true);
+    expect(worker.tick(pod, later, fakeProbe(F).ask)).toBe(true);
   });
 
   it('honors a deletion during the initial delay and before the container has started (rule 9)', () => {
     for (const type of ['liveness', 'startup'] as const) {
       const worker = new ProbeWorker(type, containerWith(type, { initialDelaySeconds: 10 }));
-      const delayed = podWith({ ...open(type), deleted: true });
+      const delayed = podWith({ ...probeable(type), deleted: true });
       expect(
-        { tick: worker.tick(delayed, start, probe(F).ask), result: worker.result },
+        { tick: worker.tick(delayed, start, fakeProbe(F).ask), result: worker.result },
         `${type}, 0 of 10 seconds`,
       ).toEqual({ tick: false, result: S });
       const other = new ProbeWorker(type, containerWith(type));
-      const shut = podWith({ started: type === 'startup', deleted: true });
+      const notProbeable = podWith({ started: type === 'startup', deleted: true });
       expect(
-        { tick: other.tick(shut, later, probe(F).ask), result: other.result },
+        { tick: other.tick(notProbeable, later, fakeProbe(F).ask), result: other.result },
         `${type}, ${type === 'startup' ? 'started' : 'not started'}`,
       ).toEqual({ tick: false, result: S });
     }
@@ -157,7 +156,7 @@ function deletedTests(): void {
   it('still sets failure for a stopped container while the Pod is being deleted (rules 7 and 9)', () => {
     const worker = new ProbeWorker('liveness', containerWith('liveness'));
     const pod = podWith({ deleted: true, state: terminated });
-    expect({ tick: worker.tick(pod, later, probe(S).ask), result: worker.result }).toEqual({
+    expect({ tick: worker.tick(pod, later, fakeProbe(S).ask), result: worker.result }).toEqual({
       tick: true,
       result: F,
     });

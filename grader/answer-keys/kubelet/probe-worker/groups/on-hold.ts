@@ -2,24 +2,27 @@ import { describe, expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { callAll } from '#suite';
 import { containerWith, later, podWith, start, terminated } from '../pods.ts';
-import { randomLifeTest } from './random-lives.ts';
-import { F, open, probe, resultsAfter, S } from './set-up.ts';
+import { lifecycleModelTests } from './random-lives.ts';
+import { F, fakeProbe, probeable, resultsAfter, S } from './set-up.ts';
 
-/** The group of this part. */
-export function onHoldGroup(): void {
+/**
+ * Tests the hold: after a final liveness or startup result, a worker stops probing until the
+ * container is replaced.
+ */
+export function testOnHold(): void {
   describe('On hold', () => {
     holdingTests();
     endOfHoldTests();
-    randomLifeTest();
+    lifecycleModelTests();
   });
 }
 
 function holdingTests(): void {
   for (const type of ['liveness', 'startup'] as const)
     it(`stops a ${type} worker from probing after its failure (rules 10 and 11)`, () => {
-      const { ask, asked } = probe(F, S);
+      const { ask, asked } = fakeProbe(F, S);
       const worker = new ProbeWorker(type, containerWith(type, { failureThreshold: 1 }));
-      const pod = podWith(open(type));
+      const pod = podWith(probeable(type));
       for (let i = 0; i < 3; i += 1)
         expect(worker.tick(pod, later + i * 3_600_000, ask), `tick ${i + 1} of 3`).toBe(true);
       expect({ timesAsked: asked.times, result: worker.result }, 'After three ticks').toEqual({
@@ -29,7 +32,7 @@ function holdingTests(): void {
     });
 
   it('stops a startup worker from probing after its success (rules 10 and 11)', () => {
-    const { ask, asked } = probe(S, F);
+    const { ask, asked } = fakeProbe(S, F);
     const worker = new ProbeWorker('startup', containerWith('startup', { failureThreshold: 1 }));
     const pod = podWith({ started: false });
     for (let i = 0; i < 3; i += 1)
@@ -56,18 +59,20 @@ function holdingTests(): void {
   it('ignores a stopped container or a deleted Pod while on hold (rule 11)', () => {
     const container = containerWith('liveness', { failureThreshold: 1 });
     const worker = new ProbeWorker('liveness', container);
-    worker.tick(podWith(), later, probe(F).ask);
+    worker.tick(podWith(), later, fakeProbe(F).ask);
     const never = { restartPolicy: 'Never', state: terminated };
-    expect(worker.tick(podWith(never), later, probe(S).ask), 'Never, terminated').toBe(true);
-    expect(worker.tick(podWith({ deleted: true }), later, probe(S).ask), 'Deleted').toBe(true);
+    expect(worker.tick(podWith(never), later, fakeProbe(S).ask), 'Never, terminated').toBe(true);
+    expect(worker.tick(podWith({ deleted: true }), later, fakeProbe(S).ask), 'Deleted').toBe(true);
     expect(worker.result).toBe(F);
-    expect(worker.tick(podWith({ phase: 'Failed' }), later, probe(S).ask), 'Failed').toBe(false);
+    expect(worker.tick(podWith({ phase: 'Failed' }), later, fakeProbe(S).ask), 'Failed').toBe(
+      false,
+    );
   });
 }
 
 function endOfHoldTests(): void {
   it('ends the hold and starts a new streak for a new container (rule 11)', () => {
-    const { ask, asked } = probe(F);
+    const { ask, asked } = fakeProbe(F);
     const worker = new ProbeWorker('liveness', containerWith('liveness', { failureThreshold: 2 }));
     for (let i = 0; i < 3; i += 1) worker.tick(podWith(), later, ask);
     const next = podWith({ id: 'b' });
@@ -87,9 +92,9 @@ function endOfHoldTests(): void {
     const container = containerWith('startup', { failureThreshold: 30 }, { livenessProbe: {} });
     const startup = new ProbeWorker('startup', container);
     const liveness = new ProbeWorker('liveness', container);
-    const { ask, asked } = probe(F);
+    const { ask, asked } = fakeProbe(F);
     const tickBoth = (pod: ReturnType<typeof podWith>, now: number) => [
-      { on: startup, method: 'tick', args: [pod, now, probe(F).ask] },
+      { on: startup, method: 'tick', args: [pod, now, fakeProbe(F).ask] },
       { on: liveness, method: 'tick', args: [pod, now, ask] },
     ];
     const times = Array.from({ length: 12 }, (_, i) => start + i * 10_000);
@@ -98,7 +103,7 @@ function endOfHoldTests(): void {
       { startup: startup.result, liveness: liveness.result, timesAsked: asked.times },
       'Two minutes without success',
     ).toEqual({ startup: 'unknown', liveness: S, timesAsked: 0 });
-    startup.tick(podWith({ started: false }), start + 120_000, probe(S).ask);
+    startup.tick(podWith({ started: false }), start + 120_000, fakeProbe(S).ask);
     expect(startup.result, 'It has started').toBe(S);
     expect(resultsAfter(liveness, podWith(), [S, F, F, F]), 'It hangs').toEqual([S, S, S, F]);
     callAll(tickBoth(podWith({ id: 'b', started: false }), later));

@@ -3,13 +3,16 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { attachCalls, batchAll } from '#suite';
-import { type Life, life, lifeOf, told } from '../lives.ts';
-import { type Believed, believed, type Round } from '../model.ts';
+import { anyLifecycle, createLifecycle, describeLifecycle, type Lifecycle } from '../lives.ts';
+import { expectedObservations, type Observation, type Round } from '../model.ts';
 import { containerWith } from '../pods.ts';
-import { types, valuesOf } from './set-up.ts';
+import { probeTypes, unwrapOutcomes } from './set-up.ts';
 
-/** Lives in which two rules meet. Each is lived by all three workers, with thresholds of 2. */
-const meetings: Readonly<Record<string, Life['events']>> = {
+/**
+ * Lifecycles in which rules interact, keyed by test title. Each runs for all three probe types,
+ * with thresholds of 2.
+ */
+const ruleInteractions: Readonly<Record<string, Lifecycle['events']>> = {
   "doesn't treat the initial result as final (rules 1, 2 and 10)": [
     'answers',
     'starts up',
@@ -63,16 +66,19 @@ const meetings: Readonly<Record<string, Life['events']>> = {
   ],
 };
 
-/** Finds what the cases of the other tests have missed. */
-export function randomLifeTest(): void {
-  for (const [name, events] of Object.entries(meetings))
+/**
+ * Compares the worker with the model on fixed and random lifecycles, to catch what the other tests
+ * miss.
+ */
+export function lifecycleModelTests(): void {
+  for (const [name, events] of Object.entries(ruleInteractions))
     it(name, () => {
-      for (const type of types)
+      for (const type of probeTypes)
         for (const [delay, isSidecar] of [
           [0, false],
           [15, true],
         ] as const) {
-          const one = lifeOf({
+          const lifecycle = createLifecycle({
             type,
             success: 2,
             failure: 2,
@@ -81,49 +87,57 @@ export function randomLifeTest(): void {
             isSidecar,
             events,
           });
-          attachCalls(() => [`One tick every 10 seconds for ${told(one)}`]);
-          checkLife(one);
+          attachCalls(() => [`One tick every 10 seconds for ${describeLifecycle(lifecycle)}`]);
+          checkLifecycle(lifecycle);
         }
     });
 
   it('follows the rules on every tick of random container lifecycles (rules 1 to 11)', () => {
-    fc.assert(fc.property(life, checkLife), { numRuns: 150 });
+    fc.assert(fc.property(anyLifecycle, checkLifecycle), { numRuns: 150 });
   });
 }
 
-function checkLife(one: Life): void {
+function checkLifecycle(lifecycle: Lifecycle): void {
   const probe = {
-    successThreshold: one.success,
-    failureThreshold: one.failure,
-    initialDelaySeconds: one.delay,
+    successThreshold: lifecycle.success,
+    failureThreshold: lifecycle.failure,
+    initialDelaySeconds: lifecycle.delay,
   };
-  const more = one.isSidecar ? ({ restartPolicy: 'Always' } as const) : {};
-  const container = containerWith(one.type, probe, more);
-  // The rules leave open whether a new container ends the row without a hold. A worker must keep to one of both ways.
-  const readings = [true, false].map((forgets) => believed(one, one.rounds, forgets));
-  const rounds = one.rounds.slice(0, readings[0]!.length);
-  const seen = played(one.type, container, rounds);
-  const differ = readings.map((reading) => firstDifference(seen, reading));
-  if (differ.includes(-1)) return;
-  const i = Math.max(...differ);
-  const { rule, ...expected } = readings[differ.indexOf(i)]![i]!;
-  expect(seen[i], `Round ${i + 1} (${one.events[i]}), ${rule}`).toEqual(expected);
+  const overrides = lifecycle.isSidecar ? ({ restartPolicy: 'Always' } as const) : {};
+  const container = containerWith(lifecycle.type, probe, overrides);
+  // The rules leave open whether a new container resets the streak when there was no hold. Either
+  // is accepted, as long as the worker is consistent.
+  const interpretations = [true, false].map((resetsStreak) =>
+    expectedObservations(lifecycle, lifecycle.rounds, resetsStreak),
+  );
+  const rounds = lifecycle.rounds.slice(0, interpretations[0]!.length);
+  const actual = runWorker(lifecycle.type, container, rounds);
+  const mismatchIndexes = interpretations.map((interpretation) =>
+    findFirstMismatch(actual, interpretation),
+  );
+  if (mismatchIndexes.includes(-1)) return;
+  const i = Math.max(...mismatchIndexes);
+  const { rule, ...expected } = interpretations[mismatchIndexes.indexOf(i)]![i]!;
+  expect(actual[i], `Round ${i + 1} (${lifecycle.events[i]}), ${rule}`).toEqual(expected);
 }
 
-/** The first round in which something else was seen than expected; -1 if there is none. */
-function firstDifference(seen: readonly Believed[], expected: readonly Believed[]): number {
-  return seen.findIndex(({ goesOn, asked, result }, i) => {
+/** Returns the index of the first round that differs from the expected one, or -1. */
+function findFirstMismatch(
+  actual: readonly Observation[],
+  expected: readonly Observation[],
+): number {
+  return actual.findIndex(({ goesOn, asked, result }, i) => {
     const other = expected[i];
     return goesOn !== other?.goesOn || asked !== other.asked || result !== other.result;
   });
 }
 
-/** What a worker does in these rounds, in one crossing. */
-function played(
+/** Runs the learner's worker through the rounds in a single sandbox round trip. */
+function runWorker(
   type: ProbeType,
   container: ReturnType<typeof containerWith>,
   rounds: readonly Round[],
-): Believed[] {
+): Observation[] {
   const asked = rounds.map(() => false);
   const steps = rounds.flatMap(({ pod, now, answer }, i) => {
     const ask = () => {
@@ -136,12 +150,12 @@ function played(
       { on: 0, get: 'result' },
     ];
   });
-  const [, ...values] = valuesOf(
+  const [, ...values] = unwrapOutcomes(
     batchAll([{ new: ProbeWorker, args: [type, container] }, ...steps]),
   );
   return rounds.map((_, i) => ({
     goesOn: values[2 * i] as boolean,
     asked: asked[i]!,
-    result: values[2 * i + 1] as Believed['result'],
+    result: values[2 * i + 1] as Observation['result'],
   }));
 }

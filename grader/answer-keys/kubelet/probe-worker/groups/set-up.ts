@@ -3,13 +3,15 @@ import type { Answer, ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { batchAll } from '#suite';
 import { later } from '../pods.ts';
 
-/** The three questions. */
-export const types = ['startup', 'liveness', 'readiness'] as const;
-/** Seen like this, a worker of the type may ask. */
-export const open = (type: ProbeType) => ({ started: type !== 'startup' });
+export const probeTypes = ['startup', 'liveness', 'readiness'] as const;
+/** Returns Pod options under which a worker of this type is allowed to probe. */
+export const probeable = (type: ProbeType) => ({ started: type !== 'startup' });
 
-/** A probe with these answers, the last of which it repeats; counts how often it was asked. */
-export function probe(...answers: (Answer | Error)[]) {
+/**
+ * Creates a fake probe that returns (or throws) the answers in order and then repeats the last one.
+ * It also counts its calls.
+ */
+export function fakeProbe(...answers: (Answer | Error)[]) {
   const asked = { times: 0 };
   const ask = () => {
     const answer = answers[Math.min(asked.times++, answers.length - 1)]!;
@@ -19,27 +21,30 @@ export function probe(...answers: (Answer | Error)[]) {
   return { ask, asked };
 }
 
-/** The results of one tick after another, each with the next answer, in one crossing. */
+/**
+ * Ticks once per answer, in a single sandbox round trip, and returns the worker's result after each
+ * tick.
+ */
 export function resultsAfter(
   worker: ProbeWorker,
   pod: Pod,
   answers: readonly (Answer | Error)[],
 ): unknown[] {
   const steps = answers.flatMap((answer) => [
-    { on: worker, method: 'tick', args: [pod, later, probe(answer).ask] },
+    { on: worker, method: 'tick', args: [pod, later, fakeProbe(answer).ask] },
     { on: worker, get: 'result' },
   ]);
-  return valuesOf(batchAll(steps)).filter((_, i) => i % 2 === 1);
+  return unwrapOutcomes(batchAll(steps)).filter((_, i) => i % 2 === 1);
 }
 
-/** What each call gave; throws what the first that threw has thrown. */
-export function valuesOf(outcomes: ReturnType<typeof batchAll>): unknown[] {
+/** Returns the value of each call in a batch, or rethrows the first error. */
+export function unwrapOutcomes(outcomes: ReturnType<typeof batchAll>): unknown[] {
   return outcomes.map((outcome) => {
     if ('error' in outcome) throw outcome.error;
     return outcome.value;
   });
 }
 
-/** What most lines of these tests are made of. */
+/** Abbreviations that keep sequences of probe results short. */
 export const S = 'success';
 export const F = 'failure';

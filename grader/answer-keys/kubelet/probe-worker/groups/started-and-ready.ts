@@ -5,14 +5,13 @@ import { copyBack } from '#suite';
 import { running, terminated, waiting } from '../pods.ts';
 import { F, S } from './set-up.ts';
 
-/** The group of this part. */
-export function startedAndReadyGroup(): void {
+export function testStartedAndReady(): void {
   describe('Started and ready', startedAndReadyTests);
 }
 
 function startedAndReadyTests(): void {
   const containerID = 'containerd://4f1a';
-  /** As it was in the round before. */
+  /** The container's status from the previous sync. */
   const status = (state = running): ContainerStatus => ({
     name: 'app',
     containerID,
@@ -23,14 +22,22 @@ function startedAndReadyTests(): void {
     started: true,
     ready: true,
   });
-  const believing =
+  const createResultLookup =
     (results: Partial<Record<ProbeType, 'success' | 'failure' | 'unknown'>>) =>
     (type: ProbeType, id: string) =>
       id === containerID ? results[type] : undefined;
-  const flags = (types: ProbeType[], results: Parameters<typeof believing>[0], state = running) => {
+  const flags = (
+    types: ProbeType[],
+    results: Parameters<typeof createResultLookup>[0],
+    state = running,
+  ) => {
     const probes = Object.fromEntries(types.map((type) => [`${type}Probe`, {}]));
-    const found = withProbeResults({ name: 'app', ...probes }, status(state), believing(results));
-    return { started: found.started, ready: found.ready };
+    const actual = withProbeResults(
+      { name: 'app', ...probes },
+      status(state),
+      createResultLookup(results),
+    );
+    return { started: actual.started, ready: actual.ready };
   };
 
   it('marks a running container without probes as started and ready (rules 12 and 13)', () => {
@@ -51,8 +58,8 @@ function startedAndReadyTests(): void {
     const done = { terminated: { exitCode: 0 } };
     expect(flags([], {}, done), 'Exit code 0').toEqual({ started: false, ready: false });
     const { state: _, ...stateless } = status();
-    const found = withProbeResults({ name: 'app' }, stateless, believing({}));
-    expect({ started: found.started, ready: found.ready }, 'No state').toEqual({
+    const actual = withProbeResults({ name: 'app' }, stateless, createResultLookup({}));
+    expect({ started: actual.started, ready: actual.ready }, 'No state').toEqual({
       started: false,
       ready: false,
     });
@@ -90,10 +97,10 @@ function startedAndReadyTests(): void {
   });
 
   it("keeps all other fields and doesn't modify the argument (rule 13)", () => {
-    const given = { ...status(), lastState: terminated, started: false, ready: false };
-    const found = withProbeResults({ name: 'app' }, given, believing({}));
-    expect(found).toEqual({ ...given, started: true, ready: true });
-    const { args } = copyBack(withProbeResults, { name: 'app' }, given, believing({}));
-    expect(args[1], 'The argument after the call').toEqual(given);
+    const input = { ...status(), lastState: terminated, started: false, ready: false };
+    const actual = withProbeResults({ name: 'app' }, input, createResultLookup({}));
+    expect(actual).toEqual({ ...input, started: true, ready: true });
+    const { args } = copyBack(withProbeResults, { name: 'app' }, input, createResultLookup({}));
+    expect(args[1], 'The argument after the call').toEqual(input);
   });
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { callAll } from '#suite';
 import { containerWith, later, podWith, start } from '../pods.ts';
-import { F, open, probe, S, types } from './set-up.ts';
+import { F, fakeProbe, probeable, probeTypes, S } from './set-up.ts';
 
 /** The group of this part. */
 export function whenToAskGroup(): void {
@@ -15,7 +15,7 @@ export function whenToAskGroup(): void {
 
 function delayTests(): void {
   it("doesn't probe until the initial delay has passed (rule 4)", () => {
-    const { ask, asked } = probe(F);
+    const { ask, asked } = fakeProbe(F);
     const container = containerWith('liveness', { initialDelaySeconds: 10, failureThreshold: 1 });
     const worker = new ProbeWorker('liveness', container);
     expect(worker.tick(podWith(), start + 5_000, ask), 'tick after 5 of 10 seconds').toBe(true);
@@ -31,7 +31,7 @@ function delayTests(): void {
   });
 
   it('probes at the exact moment the initial delay ends (rule 4)', () => {
-    const { ask, asked } = probe(S);
+    const { ask, asked } = fakeProbe(S);
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), start + 9_999, ask);
@@ -42,15 +42,15 @@ function delayTests(): void {
 
   it('applies the delay to startup and readiness probes too (rule 4)', () => {
     for (const type of ['startup', 'readiness'] as const) {
-      const { ask, asked } = probe(S);
+      const { ask, asked } = fakeProbe(S);
       const worker = new ProbeWorker(type, containerWith(type, { initialDelaySeconds: 10 }));
-      worker.tick(podWith(open(type)), start + 9_000, ask);
+      worker.tick(podWith(probeable(type)), start + 9_000, ask);
       expect(asked.times, `Calls to ask by the ${type} worker after 9 of 10 seconds`).toBe(0);
     }
   });
 
   it("measures the delay from each container's start (rule 4)", () => {
-    const { ask, asked } = probe(S);
+    const { ask, asked } = fakeProbe(S);
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), start + 60_000, ask);
@@ -66,7 +66,7 @@ function delayTests(): void {
   });
 
   it('applies the delay even after a startup probe (rule 4)', () => {
-    const { ask, asked } = probe(S);
+    const { ask, asked } = fakeProbe(S);
     const container = containerWith('liveness', { initialDelaySeconds: 120 }, { startupProbe: {} });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), start + 119_000, ask);
@@ -76,7 +76,7 @@ function delayTests(): void {
   });
 
   it('still probes a container that has been running for a month (rule 4)', () => {
-    const { ask, asked } = probe(S);
+    const { ask, asked } = fakeProbe(S);
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), start + 30 * 86_400_000, ask);
@@ -84,7 +84,7 @@ function delayTests(): void {
   });
 
   it('skips the delay when there is no startedAt (rule 4)', () => {
-    const { ask, asked } = probe(S);
+    const { ask, asked } = fakeProbe(S);
     const container = containerWith('liveness', { initialDelaySeconds: 10 });
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith({ state: { running: {} }, startTime: formatTime(start) }), start, ask);
@@ -95,7 +95,7 @@ function delayTests(): void {
 function startedTests(): void {
   it('holds back liveness and readiness until the container has started (rule 5)', () => {
     for (const type of ['liveness', 'readiness'] as const) {
-      const { ask, asked } = probe(F);
+      const { ask, asked } = fakeProbe(F);
       const worker = new ProbeWorker(type, containerWith(type, { failureThreshold: 1 }));
       const pod = podWith({ started: false });
       expect(worker.tick(pod, later, ask), `${type}: tick`).toBe(true);
@@ -110,10 +110,10 @@ function startedTests(): void {
 
   it('probes on every tick, even while the Pod is Pending and not ready (rules 2 and 5)', () => {
     const probes = { startupProbe: {}, livenessProbe: {}, readinessProbe: {} };
-    for (const type of types) {
-      const { ask, asked } = probe(F);
+    for (const type of probeTypes) {
+      const { ask, asked } = fakeProbe(F);
       const worker = new ProbeWorker(type, containerWith(type, {}, probes));
-      const pod = podWith({ ...open(type), phase: 'Pending', more: { ready: false } });
+      const pod = podWith({ ...probeable(type), phase: 'Pending', more: { ready: false } });
       // A timer is not exact, so a tick can come a little early.
       callAll(
         [later, later + 9_990].map((now) => ({
@@ -127,7 +127,7 @@ function startedTests(): void {
   });
 
   it('runs the startup probe only until the container has started (rule 5)', () => {
-    const { ask, asked } = probe(F);
+    const { ask, asked } = fakeProbe(F);
     const worker = new ProbeWorker('startup', containerWith('startup'));
     worker.tick(podWith({ started: false }), later, ask);
     expect(asked.times, 'Not started').toBe(1);
