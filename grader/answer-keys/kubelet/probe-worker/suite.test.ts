@@ -1,9 +1,10 @@
 // Registers the test groups in the order of the brief.
 // @seed 817958518
-import { testThresholds } from './groups/in-a-row.ts';
-import { testContainerLifecycle } from './groups/life.ts';
+
+import { testContainerLifecycle } from './groups/container-lifecycle.ts';
 import { testOnHold } from './groups/on-hold.ts';
 import { testStartedAndReady } from './groups/started-and-ready.ts';
+import { testThresholds } from './groups/thresholds.ts';
 import { whenToAskGroup } from './groups/when-to-ask.ts';
 
 testThresholds();

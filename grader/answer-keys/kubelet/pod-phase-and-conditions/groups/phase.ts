@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { podPhase } from '#exercise/kubelet/pod-phase-and-conditions';
-import { expectPhases, forAllPolicies } from '../expected.ts';
+import { expectPhases, forAllPolicies } from '../expect-phases.ts';
 import { createPod, terminatedWith } from '../pods.ts';
 
 export function testPhase(): void {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { podPhase } from '#exercise/kubelet/pod-phase-and-conditions';
 import { batch } from '#suite';
-import { type Case, expectPhases } from '../expected.ts';
+import { type Case, expectPhases } from '../expect-phases.ts';
 import { expectedPhase } from '../model.ts';
 import {
   allStates,

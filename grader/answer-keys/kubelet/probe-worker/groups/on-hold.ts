@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { callAll } from '#suite';
 import { containerWith, later, podWith, start, terminated } from '../pods.ts';
-import { lifecycleModelTests } from './random-lives.ts';
-import { F, fakeProbe, probeable, resultsAfter, S } from './set-up.ts';
+import { F, fakeProbe, probeable, resultsAfter, S } from './harness.ts';
+import { lifecycleModelTests } from './random-lifecycles.ts';
 
 /**
  * Tests the hold: after a final liveness or startup result, a worker stops probing until the

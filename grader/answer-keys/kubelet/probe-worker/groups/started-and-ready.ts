@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { withProbeResults } from '#exercise/kubelet/probe-worker';
 import { copyBack } from '#suite';
 import { running, terminated, waiting } from '../pods.ts';
-import { F, S } from './set-up.ts';
+import { F, S } from './harness.ts';
 
 export function testStartedAndReady(): void {
   describe('Started and ready', startedAndReadyTests);

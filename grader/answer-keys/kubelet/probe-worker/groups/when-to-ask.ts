@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { callAll } from '#suite';
 import { containerWith, later, podWith, start } from '../pods.ts';
-import { F, fakeProbe, probeable, probeTypes, S } from './set-up.ts';
+import { F, fakeProbe, probeable, probeTypes, S } from './harness.ts';
 
 /** The group of this part. */
 export function whenToAskGroup(): void {

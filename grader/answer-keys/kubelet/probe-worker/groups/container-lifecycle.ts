@@ -11,7 +11,7 @@ import {
   waiting,
   withOtherContainers,
 } from '../pods.ts';
-import { F, fakeProbe, probeable, probeTypes, resultsAfter, S } from './set-up.ts';
+import { F, fakeProbe, probeable, probeTypes, resultsAfter, S } from './harness.ts';
 
 export function testContainerLifecycle(): void {
   describe('Container lifecycle', () => {

@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { attachCalls, batchAll } from '#suite';
-import { anyLifecycle, createLifecycle, describeLifecycle, type Lifecycle } from '../lives.ts';
+import { anyLifecycle, createLifecycle, describeLifecycle, type Lifecycle } from '../lifecycles.ts';
 import { expectedObservations, type Observation, type Round } from '../model.ts';
 import { containerWith } from '../pods.ts';
-import { probeTypes, unwrapOutcomes } from './set-up.ts';
+import { probeTypes, unwrapOutcomes } from './harness.ts';
 
 /**
  * Lifecycles in which rules interact, keyed by test title. Each runs for all three probe types,

@@ -1,5 +1,5 @@
 import { describe, it } from 'vitest';
-import { type Case, expectPhases } from '../expected.ts';
+import { type Case, expectPhases } from '../expect-phases.ts';
 import type { StateShorthand } from '../pods.ts';
 
 export function testInitContainers(): void {

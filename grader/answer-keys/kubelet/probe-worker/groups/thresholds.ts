@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Answer, ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { containerWith, later, podWith } from '../pods.ts';
-import { F, fakeProbe, probeable, probeTypes, resultsAfter, S } from './set-up.ts';
+import { F, fakeProbe, probeable, probeTypes, resultsAfter, S } from './harness.ts';
 
 export function testThresholds(): void {
   describe('Thresholds', () => {

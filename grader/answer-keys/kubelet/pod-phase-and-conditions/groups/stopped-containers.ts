@@ -1,5 +1,5 @@
 import { describe, it } from 'vitest';
-import { type Case, expectPhases, forAllPolicies } from '../expected.ts';
+import { type Case, expectPhases, forAllPolicies } from '../expect-phases.ts';
 import { type Scenario, type StateShorthand, terminatedWith } from '../pods.ts';
 
 export function testStoppedContainers(): void {
