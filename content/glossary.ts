@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { AuthorError, checkValue } from '../exercises/index.ts';
+import { AuthorError, validateContent } from '../exercises/index.ts';
 import { originalLanguage } from '../text/index.ts';
 import { readYaml, text } from './yaml.ts';
 
@@ -38,7 +38,7 @@ export function readGlossary(root: string, language: string = originalLanguage):
   const english = parseGlossary(readFileSync(original, 'utf8'), original);
   if (file === original || !existsSync(file)) return english;
   const value = readYaml(readFileSync(file, 'utf8'), file, 'the glossary') ?? {};
-  const translated = new Map(Object.entries(checkValue(TranslationSchema, value, file)));
+  const translated = new Map(Object.entries(validateContent(TranslationSchema, value, file)));
   const entries = english.entries.map((entry) => {
     const own = translated.get(entry.term);
     return own ? { ...own, original: entry.term } : entry;
@@ -51,7 +51,7 @@ export function parseGlossary(yaml: string, file: string): Glossary {
   const value = readYaml(yaml, file, 'the glossary') ?? {};
   if (Array.isArray(value))
     throw new AuthorError(file, 'the glossary', 'is a list', 'write `term: definition`');
-  const terms = checkValue(GlossarySchema, value, file);
+  const terms = validateContent(GlossarySchema, value, file);
   return glossaryOf(Object.entries(terms).map(([term, definition]) => ({ term, definition })));
 }
 

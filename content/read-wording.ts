@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { checkValue } from '../exercises/index.ts';
+import { validateContent } from '../exercises/index.ts';
 import { originalLanguage } from '../text/index.ts';
 import type { Wording } from './wording.ts';
 import { readYaml, text } from './yaml.ts';
@@ -19,7 +19,7 @@ const WordingSchema = v.object({
 export function readWording(root: string, language: string): Wording {
   const file = join(root, 'lessons', `wording.${language}.yaml`);
   const value = readYaml(readFileSync(file, 'utf8'), file, 'the wording');
-  return { ...checkValue(WordingSchema, value, file), language };
+  return { ...validateContent(WordingSchema, value, file), language };
 }
 
 /** The wording to show a text of this language with; none for an original. Throws AuthorError. */

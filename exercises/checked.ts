@@ -1,6 +1,9 @@
 import * as v from 'valibot';
 
-/** A mistake in the course's own files: says the file, the field, what is wrong and the fix. */
+/**
+ * A mistake in the course's own content. The message names the file, the field, the problem and the
+ * fix.
+ */
 export class AuthorError extends Error {
   override readonly name = 'AuthorError';
   constructor(
@@ -13,8 +16,8 @@ export class AuthorError extends Error {
   }
 }
 
-/** Parses JSON text and checks it against a schema. Throws AuthorError. */
-export function checkJson<S extends v.GenericSchema>(
+/** Parses JSON and validates it against a schema. Throws AuthorError. */
+export function parseContentJson<S extends v.GenericSchema>(
   schema: S,
   text: string,
   file: string,
@@ -30,11 +33,13 @@ export function checkJson<S extends v.GenericSchema>(
       'correct the JSON syntax',
     );
   }
-  return checkValue(schema, value, file);
+  return validateContent(schema, value, file);
 }
 
-/** Checks a value that was read from `file` against a schema. Throws AuthorError for the first thing wrong. */
-export function checkValue<S extends v.GenericSchema>(
+/**
+ * Validates a value read from `file` against a schema. Throws AuthorError for the first problem.
+ */
+export function validateContent<S extends v.GenericSchema>(
   schema: S,
   value: unknown,
   file: string,

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { AuthorError } from './checked.ts';
-import { parseExerciseFacts } from './exercise-facts.ts';
+import { parseExerciseMetadata } from './exercise-facts.ts';
 
-const good = {
+const valid = {
   id: 'etcd/watch',
   component: 'etcd',
   title: 'Watch',
@@ -14,12 +14,12 @@ const good = {
   points: { Replay: 60, Live: 40 },
 };
 
-const parseFacts = (change: object) =>
-  parseExerciseFacts(JSON.stringify({ ...good, ...change }), 'exercise.json', 'etcd/watch');
+const parseWith = (overrides: object) =>
+  parseExerciseMetadata(JSON.stringify({ ...valid, ...overrides }), 'exercise.json', 'etcd/watch');
 
-it('reads an exercise and fills in what it leaves out', () => {
-  expect(parseFacts({})).toEqual({
-    ...good,
+it('parses an exercise.json and applies defaults', () => {
+  expect(parseWith({})).toEqual({
+    ...valid,
     heart: false,
     simulation: null,
     shown: {},
@@ -41,29 +41,29 @@ it.each([
   ['heartOrder', { heartOrder: 20 }, '"heart": true'],
   ['heartOrder', { heart: true, heartOrder: 'first' }, 'number'],
   ['titel', { titel: 'Watch' }, 'never'],
-])('a wrong %s is named with the fix', (field, change, fix) => {
-  const error = catchAuthorError(() => parseFacts(change));
+])('reports an invalid %s and how to fix it', (field, overrides, fix) => {
+  const error = catchAuthorError(() => parseWith(overrides));
   expect(error).toMatchObject({ file: 'exercise.json', field });
   expect(error.message).toContain(fix);
 });
 
-it('a missing field is named', () => {
-  const { lesson, ...rest } = good;
+it('reports a missing field', () => {
+  const { lesson, ...rest } = valid;
   const error = catchAuthorError(() =>
-    parseExerciseFacts(JSON.stringify(rest), 'exercise.json', 'etcd/watch'),
+    parseExerciseMetadata(JSON.stringify(rest), 'exercise.json', 'etcd/watch'),
   );
   expect(error.message).toContain('lesson');
 });
 
-it('text that is not JSON is named', () => {
-  expect(() => parseExerciseFacts('{', 'exercise.json', 'etcd/watch')).toThrow(
+it('reports invalid JSON', () => {
+  expect(() => parseExerciseMetadata('{', 'exercise.json', 'etcd/watch')).toThrow(
     /exercise\.json: is not valid JSON.*Fix/,
   );
 });
 
-function catchAuthorError(work: () => unknown): AuthorError {
+function catchAuthorError(action: () => unknown): AuthorError {
   try {
-    work();
+    action();
   } catch (error) {
     if (error instanceof AuthorError) return error;
     throw error;

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { AuthorError, checkJson } from './checked.ts';
+import { AuthorError, parseContentJson } from './checked.ts';
 
 const name = v.pipe(
   v.string(),
@@ -9,99 +9,122 @@ const id = v.pipe(
   v.string(),
   v.regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'use the form component/exercise'),
 );
-const wholeNumber = v.pipe(v.number(), v.integer(), v.minValue(1));
+const positiveInteger = v.pipe(v.number(), v.integer(), v.minValue(1));
 
-/** The shape of exercise.json. Points are per group: a group is a top-level describe of the suite. */
-const ExerciseFactsSchema = v.strictObject({
+/**
+ * The schema of exercise.json. Points are awarded per group, which is a top-level `describe` in the
+ * suite.
+ */
+const ExerciseMetadataSchema = v.strictObject({
   id,
   component: name,
   title: v.pipe(v.string(), v.minLength(1)),
-  /** What the finished part does in the cluster, in one sentence, for the page of what was built. */
+  /**
+   * One sentence on what the finished code does in the cluster, for the page that shows what the
+   * learner has built.
+   */
   does: v.optional(v.pipe(v.string(), v.minLength(1))),
-  /** Id of the lesson that teaches it, without its number: `etcd/revisions`. */
+  /** Id of the lesson that teaches the exercise, without its number: `etcd/revisions`. */
   lesson: id,
-  /** Place in the whole course, smaller first; the map's number times ten. */
-  order: wholeNumber,
+  /** Position in the course, lowest first: the exercise's number on the course map times ten. */
+  order: positiveInteger,
   difficulty: v.picklist(['easy', 'medium', 'hard']),
-  minutes: wholeNumber,
-  /** Does it belong to the core path, which leads to a small cluster that works? Its lesson does then, too. */
+  minutes: positiveInteger,
+  /**
+   * Whether the exercise, and with it its lesson, is on the core path, which leads to a small
+   * working cluster.
+   */
   heart: v.optional(v.boolean(), false),
-  /** Place on the core path, smaller first. Absent: behind all that have one, in the order of the whole course. */
-  heartOrder: v.optional(wholeNumber),
-  /** Title of the milestone on the core path that ends with this exercise. */
+  /** Position on the core path, lowest first. Exercises without one come last, in course order. */
+  heartOrder: v.optional(positiveInteger),
+  /** Title of the core path milestone that this exercise completes. */
   milestone: v.optional(v.pipe(v.string(), v.minLength(1))),
   /**
-   * Does the brief say only what must be true in the end? Then the reference is one design of many, so accepted solutions in other
-   * designs prove the suite, in place of a mutation score.
+   * True if the brief only describes the end result. The reference is then one design among many,
+   * so the suite is verified with differently designed accepted solutions instead of a mutation
+   * score.
    */
   open: v.optional(v.boolean()),
-  /** Ids of exercises whose ideas this one builds on. */
+  /** Ids of the exercises that this one builds on. */
   needs: v.array(id),
-  /** Id of another exercise whose simulation is played with this one as well. An exercise's own needs no word. */
+  /**
+   * Id of another exercise whose simulation can also run this one. An exercise's own simulation is
+   * found automatically.
+   */
   simulation: v.optional(v.nullable(id), null),
-  /** Group title -> points, in the order of the suite. */
+  /** Maps group titles to points, in suite order. */
   points: v.pipe(
-    v.record(v.string(), wholeNumber),
+    v.record(v.string(), positiveInteger),
     v.check((p) => Object.keys(p).length > 0, 'list at least one group'),
   ),
   /**
-   * Title of a step -> the groups of tests that pass once it is written, both in order. Each step of the stub is one, and the
-   * last ones hold the groups that need everything. Absent: each group is a step.
+   * Maps each step's title to the test groups that pass once it's implemented, both in order. There
+   * is an entry for each step in the stub, and the last entries hold the groups that need all of
+   * the code. By default, each group is a step.
    */
   steps: v.optional(v.record(v.string(), v.pipe(v.array(v.string()), v.minLength(1)))),
   /**
-   * Group title -> how much of it a class may see: `group` (which tests failed, by number),
-   * `names` (also what each test is about; the default), `values` (all that practice at home shows).
+   * Maps group titles to how much a class may see: `group` (which tests failed, by number), `names`
+   * (also the test titles; the default) or `values` (everything that self-study shows).
    */
   shown: v.optional(v.record(v.string(), v.picklist(['group', 'names', 'values'])), {}),
-  /** Does a grading take a second or more? Then the first failure is shown at once, while the other tests still run. */
+  /**
+   * True if grading takes a second or more. The first failure is then shown right away, while the
+   * other tests are still running.
+   */
   slow: v.optional(v.boolean()),
-  /** Wall-clock limit of one test in milliseconds. */
-  timeLimitMs: v.optional(wholeNumber, 3000),
+  /** Wall-clock time limit per test. */
+  timeLimitMs: v.optional(positiveInteger, 3000),
 });
 
-/** What exercise.json says. */
-export type ExerciseFacts = v.InferOutput<typeof ExerciseFactsSchema>;
+/** The contents of exercise.json. */
+export type ExerciseMetadata = v.InferOutput<typeof ExerciseMetadataSchema>;
 
-/** Reads the text of an exercise.json. Throws AuthorError naming file, field and fix. */
-export function parseExerciseFacts(text: string, path: string, expectedId: string): ExerciseFacts {
-  const facts = checkJson(ExerciseFactsSchema, text, path);
-  if (facts.id !== expectedId)
+/** Parses an exercise.json. Throws AuthorError with the file, the field and the fix. */
+export function parseExerciseMetadata(
+  text: string,
+  path: string,
+  expectedId: string,
+): ExerciseMetadata {
+  const metadata = parseContentJson(ExerciseMetadataSchema, text, path);
+  if (metadata.id !== expectedId)
     throw new AuthorError(
       path,
       'id',
-      `is "${facts.id}" but the directory is "${expectedId}"`,
+      `is "${metadata.id}" but the directory is "${expectedId}"`,
       `change it to "${expectedId}" or move the directory`,
     );
-  if (facts.component !== expectedId.split('/')[0])
+  if (metadata.component !== expectedId.split('/')[0])
     throw new AuthorError(
       path,
       'component',
-      `is "${facts.component}"`,
+      `is "${metadata.component}"`,
       `change it to "${expectedId.split('/')[0]}", the name of the parent directory`,
     );
-  if (facts.heartOrder !== undefined && !facts.heart)
+  if (metadata.heartOrder !== undefined && !metadata.heart)
     throw new AuthorError(
       path,
       'heartOrder',
-      `is ${facts.heartOrder}, but the exercise isn't on the core path`,
+      `is ${metadata.heartOrder}, but the exercise isn't on the core path`,
       'set "heart": true or remove "heartOrder"',
     );
-  requireEachGroupOnce(facts, path);
-  return facts;
+  validateSteps(metadata, path);
+  return metadata;
 }
 
-/** A group that no step names would never be shown. */
-function requireEachGroupOnce({ steps, points }: ExerciseFacts, path: string): void {
+/**
+ * Checks that every group is in exactly one step. A group that's in no step would never be shown.
+ */
+function validateSteps({ steps, points }: ExerciseMetadata, path: string): void {
   if (!steps) return;
-  const named = Object.values(steps).flat();
+  const listed = Object.values(steps).flat();
   const groups = Object.keys(points);
-  const wrong =
-    named.find((group, i) => !groups.includes(group) || named.indexOf(group) !== i) ??
-    groups.find((group) => !named.includes(group));
-  if (wrong === undefined) return;
-  const problem = groups.includes(wrong)
-    ? `${named.includes(wrong) ? `lists the group "${wrong}" twice` : `doesn't list the group "${wrong}"`}`
-    : `lists "${wrong}", which isn't a group in \`points\``;
+  const invalidGroup =
+    listed.find((group, i) => !groups.includes(group) || listed.indexOf(group) !== i) ??
+    groups.find((group) => !listed.includes(group));
+  if (invalidGroup === undefined) return;
+  const problem = groups.includes(invalidGroup)
+    ? `${listed.includes(invalidGroup) ? `lists the group "${invalidGroup}" twice` : `doesn't list the group "${invalidGroup}"`}`
+    : `lists "${invalidGroup}", which isn't a group in \`points\``;
   throw new AuthorError(path, 'steps', problem, 'list each group in `points` in exactly one step');
 }

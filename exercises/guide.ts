@@ -3,15 +3,15 @@ import { join } from 'node:path';
 import { type Exercise, publicFiles } from './catalog.ts';
 import { readTextFile } from './translations.ts';
 
-/** A guide to the real code that an exercise is modelled on, as Markdown. */
+/** A Markdown guide to the upstream code that an exercise is modeled on. */
 export interface Guide {
-  /** All up to its question. */
+  /** Everything up to and including the question. */
   readonly text: string;
-  /** The last section with its heading. It is shown only on request. */
+  /** The last section, with its heading. Shown only on request. */
   readonly answer: string;
 }
 
-/** The headings of a guide, in their order. */
+/** The headings of a guide, in order. */
 export const guideSections: readonly string[] = [
   '## Upstream names',
   '## Reading the source',
@@ -20,15 +20,15 @@ export const guideSections: readonly string[] = [
   '## Answer',
 ];
 
-/** Undefined where the exercise has none. */
+/** Reads an exercise's guide. Returns undefined if it has none. */
 export function readGuide({ dir }: Pick<Exercise, 'dir'>, language?: string): Guide | undefined {
   if (!existsSync(join(dir, publicFiles.guide))) return undefined;
-  const whole = readTextFile({ dir }, 'guide', language).text;
-  const [text = '', ...answer] = whole.split(/^(?=## Answer\s*$)/m);
+  const markdown = readTextFile({ dir }, 'guide', language).text;
+  const [text = '', ...answer] = markdown.split(/^(?=## Answer\s*$)/m);
   return { text, answer: answer.join('') };
 }
 
-/** The ids of those that have a guide. */
-export function listGuided(catalog: readonly Exercise[]): string[] {
+/** Returns the ids of the exercises that have a guide. */
+export function listExercisesWithGuide(catalog: readonly Exercise[]): string[] {
   return catalog.filter((exercise) => readGuide(exercise)).map(({ id }) => id);
 }

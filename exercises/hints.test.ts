@@ -21,7 +21,7 @@ const text = `## Replay
 3. c
 `;
 
-it('reads one ladder per group, with code in its own indentation', () => {
+it('parses one ladder per group and preserves the indentation of code', () => {
   const [replay, live] = parseHints(text, 'hints.md');
   expect(replay!.group).toBe('Replay');
   expect(replay!.rungs).toHaveLength(3);
@@ -31,7 +31,7 @@ it('reads one ladder per group, with code in its own indentation', () => {
   expect(live).toEqual({ group: 'Live', rungs: ['a', 'b', 'c'] });
 });
 
-it('a ladder with too few rungs is named with the fix', () => {
+it('rejects a group with too few hints and suggests a fix', () => {
   expect(() => parseHints('## Live\n\n1. a\n', 'hints.md')).toThrow(
     'hints.md: "## Live" has 1 hint. Fix: write 3 to 5 numbered items.',
   );

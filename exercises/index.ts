@@ -4,12 +4,12 @@ export {
   type Exercise,
   publicFiles,
   readCatalog,
-  type SimulationHome,
+  type SimulationOwner,
   secretFiles,
 } from './catalog.ts';
-export { AuthorError, checkJson, checkValue } from './checked.ts';
-export type { ExerciseFacts } from './exercise-facts.ts';
-export { type Guide, guideSections, listGuided, readGuide } from './guide.ts';
+export { AuthorError, parseContentJson, validateContent } from './checked.ts';
+export type { ExerciseMetadata } from './exercise-facts.ts';
+export { type Guide, guideSections, listExercisesWithGuide, readGuide } from './guide.ts';
 export { type HintLadder, parseHints, readHints } from './hints.ts';
 export { resolveGroup, resolveGroupKeys, resolveGroups } from './renamed-groups.ts';
 export { listLanguages, readTextFile } from './translations.ts';

@@ -1,6 +1,7 @@
 /**
- * The former titles of test groups, by exercise, each with the title that the group has today. They live on in saved progress,
- * stored results, teachers' marks, old stubs and schools' own suites, so an entry is never removed.
+ * Maps the former titles of test groups to their current titles, by exercise. Former titles survive
+ * in saved progress, stored results, teachers' marks, old stubs and schools' own suites, so never
+ * remove an entry.
  */
 export const renamedGroups: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'addons/cluster-dns': {
@@ -136,14 +137,17 @@ export const renamedGroups: Readonly<Record<string, Readonly<Record<string, stri
   },
 };
 
-/** Returns today's title for a group of tests. Former titles match in any case, because people also type them. */
+/**
+ * Returns the current title of a test group. Former titles match case-insensitively, because users
+ * also type them.
+ */
 export function resolveGroup(exercise: string, title: string): string {
   const typed = title.trim().toLowerCase();
   const renamed = Object.entries(renamedGroups[exercise] ?? {});
   return renamed.find(([former]) => former.toLowerCase() === typed)?.[1] ?? title;
 }
 
-/** Returns tests, points or marks with today's titles for their groups. */
+/** Returns copies of tests, points or marks with their group titles brought up to date. */
 export function resolveGroups<Item extends { readonly group: string }>(
   exercise: string,
   items: readonly Item[],
@@ -151,7 +155,7 @@ export function resolveGroups<Item extends { readonly group: string }>(
   return items.map((item) => ({ ...item, group: resolveGroup(exercise, item.group) }));
 }
 
-/** Returns a table that is keyed by group with today's titles as its keys. */
+/** Returns a copy of a table keyed by group title, with its keys brought up to date. */
 export function resolveGroupKeys<Value>(
   exercise: string,
   table: Readonly<Record<string, Value>>,

@@ -3,15 +3,18 @@ import { join } from 'node:path';
 import { originalLanguage } from '../text/index.ts';
 import { type Exercise, publicFiles } from './catalog.ts';
 
-/** A brief, hints or a guide as Markdown, without the stamp of a translation. */
+/** The Markdown of a brief, hints or a guide, without the comment that starts a translated file. */
 export interface TextFile {
   readonly text: string;
-  /** The one asked for, or English where that is missing. */
+  /** The requested language, or English if there is no such translation. */
   readonly language: string;
   readonly path: string;
 }
 
-/** The tags of the course's languages, English first. A file `lessons/wording.<tag>.yaml` makes one exist. */
+/**
+ * Returns the course's language tags, English first. Each `lessons/wording.<tag>.yaml` adds a
+ * language.
+ */
 export function listLanguages(root: string): string[] {
   const tags = readdirSync(join(root, 'lessons')).flatMap(
     (name) => /^wording\.(.+)\.yaml$/.exec(name)?.[1] ?? [],
@@ -19,7 +22,7 @@ export function listLanguages(root: string): string[] {
   return [...new Set([originalLanguage, ...tags.sort()])];
 }
 
-/** Reads `brief.<language>.md` and the like, else the original. */
+/** Reads a translated file such as `brief.<language>.md`, falling back to the original. */
 export function readTextFile(
   { dir }: Pick<Exercise, 'dir'>,
   kind: 'brief' | 'hints' | 'guide',

@@ -85,7 +85,7 @@ function lessonFindings(catalog: readonly Exercise[]): Finding[] {
   try {
     const lessons = readLessons(courseRoot);
     const withoutLesson = strayExercises(lessons, catalog).map(({ dir, lesson }) => {
-      const path = join(dir, publicFiles.facts);
+      const path = join(dir, publicFiles.metadata);
       return new AuthorError(
         path,
         'lesson',

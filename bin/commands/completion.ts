@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { finaleId, readGoals } from '../../cluster/index.ts';
-import { listGuided, listLanguages } from '../../exercises/index.ts';
+import { listExercisesWithGuide, listLanguages } from '../../exercises/index.ts';
 import { courseRoot, kitTypes } from '../../grader/index.ts';
 import { courseOutline, itemsOf } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
@@ -32,7 +32,7 @@ async function completeWords(program: Command, words: readonly string[]): Promis
     types,
     scenes,
     languages: listLanguages(courseRoot),
-    guides: listGuided(catalog),
+    guides: listExercisesWithGuide(catalog),
   };
   return candidates(program, words, names)
     .map((each) => `${each}\n`)

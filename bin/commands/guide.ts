@@ -1,4 +1,9 @@
-import { listGuided, readCatalog, readGuide, readTextFile } from '../../exercises/index.ts';
+import {
+  listExercisesWithGuide,
+  readCatalog,
+  readGuide,
+  readTextFile,
+} from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { languageHere } from '../choose-language.ts';
@@ -14,7 +19,7 @@ export async function guide(name: string, options: { readonly answer?: boolean }
   if (!found)
     throw new UsageError(
       `${exercise.id} has no guide.`,
-      `Exercises with a guide: ${listGuided(catalog).join(', ')}.`,
+      `Exercises with a guide: ${listExercisesWithGuide(catalog).join(', ')}.`,
     );
   const offer = `To see the answer: \`npx course guide ${exercise.id} --answer\``;
   const { language } = readTextFile(exercise, 'guide', wanted);

@@ -1,6 +1,6 @@
 import { transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
-import { parseExerciseFacts } from '../../exercises/exercise-facts.ts';
+import { parseExerciseMetadata } from '../../exercises/exercise-facts.ts';
 import { parseHints } from '../../exercises/hints.ts';
 import { newExerciseFiles } from './new-exercise-files.ts';
 
@@ -25,7 +25,7 @@ it('both halves of a new exercise are made, and nothing else', () => {
 });
 
 it('its facts and hints are of the right form and agree on the group', () => {
-  const { points } = parseExerciseFacts(
+  const { points } = parseExerciseMetadata(
     textOf('exercises/etcd/lease/exercise.json'),
     'exercise.json',
     'etcd/lease',

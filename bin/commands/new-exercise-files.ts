@@ -36,7 +36,7 @@ export function newExerciseFiles({ id, lesson, title, order }: NewExercise): New
     points: { Greeting: 100 },
   };
   return [
-    open(publicFiles.facts, JSON.stringify(facts, null, 2)),
+    open(publicFiles.metadata, JSON.stringify(facts, null, 2)),
     open(publicFiles.brief, brief(title)),
     open(publicFiles.hints, hints),
     open(publicFiles.stub, stub),

@@ -1,10 +1,10 @@
-import type { ExerciseFacts } from '../../exercises/index.ts';
+import type { ExerciseMetadata } from '../../exercises/index.ts';
 import type { ResultRecord } from '../../grader/index.ts';
 import { countGroups, listGroupPoints, type Step, stepsOf } from '../../grader/index.ts';
 import type { Cell } from './cell.ts';
 import { scalePoints } from './points.ts';
 
-type Counted = Pick<ExerciseFacts, 'steps' | 'points'>;
+type Counted = Pick<ExerciseMetadata, 'steps' | 'points'>;
 
 /** A step whose tests have earned points that do not count. */
 export interface HeldStep extends Step {

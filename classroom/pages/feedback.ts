@@ -1,4 +1,4 @@
-import type { ExerciseFacts } from '../../exercises/index.ts';
+import type { ExerciseMetadata } from '../../exercises/index.ts';
 import type { ReportedExercise, ResultRecord } from '../../grader/index.ts';
 import {
   exerciseMarkdown,
@@ -17,7 +17,7 @@ import { tellPenalty, words } from './wording.ts';
 
 /** One exercise as a learner reads of it: the cell of the gradebook, and the record as far as they may see it. */
 export interface FeedbackPart {
-  readonly exercise: ReportedExercise & Pick<ExerciseFacts, 'steps'>;
+  readonly exercise: ReportedExercise & Pick<ExerciseMetadata, 'steps'>;
   readonly cell: Cell;
   readonly record: ResultRecord | null;
   readonly comments?: readonly PlacedComment[];

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { AuthorError, checkValue } from '../../exercises/index.ts';
+import { AuthorError, validateContent } from '../../exercises/index.ts';
 import { readYaml, text } from '../yaml.ts';
 
 const source = v.union(
@@ -31,7 +31,7 @@ export function readFrontMatter(
   file: string,
 ): { facts: FrontMatter; body: string } {
   const { value, body } = splitFrontMatter(lesson, file);
-  return { facts: checkValue(FrontMatterSchema, value, file), body };
+  return { facts: validateContent(FrontMatterSchema, value, file), body };
 }
 
 const TranslatedSchema = v.omit(FrontMatterSchema, ['minutes', 'sources']);
@@ -42,7 +42,7 @@ export function readTranslatedFrontMatter(
   file: string,
 ): { facts: v.InferOutput<typeof TranslatedSchema>; body: string } {
   const { value, body } = splitFrontMatter(lesson, file);
-  return { facts: checkValue(TranslatedSchema, value, file), body };
+  return { facts: validateContent(TranslatedSchema, value, file), body };
 }
 
 function splitFrontMatter(lesson: string, file: string): { value: unknown; body: string } {

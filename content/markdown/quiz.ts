@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { AuthorError, checkValue } from '../../exercises/index.ts';
+import { AuthorError, validateContent } from '../../exercises/index.ts';
 import type { Question } from '../lesson.ts';
 import { readYaml, text } from '../yaml.ts';
 
@@ -33,7 +33,7 @@ export function readQuiz(yaml: string, file: string, part: string): Question[] {
 }
 
 function readQuestion(value: unknown, file: string, part: string): Question {
-  const question = inPart(part, () => checkValue(QuestionSchema, value, file));
+  const question = inPart(part, () => validateContent(QuestionSchema, value, file));
   const correct = question.choices.filter((choice) => choice.correct).length;
   if (correct !== 1)
     throw new AuthorError(

@@ -16,7 +16,7 @@ export function forbiddenValue(field: string, detail: string): FieldError {
 }
 
 /** `spec.containers[0].name: Duplicate value: "web"` */
-export function repeatedValue(field: string, badValue: unknown): FieldError {
+export function duplicateValue(field: string, badValue: unknown): FieldError {
   return { type: 'FieldValueDuplicate', field, badValue, detail: '' };
 }
 
@@ -25,8 +25,11 @@ export function missingReference(field: string, badValue: unknown): FieldError {
   return { type: 'FieldValueNotFound', field, badValue, detail: '' };
 }
 
-/** Nothing wrong if the value is one of those that there are: `spec.type: Unsupported value: "Fancy": supported values: ...` */
-export function checkChoice(
+/**
+ * Checks that a value, if set, is one of `choices`: `spec.type: Unsupported value: "Fancy":
+ * supported values: ...`
+ */
+export function validateEnum(
   field: string,
   value: string | undefined,
   choices: readonly string[],
@@ -36,17 +39,20 @@ export function checkChoice(
   return [{ type: 'FieldValueNotSupported', field, badValue: value, detail }];
 }
 
-/** Nothing wrong if the number is missing or not below 0. */
-export function checkNotNegative(field: string, value: number | undefined): FieldError[] {
+/** Checks that a number, if set, isn't negative. */
+export function validateNonNegative(field: string, value: number | undefined): FieldError[] {
   if (value === undefined || value >= 0) return [];
   return [invalidValue(field, value, 'must be greater than or equal to 0')];
 }
 
-/** What an update must not change. Empty and missing are the same. */
-export const immutable = 'field is immutable';
+/**
+ * The error detail for a field that an update must not change. Empty and missing count as the same
+ * value.
+ */
+export const immutableFieldMessage = 'field is immutable';
 
-/** One refusal for each thing that is wrong with a text. */
-export function checkText(
+/** Returns one error for each problem that `findProblems` finds in a string. */
+export function validateString(
   field: string,
   text: string,
   findProblems: (text: string) => readonly string[],

@@ -1,21 +1,22 @@
-// What the small cluster and the living one both know of objects, as `#apimachinery`: schema, patches, selectors, field errors.
+// `#apimachinery`: the schema, patches, selectors and field errors that the small cluster and the
+// live cluster share.
 
 export {
-  checkChoice,
-  checkNotNegative,
-  checkText,
+  duplicateValue,
   forbiddenValue,
-  immutable,
+  immutableFieldMessage,
   invalidValue,
   missingReference,
-  repeatedValue,
   requiredValue,
+  validateEnum,
+  validateNonNegative,
+  validateString,
 } from './field-errors.ts';
 export { checkDepth, requireDepth } from './patch/depth.ts';
-export { applyOperations } from './patch/json-patch.ts';
-export { type MergePatches, makePatcher, patchTypedObject } from './patch/patch-object.ts';
-export { readPatchSchema } from './patch/patch-schema.ts';
-export { plainPatches } from './patch/plain-patches.ts';
+export { applyJsonPatch } from './patch/json-patch.ts';
+export { createPatcher, type MergePatches, patchTypedObject } from './patch/patch-object.ts';
+export { getPatchSchema } from './patch/patch-schema.ts';
+export { fallbackMergePatches } from './patch/plain-patches.ts';
 export type { ApiField, ApiType, MergeRule } from './schema/api-type.ts';
 export {
   findField,

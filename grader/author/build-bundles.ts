@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import {
   publicFiles,
   readCatalog,
-  type SimulationHome,
+  type SimulationOwner,
   secretFiles,
 } from '../../exercises/index.ts';
 import { writeBuilt } from '../bundle/built-file.ts';
@@ -30,7 +30,7 @@ export async function buildBundles(): Promise<void> {
 }
 
 /** Compiles one simulation into dist/, if there is one. */
-export function buildSimulation({ id, dir }: SimulationHome): Promise<void> {
+export function buildSimulation({ id, dir }: SimulationOwner): Promise<void> {
   const source = join(dir, publicFiles.simulation);
   return buildBundle(source, compiledSimulationPath(id), compileSimulation);
 }

@@ -12,12 +12,22 @@ import { sourceFindings } from './source-links.ts';
 
 /** What is wrong with an exercise's files before anything runs: missing, empty, stray, hints or a guide of the wrong form. */
 export function fileFindings({ dir, answerKey, ...exercise }: Exercise): AuthorError[] {
-  const { facts, brief, hints, stub, simulation, scene, guide } = publicFiles;
+  const { metadata, brief, hints, stub, simulation, scene, guide } = publicFiles;
   const { suite, reference, mutants } = secretFiles;
   return [
-    ...[facts, brief, hints, stub].flatMap((name) => findMissing(dir, name)),
+    ...[metadata, brief, hints, stub].flatMap((name) => findMissing(dir, name)),
     ...[suite, reference, mutants].flatMap((name) => findMissing(answerKey, name)),
-    ...findStray(dir, [facts, brief, hints, stub, simulation, 'simulation', scene, 'scene', guide]),
+    ...findStray(dir, [
+      metadata,
+      brief,
+      hints,
+      stub,
+      simulation,
+      'simulation',
+      scene,
+      'scene',
+      guide,
+    ]),
     ...hintFindings({ dir, answerKey, ...exercise }),
     ...guideFindings(join(dir, guide), exercise.heart),
   ];

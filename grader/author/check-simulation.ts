@@ -5,7 +5,7 @@ import {
   AuthorError,
   type Exercise,
   publicFiles,
-  type SimulationHome,
+  type SimulationOwner,
 } from '../../exercises/index.ts';
 import { type Choice, type Frame, pictureSize } from '../../exercises/simulation/index.ts';
 import { type AnySimulation, loadSimulation, loadTrusted } from '../simulation/load-simulation.ts';
@@ -29,7 +29,7 @@ export async function simulationFindings(
 
 /** Plays a simulation with the references: it goes on, fits, tells what it does, and is the same again. */
 export async function playFindings(
-  home: SimulationHome,
+  home: SimulationOwner,
   catalog: readonly Exercise[],
 ): Promise<AuthorError[]> {
   const path = join(home.dir, publicFiles.simulation);
@@ -148,7 +148,7 @@ async function partFindings(
   exercise: Exercise,
   catalog: readonly Exercise[],
 ): Promise<AuthorError[]> {
-  const path = join(exercise.dir, publicFiles.facts);
+  const path = join(exercise.dir, publicFiles.metadata);
   const at = (problem: string, fix: string) => [new AuthorError(path, 'simulation', problem, fix)];
   const host = catalog.find(({ id }) => id === exercise.simulation);
   if (!host || host.simulation !== host.id)

@@ -174,7 +174,7 @@ function groupFindings({ dir, points }: Exercise, record: ResultRecord): Finding
   if (inSuite === inFacts) return [];
   return [
     new AuthorError(
-      join(dir, publicFiles.facts),
+      join(dir, publicFiles.metadata),
       'points',
       `lists the groups ${inFacts}, but the suite has ${inSuite}`,
       'use the same titles in the same order in both',

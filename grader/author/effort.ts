@@ -45,7 +45,7 @@ export function effortFindings(exercise: Exercise): AuthorError[] {
   const effort = measureEffort(exercise);
   const minutes = minutesFor(effort);
   const { words, rules, lines } = effort;
-  const path = join(exercise.dir, publicFiles.facts);
+  const path = join(exercise.dir, publicFiles.metadata);
   const why = `${words} words, ${rules} rules and ${lines} lines to write`;
   const smaller = 'provide more code in the stub or the kit, or split the exercise in two';
   const findings: AuthorError[] = [];

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { checkJson, type Exercise, secretFiles } from '../../exercises/index.ts';
+import { type Exercise, parseContentJson, secretFiles } from '../../exercises/index.ts';
 
 const judgedSchema = v.record(
   v.string(),
@@ -16,5 +16,5 @@ export type Judged = v.InferOutput<typeof judgedSchema>;
 
 export function readJudged({ answerKey }: Exercise): Judged {
   const path = join(answerKey, secretFiles.judged);
-  return existsSync(path) ? checkJson(judgedSchema, readFileSync(path, 'utf8'), path) : {};
+  return existsSync(path) ? parseContentJson(judgedSchema, readFileSync(path, 'utf8'), path) : {};
 }

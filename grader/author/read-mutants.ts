@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import * as v from 'valibot';
-import { AuthorError, checkValue } from '../../exercises/index.ts';
+import { AuthorError, validateContent } from '../../exercises/index.ts';
 import { bundleSource } from '../bundle/bundle-source.ts';
 import { runCode } from '../bundle/run-code.ts';
 import type { Mutant } from './mutant.ts';
@@ -20,7 +20,7 @@ const mutantSchema = v.strictObject({
 export async function readMutants(path: string): Promise<Mutant[]> {
   const { code } = await bundleSource(path, []);
   const { mutants } = runCode(code, 'mutants.js', createRequire(path));
-  const list = checkValue(v.array(mutantSchema), mutants, path) as Mutant[];
+  const list = validateContent(v.array(mutantSchema), mutants, path) as Mutant[];
   for (const { name, fails, equivalent } of list) {
     if (!equivalent && fails.length === 0)
       throw new AuthorError(path, `"${name}".fails`, 'is empty', 'name the test that must fail');

@@ -1,7 +1,12 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { AuthorError, checkJson, type Exercise, secretFiles } from '../../exercises/index.ts';
+import {
+  AuthorError,
+  type Exercise,
+  parseContentJson,
+  secretFiles,
+} from '../../exercises/index.ts';
 import { hashText } from '../bundle/hash.ts';
 import { suiteCode } from '../engine/suite/suite-code.ts';
 import { scoreMark } from './score-mark.ts';
@@ -47,7 +52,7 @@ export async function scoreFindings(exercise: Exercise): Promise<AuthorError[]> 
   const path = join(exercise.answerKey, secretFiles.score);
   const again = `run "npx course author mutate ${exercise.id}"`;
   if (!existsSync(path)) return [new AuthorError(path, '', 'is missing', again)];
-  const score = checkJson(scoreSchema, readFileSync(path, 'utf8'), path);
+  const score = parseContentJson(scoreSchema, readFileSync(path, 'utf8'), path);
   const now = await hashScored(exercise);
   const findings: AuthorError[] = [];
   for (const what of ['suite', 'reference'] as const)

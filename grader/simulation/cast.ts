@@ -1,4 +1,4 @@
-import type { Exercise, SimulationHome } from '../../exercises/index.ts';
+import type { Exercise, SimulationOwner } from '../../exercises/index.ts';
 import type { EntryFile } from '../boundary/session.ts';
 import { declaredTypes } from '../engine/declared/declared-types.ts';
 import { Submission } from '../engine/submission/submission.ts';
@@ -33,7 +33,7 @@ export interface Own {
 
 /** The exercises with which it is played, that of the simulation itself first. */
 export function partsOf(
-  { id }: SimulationHome,
+  { id }: SimulationOwner,
   uses: readonly string[],
   catalog: readonly Exercise[],
 ): Exercise[] {

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { publicFiles, type SimulationHome } from '../../exercises/index.ts';
+import { publicFiles, type SimulationOwner } from '../../exercises/index.ts';
 import { bundleSource } from '../bundle/bundle-source.ts';
 import { isBuiltFrom, isUpToDate } from '../bundle/up-to-date.ts';
 import { courseRoot } from '../course-root.ts';
@@ -8,7 +8,7 @@ import { builtSimulation, type SimulationCode } from './built-simulation.ts';
 import { loadSimulation } from './load-simulation.ts';
 
 /** A simulation: as the build compiled it or, where its sources lie here and differ, compiled afresh. */
-export async function simulationCode({ id, dir }: SimulationHome): Promise<SimulationCode> {
+export async function simulationCode({ id, dir }: SimulationOwner): Promise<SimulationCode> {
   const source = join(dir, publicFiles.simulation);
   const built = builtSimulation(id);
   const isCurrent = built && isBuiltFrom(built, source) && (isInstalled() || isUpToDate(built));

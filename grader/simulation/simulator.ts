@@ -1,4 +1,4 @@
-import type { Exercise, SimulationHome } from '../../exercises/index.ts';
+import type { Exercise, SimulationOwner } from '../../exercises/index.ts';
 import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
 import type { SimulationCode } from './built-simulation.ts';
 import { type Cast, type Own, partsOf, placeParts } from './cast.ts';
@@ -12,7 +12,7 @@ import { SimulationBroke, SimulationClosed } from './simulation-errors.ts';
 /** What to play. */
 export interface SimulationRequest {
   /** Whose simulation it is: an exercise's, or the story of the whole cluster. */
-  readonly home: SimulationHome;
+  readonly home: SimulationOwner;
   /** All exercises: the simulation may need parts of others. */
   readonly catalog: readonly Exercise[];
   /** The exercises whose parts are the learner's files below `root`; all others are references. */

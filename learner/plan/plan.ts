@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import type { Goal } from '../../cluster/index.ts';
-import { checkJson } from '../../exercises/index.ts';
+import { parseContentJson } from '../../exercises/index.ts';
 import { minutesLeft } from '../outline/active-path.ts';
 import { type AssignedIds, listAssignedItems } from '../outline/assigned-items.ts';
 import type { Outline, OutlineItem } from '../outline/outline.ts';
@@ -26,7 +26,7 @@ export interface Week extends AssignedIds {
 /** Reads the plan of the course in `root`. A goal joins the week that teaches the last of its exercises. Throws AuthorError. */
 export function readPlan(root: string, outline: Outline, goals: readonly Goal[]): Week[] {
   const path = join(root, 'lessons', 'plan.json');
-  const { weeks } = checkJson(PlanSchema, readFileSync(path, 'utf8'), path);
+  const { weeks } = parseContentJson(PlanSchema, readFileSync(path, 'utf8'), path);
   const lessonWeek = (id: string): number => {
     const [lesson] = listAssignedItems(outline, { lessons: [], exercises: [id] }).filter(
       ({ kind }) => kind === 'lesson',

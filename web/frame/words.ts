@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { phrase, readWording, readYaml, type Wording } from '../../content/index.ts';
-import { checkValue } from '../../exercises/index.ts';
+import { validateContent } from '../../exercises/index.ts';
 import { durationText } from '../../learner/index.ts';
 import { Markup, markup, originalLanguage } from '../../text/index.ts';
 import { fill } from './fill.ts';
@@ -75,7 +75,7 @@ function readTexts(root: string, language: string): Record<string, string> {
   if (!existsSync(file)) return {};
   const value = readYaml(readFileSync(file, 'utf8'), file, 'the wording') ?? {};
   return Object.fromEntries(
-    Object.entries(checkValue(SectionsSchema, value, file)).flatMap(([section, texts]) =>
+    Object.entries(validateContent(SectionsSchema, value, file)).flatMap(([section, texts]) =>
       Object.entries(texts).map(([name, text]) => [`${section}.${name}`, text]),
     ),
   );

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { AuthorError, checkJson, parseHints } from '../../../exercises/index.ts';
+import { AuthorError, parseContentJson, parseHints } from '../../../exercises/index.ts';
 import { domainsOf, type Exam } from './domains.ts';
 import { type Goal, goalNeeds } from './goal.ts';
 
@@ -37,7 +37,7 @@ function readGoal(dir: string, name: string): Goal {
   ) as [string, string, string];
   return {
     name,
-    ...checkJson(FactsSchema, readFileSync(facts, 'utf8'), facts),
+    ...parseContentJson(FactsSchema, readFileSync(facts, 'utf8'), facts),
     ...parseWords(readFileSync(words, 'utf8'), words),
     objects: existsSync(objects) ? readFileSync(objects, 'utf8') : '',
   };

@@ -1,8 +1,8 @@
 import type { Simulation } from '#simulation';
-import { LoadWorld, type ScalerPart } from './simulation/load-world.ts';
+import { type AutoscalerPart, LoadWorld } from './simulation/load-world.ts';
 
-/** A Deployment under a load that changes, with its autoscaler. */
-export const simulation: Simulation<ScalerPart> = {
+/** Shows an autoscaler resizing a Deployment as its load changes. */
+export const simulation: Simulation<AutoscalerPart> = {
   title: 'Autoscaling a changing load',
   about:
     'Each step is 15 seconds and one autoscaler round. Each Pod has one core and should use half of it. Pods are removed only after a minute of not being needed. Double the load, stop it, or stop the metrics server. When are Pods added and removed?',

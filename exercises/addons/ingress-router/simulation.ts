@@ -18,7 +18,7 @@ interface RouterPart {
   findRule(rules: readonly Rule[], request: WebRequest): Rule | undefined;
 }
 
-const firstRules = [
+const initialRules = [
   ['rest', 'Prefix', '', '/'],
   ['front', 'Prefix', 'shop.example', '/'],
   ['cart', 'Prefix', 'shop.example', '/cart'],
@@ -28,15 +28,15 @@ const firstRules = [
 ] as const;
 const hosts = ['shop.example', 'shop.example', 'blog.example', 'old.shop.example'];
 const paths = ['/', '/cart', '/cart/pay', '/cart/pay/card', '/carts', '/help'];
-const mostRules = 10;
+const maxRules = 10;
 
-/** Requests that come in, and the rules of all Ingresses, in an order that can be mixed. */
+/** Simulates incoming requests against the rules of all Ingresses, which the user can shuffle. */
 class RouterWorld {
   readonly #router: RouterPart;
   readonly #random;
   #rules: Rule[] = [];
   #deleted: Rule[] = [];
-  #made = 0;
+  #createdCount = 0;
   #request: WebRequest = { host: 'shop.example', path: '/cart/pay' };
   #winner = '';
   #sentences: string[] = [];
@@ -44,25 +44,25 @@ class RouterWorld {
   constructor(router: RouterPart, seed: number) {
     this.#router = router;
     this.#random = seededRandom(seed);
-    for (const [name, pathType, host, path] of firstRules)
+    for (const [name, pathType, host, path] of initialRules)
       this.#add(name, { pathType, host, path });
-    this.#ask('A browser asks');
+    this.#route('A browser asks');
   }
 
   step(): void {
     this.#request = { host: this.#pick(hosts), path: this.#pick(paths) };
-    this.#ask('A browser asks');
+    this.#route('A browser asks');
   }
 
   choices(): Choice[] {
-    const won = this.#winner ? {} : { why: 'no rule has won' };
-    const full = this.#rules.length + this.#deleted.length === mostRules && {
-      why: `there are already ${mostRules} rules`,
+    const noWinner = this.#winner ? {} : { why: 'no rule has won' };
+    const atLimit = this.#rules.length + this.#deleted.length === maxRules && {
+      why: `there are already ${maxRules} rules`,
     };
     return [
       { id: 'mix', label: 'shuffle the rules' },
-      { id: 'copy', label: 'copy the winning rule', ...won, ...full },
-      { id: 'delete', label: 'delete the winning rule', ...won },
+      { id: 'copy', label: 'copy the winning rule', ...noWinner, ...atLimit },
+      { id: 'delete', label: 'delete the winning rule', ...noWinner },
       {
         id: 'restore',
         label: 'restore the deleted rules',
@@ -72,26 +72,26 @@ class RouterWorld {
   }
 
   choose(id: string): void {
-    const before = this.#winner;
-    const won = this.#rules.find(({ service }) => service.name === before);
+    const previousWinner = this.#winner;
+    const winningRule = this.#rules.find(({ service }) => service.name === previousWinner);
     if (id === 'mix') {
-      const places = new Map(this.#rules.map((rule) => [rule, this.#random.intn(1000)]));
-      this.#rules.sort((a, b) => places.get(a)! - places.get(b)!);
-      this.#ask('The rules are shuffled. The browser asks again');
-    } else if (id === 'copy' && won) {
-      const name = `copy-${this.#made}`;
-      this.#add(name, won);
+      const sortKeys = new Map(this.#rules.map((rule) => [rule, this.#random.intn(1000)]));
+      this.#rules.sort((a, b) => sortKeys.get(a)! - sortKeys.get(b)!);
+      this.#route('The rules are shuffled. The browser asks again');
+    } else if (id === 'copy' && winningRule) {
+      const name = `copy-${this.#createdCount}`;
+      this.#add(name, winningRule);
       this.#rules.unshift(this.#rules.pop()!);
-      this.#ask(
-        `Another team creates the Ingress ${name} with the same rule as ${before}. The browser asks again`,
+      this.#route(
+        `Another team creates the Ingress ${name} with the same rule as ${previousWinner}. The browser asks again`,
       );
     } else if (id === 'restore') {
       this.#rules.push(...this.#deleted.splice(0));
-      this.#ask('The deleted Ingresses are back. The browser asks again');
-    } else if (won) {
-      this.#deleted.push(won);
-      this.#rules = this.#rules.filter((rule) => rule !== won);
-      this.#ask(`The Ingress ${before} is deleted. The browser asks again`);
+      this.#route('The deleted Ingresses are back. The browser asks again');
+    } else if (winningRule) {
+      this.#deleted.push(winningRule);
+      this.#rules = this.#rules.filter((rule) => rule !== winningRule);
+      this.#route(`The Ingress ${previousWinner} is deleted. The browser asks again`);
     }
   }
 
@@ -106,36 +106,38 @@ class RouterWorld {
 
   #draw(rule: Rule): Line {
     const { pathType, host, path, service } = rule;
-    const where = `${pathType.padEnd(7)} ${(host || '(every host)').padEnd(13)} ${path.padEnd(10)}`;
-    if (service.name === this.#winner) return line(span(`  ✓ ${where} ${service.name}`, 'good'));
-    if (this.#fits(rule)) return line(`  · ${where} ${service.name}`);
-    return line(span(`    ${where} ${service.name}`, 'dim'));
+    const columns = `${pathType.padEnd(7)} ${(host || '(every host)').padEnd(13)} ${path.padEnd(10)}`;
+    if (service.name === this.#winner) return line(span(`  ✓ ${columns} ${service.name}`, 'good'));
+    if (this.#matches(rule)) return line(`  · ${columns} ${service.name}`);
+    return line(span(`    ${columns} ${service.name}`, 'dim'));
   }
 
-  #add(name: string, place: Pick<Rule, 'pathType' | 'host' | 'path'>): void {
-    const creationTimestamp = formatTime(this.#made++ * 86_400_000);
+  #add(name: string, match: Pick<Rule, 'pathType' | 'host' | 'path'>): void {
+    const creationTimestamp = formatTime(this.#createdCount++ * 86_400_000);
     const ingress = { metadata: { namespace: 'default', name, creationTimestamp } };
-    const { pathType, host, path } = place;
+    const { pathType, host, path } = match;
     this.#rules.push({ ingress, pathType, host, path, service: { name } });
   }
 
-  #ask(who: string): void {
+  #route(intro: string): void {
     const { host, path } = this.#request;
     this.#winner = this.#router.findRule(this.#rules, this.#request)?.service.name ?? '';
     const others = this.#rules
-      .filter((rule) => rule.service.name !== this.#winner && this.#fits(rule))
+      .filter((rule) => rule.service.name !== this.#winner && this.#matches(rule))
       .map(({ service }) => service.name);
     const also = others.length > 0 ? `, although ${listNames(others)} would also match` : '';
     this.#sentences = [
-      `${who} for ${host}${path}.`,
+      `${intro} for ${host}${path}.`,
       this.#winner
         ? `The Service ${this.#winner} gets the request${also}.`
         : 'No rule matches, so the router responds with a 404.',
     ];
   }
 
-  /** A rule fits if it wins when it is alone. */
-  #fits(rule: Rule): boolean {
+  /**
+   * Checks whether a rule matches the request, by letting the router choose from that rule alone.
+   */
+  #matches(rule: Rule): boolean {
     return this.#router.findRule([rule], this.#request) !== undefined;
   }
 

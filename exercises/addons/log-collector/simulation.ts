@@ -2,7 +2,7 @@ import { seededRandom } from 'course/kit';
 import type { Simulation } from '#simulation';
 import { type CollectorPart, CollectorWorld } from './simulation/collector-world.ts';
 
-/** A log, a store, and a collector that can crash between delivering and noting. */
+/** Shows a log collector that can crash between delivering lines and saving its checkpoint. */
 export const simulation: Simulation<CollectorPart> = {
   title: 'A log collector',
   about:

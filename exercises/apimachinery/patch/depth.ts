@@ -1,7 +1,13 @@
-/** So many objects and lists can be inside each other. The real apiserver reads ten times as many, for its stack can grow. */
-const deepest = 1000;
+/**
+ * The nesting limit for objects and arrays. The real apiserver allows ten times as much, because
+ * Go's stack can grow.
+ */
+const maxDepth = 1000;
 
-/** Throws Error with the words of Go's scanner if a value is too deep for all those who have to look into it. */
+/**
+ * Throws an Error, worded like that of Go's JSON scanner, if a value is nested too deeply to
+ * process recursively.
+ */
 export function checkDepth(value: unknown): void {
   let level = [value];
   for (let depth = 0; level.length > 0; depth++) {
@@ -12,8 +18,8 @@ export function checkDepth(value: unknown): void {
   }
 }
 
-/** The same for a reader that counts for itself. */
+/** Throws the same error as `checkDepth`, for parsers that track the depth themselves. */
 export function requireDepth(depth: number): void {
-  if (depth > deepest)
-    throw new Error(`exceeded max depth: objects can be nested ${deepest} levels deep here`);
+  if (depth > maxDepth)
+    throw new Error(`exceeded max depth: objects can be nested ${maxDepth} levels deep here`);
 }

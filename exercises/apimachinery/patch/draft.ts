@@ -1,12 +1,13 @@
 import { isObject } from 'course/kit';
-import { formatPointer, readIndex, readValue } from './json-pointer.ts';
-import { refuseOperation } from './refusals.ts';
+import { formatPointer, parseIndex, readValue } from './json-pointer.ts';
+import { invalidOperationError } from './refusals.ts';
 
 type Fields = Record<string, unknown>;
 
 /**
- * A document that is changed in place: a patch can have thousands of operations, and a copy for each would take too long. What it
- * is given belongs to it from then on. Throws ApiError 422 for what does not fit.
+ * A JSON document that is edited in place, because a patch can have thousands of operations and
+ * copying for each would be too slow. Takes ownership of every value passed to it. Throws ApiError
+ * 422 if an operation can't be applied.
  */
 export class Draft {
   #document: unknown;
@@ -15,66 +16,69 @@ export class Draft {
     this.#document = document;
   }
 
-  /** What it has become. */
+  /** The document with all edits so far. */
   get document(): unknown {
     return this.#document;
   }
 
-  read(names: readonly string[]): unknown {
-    return readValue(this.#document, names);
+  read(path: readonly string[]): unknown {
+    return readValue(this.#document, path);
   }
 
-  /** Whether a pointer leads to an object that lacks only the last name. */
-  isMissing(names: readonly string[]): boolean {
-    const parent = names.length > 0 && this.read(names.slice(0, -1));
-    return isObject(parent) && !Object.hasOwn(parent, names.at(-1)!);
+  /** Checks whether the path's parent is an object that lacks the last segment. */
+  isMissing(path: readonly string[]): boolean {
+    const parent = path.length > 0 && this.read(path.slice(0, -1));
+    return isObject(parent) && !Object.hasOwn(parent, path.at(-1)!);
   }
 
-  /** Adds a value: into a list before the entry of that number, or at its end with `-`. */
-  add(names: readonly string[], value: unknown): void {
-    const [parent, name] = this.#findParent(names);
+  /** Adds a value. In an array, inserts it before the given index, or appends it for `-`. */
+  add(path: readonly string[], value: unknown): void {
+    const [parent, name] = this.#findParent(path);
     if (!Array.isArray(parent)) {
       this.#set(parent, name, value);
       return;
     }
-    const index = name === '-' ? parent.length : readIndex(name, parent.length + 1);
+    const index = name === '-' ? parent.length : parseIndex(name, parent.length + 1);
     if (!(index <= parent.length))
-      throw refuseOperation(`${formatPointer(names)} is outside of the list`);
+      throw invalidOperationError(`${formatPointer(path)} is outside of the list`);
     parent.splice(index, 0, value);
   }
 
-  /** Puts another value in a place. A field that is missing is added, as upstream does against the RFC. */
-  replace(names: readonly string[], value: unknown): void {
-    const [parent, name] = this.#findParent(names);
+  /** Replaces a value. Like upstream, and contrary to the RFC, adds the field if it's missing. */
+  replace(path: readonly string[], value: unknown): void {
+    const [parent, name] = this.#findParent(path);
     if (!Array.isArray(parent)) {
       this.#set(parent, name, value);
       return;
     }
-    this.read(names);
-    parent[readIndex(name, parent.length)] = value;
+    this.read(path);
+    parent[parseIndex(name, parent.length)] = value;
   }
 
-  remove(names: readonly string[]): void {
-    this.read(names);
-    if (names.length === 0) throw refuseOperation('the whole object cannot be removed');
-    const [parent, name] = this.#findParent(names);
-    if (Array.isArray(parent)) parent.splice(readIndex(name, parent.length), 1);
+  remove(path: readonly string[]): void {
+    this.read(path);
+    if (path.length === 0) throw invalidOperationError('the whole object cannot be removed');
+    const [parent, name] = this.#findParent(path);
+    if (Array.isArray(parent)) parent.splice(parseIndex(name, parent.length), 1);
     else delete parent?.[name];
   }
 
-  /** The object or list around a place; undefined around the document itself. */
-  #findParent(names: readonly string[]): [Fields | unknown[] | undefined, string] {
-    if (names.length === 0) return [undefined, ''];
-    const above = names.slice(0, -1);
-    const parent = this.read(above);
+  /**
+   * Returns the object or array that contains the path (undefined for the root), and the last
+   * segment.
+   */
+  #findParent(path: readonly string[]): [Fields | unknown[] | undefined, string] {
+    if (path.length === 0) return [undefined, ''];
+    const parentPath = path.slice(0, -1);
+    const parent = this.read(parentPath);
     if (Array.isArray(parent) || isObject(parent))
-      return [parent as Fields | unknown[], names.at(-1)!];
-    throw refuseOperation(`${formatPointer(above)} is neither an object nor a list`);
+      return [parent as Fields | unknown[], path.at(-1)!];
+    throw invalidOperationError(`${formatPointer(parentPath)} is neither an object nor a list`);
   }
 
   #set(parent: Fields | undefined, name: string, value: unknown): void {
     if (!parent) this.#document = value;
-    // Not by an assignment, for which `__proto__` is no name like any other.
+    // A plain assignment would treat `__proto__` specially.
     else
       Object.defineProperty(parent, name, {
         value,

@@ -1,31 +1,35 @@
 import { badRequest, type JsonPatchOperation } from 'course/kit';
 import { Draft } from './draft.ts';
 import { parsePointer } from './json-pointer.ts';
-import { refuseManyOperations, refuseOperation } from './refusals.ts';
+import { invalidOperationError, tooManyOperationsError } from './refusals.ts';
 import { isSameJson } from './same-json.ts';
 
-/** As many as the real server takes. */
-const mostOperations = 10_000;
-/** How much all copies of one patch may add. Few operations could otherwise double an object again and again. */
+/** The same limit as in the real apiserver. */
+const maxOperations = 10_000;
+/**
+ * Limits the total size that a patch's `copy` operations add. Otherwise a few operations could
+ * double an object repeatedly.
+ */
 const maxCopiedCharacters = 3 * 1024 * 1024;
 
 /**
- * A copy of the document after all operations, one after the other. Throws ApiError 422 if one of them does not fit, 413 for too many.
+ * Applies a JSON Patch to a copy of the document. Throws ApiError 422 if an operation can't be
+ * applied, and 413 if there are too many.
  * Upstream: RFC 6902 and apiserver pkg/endpoints/handlers/patch.go, applyJSPatch.
  */
-export function applyOperations(
+export function applyJsonPatch(
   document: unknown,
   operations: readonly JsonPatchOperation[],
 ): unknown {
   if (!Array.isArray(operations)) throw badRequest('a JSON patch must be a list of operations');
-  if (operations.length > mostOperations)
-    throw refuseManyOperations(mostOperations, operations.length);
+  if (operations.length > maxOperations)
+    throw tooManyOperationsError(maxOperations, operations.length);
   const draft = new Draft(JSON.parse(JSON.stringify(document)));
   let copied = 0;
   const copy = (value: unknown) => {
     const text = JSON.stringify(value);
     copied += text.length;
-    if (copied > maxCopiedCharacters) throw refuseOperation('it copies too much');
+    if (copied > maxCopiedCharacters) throw invalidOperationError('it copies too much');
     return JSON.parse(text);
   };
   for (const operation of operations as JsonPatchOperation[])
@@ -45,15 +49,18 @@ function applyOperation(
   else if (operation.op === 'copy') draft.add(path, copy(draft.read(parsePointer(operation.from))));
   else if (operation.op === 'move') moveValue(draft, parsePointer(operation.from), path);
   else if (operation.op !== 'test')
-    throw refuseOperation(
+    throw invalidOperationError(
       `there is no operation ${JSON.stringify((operation as { op: unknown }).op)}`,
     );
-  else if (!isSameJson(readTested(draft, path), requireValue(operation)))
-    throw refuseOperation(`the test of "${operation.path}" failed`);
+  else if (!isSameJson(readOrNull(draft, path), requireValue(operation)))
+    throw invalidOperationError(`the test of "${operation.path}" failed`);
 }
 
-/** Upstream takes a missing field for null, so a client can test that there is none. */
-function readTested(draft: Draft, path: readonly string[]): unknown {
+/**
+ * Reads the value for a `test` operation. Upstream treats a missing field as null, so a client can
+ * test for its absence.
+ */
+function readOrNull(draft: Draft, path: readonly string[]): unknown {
   return draft.isMissing(path) ? null : draft.read(path);
 }
 
@@ -61,14 +68,15 @@ function moveValue(draft: Draft, from: readonly string[], path: readonly string[
   const value = draft.read(from);
   if (isSameJson(from, path)) return;
   if (isSameJson(from, path.slice(0, from.length)))
-    throw refuseOperation('a value cannot be moved into itself');
+    throw invalidOperationError('a value cannot be moved into itself');
   draft.remove(from);
   draft.add(path, value);
 }
 
 function requireValue(operation: JsonPatchOperation & { value: unknown }): unknown {
   if (operation.value === undefined)
-    throw refuseOperation(`${operation.op} of "${operation.path}" needs a value`);
-  // It can stand in several places, and later operations change each on its own.
+    throw invalidOperationError(`${operation.op} of "${operation.path}" needs a value`);
+  // Clone it, because one value may be used in several places that later operations change
+  // independently.
   return JSON.parse(JSON.stringify(operation.value));
 }

@@ -1,10 +1,10 @@
 import type { Patch, ResourceName, Unstructured } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { findKindType } from '../schema/schema.ts';
-import { makePatcher, patchTypedObject } from './patch-object.ts';
-import { plainPatches as merges } from './plain-patches.ts';
+import { createPatcher, patchTypedObject } from './patch-object.ts';
+import { fallbackMergePatches as merges } from './plain-patches.ts';
 
-const patchObject = makePatcher(merges);
+const patchObject = createPatcher(merges);
 
 const pod: Unstructured = {
   apiVersion: 'v1',
@@ -14,12 +14,12 @@ const pod: Unstructured = {
 };
 const label = { metadata: { labels: { tier: 'front' } } };
 
-describe('a patch', () => {
+describe('createPatcher', () => {
   it.each<Patch>([
     { type: 'json', patch: [{ op: 'add', path: '/metadata/labels/tier', value: 'front' }] },
     { type: 'merge', patch: label },
     { type: 'strategic', patch: label },
-  ])('of the type $type adds a label', (patch) => {
+  ])('adds a label with a $type patch', (patch) => {
     const copy = structuredClone(pod);
     expect(patchObject(pod, patch, 'pods')).toEqual({
       ...pod,
@@ -28,7 +28,7 @@ describe('a patch', () => {
     expect(pod).toEqual(copy);
   });
 
-  it('gives an object that shares nothing with the old one and the patch, nor its parts with each other', () => {
+  it('returns an object that shares no references with the original, the patch or itself', () => {
     const value = { x: ['1'] };
     const patch: Patch = {
       type: 'json',
@@ -43,7 +43,7 @@ describe('a patch', () => {
     expect(value).toEqual({ x: ['1'] });
   });
 
-  it('of an unknown type is refused, and so is one that is no object', () => {
+  it("rejects unknown patch types and merge patches that aren't objects", () => {
     for (const patch of [
       { type: 'other', patch: {} },
       { type: 'merge', patch: [] },
@@ -55,7 +55,7 @@ describe('a patch', () => {
       );
   });
 
-  it('cannot make a text of an object', () => {
+  it('rejects a patch that replaces the object with a string', () => {
     const patch: Patch = { type: 'json', patch: [{ op: 'replace', path: '', value: 'x' }] };
     expect(() => patchObject(pod, patch, 'pods')).toThrow(expect.objectContaining({ code: 422 }));
   });
@@ -65,7 +65,7 @@ describe('a custom resource', () => {
   const database = { metadata: { name: 'db' }, spec: { nodes: [{ name: 'a' }] } };
   const databases = 'databases' as ResourceName;
 
-  it('has a merge patch, which replaces lists', () => {
+  it('supports merge patches, which replace arrays', () => {
     const patch = { spec: { nodes: [{ name: 'b' }] } };
     expect(patchObject(database, { type: 'merge', patch }, databases)).toEqual({
       metadata: { name: 'db' },
@@ -73,14 +73,14 @@ describe('a custom resource', () => {
     });
   });
 
-  it('has no strategic merge patch', () => {
+  it("doesn't support strategic merge patches", () => {
     expect(() => patchObject(database, { type: 'strategic', patch: {} }, databases)).toThrow(
       expect.objectContaining({ code: 415, reason: 'UnsupportedMediaType' }),
     );
   });
 });
 
-it('a Scale is patched by its own type', () => {
+it('patches a Scale using the Scale type', () => {
   const scale = { metadata: { name: 'web' }, spec: { replicas: 1 } };
   const patch: Patch = { type: 'strategic', patch: { spec: { replicas: 3 } } };
   const type = findKindType('autoscaling/v1', 'Scale');
@@ -96,14 +96,14 @@ describe('__proto__', () => {
     { type: 'merge', patch: { metadata: evil } },
     { type: 'json', patch: [{ op: 'add', path: '/__proto__', value: { polluted: true } }] },
     { type: 'json', patch: [{ op: 'add', path: '/metadata', value: evil }] },
-  ])('is an ordinary name in a $type patch', (patch) => {
+  ])('is an ordinary key in a $type patch', (patch) => {
     const patched = patchObject(pod, patch, 'pods');
     expect(JSON.stringify(patched)).toContain('"__proto__":{"polluted":true}');
     expect((patched as { polluted?: unknown }).polluted).toBeUndefined();
     expect(({} as { polluted?: unknown }).polluted).toBeUndefined();
   });
 
-  it('leads a JSON patch nowhere', () => {
+  it("can't be traversed by a JSON Patch path", () => {
     for (const path of ['/__proto__/polluted', '/constructor/prototype/polluted'])
       expect(() =>
         patchObject(pod, { type: 'json', patch: [{ op: 'add', path, value: true }] }, 'pods'),

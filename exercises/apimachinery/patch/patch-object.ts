@@ -10,25 +10,29 @@ import {
 import type { ApiType } from '../schema/api-type.ts';
 import { findResourceType } from '../schema/schema.ts';
 import { checkDepth } from './depth.ts';
-import { applyOperations } from './json-patch.ts';
-import { readPatchSchema } from './patch-schema.ts';
-import { refuseOperation, refuseStrategicPatch } from './refusals.ts';
+import { applyJsonPatch } from './json-patch.ts';
+import { getPatchSchema } from './patch-schema.ts';
+import { invalidOperationError, unsupportedStrategicPatchError } from './refusals.ts';
 
-/** What patches need of the exercise apiserver/patch. `plainPatches` can stand in for it. */
+/**
+ * The merge functions from the exercise apiserver/patch. `fallbackMergePatches` can be used in
+ * their place.
+ */
 export type MergePatches = Pick<
   typeof import('#exercise/apiserver/patch'),
   'mergePatch' | 'strategicMergePatch'
 >;
 
 /**
- * Makes copies of a resource's objects with patches applied, for the components of the cluster. They throw only ApiError: 400 for
- * a patch that makes no sense, 422 for a JSON Patch that does not fit the object, 415 for a strategic merge patch of a custom
- * resource, and 500 if the part that merges fails, so that its mistake is not taken for one of the component.
+ * Creates the function with which cluster components patch a copy of an object. It throws only
+ * ApiError: 400 for a malformed patch, 422 for a JSON Patch that can't be applied, 415 for a
+ * strategic merge patch on a custom resource, and 500 if a merge function fails, so that its bug
+ * isn't blamed on the component.
  */
-export function makePatcher(merges: MergePatches): Patcher {
+export function createPatcher(merges: MergePatches): Patcher {
   return (object, patch, resource) => {
-    const isKnown = Object.hasOwn(apiResources, resource);
-    const type = isKnown ? findResourceType(resource) : undefined;
+    const isBuiltIn = Object.hasOwn(apiResources, resource);
+    const type = isBuiltIn ? findResourceType(resource) : undefined;
     try {
       return patchTypedObject(object, patch, { type, merges });
     } catch (error) {
@@ -39,44 +43,44 @@ export function makePatcher(merges: MergePatches): Patcher {
   };
 }
 
-/** With what an object is patched. */
-export interface PatchTools {
-  /** For example that of a Deployment's Scale. A custom resource has no type. */
+export interface PatchContext {
+  /** The object's type, such as that of a Deployment's Scale. Undefined for a custom resource. */
   readonly type: ApiType | undefined;
   readonly merges: MergePatches;
 }
 
-/** Patches an object by its type. */
+/** Returns a patched copy of an object whose API type the caller provides. */
 export function patchTypedObject(
   object: Unstructured,
   patch: Patch,
-  tools: PatchTools,
+  context: PatchContext,
 ): Unstructured {
-  const patched = applyPatch(object, patch, tools);
+  const patched = applyPatch(object, patch, context);
   if (!isObject(patched)) throw new Error(`a ${patch.type} patch gave no object`);
-  refuseDepth(patched);
-  // As if it had been sent: the result shares nothing with the object or the patch.
+  rejectIfTooDeep(patched);
+  // Round-trip through JSON, as a network call would, so the result shares nothing with the object
+  // or the patch.
   return JSON.parse(JSON.stringify(patched));
 }
 
-function refuseDepth(patched: object): void {
+function rejectIfTooDeep(patched: object): void {
   try {
     checkDepth(patched);
   } catch (error) {
-    throw refuseOperation((error as Error).message);
+    throw invalidOperationError((error as Error).message);
   }
 }
 
-function applyPatch(object: Unstructured, patch: Patch, { type, merges }: PatchTools): unknown {
+function applyPatch(object: Unstructured, patch: Patch, { type, merges }: PatchContext): unknown {
   if (patch.type === 'json') {
-    const result = applyOperations(object, patch.patch);
+    const result = applyJsonPatch(object, patch.patch);
     if (isObject(result)) return result;
-    throw refuseOperation('the result is no object');
+    throw invalidOperationError('the result is no object');
   }
   if (patch.type !== 'merge' && patch.type !== 'strategic')
     throw badRequest(`there is no patch of the type ${JSON.stringify((patch as Patch).type)}`);
   if (!isObject(patch.patch)) throw badRequest(`a ${patch.type} patch must be an object`);
   if (patch.type === 'merge') return merges.mergePatch(object, patch.patch);
-  if (!type) throw refuseStrategicPatch();
-  return merges.strategicMergePatch({ ...object }, patch.patch, readPatchSchema(type));
+  if (!type) throw unsupportedStrategicPatchError();
+  return merges.strategicMergePatch({ ...object }, patch.patch, getPatchSchema(type));
 }

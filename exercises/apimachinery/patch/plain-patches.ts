@@ -2,15 +2,15 @@ import { isObject, type JsonObject, newValue, obeyDirectives, type PatchSchema }
 import type { MergePatches } from './patch-object.ts';
 
 /**
- * Merge patches for clusters that have no part of the exercise apiserver/patch. An entry of a list takes the place of the old one
- * with the same key: its fields are not merged.
+ * Simplified merge patches for clusters that run without the exercise apiserver/patch. A list
+ * element replaces the old element with the same key instead of being merged with it.
  */
-export const plainPatches: MergePatches = {
-  mergePatch: (target, patch) => mergePlainly(target as JsonObject, patch),
-  strategicMergePatch: mergePlainly,
+export const fallbackMergePatches: MergePatches = {
+  mergePatch: (target, patch) => mergeObjects(target as JsonObject, patch),
+  strategicMergePatch: mergeObjects,
 };
 
-function mergePlainly(
+function mergeObjects(
   object: JsonObject,
   patch: JsonObject,
   schema: PatchSchema = new Map(),
@@ -19,11 +19,11 @@ function mergePlainly(
     const changed = Object.entries(values).map(([name, value]) => {
       const { strategy, mergeKey, fields } = schema.get(name) ?? {};
       const old = Object.hasOwn(before, name) ? before[name] : undefined;
-      if (isObject(old) && isObject(value)) return [name, mergePlainly(old, value, fields)];
+      if (isObject(old) && isObject(value)) return [name, mergeObjects(old, value, fields)];
       if (strategy !== 'merge' || !Array.isArray(old) || !Array.isArray(value))
         return [name, value];
-      const idOf = (entry: unknown) => (mergeKey && isObject(entry) ? entry[mergeKey] : entry);
-      return [name, [...new Map([...old, ...value].map((each) => [idOf(each), each])).values()]];
+      const getKey = (entry: unknown) => (mergeKey && isObject(entry) ? entry[mergeKey] : entry);
+      return [name, [...new Map([...old, ...value].map((each) => [getKey(each), each])).values()]];
     });
     return newValue({ ...before, ...Object.fromEntries(changed) });
   });

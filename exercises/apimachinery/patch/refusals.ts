@@ -1,20 +1,23 @@
 import { ApiError } from 'course/kit';
 
-/** 422: a JSON Patch that can be read but does not fit the object. Upstream keeps the reason to itself. */
-export function refuseOperation(why: string): ApiError {
-  const message = `the server rejected our request due to an error in our request: ${why}`;
+/**
+ * 422: a JSON Patch is well-formed but can't be applied to the object. Upstream doesn't reveal the
+ * reason.
+ */
+export function invalidOperationError(detail: string): ApiError {
+  const message = `the server rejected our request due to an error in our request: ${detail}`;
   return new ApiError({ code: 422, reason: 'Invalid', message });
 }
 
-/** 415: only types with known merge keys have a strategic merge patch. */
-export function refuseStrategicPatch(): ApiError {
+/** 415: strategic merge patches only work on types with known merge keys. */
+export function unsupportedStrategicPatchError(): ApiError {
   const accepted = ['json-patch+json', 'merge-patch+json'].map((type) => `application/${type}`);
   const message = `the body of the request was in an unknown format - accepted media types include: ${accepted.join(', ')}`;
   return new ApiError({ code: 415, reason: 'UnsupportedMediaType', message });
 }
 
-/** 413: a JSON Patch with more operations than the real server takes. */
-export function refuseManyOperations(most: number, count: number): ApiError {
-  const message = `Request entity is too large: The allowed maximum operations in a JSON patch is ${most}, got ${count}`;
+/** 413: a JSON Patch has more operations than the real apiserver accepts. */
+export function tooManyOperationsError(max: number, count: number): ApiError {
+  const message = `Request entity is too large: The allowed maximum operations in a JSON patch is ${max}, got ${count}`;
   return new ApiError({ code: 413, reason: 'RequestEntityTooLarge', message });
 }

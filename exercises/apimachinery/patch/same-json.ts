@@ -1,6 +1,6 @@
 import { isObject } from 'course/kit';
 
-/** Whether two values of JSON are equal. The order of fields does not matter, that of a list's entries does. */
+/** Checks two JSON values for deep equality. Key order doesn't matter, but array order does. */
 export function isSameJson(a: unknown, b: unknown): boolean {
   if (Array.isArray(a) && Array.isArray(b))
     return a.length === b.length && a.every((value, i) => isSameJson(value, b[i]));

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { loadReferences } from '../../../cluster/client/load-references.ts';
 import { findResourceType } from '../schema/schema.ts';
 import type { MergePatches } from './patch-object.ts';
-import { readPatchSchema } from './patch-schema.ts';
+import { getPatchSchema } from './patch-schema.ts';
 
 let merges: MergePatches;
 beforeAll(async () => {
@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 
 const merge = (resource: ResourceName, object: JsonObject, patch: JsonObject) =>
-  merges.strategicMergePatch(object, patch, readPatchSchema(findResourceType(resource)));
+  merges.strategicMergePatch(object, patch, getPatchSchema(findResourceType(resource)));
 
 /** What a patch makes of a Pod's containers; `a` is the container `{ name: 'a' }`. */
 function containers(before: readonly (string | JsonObject)[], patch: JsonObject): unknown {

@@ -9,10 +9,10 @@ import {
   type Unstructured,
 } from 'course/kit';
 import {
+  createPatcher,
+  fallbackMergePatches,
   type MergePatches,
-  makePatcher,
   plainLabelSelectors,
-  plainPatches,
   selectObjects,
 } from '#apimachinery';
 import { bindPod } from './binding.ts';
@@ -34,7 +34,7 @@ export class SmallServer extends RegistryClient {
   readonly #clock: Clock;
   readonly #registryOf: (resource: ResourceName) => ObjectRegistry;
 
-  constructor(clock: Clock, { strategies = {}, patches = plainPatches }: ServerRules = {}) {
+  constructor(clock: Clock, { strategies = {}, patches = fallbackMergePatches }: ServerRules = {}) {
     const log = new ObjectLog();
     const registries = new Map<ResourceName, ObjectRegistry>();
     let made = 0;
@@ -50,7 +50,7 @@ export class SmallServer extends RegistryClient {
     };
     super({
       clock,
-      patcher: makePatcher(patches),
+      patcher: createPatcher(patches),
       registryOf: (resource) =>
         propagateDeletion(
           registryOf(resource),

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect } from 'vitest';
-import { type Exercise, readCatalog, type SimulationHome } from '../../../exercises/catalog.ts';
+import { type Exercise, readCatalog, type SimulationOwner } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../course-root.ts';
 import type { Input, Moment } from '../moment.ts';
 import { Simulator } from '../simulator.ts';
@@ -41,7 +41,7 @@ export class Stage {
 
   /** Opens a simulation, an exercise’s or another one, and closes the one before; what is in `own` is played with as the learner's. */
   async open(
-    played: string | SimulationHome,
+    played: string | SimulationOwner,
     own: Readonly<Record<string, string>> = {},
   ): Promise<Simulator> {
     await this.clear();

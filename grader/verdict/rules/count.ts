@@ -1,4 +1,4 @@
-import type { ExerciseFacts } from '../../../exercises/index.ts';
+import type { ExerciseMetadata } from '../../../exercises/index.ts';
 import { groupPassed } from '../group-passed.ts';
 import { earnPoints, type GroupPoints, listGroupPoints } from './group-points.ts';
 import { stepsOf } from './steps.ts';
@@ -22,7 +22,7 @@ interface GivenPoints {
   readonly points: number;
 }
 
-type Counted = Pick<ExerciseFacts, 'steps' | 'points'>;
+type Counted = Pick<ExerciseMetadata, 'steps' | 'points'>;
 
 /** The share of an exercise's points that a grading earns, from 0 to 1; 0 without one. See `countGroups`. */
 export function countShare(

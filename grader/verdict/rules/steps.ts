@@ -1,4 +1,4 @@
-import type { ExerciseFacts } from '../../../exercises/index.ts';
+import type { ExerciseMetadata } from '../../../exercises/index.ts';
 import { isFailure, type Outcome } from './judge-tests.ts';
 
 /** One step of an exercise, about ten minutes of work. Its groups of tests pass once the step is written. */
@@ -23,7 +23,7 @@ export interface JudgedStep extends Step {
 type GroupedTest = Outcome & { readonly group: string };
 
 /** The steps of an exercise. Without any in exercise.json, each group of tests is one. */
-export function stepsOf({ steps, points }: Pick<ExerciseFacts, 'steps' | 'points'>): Step[] {
+export function stepsOf({ steps, points }: Pick<ExerciseMetadata, 'steps' | 'points'>): Step[] {
   const named = steps ?? Object.fromEntries(Object.keys(points).map((group) => [group, [group]]));
   return Object.entries(named).map(([title, groups], i) => ({ number: i + 1, title, groups }));
 }

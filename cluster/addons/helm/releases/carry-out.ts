@@ -1,5 +1,5 @@
 import type { ReleaseObject, UpgradePlan } from 'course/kit';
-import { findKindType, readPatchSchema } from '#apimachinery';
+import { findKindType, getPatchSchema } from '#apimachinery';
 import type { ClusterApi } from '../cluster/cluster-api.ts';
 import type { KnownKinds } from '../cluster/known-kinds.ts';
 import { isOwnedBy, markObject, type ReleaseName, refuseObject } from './ownership.ts';
@@ -60,7 +60,7 @@ export class PlanWorker {
       method: 'PATCH',
       url: `${this.#kinds.urlOf(to)}${strict}`,
       type: type ? 'strategic-merge-patch+json' : 'merge-patch+json',
-      body: upgradePatch(old!, wanted!, type && readPatchSchema(type)),
+      body: upgradePatch(old!, wanted!, type && getPatchSchema(type)),
     });
     const isSame = patched?.metadata.resourceVersion === live.metadata.resourceVersion;
     this.#note(isSame ? 'unchanged' : 'changed', to);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { findKindType, readPatchSchema } from '#apimachinery';
+import { findKindType, getPatchSchema } from '#apimachinery';
 import { strategicMergePatch } from '#reference/apiserver/patch';
 import { upgradePatch } from './upgrade-patch.ts';
 
-const schema = readPatchSchema(findKindType('v1', 'Pod')!);
+const schema = getPatchSchema(findKindType('v1', 'Pod')!);
 const pod = (...containers: object[]) => ({ spec: { containers } });
 const upgrade = (from: object, to: object, live: object) =>
   strategicMergePatch({ ...live }, upgradePatch({ ...from }, { ...to }, schema), schema);

@@ -7,7 +7,7 @@ import {
   type RoleBinding,
   type Subject,
 } from 'course/kit';
-import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { checkEach, checkOptionalText, checkRequiredText, errorIf } from './fields/rule-lists.ts';
 import { checkSelector } from './fields/selectors.ts';
 import { dnsSubdomain, pathSegment } from './fields/text-formats.ts';
@@ -52,8 +52,8 @@ export const bindingStrategy = (scope: Scope): Partial<ResourceStrategy> => ({
       Name: roleRef.name ?? '',
     };
     return [
-      ...checkChoice('roleRef.apiGroup', roleRef.apiGroup, [group]),
-      ...checkChoice('roleRef.kind', roleRef.kind ?? '', kinds),
+      ...validateEnum('roleRef.apiGroup', roleRef.apiGroup, [group]),
+      ...validateEnum('roleRef.kind', roleRef.kind ?? '', kinds),
       ...checkRequiredText('roleRef.name', roleRef.name, pathSegment),
       ...checkEach('subjects', subjects, (field, subject) => checkSubject(field, subject, scope)),
       ...errorIf(
@@ -112,9 +112,9 @@ function checkSubject(field: string, subject: Subject, scope: Scope): FieldError
   const isAccount = kind === 'ServiceAccount';
   return [
     ...checkRequiredText(`${field}.name`, name),
-    ...checkChoice(`${field}.kind`, kind, [...subjectGroups.keys()]),
+    ...validateEnum(`${field}.kind`, kind, [...subjectGroups.keys()]),
     ...(isAccount ? checkOptionalText(`${field}.name`, name, dnsSubdomain) : []),
-    ...checkChoice(`${field}.apiGroup`, apiGroup, [subjectGroups.get(kind) ?? apiGroup]),
+    ...validateEnum(`${field}.apiGroup`, apiGroup, [subjectGroups.get(kind) ?? apiGroup]),
     ...errorIf(isAccount && scope === 'cluster' && !namespace, requiredValue(`${field}.namespace`)),
   ];
 }

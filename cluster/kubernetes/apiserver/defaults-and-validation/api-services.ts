@@ -1,5 +1,5 @@
 import { type APIService, type FieldError, fromBase64, type ResourceStrategy } from 'course/kit';
-import { checkText, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue, requiredValue, validateString } from '#apimachinery';
 import { checkPortNumber } from './fields/ports.ts';
 import { checkRequiredText, errorIf } from './fields/rule-lists.ts';
 import { dnsSubdomain, letterDnsLabel } from './fields/text-formats.ts';
@@ -36,8 +36,8 @@ export const apiServiceStrategy: Partial<ResourceStrategy> = {
     return [
       ...errorIf(name && name !== correct, invalidValue('metadata.name', name, detail)),
       ...errorIf(group === '' && version !== 'v1', requiredValue('spec.group', legacy)),
-      ...(group ? checkText('spec.group', group, dnsSubdomain) : []),
-      ...checkText('spec.version', version, letterDnsLabel),
+      ...(group ? validateString('spec.group', group, dnsSubdomain) : []),
+      ...validateString('spec.version', version, letterDnsLabel),
       ...checkPriority('spec.groupPriorityMinimum', 20_000, groupPriorityMinimum),
       ...checkPriority('spec.versionPriority', 1000, versionPriority),
       ...checkBackend(spec),

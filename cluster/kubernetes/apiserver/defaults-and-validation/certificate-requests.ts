@@ -7,12 +7,12 @@ import {
   utf8,
 } from 'course/kit';
 import {
-  checkChoice,
-  checkText,
+  duplicateValue,
   forbiddenValue,
   invalidValue,
-  repeatedValue,
   requiredValue,
+  validateEnum,
+  validateString,
 } from '#apimachinery';
 import { readSigningRequest } from '../../objects/certificates/signing-request.ts';
 import { enums } from '../../objects/openapi/enums.ts';
@@ -50,8 +50,8 @@ function checkWishes(spec: Partial<CertificateSigningRequest['spec']> = {}): Fie
     ...checkRequest(request),
     ...(wanted.length > 0 ? [] : [requiredValue('spec.usages')]),
     ...wanted.flatMap((usage, i) => [
-      ...checkChoice(`spec.usages[${i}]`, usage, enums['v1.KeyUsage']),
-      ...(wanted.indexOf(usage) < i ? [repeatedValue(`spec.usages[${i}]`, usage)] : []),
+      ...validateEnum(`spec.usages[${i}]`, usage, enums['v1.KeyUsage']),
+      ...(wanted.indexOf(usage) < i ? [duplicateValue(`spec.usages[${i}]`, usage)] : []),
     ]),
     ...checkSigner(signerName),
     ...(expirationSeconds < 600
@@ -108,8 +108,8 @@ function checkSigner(name: string): FieldError[] {
     return [invalidValue(field, name, 'the legacy signerName is not allowed via this API version')];
   const dots = 'should be a domain with at least two segments separated by dots';
   return [
-    ...checkText(field, domain, labelsOf(dnsLabel)),
-    ...checkText(field, path, labelsOf(dnsSubdomain)),
+    ...validateString(field, domain, labelsOf(dnsLabel)),
+    ...validateString(field, path, labelsOf(dnsSubdomain)),
     ...(domain.includes('.') ? [] : [invalidValue(field, domain, dots)]),
   ];
 }

@@ -1,5 +1,5 @@
 import type { CertificateSigningRequestCondition, FieldError } from 'course/kit';
-import { forbiddenValue, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import { duplicateValue, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
 import { checkRequiredChoice } from './fields/rule-lists.ts';
 
 /** What is said once, for ever. */
@@ -18,7 +18,7 @@ export function checkVerdicts(
   return [
     ...conditions.flatMap((each, i) => checkCondition(`${field}[${i}]`, each)),
     ...now!.flatMap((type, i) =>
-      now!.indexOf(type) < i ? [repeatedValue(`${field}[${i}].type`, type)] : [],
+      now!.indexOf(type) < i ? [duplicateValue(`${field}[${i}].type`, type)] : [],
     ),
     ...(areMixed
       ? [invalidValue(field, now![both], 'Approved and Denied conditions are mutually exclusive')]

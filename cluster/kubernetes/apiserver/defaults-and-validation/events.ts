@@ -1,5 +1,5 @@
 import { deepEqual, type FieldError, type ResourceStrategy, type Unstructured } from 'course/kit';
-import { checkText, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue, requiredValue, validateString } from '#apimachinery';
 import { findNewErrors } from './fields/new-errors.ts';
 import { checkUnchanged, errorIf } from './fields/rule-lists.ts';
 import { dnsSubdomain, qualifiedName } from './fields/text-formats.ts';
@@ -39,7 +39,7 @@ function checkNew(event: Unstructured): FieldError[] {
   const { eventTime, series, type = '' } = event as Event;
   const { name } = event.metadata ?? {};
   return [
-    ...(name ? checkText('metadata.name', name, dnsSubdomain) : []),
+    ...(name ? validateString('metadata.name', name, dnsSubdomain) : []),
     ...checkSeries(series),
     ...errorIf(!eventTime, requiredValue('eventTime')),
     ...errorIf(
@@ -99,7 +99,7 @@ function checkReport(event: Event, reporter: string): FieldError[] {
     errorIf(text.length > most, invalidValue(name, '', `can have at most ${most} characters`));
   return [
     ...errorIf(!reportingComponent, requiredValue(reporter)),
-    ...checkText(reporter, reportingComponent, qualifiedName),
+    ...validateString(reporter, reportingComponent, qualifiedName),
     ...(['reportingInstance', 'action', 'reason'] as const).flatMap((name) => [
       ...errorIf(!event[name], requiredValue(name)),
       ...tooLong(name, event[name]),

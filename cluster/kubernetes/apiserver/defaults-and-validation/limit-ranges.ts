@@ -7,11 +7,11 @@ import {
   type ResourceStrategy,
 } from 'course/kit';
 import {
-  checkText,
+  duplicateValue,
   forbiddenValue,
   invalidValue,
-  repeatedValue,
   requiredValue,
+  validateString,
 } from '#apimachinery';
 import { errorIf } from './fields/rule-lists.ts';
 import { qualifiedName } from './fields/text-formats.ts';
@@ -33,7 +33,7 @@ export const limitRangeStrategy: Partial<ResourceStrategy> = {
       ...checkType(`spec.limits[${i}].type`, item.type),
       ...errorIf(
         limits.findIndex(({ type }) => type === item.type) < i,
-        repeatedValue(`spec.limits[${i}].type`, item.type ?? ''),
+        duplicateValue(`spec.limits[${i}].type`, item.type ?? ''),
       ),
       ...checkItem(`spec.limits[${i}]`, item),
     ]);
@@ -50,7 +50,7 @@ function fill(item: LimitRangeItem): LimitRangeItem {
 }
 
 function checkType(field: string, type = ''): FieldError[] {
-  const wrong = checkText(field, type, qualifiedName);
+  const wrong = validateString(field, type, qualifiedName);
   if (wrong.length > 0 || /^(Pod|Container|PersistentVolumeClaim)$|\//.test(type)) return wrong;
   return [invalidValue(field, type, 'must be a standard limit type or fully qualified')];
 }

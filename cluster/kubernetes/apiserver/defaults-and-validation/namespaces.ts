@@ -9,7 +9,7 @@ import {
   type Stored,
   type Unstructured,
 } from 'course/kit';
-import { checkText, invalidValue } from '#apimachinery';
+import { invalidValue, validateString } from '#apimachinery';
 import { qualifiedName } from './fields/text-formats.ts';
 
 /** Namespaces that every cluster has from the beginning. */
@@ -71,7 +71,7 @@ export const namespaceStrategy: Partial<ResourceStrategy> = {
 };
 
 function checkFinalizer(field: string, name: string): FieldError[] {
-  const wrong = checkText(field, name, qualifiedName);
+  const wrong = validateString(field, name, qualifiedName);
   if (name.includes('/') || [contentHold, 'orphan', 'foregroundDeletion'].includes(name))
     return wrong;
   const why = 'name is neither a standard finalizer name nor is it fully qualified';

@@ -5,7 +5,7 @@ import {
   type ResourceStrategy,
   type Taint,
 } from 'course/kit';
-import { checkText, forbiddenValue, invalidValue, repeatedValue } from '#apimachinery';
+import { duplicateValue, forbiddenValue, invalidValue, validateString } from '#apimachinery';
 import { asGoStruct } from './fields/go-struct.ts';
 import { checkRequiredChoice, errorIf } from './fields/rule-lists.ts';
 import { labelValue, qualifiedName } from './fields/text-formats.ts';
@@ -62,13 +62,13 @@ function checkTaint(field: string, taint: Taint, before: readonly Taint[]): Fiel
   const { key = '', value = '', effect } = taint;
   const quoted = asGoStruct({ ...taint, key, value }, ['key', 'value', 'effect', 'timeAdded']);
   return [
-    ...checkText(`${field}.key`, key, qualifiedName),
-    ...checkText(`${field}.value`, value, labelValue),
+    ...validateString(`${field}.key`, key, qualifiedName),
+    ...validateString(`${field}.value`, value, labelValue),
     ...checkRequiredChoice(`${field}.effect`, effect, taintEffects),
     ...errorIf(
       before.some((other) => isSameTaint(other, taint)),
       {
-        ...repeatedValue(field, quoted),
+        ...duplicateValue(field, quoted),
         detail: 'taints must be unique by key and effect pair',
       },
     ),
@@ -86,7 +86,7 @@ function checkStatus(status: Node['status'] = {}): FieldError[] {
     ...addresses.flatMap((address, i) =>
       errorIf(
         addresses.slice(0, i).some((other) => deepEqual(other, address)),
-        repeatedValue(`status.addresses[${i}]`, asGoStruct(address, ['type', 'address'])),
+        duplicateValue(`status.addresses[${i}]`, asGoStruct(address, ['type', 'address'])),
       ),
     ),
   ];
@@ -95,7 +95,7 @@ function checkStatus(status: Node['status'] = {}): FieldError[] {
 function checkRanges(ranges: readonly string[]): FieldError[] {
   const families = new Set(ranges.map((range) => range.includes(':')));
   return [
-    ...ranges.flatMap((range, i) => checkText(`spec.podCIDRs[${i}]`, range, cidr)),
+    ...ranges.flatMap((range, i) => validateString(`spec.podCIDRs[${i}]`, range, cidr)),
     ...errorIf(
       families.size < ranges.length,
       invalidValue('spec.podCIDRs', ranges, 'may specify no more than one CIDR for each IP family'),

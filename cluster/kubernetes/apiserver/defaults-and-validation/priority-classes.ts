@@ -6,7 +6,7 @@ import {
   type PriorityClass,
   type ResourceStrategy,
 } from 'course/kit';
-import { forbiddenValue, immutable, invalidValue } from '#apimachinery';
+import { forbiddenValue, immutableFieldMessage, invalidValue } from '#apimachinery';
 import { checkRequiredChoice } from './fields/rule-lists.ts';
 
 /** The classes that every cluster has. */
@@ -84,6 +84,6 @@ function checkUpdate(now: PriorityClass, before: PriorityClass): FieldError[] {
       : [forbiddenValue('value', 'may not be changed in an update.')]),
     ...(preemptionPolicy === (before.preemptionPolicy ?? usualPolicy)
       ? []
-      : [invalidValue('preemptionPolicy', preemptionPolicy, immutable)]),
+      : [invalidValue('preemptionPolicy', preemptionPolicy, immutableFieldMessage)]),
   ];
 }

@@ -1,5 +1,5 @@
 import { compareQuantities, type FieldError, type Quantity, quantityMilliValue } from 'course/kit';
-import { checkText, invalidValue } from '#apimachinery';
+import { invalidValue, validateString } from '#apimachinery';
 import { errorIf } from './fields/rule-lists.ts';
 import { qualifiedName } from './fields/text-formats.ts';
 
@@ -16,7 +16,7 @@ export function isQuotaResource(name: string): boolean {
 
 /** What is wrong with the name of a resource: it is one of Kubernetes, or it has a domain. Upstream: upstream validateResourceName. */
 export function checkResourceName(field: string, name: string): FieldError[] {
-  const wrong = checkText(field, name, qualifiedName);
+  const wrong = validateString(field, name, qualifiedName);
   if (wrong.length > 0 || name.includes('/') || name === 'storage' || isQuotaResource(name))
     return wrong;
   return [invalidValue(field, name, 'must be a standard resource type or fully qualified')];

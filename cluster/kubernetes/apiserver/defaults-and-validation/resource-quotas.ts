@@ -1,5 +1,5 @@
 import { deepEqual, type FieldError, type ResourceQuota, type ResourceStrategy } from 'course/kit';
-import { immutable, invalidValue, requiredValue } from '#apimachinery';
+import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
 import type { ResourceList } from './fields/quantities.ts';
 import { errorIf } from './fields/rule-lists.ts';
 import { checkAmount, checkResourceName, isQuotaResource } from './resource-names.ts';
@@ -31,7 +31,7 @@ export const quotaStrategy: Partial<ResourceStrategy> = {
       ...checkScopeSelector(spec),
       ...errorIf(
         old && !deepEqual(before?.toSorted(), spec.scopes?.toSorted()),
-        invalidValue('spec.scopes', spec.scopes ?? null, immutable),
+        invalidValue('spec.scopes', spec.scopes ?? null, immutableFieldMessage),
       ),
     ];
   },

@@ -1,5 +1,5 @@
 import type { ResourceStrategy, RuntimeClass } from 'course/kit';
-import { checkText, immutable, invalidValue } from '#apimachinery';
+import { immutableFieldMessage, invalidValue, validateString } from '#apimachinery';
 import { checkLabels } from './fields/metadata.ts';
 import { dnsLabel } from './fields/text-formats.ts';
 import { checkResources } from './pods/validate-resources.ts';
@@ -11,11 +11,13 @@ export const runtimeClassStrategy: Partial<ResourceStrategy> = {
     const { handler = '', overhead, scheduling } = object as unknown as RuntimeClass;
     const before = (old as unknown as RuntimeClass | undefined)?.handler;
     return [
-      ...checkText('handler', handler, dnsLabel),
+      ...validateString('handler', handler, dnsLabel),
       ...checkResources('overhead', { limits: overhead?.podFixed ?? {} }),
       ...checkLabels('scheduling.nodeSelector', scheduling?.nodeSelector),
       ...checkTolerations('scheduling.tolerations.tolerations', scheduling?.tolerations),
-      ...(old && before !== handler ? [invalidValue('handler', handler, immutable)] : []),
+      ...(old && before !== handler
+        ? [invalidValue('handler', handler, immutableFieldMessage)]
+        : []),
     ];
   },
 };

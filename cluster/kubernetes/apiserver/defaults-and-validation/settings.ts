@@ -9,7 +9,13 @@ import {
   type Secret,
   utf8,
 } from 'course/kit';
-import { checkText, forbiddenValue, immutable, invalidValue, requiredValue } from '#apimachinery';
+import {
+  forbiddenValue,
+  immutableFieldMessage,
+  invalidValue,
+  requiredValue,
+  validateString,
+} from '#apimachinery';
 import { checkLength, errorIf } from './fields/rule-lists.ts';
 import { dataKey } from './fields/text-formats.ts';
 
@@ -98,7 +104,9 @@ export const secretStrategy: Partial<ResourceStrategy> = {
     const { data = {}, type = '', immutable: isFixed } = object as Secret;
     const before = old as Secret | undefined;
     return [
-      ...(before && before.type !== type ? [invalidValue('type', type, immutable)] : []),
+      ...(before && before.type !== type
+        ? [invalidValue('type', type, immutableFieldMessage)]
+        : []),
       ...checkFixed({ data }, isFixed, before),
       ...checkKeys('data', data),
       ...checkSize('data', data),
@@ -108,7 +116,7 @@ export const secretStrategy: Partial<ResourceStrategy> = {
 };
 
 function checkKeys(field: string, data: Data): FieldError[] {
-  return Object.keys(data).flatMap((key) => checkText(`${field}[${key}]`, key, dataKey));
+  return Object.keys(data).flatMap((key) => validateString(`${field}[${key}]`, key, dataKey));
 }
 
 /** `encoded` is in base64, which is longer than what it stands for. */

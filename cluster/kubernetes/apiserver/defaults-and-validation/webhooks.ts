@@ -4,7 +4,13 @@ import type {
   ResourceStrategy,
   Webhook,
 } from 'course/kit';
-import { checkChoice, checkText, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import {
+  duplicateValue,
+  invalidValue,
+  requiredValue,
+  validateEnum,
+  validateString,
+} from '#apimachinery';
 import type { ExpressionBook } from '../admission/cel/expression-book.ts';
 import { requestVariables } from '../admission/cel/request-values.ts';
 import { reviewVersions } from '../admission/webhooks/admission-review.ts';
@@ -32,7 +38,7 @@ export const webhookStrategy = (book: ExpressionBook): Partial<ResourceStrategy>
         ...checkWebhook(field, each),
         ...checkConditions(book, `${field}.matchConditions`, matchConditions, requestVariables),
         ...checkVersions(`${field}.admissionReviewVersions`, admissionReviewVersions),
-        ...(isRepeated ? [repeatedValue(`${field}.name`, name)] : []),
+        ...(isRepeated ? [duplicateValue(`${field}.name`, name)] : []),
       ];
     });
   },
@@ -60,17 +66,17 @@ function checkWebhook(field: string, webhook: Webhook): FieldError[] {
   return [
     ...checkName(`${field}.name`, name),
     ...rules.flatMap((rule, i) => checkRule(`${field}.rules[${i}]`, rule)),
-    ...checkChoice(`${field}.failurePolicy`, webhook.failurePolicy, ['Fail', 'Ignore']),
-    ...checkChoice(`${field}.matchPolicy`, webhook.matchPolicy, ['Equivalent', 'Exact']),
+    ...validateEnum(`${field}.failurePolicy`, webhook.failurePolicy, ['Fail', 'Ignore']),
+    ...validateEnum(`${field}.matchPolicy`, webhook.matchPolicy, ['Equivalent', 'Exact']),
     ...(sideEffects === undefined
       ? [requiredValue(`${field}.sideEffects`, 'must specify one of None, NoneOnDryRun')]
-      : checkChoice(`${field}.sideEffects`, sideEffects, ['None', 'NoneOnDryRun'])),
+      : validateEnum(`${field}.sideEffects`, sideEffects, ['None', 'NoneOnDryRun'])),
     ...(timeoutSeconds < 1 || timeoutSeconds > 30
       ? [invalidValue(`${field}.timeoutSeconds`, timeoutSeconds, range)]
       : []),
     ...checkSelector(`${field}.namespaceSelector`, webhook.namespaceSelector),
     ...checkSelector(`${field}.objectSelector`, webhook.objectSelector),
-    ...checkChoice(`${field}.reinvocationPolicy`, webhook.reinvocationPolicy, [
+    ...validateEnum(`${field}.reinvocationPolicy`, webhook.reinvocationPolicy, [
       'IfNeeded',
       'Never',
     ]),
@@ -94,7 +100,7 @@ function checkVersions(field: string, versions: readonly string[] = []): FieldEr
   const ofEach = versions.flatMap((each, i) =>
     versions.indexOf(each) < i
       ? invalidValue(`${field}[${i}]`, each, 'duplicate version')
-      : checkText(`${field}[${i}]`, each, letterDnsLabel),
+      : validateString(`${field}[${i}]`, each, letterDnsLabel),
   );
   if (versions.some((each) => reviewVersions.includes(each))) return ofEach;
   return [...ofEach, invalidValue(field, versions, `must include at least one of ${known}`)];

@@ -13,7 +13,7 @@ import {
   type ResourceStrategy,
   type Unstructured,
 } from 'course/kit';
-import { makePatcher, selectObjects } from '#apimachinery';
+import { createPatcher, selectObjects } from '#apimachinery';
 import { findObject, propagateDeletion } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import type { Admission } from '../admission/admission.ts';
@@ -80,7 +80,7 @@ export class Registries {
     this.#given = given;
     this.client = new RegistryClient({
       clock: given.clock,
-      patcher: makePatcher(given.parts['apiserver/patch']),
+      patcher: createPatcher(given.parts['apiserver/patch']),
       registryOf: (name) => this.of(findNamedType(name, () => given.catalog.defined.stored())),
     });
   }

@@ -1,5 +1,5 @@
 import { invalid } from 'course/kit';
-import { checkNotNegative } from '#apimachinery';
+import { validateNonNegative } from '#apimachinery';
 import { showScale, withScale } from '../../apiserver/catalog/scale.ts';
 import type { ScalePaths } from '../../apiserver/crd/definition.ts';
 import type { View } from '../api-call.ts';
@@ -16,7 +16,7 @@ export function customScale(paths?: ScalePaths): View {
       const { namespace, name } = call.info;
       const stored = call.registry.get(namespace, name);
       const { replicas } = (changed.spec ?? {}) as { replicas?: number };
-      const errors = paths ? [] : checkNotNegative('spec.replicas', replicas);
+      const errors = paths ? [] : validateNonNegative('spec.replicas', replicas);
       if (errors.length > 0) throw invalid({ group: 'autoscaling', kind: 'Scale' }, name, errors);
       const { resourceVersion = stored.metadata.resourceVersion } = changed.metadata ?? {};
       const scaled = withScale(stored, changed, paths);

@@ -6,7 +6,7 @@ import {
   type Stored,
   type Unstructured,
 } from 'course/kit';
-import { forbiddenValue, immutable, invalidValue } from '#apimachinery';
+import { forbiddenValue, immutableFieldMessage, invalidValue } from '#apimachinery';
 import { hasHabit } from '../../apiserver/catalog/habits.ts';
 import { findShortFinalizers } from '../../apiserver/defaults-and-validation/fields/metadata.ts';
 import type { ApiCall } from '../api-call.ts';
@@ -78,10 +78,10 @@ export function checkChangedMetadata(call: ApiCall, sent: Unstructured, before: 
   const isNewUid = call.info.verb === 'patch' && next.uid && next.uid !== old.uid;
   const errors = [
     ...(old.deletionTimestamp && added[0] ? [forbiddenValue('metadata.finalizers', late)] : []),
-    ...(isNewUid ? [invalidValue('metadata.uid', next.uid, immutable)] : []),
+    ...(isNewUid ? [invalidValue('metadata.uid', next.uid, immutableFieldMessage)] : []),
     ...(['deletionTimestamp', 'deletionGracePeriodSeconds'] as const)
       .filter((name) => !old.deletionTimestamp && next[name] !== undefined)
-      .map((name) => invalidValue(`metadata.${name}`, next[name], immutable)),
+      .map((name) => invalidValue(`metadata.${name}`, next[name], immutableFieldMessage)),
   ];
   if (errors.length > 0) throw invalid(call.resource, old.name, errors);
   warnOfShortFinalizers(call, added);

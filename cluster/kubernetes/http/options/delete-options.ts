@@ -1,5 +1,5 @@
 import { type DeleteOptions, type FieldError, invalid, type ResourceRegistry } from 'course/kit';
-import { checkChoice, findKindType, invalidValue } from '#apimachinery';
+import { findKindType, invalidValue, validateEnum } from '#apimachinery';
 import { decodeObject } from '../../objects/decoding/decode-object.ts';
 import type { ApiCall } from '../api-call.ts';
 import { isTrue } from '../query-flag.ts';
@@ -72,7 +72,7 @@ function findMistakes(options: DeleteOptions): FieldError[] {
     ...(policy && orphanDependents !== undefined
       ? [invalidValue('propagationPolicy', policy, both)]
       : []),
-    ...checkChoice('propagationPolicy', policy, ['Foreground', 'Background', 'Orphan']).map(
+    ...validateEnum('propagationPolicy', policy, ['Foreground', 'Background', 'Orphan']).map(
       (error) => ({ ...error, detail: `${error.detail}, "nil"` }),
     ),
     ...checkDryRun(dryRun),

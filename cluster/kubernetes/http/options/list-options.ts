@@ -1,5 +1,5 @@
 import { type FieldError, invalid, type ListOptions } from 'course/kit';
-import { checkChoice, forbiddenValue, invalidValue } from '#apimachinery';
+import { forbiddenValue, invalidValue, validateEnum } from '#apimachinery';
 import { readNumber } from './read-number.ts';
 import { readSelection } from './read-selection.ts';
 
@@ -49,7 +49,7 @@ function findListMistakes(query: URLSearchParams): FieldError[] {
   return [
     ...forbid(asked && !version, `${match} is forbidden unless resourceVersion is provided`),
     ...forbid(asked && query.get('continue'), `${match} is forbidden when continue is provided`),
-    ...checkChoice(match, asked || undefined, ['Exact', 'NotOlderThan', '']),
+    ...validateEnum(match, asked || undefined, ['Exact', 'NotOlderThan', '']),
     ...forbid(
       asked === 'Exact' && version === '0',
       `${match} "exact" is forbidden for resourceVersion "0"`,
@@ -71,7 +71,7 @@ function findWatchMistakes(query: URLSearchParams): FieldError[] {
       asked && !isStreamed,
       `${match} is forbidden for watch unless sendInitialEvents is provided`,
     ),
-    ...checkChoice(match, asked || undefined, ['NotOlderThan']),
+    ...validateEnum(match, asked || undefined, ['NotOlderThan']),
     ...forbid(asked && query.get('continue'), `${match} is forbidden when continue is provided`),
   ];
 }

@@ -1,5 +1,5 @@
 import { type FieldError, invalid } from 'course/kit';
-import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 
 /** What the real server calls the options of each verb that writes. */
 const kinds: Readonly<Record<string, string>> = {
@@ -26,7 +26,7 @@ export function checkWriteOptions(verb: string, query: URLSearchParams): void {
       : []),
     ...checkManager(manager),
     ...checkDryRun(readDryRun(query)),
-    ...checkChoice('fieldValidation', validation, ['', 'Ignore', 'Strict', 'Warn']),
+    ...validateEnum('fieldValidation', validation, ['', 'Ignore', 'Strict', 'Warn']),
   ];
   if (mistakes.length > 0) throw invalid({ group: 'meta.k8s.io', kind }, '', mistakes);
 }
@@ -39,7 +39,7 @@ export function readDryRun(query: URLSearchParams): string[] {
 /** `All` is the only stage that there is. */
 export function checkDryRun(stages: readonly string[]): FieldError[] {
   const wrong = stages.find((stage) => stage !== 'All');
-  return checkChoice('dryRun', wrong, ['All']).map((error) => ({ ...error, badValue: stages }));
+  return validateEnum('dryRun', wrong, ['All']).map((error) => ({ ...error, badValue: stages }));
 }
 
 function checkManager(manager: string): FieldError[] {

@@ -1,7 +1,7 @@
 import type { EndpointSlice, KubernetesObject, Lister, Service, Stored } from 'course/kit';
 
-/** A Pod of the Service `db`. */
-export interface Member {
+/** A Pod behind the Service `db`. */
+export interface DbPod {
   readonly name: string;
   address: string;
   isReady: boolean;
@@ -9,28 +9,31 @@ export interface Member {
 
 const namespace = 'default';
 
-/** What the cluster has: the Service `web` as long as it exists, and the headless Service `db` with its Pods. */
+/**
+ * The simulated cluster's objects: the Service `web`, which can be deleted, and the headless
+ * Service `db` with its Pods.
+ */
 export class ClusterObjects {
-  /** Undefined: somebody has deleted the Service. */
-  web: string | undefined = '10.96.0.7';
-  readonly members: readonly Member[] = [0, 1, 2].map((number) => ({
+  /** The cluster IP of `web`, or undefined while the Service is deleted. */
+  webClusterIP: string | undefined = '10.96.0.7';
+  readonly dbPods: readonly DbPod[] = [0, 1, 2].map((number) => ({
     name: `db-${number}`,
     address: `10.0.0.${number + 4}`,
     isReady: true,
   }));
 
-  /** For the name server. */
+  /** The listers that the DNS server reads from. */
   readonly listers = {
-    services: new ListOf(() => this.#services()),
-    endpointSlices: new ListOf(() => [this.#slice()]),
-    pods: new ListOf(() => []),
-    namespaces: new ListOf(() => [{ metadata: { name: namespace } }]),
+    services: new LiveLister(() => this.#services()),
+    endpointSlices: new LiveLister(() => [this.#slice()]),
+    pods: new LiveLister(() => []),
+    namespaces: new LiveLister(() => [{ metadata: { name: namespace } }]),
   };
 
   #services(): Service[] {
     const db: Service = { metadata: { namespace, name: 'db' }, spec: { clusterIP: 'None' } };
-    if (!this.web) return [db];
-    const spec = { clusterIP: this.web, clusterIPs: [this.web] };
+    if (!this.webClusterIP) return [db];
+    const spec = { clusterIP: this.webClusterIP, clusterIPs: [this.webClusterIP] };
     return [db, { metadata: { namespace, name: 'web' }, spec }];
   }
 
@@ -39,7 +42,7 @@ export class ClusterObjects {
     return {
       metadata: { namespace, name: 'db-1', labels },
       addressType: 'IPv4',
-      endpoints: this.members.map(({ name, address, isReady }) => ({
+      endpoints: this.dbPods.map(({ name, address, isReady }) => ({
         addresses: [address],
         hostname: name,
         conditions: { ready: isReady },
@@ -48,8 +51,8 @@ export class ClusterObjects {
   }
 }
 
-/** Gives what is there at each call. */
-class ListOf<T extends KubernetesObject> implements Lister<T> {
+/** A lister that fetches the current objects on every call. */
+class LiveLister<T extends KubernetesObject> implements Lister<T> {
   constructor(private readonly all: () => readonly T[]) {}
 
   get(inNamespace: string, name: string): Stored<T> | undefined {
@@ -57,7 +60,8 @@ class ListOf<T extends KubernetesObject> implements Lister<T> {
   }
 
   list(inNamespace?: string): Stored<T>[] {
-    const isMeant = ({ metadata }: T) => !inNamespace || metadata?.namespace === inNamespace;
-    return this.all().filter(isMeant) as Stored<T>[];
+    const matchesNamespace = ({ metadata }: T) =>
+      !inNamespace || metadata?.namespace === inNamespace;
+    return this.all().filter(matchesNamespace) as Stored<T>[];
   }
 }

@@ -1,17 +1,17 @@
 import type { EndpointSlice, Lister, Namespace, Pod, Service } from 'course/kit';
 
-/** What the exercise's file exports, as far as this simulation needs it. */
-export interface NameServerPart {
+/** The exports of the exercise's module that this simulation uses. */
+export interface DnsServerPart {
   readonly ClusterDns: new (listers: {
     readonly services: Lister<Service>;
     readonly endpointSlices: Lister<EndpointSlice>;
     readonly pods: Lister<Pod>;
     readonly namespaces: Lister<Namespace>;
-  }) => NameServer;
+  }) => DnsServer;
 }
 
-/** Answers questions for names. */
-export interface NameServer {
+/** Answers DNS queries. */
+export interface DnsServer {
   answer(
     name: string,
     type: string,

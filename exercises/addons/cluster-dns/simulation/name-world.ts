@@ -1,9 +1,9 @@
 import type { Random } from 'course/kit';
 import { Canvas, type Choice, type Frame, listNames, type SimulationRun } from '#simulation';
-import { ClusterObjects, type Member } from './cluster-objects.ts';
-import type { NameServer, NameServerPart } from './name-server-part.ts';
+import { ClusterObjects, type DbPod } from './cluster-objects.ts';
+import type { DnsServer, DnsServerPart } from './name-server-part.ts';
 
-/** What clients ask for. Nothing ever has the last name. */
+/** The names that clients look up. The last one never exists. */
 const names = ['web', 'db', 'db-1.db', 'cafe'] as const;
 
 interface Answer {
@@ -11,34 +11,34 @@ interface Answer {
   readonly text: string;
 }
 
-/** Two Services, three Pods, and clients who ask for their names. */
-export class NameWorld implements SimulationRun {
+/** Simulates two Services, three Pods and clients that look up their names. */
+export class DnsWorld implements SimulationRun {
   readonly #objects = new ClusterObjects();
-  readonly #server: NameServer;
+  readonly #server: DnsServer;
   readonly #random: Random;
   readonly #answers: Answer[] = [];
-  #lastAddress = 6;
-  #said = ['The Service web has a cluster IP. The Service db is headless and has three Pods.'];
+  #lastHostNumber = 6;
+  #narration = ['The Service web has a cluster IP. The Service db is headless and has three Pods.'];
 
-  constructor(Server: NameServerPart['ClusterDns'], random: Random) {
+  constructor(Server: DnsServerPart['ClusterDns'], random: Random) {
     this.#server = new Server(this.#objects.listers);
     this.#random = random;
   }
 
   step(): void {
-    const member = this.#objects.members[this.#random.intn(3)]!;
-    const chance = this.#random.intn(4);
-    this.#said = [];
-    if (chance === 0) this.#replace(member);
-    if (chance === 1) this.#turn(member);
-    this.#ask(names[this.#random.intn(names.length)]!);
+    const pod = this.#objects.dbPods[this.#random.intn(3)]!;
+    const roll = this.#random.intn(4);
+    this.#narration = [];
+    if (roll === 0) this.#replace(pod);
+    if (roll === 1) this.#toggleReady(pod);
+    this.#lookUp(names[this.#random.intn(names.length)]!);
   }
 
   choices(): Choice[] {
-    const { web, members } = this.#objects;
+    const { webClusterIP, dbPods } = this.#objects;
     return [
-      { id: 'web', label: web ? 'delete the Service web' : 'create the Service web' },
-      ...members.map(({ name, isReady }) => ({
+      { id: 'web', label: webClusterIP ? 'delete the Service web' : 'create the Service web' },
+      ...dbPods.map(({ name, isReady }) => ({
         id: name,
         label: isReady ? `make ${name} fail its probe` : `let ${name} pass its probe`,
       })),
@@ -47,60 +47,62 @@ export class NameWorld implements SimulationRun {
   }
 
   choose(id: string): void {
-    this.#said = [];
-    const asked = names.find((name) => id === `ask-${name.replace('.', '-')}`);
-    const member = this.#objects.members.find(({ name }) => name === id);
-    if (asked) this.#ask(asked);
-    else if (member) this.#turn(member);
-    else this.#changeWeb();
+    this.#narration = [];
+    const queriedName = names.find((name) => id === `ask-${name.replace('.', '-')}`);
+    const pod = this.#objects.dbPods.find(({ name }) => name === id);
+    if (queriedName) this.#lookUp(queriedName);
+    else if (pod) this.#toggleReady(pod);
+    else this.#toggleWebService();
   }
 
   frame(): Frame {
-    return { sentences: this.#said, picture: this.#draw() };
+    return { sentences: this.#narration, picture: this.#draw() };
   }
 
-  #ask(name: string): void {
+  #lookUp(name: string): void {
     const { status, records } = this.#server.answer(`${name}.default.svc.cluster.local`, 'A');
-    const found = records.map(({ data }) => String(data));
-    const text = found.length > 0 ? found.join(' ') : status;
+    const addresses = records.map(({ data }) => String(data));
+    const text = addresses.length > 0 ? addresses.join(' ') : status;
     this.#answers.unshift({ name, text });
     this.#answers.splice(7);
     const answer =
-      found.length > 0 ? `The answer is ${listNames(found)}.` : `${status}: no such name exists.`;
-    this.#said.push(`A client looks up ${name}. ${answer}`);
+      addresses.length > 0
+        ? `The answer is ${listNames(addresses)}.`
+        : `${status}: no such name exists.`;
+    this.#narration.push(`A client looks up ${name}. ${answer}`);
   }
 
-  /** The new Pod has the name of the old one, and another address. */
-  #replace(member: Member): void {
-    member.address = `10.0.0.${this.#nextNumber()}`;
-    member.isReady = true;
-    this.#said.push(`The Pod ${member.name} is replaced. The new one has ${member.address}.`);
+  /** Replaces a Pod. The new one has the same name but a different address. */
+  #replace(pod: DbPod): void {
+    pod.address = `10.0.0.${this.#nextHostNumber()}`;
+    pod.isReady = true;
+    this.#narration.push(`The Pod ${pod.name} is replaced. The new one has ${pod.address}.`);
   }
 
-  #turn(member: Member): void {
-    member.isReady = !member.isReady;
-    this.#said.push(`The Pod ${member.name} is ${member.isReady ? 'ready again' : 'not ready'}.`);
+  #toggleReady(pod: DbPod): void {
+    pod.isReady = !pod.isReady;
+    this.#narration.push(`The Pod ${pod.name} is ${pod.isReady ? 'ready again' : 'not ready'}.`);
   }
 
-  #changeWeb(): void {
-    const isThere = this.#objects.web !== undefined;
-    this.#objects.web = isThere ? undefined : `10.96.0.${this.#nextNumber()}`;
-    const created = `You create the Service web. It gets the cluster IP ${this.#objects.web}.`;
-    this.#said.push(isThere ? 'You delete the Service web.' : created);
+  #toggleWebService(): void {
+    const exists = this.#objects.webClusterIP !== undefined;
+    this.#objects.webClusterIP = exists ? undefined : `10.96.0.${this.#nextHostNumber()}`;
+    const created = `You create the Service web. It gets the cluster IP ${this.#objects.webClusterIP}.`;
+    this.#narration.push(exists ? 'You delete the Service web.' : created);
   }
 
-  #nextNumber(): number {
-    this.#lastAddress = (this.#lastAddress % 250) + 1;
-    return this.#lastAddress;
+  #nextHostNumber(): number {
+    this.#lastHostNumber = (this.#lastHostNumber % 250) + 1;
+    return this.#lastHostNumber;
   }
 
   #draw() {
-    const { web, members } = this.#objects;
+    const { webClusterIP, dbPods } = this.#objects;
     const canvas = new Canvas();
     canvas.put(0, 0, 'Objects', 'strong');
-    canvas.put(0, 2, `Service web   ${web ?? 'deleted'}`, web ? 'plain' : 'bad');
+    canvas.put(0, 2, `Service web   ${webClusterIP ?? 'deleted'}`, webClusterIP ? 'plain' : 'bad');
     canvas.put(0, 4, 'Service db    headless');
-    for (const [row, { name, address, isReady }] of members.entries()) {
+    for (const [row, { name, address, isReady }] of dbPods.entries()) {
       canvas.put(2, 5 + row, `Pod ${name}  ${address}`);
       canvas.put(24, 5 + row, isReady ? 'ready' : 'not ready', isReady ? 'good' : 'bad');
     }

@@ -11,77 +11,83 @@ import {
 import type { HorizontalPodAutoscalerParts } from '#exercise/addons/horizontal-pod-autoscaler';
 import { type Choice, type Frame, offer, type SimulationRun } from '#simulation';
 import { SmallCluster } from '#small-cluster';
-import { drawLoad, type Look, mostPods } from './load-picture.ts';
-import { tellLook } from './tell-look.ts';
+import { drawLoad, maxPods, type Sample } from './load-picture.ts';
+import { describeSync } from './tell-look.ts';
 
-/** What the simulation needs of this exercise's file. */
-export interface ScalerPart {
+/** The exports of the exercise's module that this simulation uses. */
+export interface AutoscalerPart {
   readonly HorizontalPodAutoscalerController: new (
     parts: HorizontalPodAutoscalerParts,
   ) => Controller;
 }
 
 const stepMs = 15_000;
-/** What a Pod has, and what it should use of it, in thousandths of a core. */
-const [perPod, wanted] = [1000, 500];
+/** Each Pod's CPU request and target usage, in millicores. */
+const [requestMillicores, targetMillicores] = [1000, 500];
 const labels = { app: 'web' };
-const where = ['default', 'web'] as const;
+const namespacedName = ['default', 'web'] as const;
 
-/** The Deployment `web`, its Pods, their load, and the autoscaler. */
+/** Simulates the Deployment `web`, its Pods, their load and the autoscaler. */
 export class LoadWorld implements SimulationRun {
-  readonly #part: ScalerPart;
+  readonly #part: AutoscalerPart;
   readonly #random: Random;
   readonly #cluster = new SmallCluster();
   #controller: Controller;
-  /** What the clients want from all Pods together, in thousandths of a core. */
+  /** The total load on all Pods, in millicores. */
   #load = 400;
-  #isMeasured = true;
-  #looks: Look[] = [];
-  #said = ['One Pod has a load of 400m, which is 0.4 cores. It should use 0.5 cores.'];
+  #hasMetrics = true;
+  #samples: Sample[] = [];
+  #narration = ['One Pod has a load of 400m, which is 0.4 cores. It should use 0.5 cores.'];
 
-  constructor(part: ScalerPart, seed: number) {
+  constructor(part: AutoscalerPart, seed: number) {
     this.#part = part;
     this.#random = seededRandom(seed);
     this.#createObjects();
     this.#controller = this.#startController();
-    this.#runPods();
-    this.#runPods();
-    this.#note();
+    this.#syncPods();
+    this.#syncPods();
+    this.#recordSample();
   }
 
   step(): void {
     this.#cluster.clock.advance(stepMs);
-    const told = this.#changeLoad();
-    this.#runPods();
+    const loadMessages = this.#changeLoad();
+    this.#syncPods();
     const before = this.#replicas;
     const isStarting = this.#pods.some(({ status }) => status?.phase === 'Pending');
     this.#controller.sync('default/web');
-    this.#note();
-    this.#said = [...told, ...tellLook(before, this.#replicas, this.#scaler.status, isStarting)];
+    this.#recordSample();
+    this.#narration = [
+      ...loadMessages,
+      ...describeSync(before, this.#replicas, this.#autoscaler.status, isStarting),
+    ];
   }
 
   choices(): Choice[] {
-    const off = this.#replicas === 0;
+    const isScaledToZero = this.#replicas === 0;
     return [
       offer('more', 'double the load', this.#load >= 4000 ? 'The load is high enough.' : ''),
       offer('none', 'stop the load', this.#load === 0 ? 'There is no load.' : ''),
-      this.#isMeasured
+      this.#hasMetrics
         ? offer('stop-metrics', 'stop the metrics server')
         : offer('start-metrics', 'start the metrics server'),
       offer('crash', 'crash the autoscaler'),
-      off ? offer('on', 'scale web to 1') : offer('off', 'scale web to 0'),
+      isScaledToZero ? offer('on', 'scale web to 1') : offer('off', 'scale web to 0'),
     ];
   }
 
   choose(id: string): void {
-    this.#said = [this.#interfere(id)];
+    this.#narration = [this.#applyChoice(id)];
   }
 
   frame(): Frame {
-    return { sentences: this.#said, picture: drawLoad(this.#looks, this.#load, this.#needed) };
+    return {
+      sentences: this.#narration,
+      picture: drawLoad(this.#samples, this.#load, this.#needed),
+    };
   }
 
-  #interfere(id: string): string {
+  #applyChoice(id: string): string {
     switch (id) {
       case 'more':
         this.#load = Math.max(500, 2 * this.#load);
@@ -90,10 +96,10 @@ export class LoadWorld implements SimulationRun {
         this.#load = 0;
         return 'The clients leave, and the load drops to zero.';
       case 'stop-metrics':
-        this.#isMeasured = false;
+        this.#hasMetrics = false;
         return 'The metrics server stops, so the usage of the Pods is unknown.';
       case 'start-metrics':
-        this.#isMeasured = true;
+        this.#hasMetrics = true;
         return 'The metrics server is back.';
       case 'crash':
         this.#controller = this.#startController();
@@ -113,17 +119,17 @@ export class LoadWorld implements SimulationRun {
     return [`The load ${verb} to ${load}m.`];
   }
 
-  /** So many Pods would use half of what they have. */
+  /** The number of Pods that would bring utilization to 50%. */
   get #needed(): number {
-    return Math.ceil(this.#load / wanted);
+    return Math.ceil(this.#load / targetMillicores);
   }
 
-  get #scaler(): Stored<HorizontalPodAutoscaler> {
-    return this.#cluster.server.get('horizontalpodautoscalers', ...where);
+  get #autoscaler(): Stored<HorizontalPodAutoscaler> {
+    return this.#cluster.server.get('horizontalpodautoscalers', ...namespacedName);
   }
 
   get #replicas(): number {
-    return this.#cluster.server.get('deployments', ...where).spec?.replicas ?? 0;
+    return this.#cluster.server.get('deployments', ...namespacedName).spec?.replicas ?? 0;
   }
 
   get #pods(): Stored<Pod>[] {
@@ -132,11 +138,11 @@ export class LoadWorld implements SimulationRun {
 
   #scale(replicas: number): void {
     const patch = { type: 'merge', patch: { spec: { replicas } } } as const;
-    this.#cluster.server.patch('deployments', ...where, patch, 'scale');
+    this.#cluster.server.patch('deployments', ...namespacedName, patch, 'scale');
   }
 
-  #note(): void {
-    this.#looks.push({ replicas: this.#replicas, needed: this.#needed });
+  #recordSample(): void {
+    this.#samples.push({ replicas: this.#replicas, needed: this.#needed });
   }
 
   #startController(): Controller {
@@ -150,12 +156,12 @@ export class LoadWorld implements SimulationRun {
     });
   }
 
-  /** The load is shared. No Pod can use more than it has. */
+  /** Returns Pod metrics. The load is split evenly, and no Pod uses more than its request. */
   #measure() {
     const running = this.#pods.filter(({ status }) => status?.phase === 'Running');
-    const cpu = `${Math.min(perPod, Math.floor(this.#load / running.length))}m`;
+    const cpu = `${Math.min(requestMillicores, Math.floor(this.#load / running.length))}m`;
     return running
-      .filter(() => this.#isMeasured)
+      .filter(() => this.#hasMetrics)
       .map(({ metadata: { name } }) => ({
         metadata: { name },
         timestamp: formatTime(this.#cluster.clock.now()),
@@ -164,15 +170,15 @@ export class LoadWorld implements SimulationRun {
       }));
   }
 
-  /** As many Pods as there should be. A new one needs a step to start. */
-  #runPods(): void {
+  /** Creates or deletes Pods to match the replica count. A new Pod takes one step to start. */
+  #syncPods(): void {
     const { server } = this.#cluster;
     const pods = this.#pods;
     for (const pod of pods)
-      if (pod.status?.phase === 'Pending') server.updateStatus('pods', ready(pod));
+      if (pod.status?.phase === 'Pending') server.updateStatus('pods', withReadyStatus(pod));
     for (const { metadata } of pods.slice(this.#replicas))
       server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
-    const resources = { requests: { cpu: `${perPod}m` } };
+    const resources = { requests: { cpu: `${requestMillicores}m` } };
     const spec = { containers: [{ name: 'web', image: 'web', resources }] };
     for (let i = pods.length; i < this.#replicas; i++)
       server.create('pods', { metadata: { name: `web-${i}`, labels }, spec });
@@ -185,13 +191,16 @@ export class LoadWorld implements SimulationRun {
       metadata: { name: 'web' },
       spec: { replicas: 1, selector: { matchLabels: labels }, template },
     });
-    const target = { type: 'Utilization', averageUtilization: (100 * wanted) / perPod };
+    const target = {
+      type: 'Utilization',
+      averageUtilization: (100 * targetMillicores) / requestMillicores,
+    };
     server.create('horizontalpodautoscalers', {
       metadata: { name: 'web' },
       spec: {
         scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' },
         minReplicas: 1,
-        maxReplicas: mostPods,
+        maxReplicas: maxPods,
         metrics: [{ type: 'Resource', resource: { name: 'cpu', target } }],
         behavior: { scaleDown: { stabilizationWindowSeconds: 60 } },
       },
@@ -199,8 +208,8 @@ export class LoadWorld implements SimulationRun {
   }
 }
 
-function ready(pod: Stored<Pod>): Pod {
-  const long = '2020-01-01T00:00:00Z';
-  const conditions = [{ type: 'Ready', status: 'True', lastTransitionTime: long }];
-  return { ...pod, status: { phase: 'Running', startTime: long, conditions } };
+function withReadyStatus(pod: Stored<Pod>): Pod {
+  const longAgo = '2020-01-01T00:00:00Z';
+  const conditions = [{ type: 'Ready', status: 'True', lastTransitionTime: longAgo }];
+  return { ...pod, status: { phase: 'Running', startTime: longAgo, conditions } };
 }

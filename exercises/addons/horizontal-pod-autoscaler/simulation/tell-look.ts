@@ -1,8 +1,8 @@
 import type { HorizontalPodAutoscalerStatus } from 'course/kit';
 import { countNoun } from '#simulation';
 
-/** What the autoscaler measured, what it did, and why. */
-export function tellLook(
+/** Describes what the autoscaler measured in one sync, what it did and why. */
+export function describeSync(
   before: number,
   after: number,
   status: HorizontalPodAutoscalerStatus | undefined,
@@ -10,9 +10,10 @@ export function tellLook(
 ): string[] {
   const reasons = (status?.conditions ?? []).map(({ reason }) => reason);
   if (before === 0) return ['web is scaled to 0, so the autoscaler does nothing.'];
-  const used = status?.currentMetrics?.[0]?.resource?.current.averageUtilization;
-  if (used === undefined) return ['There are no metrics, so the autoscaler changes nothing.'];
-  const measured = `The Pods are at ${used}%, and the target is 50%.`;
+  const utilization = status?.currentMetrics?.[0]?.resource?.current.averageUtilization;
+  if (utilization === undefined)
+    return ['There are no metrics, so the autoscaler changes nothing.'];
+  const measured = `The Pods are at ${utilization}%, and the target is 50%.`;
   const isLimited = reasons.includes('ScaleUpLimit') || reasons.includes('TooManyReplicas');
   if (after !== before)
     return [
@@ -24,7 +25,7 @@ export function tellLook(
       measured,
       `${countNoun(after, 'Pod')} ${after === 1 ? 'was' : 'were'} needed in the last minute, so none is removed yet.`,
     ];
-  if (Math.abs(used - 50) <= 5)
+  if (Math.abs(utilization - 50) <= 5)
     return [measured, 'That is within the tolerance, so nothing changes.'];
   if (isStarting)
     return [measured, 'A new Pod is still starting. It counts as idle, so nothing changes yet.'];
@@ -32,5 +33,5 @@ export function tellLook(
     return [measured, `web must keep at least ${countNoun(after, 'Pod')}.`];
   if (reasons.includes('TooManyReplicas'))
     return [measured, `web has reached its limit of ${countNoun(after, 'Pod')}.`];
-  return [measured, `${after} × ${used} / 50 still rounds up to ${after}.`];
+  return [measured, `${after} × ${utilization} / 50 still rounds up to ${after}.`];
 }

@@ -1,23 +1,23 @@
 import type { Random } from 'course/kit';
 import type { CollectorParts, LogCollector } from '#exercise/addons/log-collector';
 import { Canvas, type Choice, type Frame, listNames, offer, type SimulationRun } from '#simulation';
-import { Checkpoints, Disk, linesOf, Store } from './small-node.ts';
+import { Checkpoints, Disk, parseLineNumbers, Store } from './small-node.ts';
 
 type Collector = Pick<LogCollector, 'collect'>;
 
-/** What the simulation needs of the exercise's file. */
+/** The exports of the exercise's module that this simulation uses. */
 export interface CollectorPart {
   readonly LogCollector: new (parts: CollectorParts) => Collector;
 }
 
-/** So many files fit into the picture. */
-const mostFiles = 4;
-/** After so many lines, the container gets a new file. */
-const longestFile = 6;
-/** So many lines of the store fit into a row. */
-const mostLines = 18;
+/** The number of files that fit in the picture. */
+const maxFiles = 4;
+/** The log is rotated after this many lines. */
+const maxLinesPerFile = 6;
+/** The number of stored lines that fit in one row. */
+const maxShownLines = 18;
 
-/** A container that prints, and a collector that reads after each step. */
+/** Simulates a container that prints lines and a collector that runs after each step. */
 export class CollectorWorld implements SimulationRun {
   readonly #Collector: CollectorPart['LogCollector'];
   readonly #random: Random;
@@ -26,7 +26,7 @@ export class CollectorWorld implements SimulationRun {
   readonly #checkpoints = new Checkpoints();
   #collector: Collector;
   #printed = 0;
-  #said = ["The container hasn't printed anything yet."];
+  #narration = ["The container hasn't printed anything yet."];
 
   constructor(collector: CollectorPart['LogCollector'], random: Random) {
     this.#Collector = collector;
@@ -35,8 +35,8 @@ export class CollectorWorld implements SimulationRun {
   }
 
   step(): void {
-    this.#said = [];
-    if (linesOf(this.#disk.files.at(-1)!.text).length >= longestFile) this.#rename();
+    this.#narration = [];
+    if (parseLineNumbers(this.#disk.files.at(-1)!.text).length >= maxLinesPerFile) this.#rotate();
     this.#print(1 + this.#random.intn(2));
     this.#collect();
   }
@@ -57,7 +57,7 @@ export class CollectorWorld implements SimulationRun {
       offer(
         'rename',
         'rotate the log file',
-        length >= mostFiles && 'There is no room for more files. Delete one first.',
+        length >= maxFiles && 'There is no room for more files. Delete one first.',
       ),
       offer(
         'delete',
@@ -68,19 +68,19 @@ export class CollectorWorld implements SimulationRun {
   }
 
   choose(id: string): void {
-    this.#said = [];
+    this.#narration = [];
     if (id === 'crash') this.#crash();
-    else if (id === 'rename') this.#rename();
-    else if (id === 'delete') this.#delete();
+    else if (id === 'rename') this.#rotate();
+    else if (id === 'delete') this.#deleteOldestFile();
     else {
       this.#store.isFull = !this.#store.isFull;
       const now = this.#store.isFull ? 'now rejects all lines' : 'accepts lines again';
-      this.#said.push(`The store ${now}.`);
+      this.#narration.push(`The store ${now}.`);
     }
   }
 
   frame(): Frame {
-    return { sentences: this.#said, picture: this.#draw() };
+    return { sentences: this.#narration, picture: this.#draw() };
   }
 
   #start(): Collector {
@@ -91,19 +91,21 @@ export class CollectorWorld implements SimulationRun {
   #print(count: number): void {
     const lines = Array.from({ length: count }, () => ++this.#printed);
     for (const line of lines) this.#disk.print(line);
-    this.#said.push(`The container prints ${nameLines(lines)}.`);
+    this.#narration.push(`The container prints ${formatLineNumbers(lines)}.`);
   }
 
   #collect(): void {
     this.#collector.collect([this.#disk.list()]);
     const lines = this.#store.takeNew();
     if (lines.length > 0)
-      this.#said.push(`The collector delivers ${nameLines(lines)}. Then it saves a checkpoint.`);
+      this.#narration.push(
+        `The collector delivers ${formatLineNumbers(lines)}. Then it saves a checkpoint.`,
+      );
     else if (this.#store.isFull)
-      this.#said.push('The store rejects the lines, so the checkpoint stays put.');
+      this.#narration.push('The store rejects the lines, so the checkpoint stays put.');
   }
 
-  /** The container prints, and the collector dies between the two things that it has to do. */
+  /** Prints a line, then crashes the collector between delivering it and saving the checkpoint. */
   #crash(): void {
     this.#print(1);
     this.#checkpoints.onSave = () => {
@@ -115,61 +117,65 @@ export class CollectorWorld implements SimulationRun {
     this.#disk.isOff = false;
     this.#collector = this.#start();
     const lines = this.#store.takeNew();
-    const done = lines.length > 0 ? `delivers ${nameLines(lines)}` : 'delivers nothing';
-    this.#said.push(
-      `The collector ${done} and crashes before it can save a checkpoint.`,
+    const delivery = lines.length > 0 ? `delivers ${formatLineNumbers(lines)}` : 'delivers nothing';
+    this.#narration.push(
+      `The collector ${delivery} and crashes before it can save a checkpoint.`,
       'A new collector starts. It knows only the old checkpoint.',
     );
   }
 
-  #rename(): void {
-    if (this.#disk.files.length >= mostFiles) this.#delete();
-    this.#disk.rename();
-    this.#said.push('The file is renamed, and the container writes to a new one.');
+  #rotate(): void {
+    if (this.#disk.files.length >= maxFiles) this.#deleteOldestFile();
+    this.#disk.rotate();
+    this.#narration.push('The file is renamed, and the container writes to a new one.');
   }
 
-  #delete(): void {
+  #deleteOldestFile(): void {
     const { text } = this.#disk.files.shift()!;
-    const lost = linesOf(text).filter((line) => !this.#store.lines.includes(line));
-    const loss = lost.length > 0 ? ` The collector hadn't delivered ${nameLines(lost)}.` : '';
-    this.#said.push(`The oldest file is deleted.${loss}`);
+    const lost = parseLineNumbers(text).filter((line) => !this.#store.lines.includes(line));
+    const loss =
+      lost.length > 0 ? ` The collector hadn't delivered ${formatLineNumbers(lost)}.` : '';
+    this.#narration.push(`The oldest file is deleted.${loss}`);
   }
 
   #draw() {
     const canvas = new Canvas();
-    const note = this.#checkpoints.saved;
+    const checkpoint = this.#checkpoints.saved;
     for (const [row, { id, text }] of this.#disk.files.entries()) {
       canvas.put(1, row, `file ${id}`, 'dim');
-      const read = id === note?.file ? linesOf(text.slice(0, note.position)) : undefined;
-      const lines = linesOf(text).map((line) =>
-        line === read?.at(-1) ? `${line}◀` : String(line),
+      const readLines =
+        id === checkpoint?.file ? parseLineNumbers(text.slice(0, checkpoint.position)) : undefined;
+      const lines = parseLineNumbers(text).map((line) =>
+        line === readLines?.at(-1) ? `${line}◀` : String(line),
       );
       canvas.put(12, row, lines.join(' '));
     }
-    canvas.put(1, mostFiles + 1, 'store', 'dim');
-    canvas.put(12, mostFiles + 1, this.#store.lines.slice(-mostLines).join(' '), 'strong');
-    const { missing, twice } = this.#count();
+    canvas.put(1, maxFiles + 1, 'store', 'dim');
+    canvas.put(12, maxFiles + 1, this.#store.lines.slice(-maxShownLines).join(' '), 'strong');
+    const { missing, twice } = this.#countProblems();
     canvas.put(
       1,
-      mostFiles + 3,
+      maxFiles + 3,
       `lost: ${missing}   twice: ${twice}`,
       missing > 0 ? 'bad' : 'plain',
     );
-    canvas.put(30, mostFiles + 3, '◀ checkpoint: read up to here', 'dim');
+    canvas.put(30, maxFiles + 3, '◀ checkpoint: read up to here', 'dim');
     return canvas.lines();
   }
 
-  /** Lines in no file and not in the store are lost. */
-  #count() {
-    const here = new Set([
+  /**
+   * Counts lost and duplicated lines. A line is lost if it's neither in a file nor in the store.
+   */
+  #countProblems() {
+    const surviving = new Set([
       ...this.#store.lines,
-      ...this.#disk.files.flatMap(({ text }) => linesOf(text)),
+      ...this.#disk.files.flatMap(({ text }) => parseLineNumbers(text)),
     ]);
     const twice = this.#store.lines.length - new Set(this.#store.lines).size;
-    return { missing: this.#printed - here.size, twice };
+    return { missing: this.#printed - surviving.size, twice };
   }
 }
 
-function nameLines(lines: readonly number[]): string {
+function formatLineNumbers(lines: readonly number[]): string {
   return `${lines.length === 1 ? 'line' : 'lines'} ${listNames(lines.map(String))}`;
 }

@@ -1,3 +1,4 @@
+// In-memory fakes for the log collector's dependencies.
 import type { Checkpoint, ContainerLog, LogLine } from '#exercise/addons/log-collector';
 
 interface File {
@@ -5,18 +6,18 @@ interface File {
   text: string;
 }
 
-/** The files of one log. */
+/** The files of one container's log. */
 export class Disk {
   readonly files: File[] = [{ id: '1', text: '' }];
-  /** A collector that has crashed reads nothing. */
+  /** Set when the collector crashes, so that it can't read any further. */
   isOff = false;
-  #made = 1;
+  #lastFileId = 1;
 
   read(file: string, position: number): string {
-    return this.isOff ? '' : this.textOf(file).slice(position);
+    return this.isOff ? '' : this.getText(file).slice(position);
   }
 
-  textOf(file: string): string {
+  getText(file: string): string {
     return this.files.find(({ id }) => id === file)?.text ?? '';
   }
 
@@ -24,9 +25,9 @@ export class Disk {
     this.files.at(-1)!.text += `2026-12-21T09:00:00Z stdout F ${line}\n`;
   }
 
-  rename(): void {
-    this.#made += 1;
-    this.files.push({ id: String(this.#made), text: '' });
+  rotate(): void {
+    this.#lastFileId += 1;
+    this.files.push({ id: String(this.#lastFileId), text: '' });
   }
 
   list(): ContainerLog {
@@ -35,29 +36,29 @@ export class Disk {
   }
 }
 
-/** Where the lines should arrive. */
+/** The destination of the collected lines. */
 export class Store {
   readonly lines: number[] = [];
   isFull = false;
-  #before = 0;
+  #takenCount = 0;
 
   send(_path: string, lines: readonly LogLine[]): boolean {
     if (!this.isFull) this.lines.push(...lines.map(({ text }) => Number(text)));
     return !this.isFull;
   }
 
-  /** What has arrived since the last call. */
+  /** Returns the lines that have arrived since the last call. */
   takeNew(): number[] {
-    const lines = this.lines.slice(this.#before);
-    this.#before = this.lines.length;
+    const lines = this.lines.slice(this.#takenCount);
+    this.#takenCount = this.lines.length;
     return lines;
   }
 }
 
-/** How far the log has been read. */
+/** Stores how far the log has been read. */
 export class Checkpoints {
   saved: Checkpoint | undefined;
-  /** Called before the next one is saved. What it gives says whether it is saved at all. */
+  /** Called before each save. Return false to drop the checkpoint. */
   onSave = (): boolean => true;
 
   get(): Checkpoint | undefined {
@@ -69,8 +70,8 @@ export class Checkpoints {
   }
 }
 
-/** The numbers of the lines in a text of a log. */
-export function linesOf(text: string): number[] {
+/** Extracts the line numbers from the text of a log file. */
+export function parseLineNumbers(text: string): number[] {
   return text
     .split('\n')
     .slice(0, -1)

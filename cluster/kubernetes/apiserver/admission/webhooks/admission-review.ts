@@ -10,7 +10,7 @@ import {
   type Unstructured,
   utf8,
 } from 'course/kit';
-import { applyOperations } from '#apimachinery';
+import { applyJsonPatch } from '#apimachinery';
 import type { DetailedRequest } from '../request.ts';
 
 /** What a webhook answers. */
@@ -167,7 +167,7 @@ export function applyReview(
   try {
     const operations = JSON.parse(utf8(fromBase64(patch))) as JsonPatchOperation[] | null;
     if (operations === null || operations.length === 0) return undefined;
-    if (object) return applyOperations(object, operations) as Unstructured;
+    if (object) return applyJsonPatch(object, operations) as Unstructured;
     throw new Error(
       `admission webhook "${name}" attempted to modify the object, which is not supported for this operation`,
     );

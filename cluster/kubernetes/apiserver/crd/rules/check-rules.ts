@@ -1,5 +1,5 @@
 import type { FieldError } from 'course/kit';
-import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
 import type { Rule, Schema } from '../schema.ts';
 import {
@@ -72,7 +72,7 @@ function checkTexts(
           ),
         ]
       : []),
-    ...checkChoice(`${at}.reason`, reason, enums['v1.FieldValueErrorReason']),
+    ...validateEnum(`${at}.reason`, reason, enums['v1.FieldValueErrorReason']),
   ];
 }
 

@@ -1,5 +1,5 @@
 import type { FieldError } from 'course/kit';
-import { invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
 import type { DefinedVersion } from '../definition.ts';
 import { findFieldSchema, type Schema } from '../schema.ts';
 
@@ -51,7 +51,7 @@ export function checkSelectableFields(
           'must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.',
         ),
       ];
-    return paths.indexOf(path) < i ? [repeatedValue(at, path)] : [];
+    return paths.indexOf(path) < i ? [duplicateValue(at, path)] : [];
   });
 }
 

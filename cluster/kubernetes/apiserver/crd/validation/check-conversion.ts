@@ -1,5 +1,5 @@
 import type { FieldError } from 'course/kit';
-import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import type { Definition } from '../definition.ts';
 
 const known = ['v1', 'v1beta1'];
@@ -8,7 +8,7 @@ const known = ['v1', 'v1beta1'];
 export function checkConversion(conversion: Definition['spec']['conversion']): FieldError[] {
   if (!conversion) return [];
   const { strategy, webhook } = conversion;
-  const wrong = checkChoice('spec.conversion.strategy', strategy, ['None', 'Webhook']);
+  const wrong = validateEnum('spec.conversion.strategy', strategy, ['None', 'Webhook']);
   if (wrong.length > 0 || strategy === 'None') return wrong;
   const { clientConfig, conversionReviewVersions: versions = [] } = webhook ?? {};
   const [config, reviews] = [

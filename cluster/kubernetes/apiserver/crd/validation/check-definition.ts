@@ -1,5 +1,5 @@
 import { deepEqual, type FieldError, type Unstructured } from 'course/kit';
-import { checkText, immutable, invalidValue, requiredValue } from '#apimachinery';
+import { immutableFieldMessage, invalidValue, requiredValue, validateString } from '#apimachinery';
 import { kindName } from '../../defaults-and-validation/fields/kind-name.ts';
 import { checkMetadata } from '../../defaults-and-validation/fields/metadata.ts';
 import { findNewErrors } from '../../defaults-and-validation/fields/new-errors.ts';
@@ -64,7 +64,7 @@ function checkSpec({ metadata, spec, status }: Definition, given: RuleSurroundin
 
 function checkGroup(group: string): FieldError[] {
   if (group === '') return [requiredValue('spec.group')];
-  const wrong = checkText('spec.group', group, dnsSubdomain);
+  const wrong = validateString('spec.group', group, dnsSubdomain);
   if (wrong.length > 0 || group.includes('.')) return wrong;
   return [invalidValue('spec.group', group, 'should be a domain with at least one dot')];
 }
@@ -102,7 +102,7 @@ function checkVersion({ name = '', schema }: Partial<DefinedVersion>, index: num
   const field = `spec.versions[${index}]`;
   return [
     ...(schema?.openAPIV3Schema ? [] : [requiredValue(`${field}.schema.openAPIV3Schema`)]),
-    ...checkText(`${field}.name`, name, letterDnsLabel),
+    ...validateString(`${field}.name`, name, letterDnsLabel),
   ];
 }
 
@@ -132,7 +132,7 @@ function checkNames(names: Partial<DefinedNames>): FieldError[] {
   const checkAll = (list: string, texts: string | readonly string[]) =>
     [texts]
       .flat()
-      .flatMap((text, i) => checkText(`spec.names.${list}[${i}]`, text, letterDnsLabel));
+      .flatMap((text, i) => validateString(`spec.names.${list}[${i}]`, text, letterDnsLabel));
   return [
     ...required.flatMap((name) => {
       const [field, text] = [`spec.names.${name}`, names[name]];
@@ -173,5 +173,5 @@ function checkChanges(definition: Definition, old: StoredDefinition): FieldError
   };
   return Object.entries(fields)
     .filter(([, read]) => read(definition) !== read(old))
-    .map(([field, read]) => invalidValue(field, read(definition) ?? '', immutable));
+    .map(([field, read]) => invalidValue(field, read(definition) ?? '', immutableFieldMessage));
 }

@@ -1,5 +1,5 @@
 import type { FieldError } from 'course/kit';
-import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import type { Schema } from '../schema.ts';
 import { validateValue } from '../validate-value.ts';
 import { checkListType } from './list-types.ts';
@@ -57,7 +57,7 @@ function checkType(field: string, schema: Schema, level: Level): FieldError[] {
     schema['x-kubernetes-int-or-string'] || schema['x-kubernetes-preserve-unknown-fields'];
   if (!type) return isFree ? [] : [requiredValue(`${field}.type`, missingTypes[level])];
   return [
-    ...checkChoice(`${field}.type`, type, types),
+    ...validateEnum(`${field}.type`, type, types),
     ...(level === 'root' && type !== 'object'
       ? [invalidValue(`${field}.type`, type, 'must be object at the root')]
       : []),

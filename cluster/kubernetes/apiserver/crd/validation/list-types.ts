@@ -1,5 +1,5 @@
 import { type FieldError, isObject } from 'course/kit';
-import { checkChoice, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import { duplicateValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { findFieldSchema, type Schema } from '../schema.ts';
 
 /** What tells an entry from the others in its list: its keys, or all of it. */
@@ -27,7 +27,7 @@ export function findRepeatedEntries(value: unknown, schema: Schema, field = ''):
     const identity = identifyEntry(each, schema);
     const key = JSON.stringify(identity);
     counts.set(key, (counts.get(key) ?? 0) + 1);
-    return counts.get(key) === 2 ? [repeatedValue(`${field}[${i}]`, identity)] : [];
+    return counts.get(key) === 2 ? [duplicateValue(`${field}[${i}]`, identity)] : [];
   });
   return [
     ...repeated,
@@ -57,7 +57,7 @@ export function checkListType(field: string, schema: Schema): FieldError[] {
         schema.type,
         'must be array if x-kubernetes-list-type is specified',
       ),
-    ...checkChoice(typeField, type, ['atomic', 'set', 'map']),
+    ...validateEnum(typeField, type, ['atomic', 'set', 'map']),
     keys.length > 0 &&
       type !== 'map' &&
       (type ? invalidValue(typeField, type, needsMap) : requiredValue(typeField, needsMap)),

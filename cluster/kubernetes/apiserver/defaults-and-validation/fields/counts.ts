@@ -1,5 +1,5 @@
 import type { FieldError } from 'course/kit';
-import { checkNotNegative, invalidValue } from '#apimachinery';
+import { invalidValue, validateNonNegative } from '#apimachinery';
 import { errorIf } from './rule-lists.ts';
 
 /** Nothing wrong if none of the named numbers is below 0. */
@@ -8,7 +8,7 @@ export function checkCounts<Name extends string>(
   counts: { readonly [Each in NoInfer<Name>]?: number | undefined },
   names: readonly Name[],
 ): FieldError[] {
-  return names.flatMap((name) => checkNotNegative(`${field}.${name}`, counts[name]));
+  return names.flatMap((name) => validateNonNegative(`${field}.${name}`, counts[name]));
 }
 
 /** Nothing wrong if the number is missing or above 0. */
@@ -18,7 +18,7 @@ export function checkPositive(field: string, count: number | undefined): FieldEr
 
 /** What is wrong with a number that can be a share: `1`, `25%`. */
 export function checkCountOrShare(field: string, count: number | string = 0): FieldError[] {
-  if (typeof count === 'number') return checkNotNegative(field, count);
+  if (typeof count === 'number') return validateNonNegative(field, count);
   const why =
     "a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')";
   return errorIf(!/^\d+%$/.test(count), invalidValue(field, count, why));

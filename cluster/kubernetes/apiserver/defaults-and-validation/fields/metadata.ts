@@ -1,5 +1,5 @@
 import type { FieldError, ObjectMeta, OwnerReference, StringMap, Unstructured } from 'course/kit';
-import { checkText, invalidValue } from '#apimachinery';
+import { invalidValue, validateString } from '#apimachinery';
 import { checkLength } from './rule-lists.ts';
 import { labelValue, qualifiedName, type TextFormat } from './text-formats.ts';
 
@@ -31,15 +31,15 @@ function checkNames({ name = '', generateName = '' }: ObjectMeta, format: TextFo
       invalidValue('metadata.generateName', generateName, why),
     ),
     // That a name is missing the registry says.
-    ...(name === '' ? [] : checkText('metadata.name', name, format)),
+    ...(name === '' ? [] : validateString('metadata.name', name, format)),
   ];
 }
 
 /** What is wrong with labels, or with a selector that names them. */
 export function checkLabels(field: string, labels: StringMap = {}): FieldError[] {
   return Object.entries(labels).flatMap(([key, value]) => [
-    ...checkText(field, key, qualifiedName),
-    ...checkText(field, value, labelValue),
+    ...validateString(field, key, qualifiedName),
+    ...validateString(field, value, labelValue),
   ]);
 }
 
@@ -95,7 +95,7 @@ function checkFinalizers({ finalizers = [] }: ObjectMeta): FieldError[] {
   const both = 'finalizer orphan and foregroundDeletion cannot be both set';
   const hasBoth = finalizers.includes('orphan') && finalizers.includes('foregroundDeletion');
   return [
-    ...finalizers.flatMap((finalizer) => checkText(field, finalizer, qualifiedName)),
+    ...finalizers.flatMap((finalizer) => validateString(field, finalizer, qualifiedName)),
     ...(hasBoth ? [invalidValue(field, finalizers, both)] : []),
   ];
 }

@@ -1,5 +1,5 @@
 import type { FieldError } from 'course/kit';
-import { checkText, invalidValue } from '#apimachinery';
+import { invalidValue, validateString } from '#apimachinery';
 import { portName } from './text-formats.ts';
 
 /** All that travel over a port, in the order of the real texts. */
@@ -13,5 +13,7 @@ export function checkPortNumber(field: string, port: number | undefined): FieldE
 
 /** What is wrong with a port that is named by its number or by its name. */
 export function checkPortReference(field: string, port: number | string = 0): FieldError[] {
-  return typeof port === 'string' ? checkText(field, port, portName) : checkPortNumber(field, port);
+  return typeof port === 'string'
+    ? validateString(field, port, portName)
+    : checkPortNumber(field, port);
 }

@@ -1,5 +1,11 @@
 import { deepEqual, type FieldError } from 'course/kit';
-import { checkChoice, checkText, immutable, invalidValue, requiredValue } from '#apimachinery';
+import {
+  immutableFieldMessage,
+  invalidValue,
+  requiredValue,
+  validateEnum,
+  validateString,
+} from '#apimachinery';
 import type { TextFormat } from './text-formats.ts';
 
 /** One line in a list of rules: the error if the rule is broken, else nothing. */
@@ -14,7 +20,7 @@ export function checkRequiredText(
   format: TextFormat = () => [],
   detail = '',
 ): FieldError[] {
-  return text ? checkText(field, text, format) : [requiredValue(field, detail)];
+  return text ? validateString(field, text, format) : [requiredValue(field, detail)];
 }
 
 /** What is wrong with a text that may be missing. */
@@ -23,7 +29,7 @@ export function checkOptionalText(
   text: string | undefined,
   format: TextFormat,
 ): FieldError[] {
-  return text === undefined ? [] : checkText(field, text, format);
+  return text === undefined ? [] : validateString(field, text, format);
 }
 
 /** What is wrong with a choice that must be made. */
@@ -32,7 +38,7 @@ export function checkRequiredChoice(
   value: string | undefined,
   choices: readonly string[],
 ): FieldError[] {
-  return value ? checkChoice(field, value, choices) : [requiredValue(field)];
+  return value ? validateEnum(field, value, choices) : [requiredValue(field)];
 }
 
 /** What is wrong with the entries of a list. */
@@ -58,5 +64,5 @@ export function checkCount(field: string, count: number, most: number): FieldErr
 
 /** Refuses the change of a field. */
 export function checkUnchanged(field: string, now: unknown, before: unknown): FieldError[] {
-  return errorIf(!deepEqual(now, before), invalidValue(field, now ?? null, immutable));
+  return errorIf(!deepEqual(now, before), invalidValue(field, now ?? null, immutableFieldMessage));
 }

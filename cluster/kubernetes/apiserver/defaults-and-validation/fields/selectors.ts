@@ -1,5 +1,5 @@
 import type { FieldError, LabelSelector, LabelSelectorRequirement } from 'course/kit';
-import { checkText, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { forbiddenValue, invalidValue, requiredValue, validateString } from '#apimachinery';
 import { checkLabels } from './metadata.ts';
 import { labelValue, qualifiedName } from './text-formats.ts';
 
@@ -25,8 +25,8 @@ function checkRequirement(
 ): FieldError[] {
   return [
     ...checkOperator(field, operator, values.length),
-    ...checkText(`${field}.key`, key ?? '', qualifiedName),
-    ...values.flatMap((value, i) => checkText(`${field}.values[${i}]`, value, labelValue)),
+    ...validateString(`${field}.key`, key ?? '', qualifiedName),
+    ...values.flatMap((value, i) => validateString(`${field}.values[${i}]`, value, labelValue)),
   ];
 }
 

@@ -1,5 +1,11 @@
 import type { FieldError, ResourceStrategy } from 'course/kit';
-import { checkChoice, checkText, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import {
+  forbiddenValue,
+  invalidValue,
+  requiredValue,
+  validateEnum,
+  validateString,
+} from '#apimachinery';
 import { mandatorySchemas } from '../../flow-control/bootstrap.ts';
 import { checkEach, checkRequiredText, errorIf } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain, type TextFormat } from '../fields/text-formats.ts';
@@ -56,7 +62,7 @@ export const flowSchemaStrategy: Partial<ResourceStrategy> = {
         rank === 1 && metadata?.name !== 'exempt',
         refuse("only the schema named 'exempt' may have matchingPrecedence 1"),
       ),
-      ...checkChoice('spec.distinguisherMethod.type', method && (method.type ?? ''), methods).map(
+      ...validateEnum('spec.distinguisherMethod.type', method && (method.type ?? ''), methods).map(
         (error) => ({ ...error, badValue: { Type: error.badValue } }),
       ),
       ...checkRequiredText(
@@ -96,7 +102,7 @@ function checkRule(field: string, rule: Rule): FieldError[] {
 
 function checkSubject(field: string, subject: Subject): FieldError[] {
   const { kind = '' } = subject;
-  const unknown = checkChoice(`${field}.kind`, kind, Object.keys(subjectFields).sort());
+  const unknown = validateEnum(`${field}.kind`, kind, Object.keys(subjectFields).sort());
   if (unknown.length > 0) return unknown;
   const ownFirst = Object.entries(subjectFields).sort(([a], [b]) => +(b === kind) - +(a === kind));
   return ownFirst.flatMap(([own, name]) => {
@@ -132,7 +138,7 @@ function checkResourceRule(field: string, requests: Requests): FieldError[] {
       ? []
       : checkList(`${field}.namespaces`, namespaces, 'namespaces', noPlace)),
     ...checkEach(`${field}.namespaces`, unlessAll(namespaces), (at, name) =>
-      checkText(at, name, (text) => dnsLabel(text).map((why) => start + why)),
+      validateString(at, name, (text) => dnsLabel(text).map((why) => start + why)),
     ),
   ];
 }
@@ -155,7 +161,7 @@ function checkVerbs(field: string, list: readonly string[] = []): FieldError[] {
   const unknown = unlessAll(list).find((verb) => !verbs.includes(verb));
   return [
     ...checkList(field, list, 'verbs', 'verbs must contain at least one value'),
-    ...checkChoice(field, unknown, verbs).map((error) => ({ ...error, badValue: list })),
+    ...validateEnum(field, unknown, verbs).map((error) => ({ ...error, badValue: list })),
   ];
 }
 
@@ -181,6 +187,6 @@ function checkUrls(field: string, urls: readonly string[] = []): FieldError[] {
       'non-resource URLs',
       'nonResourceURLs must contain at least one value',
     ),
-    ...checkEach(field, unlessAll(urls), (at, url) => checkText(at, url, urlPath)),
+    ...checkEach(field, unlessAll(urls), (at, url) => validateString(at, url, urlPath)),
   ];
 }

@@ -1,5 +1,5 @@
 import type { FieldError, ResourceStrategy } from 'course/kit';
-import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { mandatoryLevels } from '../../flow-control/bootstrap.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { checkMandatory } from './mandatory.ts';
@@ -49,7 +49,7 @@ export const priorityLevelStrategy: Partial<ResourceStrategy> = {
         (metadata?.name === 'exempt') !== (type === 'Exempt'),
         invalidValue('spec.type', type, onlyExempt),
       ),
-      ...checkChoice('spec.type', type, ['Exempt', 'Limited']),
+      ...validateEnum('spec.type', type, ['Exempt', 'Limited']),
       ...errorIf(
         type === 'Exempt' && limited,
         forbiddenValue('spec.limited', 'must be nil if the type is not Limited'),
@@ -105,7 +105,7 @@ function checkLimited(field: string, limited: Limited): FieldError[] {
   const { type = '', queuing } = limited.limitResponse ?? {};
   const at = `${field}.limitResponse.queuing`;
   return checkShares(field, limited, [
-    ...checkChoice(`${field}.limitResponse.type`, type, ['Queue', 'Reject']),
+    ...validateEnum(`${field}.limitResponse.type`, type, ['Queue', 'Reject']),
     ...errorIf(
       type === 'Reject' && queuing,
       forbiddenValue(at, 'must be nil if limited.limitResponse.type is not Limited'),

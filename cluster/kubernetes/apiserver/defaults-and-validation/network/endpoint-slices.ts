@@ -1,5 +1,11 @@
 import type { EndpointSlice, FieldError, ResourceStrategy } from 'course/kit';
-import { checkChoice, checkText, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import {
+  duplicateValue,
+  invalidValue,
+  requiredValue,
+  validateEnum,
+  validateString,
+} from '#apimachinery';
 import { protocols } from '../fields/ports.ts';
 import {
   checkCount,
@@ -42,9 +48,9 @@ export const endpointSliceStrategy: Partial<ResourceStrategy> = {
         ...checkOptionalText(`${field}.name`, name || undefined, dnsLabel),
         ...errorIf(
           ports.findIndex((each) => (each.name ?? '') === name) < i,
-          repeatedValue(`${field}.name`, name),
+          duplicateValue(`${field}.name`, name),
         ),
-        ...checkChoice(`${field}.protocol`, protocol, protocols),
+        ...validateEnum(`${field}.protocol`, protocol, protocols),
         ...checkOptionalText(`${field}.appProtocol`, appProtocol, qualifiedName),
       ]),
       ...(old?.addressType ? checkUnchanged('addressType', addressType, old.addressType) : []),
@@ -76,14 +82,14 @@ function checkEndpoint(field: string, endpoint: Endpoint, type: string): FieldEr
     ...checkEach(at, addresses, (place, address) =>
       format === endpointAddress && (familyOf(address) ?? type) !== type
         ? [invalidValue(at, address, `must be an ${type} address`)]
-        : checkText(place, address, format),
+        : validateString(place, address, format),
     ),
     ...checkOptionalText(`${field}.nodeName`, nodeName, dnsSubdomain),
     ...checkOptionalText(`${field}.hostname`, hostname, dnsLabel),
     ...checkCount(`${field}.hints.forZones`, zones.length, 8),
     ...checkEach(`${field}.hints.forZones`, zones, (place, zone, i) => [
-      ...errorIf(zones.indexOf(zone) < i, repeatedValue(`${place}.name`, zone)),
-      ...checkText(`${place}.name`, zone, labelValue),
+      ...errorIf(zones.indexOf(zone) < i, duplicateValue(`${place}.name`, zone)),
+      ...validateString(`${place}.name`, zone, labelValue),
     ]),
   ];
 }

@@ -5,7 +5,7 @@ import type {
   FieldError,
   ResourceStrategy,
 } from 'course/kit';
-import { checkText, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue, requiredValue, validateString } from '#apimachinery';
 import { checkPortNumber, protocols } from '../fields/ports.ts';
 import {
   checkEach,
@@ -51,7 +51,7 @@ function checkSubset(field: string, subset: EndpointSubset): FieldError[] {
 
 function checkAddress(field: string, { ip = '', hostname, nodeName }: EndpointAddress) {
   return [
-    ...checkText(`${field}.ip`, ip, endpointAddress),
+    ...validateString(`${field}.ip`, ip, endpointAddress),
     ...checkOptionalText(`${field}.hostname`, hostname, dnsLabel),
     ...checkOptionalText(`${field}.nodeName`, nodeName, dnsSubdomain),
     ...errorIf(!readAddress(ip), invalidValue(`${field}.ip`, ip, 'must be a valid IP address')),

@@ -5,7 +5,13 @@ import type {
   ResourceStrategy,
   TypedLocalObjectReference,
 } from 'course/kit';
-import { checkChoice, checkText, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import {
+  forbiddenValue,
+  invalidValue,
+  requiredValue,
+  validateEnum,
+  validateString,
+} from '#apimachinery';
 import {
   checkLength,
   checkOptionalText,
@@ -55,7 +61,7 @@ function checkController(field: string, name: string): FieldError[] {
     return [invalidValue(field, name, 'must be a domain-prefixed path (such as "acme.io/foo")')];
   const why = `Invalid path (regex used for validation is '${httpPath}')`;
   return [
-    ...checkText(field, domain, dnsSubdomain),
+    ...validateString(field, domain, dnsSubdomain),
     ...errorIf(!new RegExp(`^${httpPath}$`).test(path), invalidValue(field, path, why)),
   ];
 }
@@ -66,7 +72,7 @@ function checkParameters(field: string, parameters: IngressClassParametersRefere
   const says = `\`parameters.scope\` is set to '${scope}'`;
   return [
     ...checkReference(field, parameters),
-    ...checkChoice(`${field}.scope`, scope, ['Cluster', 'Namespace']),
+    ...validateEnum(`${field}.scope`, scope, ['Cluster', 'Namespace']),
     ...errorIf(scope === 'Namespace' && namespace === undefined, requiredValue(at, says)),
     ...(scope === 'Namespace' ? checkOptionalText(at, namespace, dnsLabel) : []),
     ...errorIf(scope === 'Cluster' && namespace !== undefined, forbiddenValue(at, says)),

@@ -7,7 +7,7 @@ import {
   type IngressServiceBackend,
   type ResourceStrategy,
 } from 'course/kit';
-import { checkChoice, checkText, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import { checkPortReference } from '../fields/ports.ts';
 import { checkEach, checkOptionalText, checkRequiredText, errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain, letterDnsLabel, type TextFormat } from '../fields/text-formats.ts';
@@ -36,7 +36,7 @@ export const ingressStrategy = (registries: () => Client): Partial<ResourceStrat
       ...(defaultBackend ? checkBackend('spec.defaultBackend', defaultBackend) : []),
       ...checkEach('spec.rules', rules, checkRule),
       ...checkEach('spec.tls', tls, (field, { hosts, secretName }) => [
-        ...checkEach(`${field}.hosts`, hosts, (at, host) => checkText(at, host, hostName)),
+        ...checkEach(`${field}.hosts`, hosts, (at, host) => validateString(at, host, hostName)),
         ...checkOptionalText(`${field}.secretName`, secretName, dnsSubdomain),
       ]),
       ...checkOptionalText('spec.ingressClassName', ingressClassName, dnsSubdomain),
@@ -123,8 +123,8 @@ function checkPath(field: string, { path = '', pathType, backend }: Path): Field
     return [requiredValue(`${field}.pathType`, 'pathType must be specified')];
   const format = pathFormats.get(pathType);
   return [
-    ...checkChoice(`${field}.pathType`, pathType, [...pathFormats.keys()]),
-    ...(format ? checkText(`${field}.path`, path, format) : []),
+    ...validateEnum(`${field}.pathType`, pathType, [...pathFormats.keys()]),
+    ...(format ? validateString(`${field}.path`, path, format) : []),
     ...checkBackend(`${field}.backend`, backend),
   ];
 }

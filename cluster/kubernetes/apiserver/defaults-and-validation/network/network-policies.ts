@@ -7,7 +7,13 @@ import type {
   NetworkPolicySpec,
   ResourceStrategy,
 } from 'course/kit';
-import { checkChoice, checkText, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import {
+  forbiddenValue,
+  invalidValue,
+  requiredValue,
+  validateEnum,
+  validateString,
+} from '#apimachinery';
 import { checkPortNumber, checkPortReference } from '../fields/ports.ts';
 import { checkEach, checkRequiredText, errorIf } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
@@ -55,12 +61,12 @@ function checkTypes(types: readonly string[] = []): FieldError[] {
   const field = 'spec.policyTypes';
   if (types.length > 2)
     return [invalidValue(field, types, 'may not specify more than two policyTypes')];
-  return checkEach(field, types, (at, type) => checkChoice(at, type, ['Ingress', 'Egress']));
+  return checkEach(field, types, (at, type) => validateEnum(at, type, ['Ingress', 'Egress']));
 }
 
 function checkPort(field: string, { protocol, port, endPort }: NetworkPolicyPort): FieldError[] {
   return [
-    ...checkChoice(`${field}.protocol`, protocol, ['TCP', 'UDP', 'SCTP']),
+    ...validateEnum(`${field}.protocol`, protocol, ['TCP', 'UDP', 'SCTP']),
     ...(port === undefined ? [] : checkPortReference(`${field}.port`, port)),
     ...(endPort === undefined ? [] : checkEndPort(`${field}.endPort`, endPort, port)),
   ];
@@ -100,7 +106,7 @@ function checkBlock(field: string, block: IPBlock): FieldError[] {
   if (!outer) return checkRequiredText(`${field}.cidr`, block.cidr, cidr);
   return checkEach(`${field}.except`, block.except, (at, text) => {
     const inner = readNetwork(text);
-    if (!inner) return checkText(at, text, cidr);
+    if (!inner) return validateString(at, text, cidr);
     const isInside = contains(outer, inner) && inner.prefix > outer.prefix;
     return errorIf(!isInside, invalidValue(at, text, 'must be a strict subset of `cidr`'));
   });

@@ -1,5 +1,5 @@
 import type { FieldError, Service, ServiceSpec } from 'course/kit';
-import { checkChoice, checkText, invalidValue, repeatedValue } from '#apimachinery';
+import { duplicateValue, invalidValue, validateEnum, validateString } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
 import { checkEach, errorIf } from '../fields/rule-lists.ts';
 import type { AddressRange } from './address-range.ts';
@@ -32,10 +32,10 @@ function checkFamilies({ ipFamilies = [], ipFamilyPolicy }: ServiceSpec): FieldE
   const policies = enums['v1.IPFamilyPolicy'];
   return [
     ...checkEach('spec.ipFamilies', ipFamilies, (field, family, i) => [
-      ...checkChoice(field, family, ['IPv4', 'IPv6']),
-      ...errorIf(ipFamilies.indexOf(family) < i, repeatedValue(field, family)),
+      ...validateEnum(field, family, ['IPv4', 'IPv6']),
+      ...errorIf(ipFamilies.indexOf(family) < i, duplicateValue(field, family)),
     ]),
-    ...checkChoice('spec.ipFamilyPolicy', ipFamilyPolicy, policies),
+    ...validateEnum('spec.ipFamilyPolicy', ipFamilyPolicy, policies),
   ];
 }
 
@@ -51,7 +51,7 @@ function checkAddresses({ clusterIP, clusterIPs = [] }: ServiceSpec): FieldError
     ...checkEach('spec.clusterIPs', clusterIPs, (field, address, i) =>
       i === 0 && address === 'None'
         ? errorIf(clusterIPs[1], refuse("'None' must be the first and only value"))
-        : checkText(field, address, ipAddress),
+        : validateString(field, address, ipAddress),
     ),
     ...errorIf(clusterIPs.length > 2, refuse('may only hold up to 2 values')),
     ...errorIf(

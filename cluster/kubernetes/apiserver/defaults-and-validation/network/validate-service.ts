@@ -7,12 +7,12 @@ import type {
   StringMap,
 } from 'course/kit';
 import {
-  checkChoice,
-  checkText,
+  duplicateValue,
   forbiddenValue,
   invalidValue,
-  repeatedValue,
   requiredValue,
+  validateEnum,
+  validateString,
 } from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
 import { checkLabels } from '../fields/metadata.ts';
@@ -51,12 +51,12 @@ export function checkService({ metadata, spec = {}, status }: Service): FieldErr
       checkPort(field, port, ports.slice(0, i), ports.length > 1),
     ),
     ...checkLabels('spec.selector', spec.selector),
-    ...checkChoice('spec.sessionAffinity', spec.sessionAffinity, ['ClientIP', 'None']),
+    ...validateEnum('spec.sessionAffinity', spec.sessionAffinity, ['ClientIP', 'None']),
     ...checkAffinity(spec),
     ...checkEach('spec.externalIPs', spec.externalIPs, (field, address) =>
-      checkText(field, address, endpointAddress),
+      validateString(field, address, endpointAddress),
     ),
-    ...checkChoice('spec.type', type, types),
+    ...validateEnum('spec.type', type, types),
     ...checkNodePorts(spec),
     ...checkRepeatedPorts(ports),
     ...checkBalancer(spec, metadata?.annotations?.[rangesAnnotation]),
@@ -115,13 +115,13 @@ function checkPort(
 ): FieldError[] {
   const { name, protocol } = port;
   return [
-    ...(name ? checkText(`${field}.name`, name, dnsLabel) : []),
+    ...(name ? validateString(`${field}.name`, name, dnsLabel) : []),
     ...(!name && isOneOfMany ? [requiredValue(`${field}.name`)] : []),
     ...(name && before.some((each) => each.name === name)
-      ? [repeatedValue(`${field}.name`, name)]
+      ? [duplicateValue(`${field}.name`, name)]
       : []),
     ...checkPortNumber(`${field}.port`, port.port),
-    ...checkChoice(`${field}.protocol`, protocol, protocols),
+    ...validateEnum(`${field}.protocol`, protocol, protocols),
     ...checkPortReference(`${field}.targetPort`, port.targetPort),
     ...checkOptionalText(`${field}.appProtocol`, port.appProtocol, qualifiedName),
   ];
@@ -143,7 +143,7 @@ function checkNodePorts({ type, ports = [] }: ServiceSpec): FieldError[] {
     const isRepeated = ports
       .slice(0, i)
       .some((each) => each.nodePort === nodePort && each.protocol === protocol);
-    return isRepeated ? [repeatedValue(field, nodePort)] : [];
+    return isRepeated ? [duplicateValue(field, nodePort)] : [];
   });
 }
 
@@ -151,7 +151,7 @@ function checkRepeatedPorts(ports: readonly ServicePort[]): FieldError[] {
   return checkEach('spec.ports', ports, (field, { port = 0, protocol }, i) =>
     errorIf(
       ports.slice(0, i).some((each) => each.port === port && each.protocol === protocol),
-      repeatedValue(field, {
+      duplicateValue(field, {
         Name: '',
         Protocol: protocol,
         AppProtocol: null,
@@ -175,9 +175,9 @@ function checkBalancer(spec: ServiceSpec, annotated: string | undefined): FieldE
   const listed = ranges.length === 0 && annotated?.trim() ? annotated.split(',') : [];
   return [
     ...only(ranges.length > 0, ofRanges),
-    ...checkEach(ofRanges, ranges, (field, range) => checkText(field, range.trim(), cidr)),
+    ...checkEach(ofRanges, ranges, (field, range) => validateString(field, range.trim(), cidr)),
     ...only(ranges.length === 0 && annotated !== undefined, ofAnnotation),
-    ...listed.flatMap((range) => checkText(ofAnnotation, range.trim(), cidr)),
+    ...listed.flatMap((range) => validateString(ofAnnotation, range.trim(), cidr)),
     ...only(spec.allocateLoadBalancerNodePorts !== undefined, 'spec.allocateLoadBalancerNodePorts'),
     ...only(loadBalancerClass !== undefined, 'spec.loadBalancerClass'),
     ...checkOptionalText('spec.loadBalancerClass', loadBalancerClass, qualifiedName),
@@ -194,13 +194,13 @@ function checkPolicies(spec: ServiceSpec): FieldError[] {
   return [
     ...(external && !isExternal(spec)
       ? [invalidValue('spec.externalTrafficPolicy', external, notOpen)]
-      : checkChoice('spec.externalTrafficPolicy', external, policies)),
+      : validateEnum('spec.externalTrafficPolicy', external, policies)),
     ...errorIf(
       port && !needsHealthCheck(spec),
       invalidValue('spec.healthCheckNodePort', port, noCheck),
     ),
-    ...checkChoice('spec.internalTrafficPolicy', spec.internalTrafficPolicy, policies),
-    ...checkChoice('spec.trafficDistribution', trafficDistribution, ['PreferClose']),
+    ...validateEnum('spec.internalTrafficPolicy', spec.internalTrafficPolicy, policies),
+    ...validateEnum('spec.trafficDistribution', trafficDistribution, ['PreferClose']),
   ];
 }
 
@@ -217,6 +217,6 @@ function checkEntrances(
       entrance.ipMode && !entrance.ip,
       forbiddenValue(`${at}.ipMode`, 'may not be specified when `ip` is not set'),
     ),
-    ...checkChoice(`${at}.ipMode`, entrance.ip && entrance.ipMode, ['Proxy', 'VIP']),
+    ...validateEnum(`${at}.ipMode`, entrance.ip && entrance.ipMode, ['Proxy', 'VIP']),
   ]);
 }

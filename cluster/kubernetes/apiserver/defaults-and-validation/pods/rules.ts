@@ -1,12 +1,12 @@
 // The words in which the rules of Pods are written down as tables. Errors come in the order of a table, which is upstream's.
 import type { FieldError } from 'course/kit';
 import {
-  checkChoice,
-  checkText,
+  duplicateValue,
   forbiddenValue,
   invalidValue,
-  repeatedValue,
   requiredValue,
+  validateEnum,
+  validateString,
 } from '#apimachinery';
 import type { TextFormat } from '../fields/text-formats.ts';
 
@@ -42,17 +42,17 @@ export function each<T>(
 
 /** A text that has this format, if it is there. */
 export function text(format: TextFormat): Rule<string | undefined> {
-  return (field, value) => (value === undefined ? [] : checkText(field, value, format));
+  return (field, value) => (value === undefined ? [] : validateString(field, value, format));
 }
 
 /** A text that has this format. One that is missing counts as empty. */
 export function givenText(format: TextFormat): Rule<string | undefined> {
-  return (field, value = '') => checkText(field, value, format);
+  return (field, value = '') => validateString(field, value, format);
 }
 
 /** One of these words, if it is there. */
 export function choice(...words: readonly string[]): Rule<string | undefined> {
-  return (field, value) => checkChoice(field, value, words);
+  return (field, value) => validateEnum(field, value, words);
 }
 
 /** A number in this range, if it is there. */
@@ -104,7 +104,7 @@ export function requiredIf(isMissing: unknown, field: string, detail = ''): Fiel
 
 /** `Duplicate value`, if `isRepeated`. */
 export function repeatedIf(isRepeated: unknown, field: string, value: unknown): FieldError[] {
-  return isRepeated ? [repeatedValue(field, value)] : [];
+  return isRepeated ? [duplicateValue(field, value)] : [];
 }
 
 /** Only the first of the `ways` that an object has is looked at. The others are one too many. */

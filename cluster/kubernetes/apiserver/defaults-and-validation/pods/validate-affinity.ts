@@ -13,7 +13,7 @@ import type {
   TopologySpreadConstraint,
   WeightedPodAffinityTerm,
 } from 'course/kit';
-import { checkChoice, checkText, invalidValue } from '#apimachinery';
+import { invalidValue, validateEnum, validateString } from '#apimachinery';
 import { checkSelector } from '../fields/selectors.ts';
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../fields/text-formats.ts';
 import {
@@ -69,12 +69,12 @@ function checkOperator(
 const nodeTerm = fields<NodeSelectorTerm>({
   matchExpressions: each((field, requirement) => [
     ...checkOperator(field, requirement, labelOperators),
-    ...checkText(`${field}.key`, requirement.key ?? '', qualifiedName),
+    ...validateString(`${field}.key`, requirement.key ?? '', qualifiedName),
   ]),
   matchFields: each((field, requirement) => [
     ...checkOperator(field, requirement, fieldOperators),
     ...(requirement.key === 'metadata.name'
-      ? each<string>((at, name) => checkText(at, name, dnsSubdomain))(
+      ? each<string>((at, name) => validateString(at, name, dnsSubdomain))(
           `${field}.values`,
           requirement.values,
         )
@@ -116,7 +116,7 @@ function checkPodTerm(field: string, term: Partial<PodAffinityTerm> = {}): Field
   return [
     ...checkSelector(`${field}.labelSelector`, labelSelector),
     ...checkSelector(`${field}.namespaceSelector`, term.namespaceSelector),
-    ...namespaces.flatMap((name) => checkText(`${field}.namespace`, name, dnsLabel)),
+    ...namespaces.flatMap((name) => validateString(`${field}.namespace`, name, dnsLabel)),
     ...checkLabelKeys(`${field}.matchLabelKeys`, matchLabelKeys, labelSelector),
     ...checkLabelKeys(`${field}.mismatchLabelKeys`, mismatchLabelKeys, labelSelector),
     ...checkSelectedTwice(field, matchLabelKeys, labelSelector),
@@ -129,7 +129,7 @@ function checkPodTerm(field: string, term: Partial<PodAffinityTerm> = {}): Field
       ),
     )(`${field}.matchLabelKeys`, matchLabelKeys),
     ...requiredIf(!topologyKey, `${field}.topologyKey`, 'can not be empty'),
-    ...checkText(`${field}.topologyKey`, topologyKey, qualifiedName),
+    ...validateString(`${field}.topologyKey`, topologyKey, qualifiedName),
   ];
 }
 
@@ -144,7 +144,7 @@ function checkLabelKeys(
       field,
       'must not be specified when labelSelector is not set',
     );
-  return each<string>((at, key) => checkText(at, key, qualifiedName))(field, keys);
+  return each<string>((at, key) => validateString(at, key, qualifiedName))(field, keys);
 }
 
 /** The server has added these keys to the selector, so one that was there before is there twice. */
@@ -199,7 +199,7 @@ export function checkSpread(
     return [
       ...positive(`${at}.maxSkew`, maxSkew),
       ...requiredIf(!topologyKey, `${at}.topologyKey`, 'can not be empty'),
-      ...checkChoice(`${at}.whenUnsatisfiable`, action, ['DoNotSchedule', 'ScheduleAnyway']),
+      ...validateEnum(`${at}.whenUnsatisfiable`, action, ['DoNotSchedule', 'ScheduleAnyway']),
       ...repeatedIf(
         isRepeated,
         `${at}.{topologyKey, whenUnsatisfiable}`,

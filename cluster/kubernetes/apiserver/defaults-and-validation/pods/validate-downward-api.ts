@@ -8,7 +8,7 @@ import {
   parseQuantity,
   type ResourceFieldSelector,
 } from 'course/kit';
-import { checkChoice, checkText, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum, validateString } from '#apimachinery';
 import { qualifiedName } from '../fields/text-formats.ts';
 import { invalidIf, requiredIf } from './rules.ts';
 
@@ -44,13 +44,13 @@ export function checkFieldRef(
   const [, map, key = ''] = /^(.+?)\['(.*)'\]$/.exec(path) ?? [];
   if (map && !notes.includes(map)) return refuse(`field label does not support subscript: ${path}`);
   if (map)
-    return checkText(field, key, (text) =>
+    return validateString(field, key, (text) =>
       qualifiedName(map === notes[0] ? text.toLowerCase() : text),
     );
   // The name that the node had in the first versions.
   const name = path === 'spec.host' ? 'spec.nodeName' : path;
   if (!knownPaths.includes(name)) return refuse(`field label not supported: ${path}`);
-  return checkChoice(at, name, paths[reader]);
+  return validateEnum(at, name, paths[reader]);
 }
 
 const resources = ['limits', 'requests'].flatMap((side) =>
@@ -80,7 +80,7 @@ export function checkResourceRef(
   const missing = [
     ...requiredIf(reader === 'file' && !containerName, `${field}.containerName`),
     ...requiredIf(!resource, `${field}.resource`),
-    ...(kind ? [] : checkChoice(`${field}.resource`, resource, resources)),
+    ...(kind ? [] : validateEnum(`${field}.resource`, resource, resources)),
   ].slice(0, 1);
   if (!kind || compareQuantities(divisor, '0') === 0) return missing;
   const { units, words } = divisors[kind]!;

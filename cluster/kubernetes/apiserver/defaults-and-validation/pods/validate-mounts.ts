@@ -1,6 +1,6 @@
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateVolumeMounts and ValidateVolumeDevices.
 import type { Container, FieldError, Volume, VolumeDevice, VolumeMount } from 'course/kit';
-import { checkChoice, missingReference } from '#apimachinery';
+import { missingReference, validateEnum } from '#apimachinery';
 import { checkInnerPath } from '#small-cluster';
 import { each, forbiddenIf, invalidIf, requiredIf } from './rules.ts';
 
@@ -60,7 +60,7 @@ function checkPropagation(
 ): FieldError[] {
   const why = 'Bidirectional mount propagation is available only to privileged containers';
   return [
-    ...checkChoice(field, way, ['Bidirectional', 'HostToContainer', 'None']),
+    ...validateEnum(field, way, ['Bidirectional', 'HostToContainer', 'None']),
     ...forbiddenIf(way === 'Bidirectional' && !securityContext?.privileged, field, why),
   ];
 }
@@ -68,7 +68,7 @@ function checkPropagation(
 function checkRecursion(field: string, mount: VolumeMount): FieldError[] {
   const { recursiveReadOnly: way, readOnly, mountPropagation = 'None' } = mount;
   if (way !== 'Enabled' && way !== 'IfPossible')
-    return checkChoice(field, way, ['Disabled', 'Enabled', 'IfPossible']);
+    return validateEnum(field, way, ['Disabled', 'Enabled', 'IfPossible']);
   const when = 'may only be specified when';
   return [
     ...forbiddenIf(!readOnly, field, `${when} readOnly is true`),

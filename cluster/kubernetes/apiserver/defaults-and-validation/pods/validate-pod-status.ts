@@ -1,6 +1,6 @@
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidatePodStatusUpdate.
 import type { ContainerStatus, FieldError, Pod, PodCondition, PodStatus } from 'course/kit';
-import { immutable } from '#apimachinery';
+import { immutableFieldMessage } from '#apimachinery';
 import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import { familyOf, ipAddress } from '../network/ip-addresses.ts';
 import { each, fields, forbiddenIf, givenText, invalidIf, text } from './rules.ts';
@@ -27,7 +27,7 @@ export function checkPodStatus({ spec, status }: Pod, old: PodStatus = {}): Fiel
       givenText(qualifiedName)(`${field}.Type`, type),
     ),
     nominatedNodeName: text(dnsSubdomain),
-    qosClass: (field, now) => invalidIf(now !== old.qosClass, field, now, immutable),
+    qosClass: (field, now) => invalidIf(now !== old.qosClass, field, now, immutableFieldMessage),
     containerStatuses: (field, now) => ended(field, now, old.containerStatuses),
     initContainerStatuses: (field, now) => ended(field, now, old.initContainerStatuses, sidecars),
     ephemeralContainerStatuses: (field, now = []) =>

@@ -8,7 +8,7 @@ import type {
   LifecycleHandler,
   Probe,
 } from 'course/kit';
-import { checkNotNegative, checkText } from '#apimachinery';
+import { validateNonNegative, validateString } from '#apimachinery';
 import { checkPortReference } from '../fields/ports.ts';
 import type { TextFormat } from '../fields/text-formats.ts';
 import { between, choice, fields, invalidIf, oneOf, type Rule, required } from './rules.ts';
@@ -27,18 +27,18 @@ const ways = {
     port: checkPortReference,
     scheme: choice('HTTP', 'HTTPS'),
     httpHeaders: (field, headers = []) =>
-      headers.flatMap(({ name = '' }) => checkText(field, name, headerName)),
+      headers.flatMap(({ name = '' }) => validateString(field, name, headerName)),
   }),
   tcpSocket: toPort,
 };
 
 const probeHandler = oneOf<Probe>({ ...ways, grpc: toPort }, 'handler');
 const probeCounts = fields<Probe>({
-  initialDelaySeconds: checkNotNegative,
-  timeoutSeconds: checkNotNegative,
-  periodSeconds: checkNotNegative,
-  successThreshold: checkNotNegative,
-  failureThreshold: checkNotNegative,
+  initialDelaySeconds: validateNonNegative,
+  timeoutSeconds: validateNonNegative,
+  periodSeconds: validateNonNegative,
+  successThreshold: validateNonNegative,
+  failureThreshold: validateNonNegative,
   terminationGracePeriodSeconds: between(1, Infinity, 'must be greater than 0'),
 });
 

@@ -6,7 +6,7 @@ import {
   type Quantity,
   type ResourceRequirements,
 } from 'course/kit';
-import { checkText, invalidValue } from '#apimachinery';
+import { invalidValue, validateString } from '#apimachinery';
 import { qualifiedName } from '../fields/text-formats.ts';
 import { forbiddenIf, invalidIf, requiredIf } from './rules.ts';
 
@@ -42,7 +42,7 @@ export function checkResources(
 function checkAmount(field: string, name: string, amount: Quantity): FieldError[] {
   const isCounted = !isNative(name) && !name.startsWith('requests.');
   return [
-    ...checkText(field, name, findNameProblems),
+    ...validateString(field, name, findNameProblems),
     ...invalidIf(
       compareQuantities(amount, '0') < 0,
       field,

@@ -1,5 +1,5 @@
 import type { FieldError, Toleration } from 'course/kit';
-import { checkChoice, checkText, invalidValue } from '#apimachinery';
+import { invalidValue, validateEnum, validateString } from '#apimachinery';
 import { labelValue, qualifiedName } from '../fields/text-formats.ts';
 
 /** What a taint does to Pods that do not tolerate it. */
@@ -16,7 +16,7 @@ function checkToleration(field: string, toleration: Toleration): FieldError[] {
     'operator must be Exists when `key` is empty, which means "match all values and all keys"';
   const noExecute = "effect must be 'NoExecute' when `tolerationSeconds` is set";
   return [
-    ...(key === '' ? [] : checkText(`${field}.key`, key, qualifiedName)),
+    ...(key === '' ? [] : validateString(`${field}.key`, key, qualifiedName)),
     ...(key === '' && operator !== 'Exists'
       ? [invalidValue(`${field}.operator`, operator, forAll)]
       : []),
@@ -24,13 +24,13 @@ function checkToleration(field: string, toleration: Toleration): FieldError[] {
       ? [invalidValue(`${field}.effect`, effect, noExecute)]
       : []),
     ...checkValue(`${field}.operator`, operator, value),
-    ...checkChoice(`${field}.effect`, effect || undefined, taintEffects),
+    ...validateEnum(`${field}.effect`, effect || undefined, taintEffects),
   ];
 }
 
 function checkValue(field: string, operator: string, value: string): FieldError[] {
   if (operator === 'Exists' && value)
     return [invalidValue(field, value, "value must be empty when `operator` is 'Exists'")];
-  if (operator === '' || operator === 'Equal') return checkText(field, value, labelValue);
-  return checkChoice(field, operator, ['Equal', 'Exists']);
+  if (operator === '' || operator === 'Equal') return validateString(field, value, labelValue);
+  return validateEnum(field, operator, ['Equal', 'Exists']);
 }

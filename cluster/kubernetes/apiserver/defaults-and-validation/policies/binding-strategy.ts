@@ -1,11 +1,11 @@
 import type { FieldError, ResourceStrategy, ValidatingAdmissionPolicyBinding } from 'course/kit';
 import {
-  checkChoice,
-  checkText,
+  duplicateValue,
   forbiddenValue,
   invalidValue,
-  repeatedValue,
   requiredValue,
+  validateEnum,
+  validateString,
 } from '#apimachinery';
 import { checkRequiredChoice, checkRequiredText } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
@@ -39,7 +39,7 @@ function checkParamRef(field: string, ref: Spec['paramRef']): FieldError[] {
   const { name, selector, parameterNotFoundAction: action } = ref;
   const exclusive = 'name and selector are mutually exclusive';
   return [
-    ...(name ? checkText(`${field}.name`, name, pathSegment) : []),
+    ...(name ? validateString(`${field}.name`, name, pathSegment) : []),
     ...(name && selector
       ? [forbiddenValue(`${field}.name`, exclusive), forbiddenValue(`${field}.selector`, exclusive)]
       : []),
@@ -56,8 +56,8 @@ function checkActions(field: string, actions: readonly string[]): FieldError[] {
     'must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)';
   return [
     ...actions.flatMap((action, i) => [
-      ...checkChoice(`${field}[${i}]`, action, ['Audit', 'Deny', 'Warn']),
-      ...(actions.indexOf(action) < i ? [repeatedValue(`${field}[${i}]`, action)] : []),
+      ...validateEnum(`${field}[${i}]`, action, ['Audit', 'Deny', 'Warn']),
+      ...(actions.indexOf(action) < i ? [duplicateValue(`${field}[${i}]`, action)] : []),
     ]),
     ...(actions.includes('Deny') && actions.includes('Warn')
       ? [invalidValue(field, actions, both)]

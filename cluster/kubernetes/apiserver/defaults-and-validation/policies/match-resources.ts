@@ -1,5 +1,11 @@
 import type { FieldError, MatchResources, RuleWithOperations } from 'course/kit';
-import { checkChoice, checkText, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import {
+  duplicateValue,
+  invalidValue,
+  requiredValue,
+  validateEnum,
+  validateString,
+} from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { pathSegment } from '../fields/text-formats.ts';
@@ -25,7 +31,7 @@ export function checkMatchResources(
   { matchPolicy, namespaceSelector, objectSelector, ...rules }: MatchResources = {},
 ): FieldError[] {
   return [
-    ...checkChoice(`${field}.matchPolicy`, matchPolicy, ['Equivalent', 'Exact']),
+    ...validateEnum(`${field}.matchPolicy`, matchPolicy, ['Equivalent', 'Exact']),
     ...checkSelector(`${field}.namespaceSelector`, namespaceSelector),
     ...checkSelector(`${field}.objectSelector`, objectSelector),
     ...(['resourceRules', 'excludeResourceRules'] as const).flatMap((list) =>
@@ -39,8 +45,8 @@ export function checkMatchResources(
 
 function checkNames(field: string, names: readonly string[] = []): FieldError[] {
   return names.flatMap((name, i) => [
-    ...checkText(`${field}[${i}]`, name, pathSegment),
-    ...(names.indexOf(name) < i ? [repeatedValue(`${field}[${i}]`, name)] : []),
+    ...validateString(`${field}[${i}]`, name, pathSegment),
+    ...(names.indexOf(name) < i ? [duplicateValue(`${field}[${i}]`, name)] : []),
   ]);
 }
 
@@ -51,12 +57,12 @@ export function checkRule(field: string, rule: RuleWithOperations): FieldError[]
   const { operations: named = [], apiGroups = [], apiVersions = [], resources = [], scope } = rule;
   return [
     ...checkList(`${field}.operations`, named, 'operations'),
-    ...named.flatMap((each, i) => checkChoice(`${field}.operations[${i}]`, each, operations)),
+    ...named.flatMap((each, i) => validateEnum(`${field}.operations[${i}]`, each, operations)),
     ...checkList(`${field}.apiGroups`, apiGroups, 'API groups'),
     ...checkList(`${field}.apiVersions`, apiVersions, 'API versions'),
     ...apiVersions.flatMap((each, i) => (each ? [] : requiredValue(`${field}.apiVersions[${i}]`))),
     ...checkResources(`${field}.resources`, resources),
-    ...checkChoice(`${field}.scope`, scope, ['*', 'Cluster', 'Namespaced']),
+    ...validateEnum(`${field}.scope`, scope, ['*', 'Cluster', 'Namespaced']),
   ];
 }
 

@@ -1,5 +1,11 @@
 import type { FieldError, ResourceStrategy, ValidatingAdmissionPolicy } from 'course/kit';
-import { checkChoice, checkText, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import {
+  duplicateValue,
+  invalidValue,
+  requiredValue,
+  validateEnum,
+  validateString,
+} from '#apimachinery';
 import type { ExpressionBook } from '../../admission/cel/expression-book.ts';
 import { listVariables } from '../../admission/policies/evaluate-policy.ts';
 import { kindName } from '../fields/kind-name.ts';
@@ -52,7 +58,7 @@ function checkPolicy(
   );
   const nothing = 'validations or auditAnnotations must contain at least one item';
   return [
-    ...checkChoice('spec.failurePolicy', spec.failurePolicy, ['Fail', 'Ignore']),
+    ...validateEnum('spec.failurePolicy', spec.failurePolicy, ['Fail', 'Ignore']),
     ...(paramKind ? checkParamKind('spec.paramKind', paramKind) : []),
     ...checkConstraints(matchConstraints),
     ...checkConditions(book, 'spec.matchConditions', matchConditions, listVariables(spec, [])),
@@ -80,10 +86,10 @@ function checkPolicy(
       const isRepeated = auditAnnotations.slice(0, i).some((each) => each.key === key);
       return [
         ...(metadata?.name
-          ? checkText(`${field}.key`, `${metadata.name}/${key}`, qualifiedName)
+          ? validateString(`${field}.key`, `${metadata.name}/${key}`, qualifiedName)
           : [invalidValue(`${field}.key`, key, 'requires metadata.name be non-empty')]),
         ...checkExpression(book, `${field}.valueExpression`, valueExpression, reading),
-        ...(isRepeated ? [repeatedValue(`${field}.key`, key)] : []),
+        ...(isRepeated ? [duplicateValue(`${field}.key`, key)] : []),
       ];
     }),
   ];
@@ -96,8 +102,8 @@ function checkParamKind(
   const at = `${field}.apiVersion`;
   const [, group, version = ''] = /^(?:([^/]*)\/)?(.*)$/s.exec(apiVersion ?? '')!;
   return [
-    ...(group ? checkText(at, group, dnsSubdomain) : []),
-    ...(apiVersion ? checkText(at, version, letterDnsLabel) : [requiredValue(at)]),
+    ...(group ? validateString(at, group, dnsSubdomain) : []),
+    ...(apiVersion ? validateString(at, version, letterDnsLabel) : [requiredValue(at)]),
     ...checkRequiredText(`${field}.kind`, kind, kindName),
   ];
 }
@@ -134,6 +140,6 @@ function checkValidation(
     ...(/[\r\n]/.test(message.trim())
       ? [invalidValue(`${field}.message`, message, 'must not contain line breaks')]
       : []),
-    ...checkChoice(`${field}.reason`, reason, reasons),
+    ...validateEnum(`${field}.reason`, reason, reasons),
   ];
 }

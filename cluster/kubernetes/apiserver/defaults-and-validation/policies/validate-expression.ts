@@ -1,5 +1,5 @@
 import type { FieldError } from 'course/kit';
-import { invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
 import type { ExpressionBook, Reading } from '../../admission/cel/expression-book.ts';
 import type { MatchCondition } from '../../admission/cel/match-conditions.ts';
 import type { VariableTypes } from '../../cel/cel.ts';
@@ -39,7 +39,7 @@ export function checkConditions(
         ? checkExpression(book, `${at}.expression`, expression, { variables, results: ['bool'] })
         : [requiredValue(`${at}.expression`)]),
       ...checkRequiredText(`${at}.name`, name, qualifiedName),
-      ...(name && names.indexOf(name) < i ? [repeatedValue(`${at}.name`, name)] : []),
+      ...(name && names.indexOf(name) < i ? [duplicateValue(`${at}.name`, name)] : []),
     ];
   });
 }

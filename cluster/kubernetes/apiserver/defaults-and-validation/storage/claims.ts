@@ -10,7 +10,7 @@ import {
   type ResourceStrategy,
   type TypedLocalObjectReference,
 } from 'course/kit';
-import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { findObject } from '#small-cluster';
 import {
   checkOptionalText,
@@ -74,7 +74,7 @@ export function checkClaimSpec(field: string, spec: PersistentVolumeClaimSpec = 
     ...checkAccessModes(`${field}.accessModes`, accessModes),
     ...(size === undefined ? [requiredValue(at)] : checkPositive(at, size)),
     ...checkOptionalText(`${field}.storageClassName`, storageClassName || undefined, dnsSubdomain),
-    ...checkChoice(`${field}.volumeMode`, spec.volumeMode, volumeModes),
+    ...validateEnum(`${field}.volumeMode`, spec.volumeMode, volumeModes),
     ...(dataSource ? checkDataSource(`${field}.dataSource`, dataSource) : []),
     ...(dataSourceRef ? checkDataSource(`${field}.dataSourceRef`, dataSourceRef) : []),
     ...errorIf(

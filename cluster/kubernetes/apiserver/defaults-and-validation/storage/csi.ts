@@ -9,14 +9,14 @@ import {
   type VolumeAttachment,
 } from 'course/kit';
 import {
-  checkChoice,
-  checkNotNegative,
-  checkText,
+  duplicateValue,
   forbiddenValue,
-  immutable,
+  immutableFieldMessage,
   invalidValue,
-  repeatedValue,
   requiredValue,
+  validateEnum,
+  validateNonNegative,
+  validateString,
 } from '#apimachinery';
 import {
   checkEach,
@@ -53,10 +53,10 @@ export const csiDriverStrategy: Partial<ResourceStrategy> = {
     const before = (old as Partial<CSIDriver> | undefined)?.spec ?? spec;
     const policies = ['File', 'None', 'ReadWriteOnceWithFSType'];
     return [
-      ...checkChoice('spec.fsGroupPolicy', spec.fsGroupPolicy, policies),
+      ...validateEnum('spec.fsGroupPolicy', spec.fsGroupPolicy, policies),
       ...checkTokenRequests(tokenRequests),
       ...modes.flatMap((mode) =>
-        checkChoice('spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']),
+        validateEnum('spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']),
       ),
       ...checkUnchanged('spec.attachedRequired', attachRequired, before.attachRequired),
       ...checkUnchanged('spec.volumeLifecycleModes', modes, before.volumeLifecycleModes),
@@ -68,7 +68,7 @@ function checkTokenRequests(requests: CSIDriver['spec']['tokenRequests'] = []): 
   const audiences = requests.map(({ audience = '' }) => audience);
   return checkEach('spec.tokenRequests', requests, (field, request, i) => {
     const { audience = '', expirationSeconds: seconds = 600 } = request;
-    if (audiences.indexOf(audience) < i) return [repeatedValue(`${field}.audience`, audience)];
+    if (audiences.indexOf(audience) < i) return [duplicateValue(`${field}.audience`, audience)];
     const refuse = (why: string) =>
       invalidValue(`${field}.expirationSeconds`, seconds, `may not specify a duration ${why}`);
     return [
@@ -90,12 +90,12 @@ export const csiNodeStrategy: Partial<ResourceStrategy> = {
         ...checkNodeDriver(field, driver),
         ...errorIf(
           drivers.findIndex(({ name }) => name === driver.name) < i,
-          repeatedValue(`${field}.name`, driver.name),
+          duplicateValue(`${field}.name`, driver.name),
         ),
       ]),
       ...drivers
         .filter((now) => before.some((then) => then.name === now.name && !deepEqual(then, now)))
-        .map((driver) => invalidValue('spec.drivers', driver, immutable)),
+        .map((driver) => invalidValue('spec.drivers', driver, immutableFieldMessage)),
     ];
   },
 };
@@ -105,11 +105,11 @@ function checkNodeDriver(field: string, driver: NodeDriver): FieldError[] {
   return [
     ...checkDriverName(`${field}.name`, name),
     ...checkRequiredText(`${field}.nodeID`, nodeID),
-    ...checkNotNegative(`${field}.allocatable.count`, allocatable?.count),
+    ...validateNonNegative(`${field}.allocatable.count`, allocatable?.count),
     ...topologyKeys.flatMap((key, i) => [
       ...errorIf(key === '', requiredValue(field)),
-      ...errorIf(topologyKeys.indexOf(key) < i, repeatedValue(field, key)),
-      ...checkText(field, key, qualifiedName),
+      ...errorIf(topologyKeys.indexOf(key) < i, duplicateValue(field, key)),
+      ...validateString(field, key, qualifiedName),
     ]),
   ];
 }
@@ -120,7 +120,7 @@ export const storageCapacityStrategy: Partial<ResourceStrategy> = {
     const { nodeTopology, storageClassName = '', capacity } = object as Partial<CSIStorageCapacity>;
     return [
       ...checkSelector('nodeTopology', nodeTopology),
-      ...checkText('storageClassName', storageClassName, dnsSubdomain),
+      ...validateString('storageClassName', storageClassName, dnsSubdomain),
       ...errorIf(
         compareQuantities(capacity ?? '0', '0') < 0,
         invalidValue('capacity', capacity, 'must be greater than or equal to 0'),
@@ -156,7 +156,7 @@ export const attachmentStrategy: Partial<ResourceStrategy> = {
         requiredValue(ofVolume, 'must specify non empty persistentVolumeName'),
       ),
       ...errorIf(volume && inline, forbiddenValue('spec.source', one)),
-      ...checkText('spec.nodeName', nodeName, dnsSubdomain),
+      ...validateString('spec.nodeName', nodeName, dnsSubdomain),
       ...(old
         ? checkUnchanged('spec', object.spec ?? {}, old.spec ?? {})
         : checkDriverName('spec.attacher', attacher)),

@@ -6,12 +6,12 @@ import {
   type TopologySelectorTerm,
 } from 'course/kit';
 import {
-  checkChoice,
-  checkText,
+  duplicateValue,
   forbiddenValue,
   invalidValue,
-  repeatedValue,
   requiredValue,
+  validateEnum,
+  validateString,
 } from '#apimachinery';
 import { checkEach, checkRequiredText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
 import { qualifiedName } from '../fields/text-formats.ts';
@@ -29,14 +29,14 @@ export const storageClassStrategy: Partial<ResourceStrategy> = {
         type.parameters?.[''] !== undefined,
         invalidValue('parameters', '', 'field can not be empty.'),
       ),
-      ...checkChoice('reclaimPolicy', type.reclaimPolicy || undefined, ['Delete', 'Retain']),
-      ...checkChoice('volumeBindingMode', type.volumeBindingMode, modes),
+      ...validateEnum('reclaimPolicy', type.reclaimPolicy || undefined, ['Delete', 'Retain']),
+      ...validateEnum('volumeBindingMode', type.volumeBindingMode, modes),
       ...checkEach('allowedTopologies', topologies, (field, term, i) => [
         ...checkTopology(field, term),
         // Upstream compares a term with those that follow it while they are still empty.
         ...errorIf(
           deepEqual(term, {}) || topologies.slice(0, i).some((each) => deepEqual(each, term)),
-          repeatedValue(`${field}.matchLabelExpressions`, ''),
+          duplicateValue(`${field}.matchLabelExpressions`, ''),
         ),
       ]),
       ...(old ? checkClassUpdate(type, old as unknown as StorageClass) : []),
@@ -50,10 +50,10 @@ function checkTopology(field: string, { matchLabelExpressions = [] }: TopologySe
   return checkEach(at, matchLabelExpressions, (place, { key = '', values = [] }, i) => [
     ...errorIf(values.length === 0, requiredValue(`${place}.values`)),
     ...checkEach(`${place}.values`, values, (entry, value, j) =>
-      errorIf(values.indexOf(value) < j, repeatedValue(entry, value)),
+      errorIf(values.indexOf(value) < j, duplicateValue(entry, value)),
     ),
-    ...checkText(`${place}.key`, key, qualifiedName),
-    ...errorIf(keys.slice(0, i).includes(key), repeatedValue(`${place}.key`, key)),
+    ...validateString(`${place}.key`, key, qualifiedName),
+    ...errorIf(keys.slice(0, i).includes(key), duplicateValue(`${place}.key`, key)),
   ]);
 }
 

@@ -5,7 +5,13 @@ import {
   quantityValue,
   type Unstructured,
 } from 'course/kit';
-import { checkChoice, checkText, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import {
+  forbiddenValue,
+  invalidValue,
+  requiredValue,
+  validateEnum,
+  validateString,
+} from '#apimachinery';
 import { enums } from '../../../objects/openapi/enums.ts';
 import type { ResourceList } from '../fields/quantities.ts';
 import { checkLength, errorIf } from '../fields/rule-lists.ts';
@@ -20,7 +26,7 @@ const accessModes = enums['v1.PersistentVolumeAccessMode'];
 export function checkAccessModes(field: string, modes: readonly string[] = []): FieldError[] {
   const known = new Set(modes.filter((mode) => accessModes.includes(mode)));
   return [
-    ...modes.flatMap((mode) => checkChoice(field, mode, accessModes)),
+    ...modes.flatMap((mode) => validateEnum(field, mode, accessModes)),
     ...errorIf(
       known.has('ReadWriteOncePod') && known.size > 1,
       forbiddenValue(field, 'may not use ReadWriteOncePod with other access modes'),
@@ -50,7 +56,7 @@ export function checkDriverName(field: string, name = ''): FieldError[] {
   return [
     ...errorIf(name === '', requiredValue(field)),
     ...checkLength(field, name.length, 63),
-    ...checkText(field, name, (text) => dnsSubdomain(text.toLowerCase())),
+    ...validateString(field, name, (text) => dnsSubdomain(text.toLowerCase())),
   ];
 }
 

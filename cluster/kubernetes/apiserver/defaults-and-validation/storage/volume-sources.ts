@@ -1,5 +1,5 @@
 import type { FieldError, PersistentVolumeSpec } from 'course/kit';
-import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { checkBacksteps } from '#small-cluster';
 import { enums } from '../../../objects/openapi/enums.ts';
 import { checkRequiredText, errorIf } from '../fields/rule-lists.ts';
@@ -29,7 +29,7 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
     required: ['path'],
     check: (field, { path, type }) => [
       ...checkBacksteps(`${field}.path`, path ?? ''),
-      ...checkChoice(`${field}.type`, path && type, enums['v1.HostPathType']),
+      ...validateEnum(`${field}.type`, path && type, enums['v1.HostPathType']),
     ],
   },
   gcePersistentDisk: { required: ['pdName'] },

@@ -8,7 +8,7 @@ import {
   type ResourceStrategy,
   type VolumeNodeAffinity,
 } from 'course/kit';
-import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import type { ResourceList } from '../fields/quantities.ts';
 import { checkOptionalText, checkUnchanged, errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
@@ -72,7 +72,7 @@ function checkVolumeSpec(spec: PersistentVolumeSpec): FieldError[] {
     ...errorIf(!accessModes?.length, requiredValue('spec.accessModes')),
     ...checkAccessModes('spec.accessModes', accessModes),
     ...checkCapacity('spec.capacity', spec.capacity),
-    ...checkChoice(ofPolicy, policy, ['Delete', 'Recycle', 'Retain']),
+    ...validateEnum(ofPolicy, policy, ['Delete', 'Recycle', 'Retain']),
     ...(nodeAffinity ? checkVolumeAffinity('spec.nodeAffinity.required', nodeAffinity) : []),
     ...checkSources(spec),
     ...errorIf(
@@ -84,7 +84,7 @@ function checkVolumeSpec(spec: PersistentVolumeSpec): FieldError[] {
       forbiddenValue(ofPolicy, "may not be 'recycle' for a hostPath mount of '/'"),
     ),
     ...checkOptionalText('spec.storageClassName', spec.storageClassName || undefined, dnsSubdomain),
-    ...checkChoice('spec.volumeMode', spec.volumeMode, volumeModes),
+    ...validateEnum('spec.volumeMode', spec.volumeMode, volumeModes),
   ];
 }
 

@@ -1,5 +1,5 @@
 import { compareQuantities, type FieldError, type Quantity } from 'course/kit';
-import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { checkPositive } from '../fields/counts.ts';
 import { checkRequiredText, errorIf } from '../fields/rule-lists.ts';
 import { dnsLabel, pathSegment } from '../fields/text-formats.ts';
@@ -88,7 +88,7 @@ export function checkMetric(field: string, metric: { readonly type?: string }): 
   const expected = types.includes(type) ? type.replace(/^./, (first) => first.toLowerCase()) : '';
   return [
     ...errorIf(!type, requiredValue(`${field}.type`, 'must specify a metric source type')),
-    ...checkChoice(`${field}.type`, type, types),
+    ...validateEnum(`${field}.type`, type, types),
     ...present.slice(0, 1).flatMap((name) => sources[name]!(`${field}.${name}`, given[name]!)),
     ...errorIf(
       expected && !given[expected],

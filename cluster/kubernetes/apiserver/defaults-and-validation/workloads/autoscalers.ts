@@ -1,5 +1,5 @@
 import type { FieldError, HorizontalPodAutoscaler, ResourceStrategy } from 'course/kit';
-import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { checkPositive } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { checkMetric, checkReference } from './autoscaler-metrics.ts';
@@ -81,13 +81,13 @@ function checkRules(field: string, rules: ScalingRules): FieldError[] {
   const { stabilizationWindowSeconds: window = 0, selectPolicy, policies = [] } = rules;
   return [
     ...checkRange(`${field}.stabilizationWindowSeconds`, window, 0, 3600),
-    ...checkChoice(`${field}.selectPolicy`, selectPolicy, ['Disabled', 'Max', 'Min']),
+    ...validateEnum(`${field}.selectPolicy`, selectPolicy, ['Disabled', 'Max', 'Min']),
     ...errorIf(
       policies.length === 0,
       requiredValue(`${field}.policies`, 'must specify at least one Policy'),
     ),
     ...policies.flatMap(({ type = '', value = 0, periodSeconds = 0 }, i) => [
-      ...checkChoice(`${field}.policies[${i}].type`, type, ['Percent', 'Pods']),
+      ...validateEnum(`${field}.policies[${i}].type`, type, ['Percent', 'Pods']),
       ...checkRange(`${field}.policies[${i}].value`, value, 1),
       ...checkRange(`${field}.policies[${i}].periodSeconds`, periodSeconds, 1, 1800),
     ]),

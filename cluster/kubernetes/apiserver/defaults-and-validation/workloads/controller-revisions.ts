@@ -1,5 +1,10 @@
 import { deepEqual, isObject, type ResourceStrategy } from 'course/kit';
-import { checkNotNegative, immutable, invalidValue, requiredValue } from '#apimachinery';
+import {
+  immutableFieldMessage,
+  invalidValue,
+  requiredValue,
+  validateNonNegative,
+} from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
 
 /** Upstream: upstream ValidateControllerRevisionCreate and ValidateControllerRevisionUpdate. */
@@ -10,7 +15,10 @@ export const revisionStrategy: Partial<ResourceStrategy> = {
       !old && data !== undefined && !isObject(data),
       requiredValue('data', 'data must be a valid JSON object'),
     ),
-    ...checkNotNegative('revision', revision as number | undefined),
-    ...errorIf(old && !deepEqual(data, old.data), invalidValue('data', data ?? null, immutable)),
+    ...validateNonNegative('revision', revision as number | undefined),
+    ...errorIf(
+      old && !deepEqual(data, old.data),
+      invalidValue('data', data ?? null, immutableFieldMessage),
+    ),
   ],
 };

@@ -1,5 +1,5 @@
 import type { CronJob, FieldError, JobSpec, ResourceStrategy } from 'course/kit';
-import { checkChoice, invalidValue } from '#apimachinery';
+import { invalidValue, validateEnum } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
@@ -26,7 +26,7 @@ export const cronJobStrategy: Partial<ResourceStrategy> = {
       ...checkSchedule('spec.schedule', spec.schedule),
       ...checkCounts('spec', spec, ['startingDeadlineSeconds']),
       ...checkTimeZone('spec.timeZone', spec.timeZone),
-      ...checkChoice('spec.concurrencyPolicy', spec.concurrencyPolicy, [
+      ...validateEnum('spec.concurrencyPolicy', spec.concurrencyPolicy, [
         'Allow',
         'Forbid',
         'Replace',

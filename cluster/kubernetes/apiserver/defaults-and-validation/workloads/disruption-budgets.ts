@@ -1,5 +1,5 @@
 import type { PodDisruptionBudget, ResourceStrategy } from 'course/kit';
-import { checkChoice, invalidValue } from '#apimachinery';
+import { invalidValue, validateEnum } from '#apimachinery';
 import { checkAtMostAll, checkCountOrShare } from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
 import { errorIf } from '../fields/rule-lists.ts';
@@ -22,7 +22,7 @@ export const budgetStrategy: Partial<ResourceStrategy> = {
         ...checkAtMostAll(`spec.${name}`, spec[name]),
       ]),
       ...checkSelector('spec.selector', spec.selector),
-      ...checkChoice('spec.unhealthyPodEvictionPolicy', spec.unhealthyPodEvictionPolicy, [
+      ...validateEnum('spec.unhealthyPodEvictionPolicy', spec.unhealthyPodEvictionPolicy, [
         'AlwaysAllow',
         'IfHealthyBudget',
       ]),

@@ -1,5 +1,5 @@
 import type { FieldError, Job } from 'course/kit';
-import { immutable, invalidValue, requiredValue } from '#apimachinery';
+import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
 
 type Status = NonNullable<Job['status']>;
@@ -117,7 +117,7 @@ function checkProgress({ spec, status = {} }: Job, before: Status): FieldError[]
       ),
     ...errorIf(
       before.completionTime && completionTime && before.completionTime !== completionTime,
-      invalidValue('status.completionTime', completionTime, immutable),
+      invalidValue('status.completionTime', completionTime, immutableFieldMessage),
     ),
     ...errorIf(
       before.startTime && before.startTime !== startTime && !spec?.suspend,

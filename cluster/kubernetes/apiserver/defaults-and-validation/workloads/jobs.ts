@@ -9,7 +9,7 @@ import {
   type StringMap,
   type Unstructured,
 } from 'course/kit';
-import { immutable, invalidValue, requiredValue } from '#apimachinery';
+import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
@@ -129,14 +129,14 @@ function checkUpdate(spec: JobSpec, { spec: old, status }: Job): FieldError[] {
     ...(spec.completions === old.completions ? [] : checkNewCompletions(spec)),
     ...fixed
       .filter((name) => !deepEqual(compared(spec)[name], compared(old)[name]))
-      .map((name) => invalidValue(`spec.${name}`, spec[name] ?? null, immutable)),
+      .map((name) => invalidValue(`spec.${name}`, spec[name] ?? null, immutableFieldMessage)),
   ];
 }
 
 /** An indexed Job can grow and shrink if all its Pods run at once. */
 function checkNewCompletions({ completionMode, completions, parallelism }: JobSpec): FieldError[] {
   const refuse = (why: string) => invalidValue('spec.completions', completions ?? null, why);
-  if (completionMode !== 'Indexed') return [refuse(immutable)];
+  if (completionMode !== 'Indexed') return [refuse(immutableFieldMessage)];
   return errorIf(
     completions !== undefined && completions !== parallelism,
     refuse('can only be modified in tandem with spec.parallelism'),

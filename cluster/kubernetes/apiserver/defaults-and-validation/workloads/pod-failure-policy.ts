@@ -1,5 +1,11 @@
 import type { FieldError, JobSpec } from 'course/kit';
-import { checkChoice, checkText, invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import {
+  duplicateValue,
+  invalidValue,
+  requiredValue,
+  validateEnum,
+  validateString,
+} from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
 import { qualifiedName } from '../fields/text-formats.ts';
 
@@ -39,7 +45,7 @@ function checkRule(field: string, rule: Rule, spec: JobSpec): FieldError[] {
     ...checkWord(`${field}.action`, action, actions),
     ...(onExitCodes ? checkExitCodes(`${field}.onExitCodes`, onExitCodes, spec) : []),
     ...onPodConditions.flatMap(({ type = '', status }, i) => [
-      ...checkText(`${field}.onPodConditions[${i}].type`, type, qualifiedName),
+      ...validateString(`${field}.onPodConditions[${i}].type`, type, qualifiedName),
       ...checkWord(`${field}.onPodConditions[${i}].status`, status, ['False', 'True', 'Unknown']),
     ]),
     ...errorIf(
@@ -77,7 +83,7 @@ function checkExitCodes(
         operator === 'In' && code === 0,
         invalidValue(`${at}[${i}]`, code, 'must not be 0 for the In operator'),
       ),
-      ...errorIf(values.indexOf(code) < i, repeatedValue(`${at}[${i}]`, code)),
+      ...errorIf(values.indexOf(code) < i, duplicateValue(`${at}[${i}]`, code)),
     ]),
     ...errorIf(
       values.some((code, i) => code < (values[i - 1] ?? code)),
@@ -91,6 +97,6 @@ function checkWord(
   word: string | undefined,
   words: readonly string[],
 ): FieldError[] {
-  if (word) return checkChoice(field, word, words);
+  if (word) return validateEnum(field, word, words);
   return [requiredValue(field, `valid values: [${words.map((each) => `"${each}"`).join(' ')}]`)];
 }

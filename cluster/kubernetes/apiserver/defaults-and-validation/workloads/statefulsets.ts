@@ -7,11 +7,11 @@ import {
   type StatefulSet,
 } from 'course/kit';
 import {
-  checkChoice,
-  checkNotNegative,
-  checkText,
   forbiddenValue,
   invalidValue,
+  validateEnum,
+  validateNonNegative,
+  validateString,
 } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
@@ -57,9 +57,9 @@ export const statefulSetStrategy: Partial<ResourceStrategy> = {
       ...checkPolicies(spec),
       ...(old ? [] : checkClaims(spec)),
       ...checkCounts('spec', spec, ['replicas', 'minReadySeconds']),
-      ...checkNotNegative('spec.ordinals.start', spec.ordinals?.start),
+      ...validateNonNegative('spec.ordinals.start', spec.ordinals?.start),
       ...(spec.serviceName && !old
-        ? checkText('spec.serviceName', spec.serviceName, dnsLabel)
+        ? validateString('spec.serviceName', spec.serviceName, dnsLabel)
         : []),
       ...checkPods(spec),
       ...checkUpdate(spec, (old as StatefulSet | undefined)?.spec),
@@ -84,7 +84,7 @@ function checkPolicies(spec: Spec): FieldError[] {
     ),
     ...checkUpdateStrategy(spec.updateStrategy),
     ...(['whenDeleted', 'whenScaled'] as const).flatMap((name) =>
-      checkChoice(`${field}.${name}`, retention?.[name], ['Retain', 'Delete']),
+      validateEnum(`${field}.${name}`, retention?.[name], ['Retain', 'Delete']),
     ),
   ];
 }
@@ -92,7 +92,7 @@ function checkPolicies(spec: Spec): FieldError[] {
 function checkUpdateStrategy({ type, rollingUpdate }: UpdateStrategy = {}): FieldError[] {
   const field = 'spec.updateStrategy';
   if (type === 'RollingUpdate')
-    return checkNotNegative(`${field}.rollingUpdate.partition`, rollingUpdate?.partition);
+    return validateNonNegative(`${field}.rollingUpdate.partition`, rollingUpdate?.partition);
   const quoted =
     rollingUpdate &&
     asGoStruct({ partition: 0, ...rollingUpdate }, ['partition', 'maxUnavailable']);

@@ -1,5 +1,5 @@
 import type { FieldError, Job, Namespace, ResourceQuota, Unstructured } from 'course/kit';
-import { invalidValue, repeatedValue, requiredValue } from '#apimachinery';
+import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
 import { findNewErrors } from '../fields/new-errors.ts';
 import { errorIf } from '../fields/rule-lists.ts';
@@ -121,7 +121,7 @@ function checkConditionTypes({ status }: Unstructured): FieldError[] {
   const { conditions = [] } = (status ?? {}) as { conditions?: { type?: string }[] };
   const types = conditions.map(({ type = '' }) => type);
   return types.flatMap((type, at) => [
-    ...errorIf(types.indexOf(type) < at, repeatedValue(`status.conditions[${at}].type`, type)),
+    ...errorIf(types.indexOf(type) < at, duplicateValue(`status.conditions[${at}].type`, type)),
     ...errorIf(type === '', requiredValue(`status.conditions[${at}].type`)),
   ]);
 }

@@ -1,5 +1,5 @@
 import type { FieldError } from 'course/kit';
-import { checkChoice, forbiddenValue, invalidValue, requiredValue } from '#apimachinery';
+import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { checkAtMostAll, checkCountOrShare, readCount } from '../fields/counts.ts';
 import { asGoStruct } from '../fields/go-struct.ts';
 import { errorIf } from '../fields/rule-lists.ts';
@@ -73,5 +73,5 @@ function refuseType(field: string, strategy: UpdateStrategy, types: readonly str
     leeway &&
     asGoStruct({ maxUnavailable: 0, maxSurge: 0, ...leeway }, ['maxUnavailable', 'maxSurge']);
   const badValue = asGoStruct({ type, rollingUpdate }, ['type', 'rollingUpdate']);
-  return checkChoice(field, type, types).map((error) => ({ ...error, badValue }));
+  return validateEnum(field, type, types).map((error) => ({ ...error, badValue }));
 }

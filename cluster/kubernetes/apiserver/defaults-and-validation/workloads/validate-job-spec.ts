@@ -1,5 +1,5 @@
 import type { FieldError, JobSpec } from 'course/kit';
-import { checkChoice, invalidValue, requiredValue } from '#apimachinery';
+import { invalidValue, requiredValue, validateEnum } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
@@ -24,10 +24,10 @@ export function checkJobSpec(field: string, spec: JobSpec): FieldError[] {
       requiredValue(`${field}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified'),
     ),
     ...checkManager(`${field}.managedBy`, spec.managedBy),
-    ...checkChoice(`${field}.completionMode`, completionMode, ['NonIndexed', 'Indexed']),
+    ...validateEnum(`${field}.completionMode`, completionMode, ['NonIndexed', 'Indexed']),
     ...(completionMode === 'Indexed' ? checkIndexed(field, spec) : checkNotIndexed(field, spec)),
     ...checkFailurePolicy(`${field}.podFailurePolicy`, spec),
-    ...checkChoice(`${field}.podReplacementPolicy`, podReplacementPolicy, replacements),
+    ...validateEnum(`${field}.podReplacementPolicy`, podReplacementPolicy, replacements),
     ...checkTemplate(spec.template, {}, `${field}.template`),
     ...checkRestarts(`${field}.template.spec.restartPolicy`, spec),
   ];
@@ -75,5 +75,5 @@ function checkRestarts(field: string, { template, podFailurePolicy }: JobSpec): 
     return [
       invalidValue(field, policy, 'only "Never" is supported when podFailurePolicy is specified'),
     ];
-  return checkChoice(field, policy, ['OnFailure', 'Never']);
+  return validateEnum(field, policy, ['OnFailure', 'Never']);
 }

@@ -5,7 +5,13 @@ import {
   matchesLabelSelector,
   type PodTemplateSpec,
 } from 'course/kit';
-import { checkChoice, forbiddenValue, immutable, invalidValue, requiredValue } from '#apimachinery';
+import {
+  forbiddenValue,
+  immutableFieldMessage,
+  invalidValue,
+  requiredValue,
+  validateEnum,
+} from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
 import { checkSelector, isEmptySelector } from '../fields/selectors.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
@@ -65,7 +71,7 @@ export function checkSelected({ selector, template }: PodOwnerSpec): FieldError[
 /** What is wrong with the template of Pods that run for ever. */
 export function checkEndless({ spec }: PodTemplateSpec, kind: string): FieldError[] {
   return [
-    ...checkChoice('spec.template.spec.restartPolicy', spec?.restartPolicy, ['Always']),
+    ...validateEnum('spec.template.spec.restartPolicy', spec?.restartPolicy, ['Always']),
     ...errorIf(
       spec?.activeDeadlineSeconds !== undefined,
       forbiddenValue(
@@ -82,5 +88,5 @@ export function checkSameSelector(
   old: { readonly spec?: PodOwnerSpec } | undefined,
 ): FieldError[] {
   if (!old?.spec || deepEqual(selector, old.spec.selector)) return [];
-  return [invalidValue('spec.selector', quoteSelector(selector), immutable)];
+  return [invalidValue('spec.selector', quoteSelector(selector), immutableFieldMessage)];
 }
