@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { AuthorError } from '../exercises/checked.ts';
+import { AuthorError } from '../exercises/validate-content.ts';
 import { checkTerm } from './check-term.ts';
 import { parseGlossary, readGlossary } from './glossary.ts';
 import { lessonFolder } from './testing/lesson-folder.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { AuthorError } from '../exercises/checked.ts';
+import { AuthorError } from '../exercises/validate-content.ts';
 import { readLessonHeads } from './lesson-heads.ts';
 import { readLessons } from './lessons.ts';
 import { frontMatter, lessonFolder, lessonWith } from './testing/lesson-folder.ts';

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type ExerciseMetadata, parseExerciseMetadata } from './exercise-facts.ts';
+import { type ExerciseMetadata, parseExerciseMetadata } from './exercise-metadata.ts';
 
 /** An exercise: its metadata from exercise.json and the locations of its files. */
 export interface Exercise extends ExerciseMetadata {

@@ -1,6 +1,6 @@
 import type { Exercise } from './catalog.ts';
-import { AuthorError } from './checked.ts';
 import { readTextFile } from './translations.ts';
+import { AuthorError } from './validate-content.ts';
 
 /**
  * The hints for one group of tests: three to five levels of Markdown, from a nudge to almost the

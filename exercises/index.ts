@@ -7,9 +7,9 @@ export {
   type SimulationOwner,
   secretFiles,
 } from './catalog.ts';
-export { AuthorError, parseContentJson, validateContent } from './checked.ts';
-export type { ExerciseMetadata } from './exercise-facts.ts';
+export type { ExerciseMetadata } from './exercise-metadata.ts';
 export { type Guide, guideSections, listExercisesWithGuide, readGuide } from './guide.ts';
 export { type HintLadder, parseHints, readHints } from './hints.ts';
 export { resolveGroup, resolveGroupKeys, resolveGroups } from './renamed-groups.ts';
 export { listLanguages, readTextFile } from './translations.ts';
+export { AuthorError, parseContentJson, validateContent } from './validate-content.ts';

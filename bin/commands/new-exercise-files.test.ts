@@ -1,6 +1,6 @@
 import { transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
-import { parseExerciseMetadata } from '../../exercises/exercise-facts.ts';
+import { parseExerciseMetadata } from '../../exercises/exercise-metadata.ts';
 import { parseHints } from '../../exercises/hints.ts';
 import { newExerciseFiles } from './new-exercise-files.ts';
 

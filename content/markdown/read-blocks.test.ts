@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { AuthorError } from '../../exercises/checked.ts';
+import { AuthorError } from '../../exercises/validate-content.ts';
 import { parseGlossary } from '../glossary.ts';
 import { readBlocks } from './read-blocks.ts';
 

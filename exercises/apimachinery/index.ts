@@ -13,10 +13,10 @@ export {
   validateString,
 } from './field-errors.ts';
 export { checkDepth, requireDepth } from './patch/depth.ts';
+export { fallbackMergePatches } from './patch/fallback-merge-patches.ts';
 export { applyJsonPatch } from './patch/json-patch.ts';
 export { createPatcher, type MergePatches, patchTypedObject } from './patch/patch-object.ts';
 export { getPatchSchema } from './patch/patch-schema.ts';
-export { fallbackMergePatches } from './patch/plain-patches.ts';
 export type { ApiField, ApiType, MergeRule } from './schema/api-type.ts';
 export {
   findField,

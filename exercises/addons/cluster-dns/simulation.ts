@@ -1,7 +1,7 @@
 import { seededRandom } from 'course/kit';
 import type { Simulation } from '#simulation';
-import type { DnsServerPart } from './simulation/name-server-part.ts';
-import { DnsWorld } from './simulation/name-world.ts';
+import type { DnsServerPart } from './simulation/dns-server-part.ts';
+import { DnsWorld } from './simulation/dns-world.ts';
 
 /** Shows how DNS responses change as Services and Pods come and go. */
 export const simulation: Simulation<DnsServerPart> = {

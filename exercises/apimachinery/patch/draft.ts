@@ -1,6 +1,6 @@
 import { isObject } from 'course/kit';
 import { formatPointer, parseIndex, readValue } from './json-pointer.ts';
-import { invalidOperationError } from './refusals.ts';
+import { invalidOperationError } from './patch-errors.ts';
 
 type Fields = Record<string, unknown>;
 

@@ -1,7 +1,7 @@
 import { badRequest, type JsonPatchOperation } from 'course/kit';
 import { Draft } from './draft.ts';
 import { parsePointer } from './json-pointer.ts';
-import { invalidOperationError, tooManyOperationsError } from './refusals.ts';
+import { invalidOperationError, tooManyOperationsError } from './patch-errors.ts';
 import { isSameJson } from './same-json.ts';
 
 /** The same limit as in the real apiserver. */

@@ -1,5 +1,5 @@
 import { isObject } from 'course/kit';
-import { invalidOperationError } from './refusals.ts';
+import { invalidOperationError } from './patch-errors.ts';
 
 /**
  * Splits a JSON pointer (RFC 6901) into segments: `/metadata/labels/a~1b` becomes `metadata`,

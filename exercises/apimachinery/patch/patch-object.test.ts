@@ -1,8 +1,8 @@
 import type { Patch, ResourceName, Unstructured } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { findKindType } from '../schema/schema.ts';
+import { fallbackMergePatches as merges } from './fallback-merge-patches.ts';
 import { createPatcher, patchTypedObject } from './patch-object.ts';
-import { fallbackMergePatches as merges } from './plain-patches.ts';
 
 const patchObject = createPatcher(merges);
 

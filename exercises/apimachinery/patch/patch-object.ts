@@ -11,8 +11,8 @@ import type { ApiType } from '../schema/api-type.ts';
 import { findResourceType } from '../schema/schema.ts';
 import { checkDepth } from './depth.ts';
 import { applyJsonPatch } from './json-patch.ts';
+import { invalidOperationError, unsupportedStrategicPatchError } from './patch-errors.ts';
 import { getPatchSchema } from './patch-schema.ts';
-import { invalidOperationError, unsupportedStrategicPatchError } from './refusals.ts';
 
 /**
  * The merge functions from the exercise apiserver/patch. `fallbackMergePatches` can be used in

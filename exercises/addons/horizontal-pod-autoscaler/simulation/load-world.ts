@@ -11,8 +11,8 @@ import {
 import type { HorizontalPodAutoscalerParts } from '#exercise/addons/horizontal-pod-autoscaler';
 import { type Choice, type Frame, offer, type SimulationRun } from '#simulation';
 import { SmallCluster } from '#small-cluster';
+import { describeSync } from './describe-sync.ts';
 import { drawLoad, maxPods, type Sample } from './load-picture.ts';
-import { describeSync } from './tell-look.ts';
 
 /** The exports of the exercise's module that this simulation uses. */
 export interface AutoscalerPart {

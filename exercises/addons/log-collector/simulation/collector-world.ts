@@ -1,7 +1,7 @@
 import type { Random } from 'course/kit';
 import type { CollectorParts, LogCollector } from '#exercise/addons/log-collector';
 import { Canvas, type Choice, type Frame, listNames, offer, type SimulationRun } from '#simulation';
-import { Checkpoints, Disk, parseLineNumbers, Store } from './small-node.ts';
+import { Checkpoints, Disk, parseLineNumbers, Store } from './fakes.ts';
 
 type Collector = Pick<LogCollector, 'collect'>;
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { AuthorError, parseContentJson } from './checked.ts';
+import { AuthorError, parseContentJson } from './validate-content.ts';
 
 const name = v.pipe(
   v.string(),

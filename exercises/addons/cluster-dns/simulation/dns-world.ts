@@ -1,7 +1,7 @@
 import type { Random } from 'course/kit';
 import { Canvas, type Choice, type Frame, listNames, type SimulationRun } from '#simulation';
 import { ClusterObjects, type DbPod } from './cluster-objects.ts';
-import type { DnsServer, DnsServerPart } from './name-server-part.ts';
+import type { DnsServer, DnsServerPart } from './dns-server-part.ts';
 
 /** The names that clients look up. The last one never exists. */
 const names = ['web', 'db', 'db-1.db', 'cafe'] as const;

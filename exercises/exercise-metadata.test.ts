@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { AuthorError } from './checked.ts';
-import { parseExerciseMetadata } from './exercise-facts.ts';
+import { parseExerciseMetadata } from './exercise-metadata.ts';
+import { AuthorError } from './validate-content.ts';
 
 const valid = {
   id: 'etcd/watch',
