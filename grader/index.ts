@@ -1,7 +1,7 @@
 // The grader's public API.
 export type { Finding } from './author/check.ts';
-export { scoreMark } from './author/score-mark.ts';
-export { sourceFindings } from './author/source-links.ts';
+export { scoreThresholds } from './author/score-mark.ts';
+export { checkSourceLinks } from './author/source-links.ts';
 export { tellMissingPackage } from './broken-install.ts';
 export { learnerCompilerOptions } from './compiler-options.ts';
 export { courseRoot } from './course-root.ts';

@@ -27,7 +27,9 @@ export const findCompiler = lazy(async () => (await import('./type-check.ts')).f
 export const checkExercise = lazy(async () => (await import('./author/check.ts')).checkExercise);
 
 /** Answer keys that belong to no exercise. */
-export const orphans = lazy(async () => (await import('./author/check-files.ts')).orphans);
+export const orphans = lazy(
+  async () => (await import('./author/check-files.ts')).findOrphanedAnswerKeys,
+);
 
 /** Grades every machine-made mutant of an exercise's reference and records the score. */
 export const mutateExercise = lazy(async () => (await import('./author/mutate.ts')).mutateExercise);

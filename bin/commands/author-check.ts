@@ -13,12 +13,12 @@ import {
 import { AuthorError, type Exercise, publicFiles, readCatalog } from '../../exercises/index.ts';
 import {
   checkExercise,
+  checkSourceLinks,
   courseRoot,
   type Finding,
   type Grader,
   openGrader,
   orphans,
-  sourceFindings,
 } from '../../grader/index.ts';
 import {
   buildOutline,
@@ -107,7 +107,7 @@ function lessonFindings(catalog: readonly Exercise[]): Finding[] {
       ...withoutSimulation,
       ...lessons.flatMap(findWrongSize),
       ...lessons.flatMap(findGuessable),
-      ...lessons.flatMap(({ file }) => sourceFindings(file)),
+      ...lessons.flatMap(({ file }) => checkSourceLinks(file)),
       ...findEarlyOnEachWay(lessons, catalog),
     ];
   } catch (error) {

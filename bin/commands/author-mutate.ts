@@ -1,5 +1,5 @@
 import { type Exercise, readCatalog } from '../../exercises/index.ts';
-import { courseRoot, mutateAccepted, mutateExercise, scoreMark } from '../../grader/index.ts';
+import { courseRoot, mutateAccepted, mutateExercise, scoreThresholds } from '../../grader/index.ts';
 import { countNoun } from '../../text/words.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
 import { findExercise } from '../find-exercise.ts';
@@ -20,7 +20,7 @@ async function mutateReferences(chosen: readonly Exercise[]): Promise<ExitCode> 
   let code: ExitCode = exitCode.done;
   for (const exercise of chosen) {
     const score = await mutateExercise(exercise, showProgress(exercise.id));
-    if (score.score < scoreMark.least) code = exitCode.notPassed;
+    if (score.score < scoreThresholds.minScore) code = exitCode.notPassed;
     const survivors = score.survivors
       .map((survivor) => `    grader/answer-keys/${exercise.id}/reference.ts:${survivor}\n`)
       .join('');

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { type LessonSize, measureLesson, minutesToRead } from '../../content/lesson-size.ts';
 import type { Exercise } from '../../exercises/catalog.ts';
-import { minutesFor } from '../../grader/author/effort.ts';
+import { estimateMinutes } from '../../grader/author/effort.ts';
 import { courseRoot, type Grader, openGrader, type ResultRecord } from '../../grader/index.ts';
 import { courseOutline } from '../../learner/outline/course-outline.ts';
 import { contentPort } from '../commands/launch/content-port.ts';
@@ -128,7 +128,7 @@ it('after the warm-up, little is read before the first step decides where a Pod 
   const words = step.match(/\S+/g)!.length;
   const toWrite = Number(/rules 1 to (\d+)/.exec(read('stub.ts'))![1]);
   const [, code] = /```ts\n([^`]*)```/.exec(read('hints.md'))!;
-  const stepMinutes = minutesFor({
+  const stepMinutes = estimateMinutes({
     words,
     rules: toWrite,
     lines: code!.match(/^.*\w.*$/gm)!.length,

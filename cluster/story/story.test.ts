@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
-import { playFindings } from '../../grader/author/check-simulation.ts';
+import { checkSimulationPlayback } from '../../grader/author/check-simulation.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { restyle, styles } from '../../grader/engine/testing/restyle.ts';
 import type { Moment } from '../../grader/simulation/moment.ts';
@@ -78,6 +78,6 @@ describe('the story of a cluster', () => {
   });
 
   it('fits into its picture and is the same when it is played again', nightly, async () => {
-    expect(await playFindings(story, readCatalog(courseRoot))).toEqual([]);
+    expect(await checkSimulationPlayback(story, readCatalog(courseRoot))).toEqual([]);
   });
 });

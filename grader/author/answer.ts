@@ -1,16 +1,22 @@
 import { EtcdError } from 'course/kit';
-import { RealRefusal } from './etcd-gateway.ts';
+import { RealEtcdError } from './etcd-gateway.ts';
 
-/** What a request gave, or the text with which it was refused: comparable between a reference and the real etcd. */
-export type Answer = { readonly value: unknown } | { readonly refused: string };
+/**
+ * A request's return value or error message, in a form that tests can compare between a reference
+ * solution and real etcd.
+ */
+export type EtcdOutcome = { readonly value: unknown } | { readonly rejected: string };
 
-/** Makes a request of either. Errors that are no refusals are thrown on. */
-export async function answerOf(request: () => unknown): Promise<Answer> {
+/**
+ * Runs a request against a reference solution or real etcd and captures the outcome. Rethrows
+ * anything that isn't an etcd error.
+ */
+export async function captureOutcome(request: () => unknown): Promise<EtcdOutcome> {
   try {
     return { value: await request() };
   } catch (error) {
-    if (error instanceof EtcdError || error instanceof RealRefusal)
-      return { refused: error.message };
+    if (error instanceof EtcdError || error instanceof RealEtcdError)
+      return { rejected: error.message };
     throw error;
   }
 }

@@ -13,7 +13,10 @@ import { compiledSuitePath, compileSuite } from '../engine/suite/suite-code.ts';
 import { compiledSimulationPath } from '../simulation/built-simulation.ts';
 import { compileSimulation } from '../simulation/simulation-code.ts';
 
-/** Compiles the declared types, the suite and the simulation of every exercise into dist/, for packages that ship without their sources. */
+/**
+ * Compiles every exercise's declared types, suite and simulation into dist/, for packages that ship
+ * without sources.
+ */
 export async function buildBundles(): Promise<void> {
   const exercises = readCatalog(courseRoot);
   buildDeclaredTypes(exercises);
@@ -29,13 +32,13 @@ export async function buildBundles(): Promise<void> {
   );
 }
 
-/** Compiles one simulation into dist/, if there is one. */
+/** Compiles a simulation into dist/, if its source exists. */
 export function buildSimulation({ id, dir }: SimulationOwner): Promise<void> {
   const source = join(dir, publicFiles.simulation);
   return buildBundle(source, compiledSimulationPath(id), compileSimulation);
 }
 
-/** Compiles a source into a file of dist/, if the source is there. */
+/** Compiles `source` and writes the result to `path`. Does nothing if `source` doesn't exist. */
 async function buildBundle(
   source: string,
   path: string,

@@ -8,10 +8,13 @@ import {
   readHints,
   secretFiles,
 } from '../../exercises/index.ts';
-import { sourceFindings } from './source-links.ts';
+import { checkSourceLinks } from './source-links.ts';
 
-/** What is wrong with an exercise's files before anything runs: missing, empty, stray, hints or a guide of the wrong form. */
-export function fileFindings({ dir, answerKey, ...exercise }: Exercise): AuthorError[] {
+/**
+ * Checks an exercise's files without running anything. Reports missing, empty and stray files, and
+ * malformed hints or guides.
+ */
+export function checkExerciseFiles({ dir, answerKey, ...exercise }: Exercise): AuthorError[] {
   const { metadata, brief, hints, stub, simulation, scene, guide } = publicFiles;
   const { suite, reference, mutants } = secretFiles;
   return [
@@ -28,22 +31,30 @@ export function fileFindings({ dir, answerKey, ...exercise }: Exercise): AuthorE
       'scene',
       guide,
     ]),
-    ...hintFindings({ dir, answerKey, ...exercise }),
-    ...guideFindings(join(dir, guide), exercise.heart),
+    ...checkHints({ dir, answerKey, ...exercise }),
+    ...checkGuide(join(dir, guide), exercise.heart),
   ];
 }
 
-/** Answer keys that belong to no exercise; the reverse shows as missing files. */
-export function orphans(root: string, exercises: readonly Exercise[]): AuthorError[] {
-  const keys = join(root, 'grader', 'answer-keys');
-  const known = new Set(exercises.map(({ id }) => id));
-  return folders(keys)
-    .flatMap((component) => folders(join(keys, component)).map((name) => `${component}/${name}`))
-    .filter((id) => !known.has(id))
+/**
+ * Reports answer keys that have no exercise. An exercise without an answer key shows up as missing
+ * files instead.
+ */
+export function findOrphanedAnswerKeys(
+  root: string,
+  exercises: readonly Exercise[],
+): AuthorError[] {
+  const answerKeysDir = join(root, 'grader', 'answer-keys');
+  const exerciseIds = new Set(exercises.map(({ id }) => id));
+  return listSubdirectories(answerKeysDir)
+    .flatMap((component) =>
+      listSubdirectories(join(answerKeysDir, component)).map((name) => `${component}/${name}`),
+    )
+    .filter((id) => !exerciseIds.has(id))
     .map(
       (id) =>
         new AuthorError(
-          join(keys, id),
+          join(answerKeysDir, id),
           '',
           'has no matching exercise',
           `create exercises/${id} or remove it`,
@@ -59,17 +70,20 @@ function findMissing(dir: string, name: string): AuthorError[] {
     : [];
 }
 
-/** Translations, such as brief.zh-CN.md, have a check of their own. */
-function findStray(dir: string, known: readonly string[]): AuthorError[] {
+/**
+ * Reports files that don't belong in the directory. Translations, such as brief.zh-CN.md, are
+ * checked separately.
+ */
+function findStray(dir: string, allowedNames: readonly string[]): AuthorError[] {
   return readdirSync(dir)
-    .filter((name) => !known.includes(name.replace(/\..+\.md$/, '.md')))
+    .filter((name) => !allowedNames.includes(name.replace(/\..+\.md$/, '.md')))
     .map(
       (name) =>
         new AuthorError(join(dir, name), '', "doesn't belong in an exercise", 'move or remove it'),
     );
 }
 
-function hintFindings(exercise: Exercise): AuthorError[] {
+function checkHints(exercise: Exercise): AuthorError[] {
   if (!existsSync(join(exercise.dir, publicFiles.hints))) return [];
   try {
     readHints(exercise);
@@ -80,23 +94,24 @@ function hintFindings(exercise: Exercise): AuthorError[] {
   }
 }
 
-function guideFindings(path: string, isNeeded: boolean): AuthorError[] {
+function checkGuide(path: string, isRequired: boolean): AuthorError[] {
   const fix = `write these sections in this order, and leave none empty: ${guideSections.join(', ')}`;
-  const wrong = (what: string) => [new AuthorError(path, '', what, fix)];
-  if (!existsSync(path)) return isNeeded ? wrong('is missing, and every ★ exercise needs one') : [];
+  const report = (problem: string) => [new AuthorError(path, '', problem, fix)];
+  if (!existsSync(path))
+    return isRequired ? report('is missing, and every ★ exercise needs one') : [];
   const text = readFileSync(path, 'utf8');
   const sections = text.split(/^(?=## )/m).map((section) => section.trim().split(/\s*\n/));
-  const written = sections.flatMap(([heading, body]) =>
+  const filledHeadings = sections.flatMap(([heading, body]) =>
     body && heading!.startsWith('#') ? heading! : [],
   );
-  const isWhole = written.join() === guideSections.join();
+  const isComplete = filledHeadings.join() === guideSections.join();
   return [
-    ...(isWhole ? [] : wrong(`has content under ${written.join(', ') || 'no heading'}`)),
-    ...sourceFindings(path, text),
+    ...(isComplete ? [] : report(`has content under ${filledHeadings.join(', ') || 'no heading'}`)),
+    ...checkSourceLinks(path, text),
   ];
 }
 
-function folders(dir: string): string[] {
+function listSubdirectories(dir: string): string[] {
   if (!existsSync(dir)) return [];
   return readdirSync(dir, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())

@@ -13,72 +13,81 @@ import { referenceCode } from '../simulation/reference-code.ts';
 import { simulationCode } from '../simulation/simulation-code.ts';
 
 const seeds = [1, 2, 3];
-const steps = 200;
-/** How often something is chosen instead of stepping on. */
-const every = 7;
+const maxSteps = 200;
+/** Every nth input picks a choice instead of advancing a step. */
+const choiceInterval = 7;
 
-/** What is wrong with the simulation of an exercise, or with what its exercise.json says of one. */
-export async function simulationFindings(
+/**
+ * Checks an exercise's own simulation or, if it has none, the one that its exercise.json refers to.
+ */
+export async function checkSimulation(
   exercise: Exercise,
   catalog: readonly Exercise[],
 ): Promise<AuthorError[]> {
   if (existsSync(join(exercise.dir, publicFiles.simulation)))
-    return playFindings(exercise, catalog);
-  return exercise.simulation === null ? [] : partFindings(exercise, catalog);
+    return checkSimulationPlayback(exercise, catalog);
+  return exercise.simulation === null ? [] : checkSharedSimulation(exercise, catalog);
 }
 
-/** Plays a simulation with the references: it goes on, fits, tells what it does, and is the same again. */
-export async function playFindings(
+/**
+ * Plays a simulation with the reference solutions. It must not throw, must fit the screen, must
+ * narrate every step, and must replay identically from the same seed.
+ */
+export async function checkSimulationPlayback(
   home: SimulationOwner,
   catalog: readonly Exercise[],
 ): Promise<AuthorError[]> {
   const path = join(home.dir, publicFiles.simulation);
-  const at = (problem: string, fix: string) => new AuthorError(path, '', problem, fix);
+  const createFinding = (problem: string, fix: string) => new AuthorError(path, '', problem, fix);
   try {
     const { code, uses } = await simulationCode(home);
     const ids = [...catalog.filter(({ id }) => id === home.id).map(({ id }) => id), ...uses];
     const references = await Promise.all(
-      ids.map(async (id) => [id, await referenceOf(id, catalog)] as const),
+      ids.map(async (id) => [id, await loadReference(id, catalog)] as const),
     );
     const simulation = loadSimulation(code);
-    const beginRun = (seed: number) =>
+    const startRun = (seed: number) =>
       simulation.begin(references[0]![1], seed, Object.fromEntries(references));
-    return seeds.flatMap((seed) => runFindings(beginRun, seed, at)).slice(0, mostFindings);
+    return seeds.flatMap((seed) => checkRun(startRun, seed, createFinding)).slice(0, maxFindings);
   } catch (error) {
-    return [at(`throws: ${(error as Error).stack}`, 'correct the error')];
+    return [createFinding(`throws: ${(error as Error).stack}`, 'correct the error')];
   }
 }
 
-const mostFindings = 3;
-/** As many as a list of choices beside the picture has room for. */
-const labelColumns = 33;
+const maxFindings = 3;
+/** The widest label that fits in the list of choices next to the picture. */
+const maxLabelColumns = 33;
 
-async function referenceOf(id: string, catalog: readonly Exercise[]): Promise<object> {
+async function loadReference(id: string, catalog: readonly Exercise[]): Promise<object> {
   const exercise = catalog.find((each) => each.id === id);
   if (!exercise) throw new Error(`it uses ${id}, which isn't an exercise`);
   return loadTrusted(await referenceCode(exercise), `${id}.js`);
 }
 
 type Run = ReturnType<AnySimulation['begin']>;
-type At = (problem: string, fix: string) => AuthorError;
+type CreateFinding = (problem: string, fix: string) => AuthorError;
 
-function runFindings(fresh: (seed: number) => Run, seed: number, at: At): AuthorError[] {
-  const run = fresh(seed);
+function checkRun(
+  startRun: (seed: number) => Run,
+  seed: number,
+  createFinding: CreateFinding,
+): AuthorError[] {
+  const run = startRun(seed);
   const inputs: (string | null)[] = [];
   const frames = [run.frame()];
-  const findings = momentFindings(run, frames[0]!, at, `the start with seed ${seed}`);
-  while (inputs.length < steps && frames.at(-1)!.over === undefined && findings.length === 0) {
+  const findings = checkFrame(run, frames[0]!, createFinding, `the start with seed ${seed}`);
+  while (inputs.length < maxSteps && frames.at(-1)!.over === undefined && findings.length === 0) {
     const input = nextInput(run.choices(), inputs.length, seed);
     inputs.push(input);
-    frames.push(frameAfter(run, input));
+    frames.push(applyInput(run, input));
     const where = `${input === null ? 'a step' : `"${input}"`}, input ${inputs.length} with seed ${seed}`;
-    findings.push(...momentFindings(run, frames.at(-1)!, at, where));
+    findings.push(...checkFrame(run, frames.at(-1)!, createFinding, where));
   }
-  const again = fresh(seed);
-  const replayed = [again.frame(), ...inputs.map((input) => frameAfter(again, input))];
+  const replay = startRun(seed);
+  const replayed = [replay.frame(), ...inputs.map((input) => applyInput(replay, input))];
   if (JSON.stringify(replayed) !== JSON.stringify(frames))
     findings.push(
-      at(
+      createFinding(
         `behaves differently when replayed with seed ${seed}`,
         'derive all randomness from the seed and keep all state inside the run',
       ),
@@ -86,80 +95,100 @@ function runFindings(fresh: (seed: number) => Run, seed: number, at: At): Author
   return findings;
 }
 
-/** Mostly steps, `null`; now and then a possible choice, another one each time. */
+/**
+ * Usually returns `null`, which advances a step. Now and then it returns an enabled choice, a
+ * different one each time.
+ */
 function nextInput(choices: readonly Choice[], index: number, seed: number): string | null {
-  const possible = choices.filter(({ why }) => why === undefined);
-  if (index % every !== every - 1 || possible.length === 0) return null;
-  return possible[(index * 5 + seed) % possible.length]!.id;
+  const enabled = choices.filter(({ why }) => why === undefined);
+  if (index % choiceInterval !== choiceInterval - 1 || enabled.length === 0) return null;
+  return enabled[(index * 5 + seed) % enabled.length]!.id;
 }
 
-function frameAfter(run: Run, input: string | null): Frame {
+function applyInput(run: Run, input: string | null): Frame {
   if (input === null) run.step();
   else run.choose(input);
   return run.frame();
 }
 
-/** Pictures repeat their pieces, and to measure one that is not ASCII takes as long as a step. */
-const widths = new Map<string, number>();
+/**
+ * Caches text widths. Frames repeat the same spans, and measuring a non-ASCII span takes as long as
+ * a simulation step.
+ */
+const widthCache = new Map<string, number>();
 
-function measure(text: string): number {
-  if (!widths.has(text)) widths.set(text, stringWidth(text));
-  return widths.get(text)!;
+function measureWidth(text: string): number {
+  if (!widthCache.has(text)) widthCache.set(text, stringWidth(text));
+  return widthCache.get(text)!;
 }
 
-function momentFindings(run: Run, { sentences, picture, over }: Frame, at: At, where: string) {
-  const columns = picture.map((line) => line.reduce((sum, { text }) => sum + measure(text), 0));
+function checkFrame(
+  run: Run,
+  { sentences, picture, over }: Frame,
+  createFinding: CreateFinding,
+  where: string,
+) {
+  const columns = picture.map((line) =>
+    line.reduce((sum, { text }) => sum + measureWidth(text), 0),
+  );
   const widest = Math.max(0, ...columns);
   const fragment = sentences.find((sentence) => !/^\S.*[.!?]["”)]?$/.test(sentence));
   const ids = run.choices().map(({ id }) => id);
-  const long = run.choices().find(({ label }) => measure(label) > labelColumns)?.label;
-  const wrongId = ids.find((id, index) => !/^[a-z0-9-]+$/.test(id) || ids.indexOf(id) !== index);
-  const found: AuthorError[] = [];
+  const longLabel = run.choices().find(({ label }) => measureWidth(label) > maxLabelColumns)?.label;
+  const invalidId = ids.find((id, index) => !/^[a-z0-9-]+$/.test(id) || ids.indexOf(id) !== index);
+  const findings: AuthorError[] = [];
   if (sentences.length === 0 && over === undefined)
-    found.push(at(`has no narration after ${where}`, 'say what happened, or why nothing did'));
+    findings.push(
+      createFinding(`has no narration after ${where}`, 'say what happened, or why nothing did'),
+    );
   if (fragment !== undefined)
-    found.push(at(`says "${fragment}" after ${where}`, 'make it a full sentence'));
+    findings.push(createFinding(`says "${fragment}" after ${where}`, 'make it a full sentence'));
   if (widest > pictureSize.columns || picture.length > pictureSize.rows)
-    found.push(
-      at(
+    findings.push(
+      createFinding(
         `draws ${picture.length} rows of up to ${widest} columns after ${where}`,
         `keep the picture within ${pictureSize.columns} columns and ${pictureSize.rows} rows`,
       ),
     );
-  if (long !== undefined)
-    found.push(
-      at(
-        `offers "${long}" after ${where}`,
-        `shorten it to ${labelColumns} columns so that it's never truncated`,
+  if (longLabel !== undefined)
+    findings.push(
+      createFinding(
+        `offers "${longLabel}" after ${where}`,
+        `shorten it to ${maxLabelColumns} columns so that it's never truncated`,
       ),
     );
-  if (wrongId !== undefined)
-    found.push(
-      at(
-        `offers a choice "${wrongId}" after ${where}`,
+  if (invalidId !== undefined)
+    findings.push(
+      createFinding(
+        `offers a choice "${invalidId}" after ${where}`,
         'give each choice a unique id in kebab-case',
       ),
     );
-  return found;
+  return findings;
 }
 
-/** An exercise that names another one's simulation must be a part of it. */
-async function partFindings(
+/**
+ * Checks that the simulation of another exercise, which this exercise refers to, really uses this
+ * one.
+ */
+async function checkSharedSimulation(
   exercise: Exercise,
   catalog: readonly Exercise[],
 ): Promise<AuthorError[]> {
   const path = join(exercise.dir, publicFiles.metadata);
-  const at = (problem: string, fix: string) => [new AuthorError(path, 'simulation', problem, fix)];
+  const createFinding = (problem: string, fix: string) => [
+    new AuthorError(path, 'simulation', problem, fix),
+  ];
   const host = catalog.find(({ id }) => id === exercise.simulation);
   if (!host || host.simulation !== host.id)
-    return at(
+    return createFinding(
       `names ${exercise.simulation}, which has no simulation`,
       'name an exercise that has one',
     );
   const { uses } = await simulationCode(host);
   return uses.includes(exercise.id)
     ? []
-    : at(
+    : createFinding(
         `names ${host.id}, whose simulation doesn't use it`,
         `add ${exercise.id} to that simulation's uses`,
       );

@@ -7,32 +7,35 @@ import { guideSections } from '../../exercises/guide.ts';
 import { courseRoot } from '../course-root.ts';
 import { Grader } from '../engine/grader.ts';
 import { type CheckOptions, checkExercise } from './check.ts';
-import { fileFindings, orphans } from './check-files.ts';
-import { mutantFindings } from './check-mutants.ts';
-import { simulationFindings } from './check-simulation.ts';
+import { checkExerciseFiles, findOrphanedAnswerKeys } from './check-files.ts';
+import { checkMutants } from './check-mutants.ts';
+import { checkSimulation } from './check-simulation.ts';
 import { readMutants } from './read-mutants.ts';
-import { scoreFindings } from './score.ts';
-import { VariantBench } from './variant-bench.ts';
+import { checkScore } from './score.ts';
+import { VariantGrader } from './variant-bench.ts';
 
-const real = readCatalog(courseRoot).find(({ id }) => id === 'scheduler/node-affinity')!;
+const realExercise = readCatalog(courseRoot).find(({ id }) => id === 'scheduler/node-affinity')!;
 const grader = Grader.open();
 let folder: string;
 let copy: Exercise;
 
-/** A copy of a real exercise with a few of its mutants, to be spoiled. */
+/** Copies a real exercise with a few of its mutants, so that each test can break it. */
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'course-author-'));
-  copy = { ...real, dir: join(folder, 'open'), answerKey: join(folder, 'secret') };
-  cpSync(real.dir, copy.dir, { recursive: true });
-  cpSync(real.answerKey, copy.answerKey, { recursive: true });
-  for (const name of readdirSync(secret('accepted')).slice(1)) rmSync(secret(`accepted/${name}`));
-  const all = await readMutants(secret('mutants.ts'));
-  const few = all.filter(({ equivalent }) => !equivalent).slice(0, 8);
-  writeFileSync(secret('mutants.ts'), `export const mutants = ${JSON.stringify(few)};\n`);
-  edit(secret('feedback.txt'), (text) =>
+  copy = { ...realExercise, dir: join(folder, 'open'), answerKey: join(folder, 'secret') };
+  cpSync(realExercise.dir, copy.dir, { recursive: true });
+  cpSync(realExercise.answerKey, copy.answerKey, { recursive: true });
+  for (const name of readdirSync(secretPath('accepted')).slice(1))
+    rmSync(secretPath(`accepted/${name}`));
+  const all = await readMutants(secretPath('mutants.ts'));
+  const sample = all.filter(({ equivalent }) => !equivalent).slice(0, 8);
+  writeFileSync(secretPath('mutants.ts'), `export const mutants = ${JSON.stringify(sample)};\n`);
+  edit(secretPath('feedback.txt'), (text) =>
     text
       .split(/^(?=# )/m)
-      .filter((section, i) => i === 0 || few.some(({ name }) => section.startsWith(`# ${name}\n`)))
+      .filter(
+        (section, i) => i === 0 || sample.some(({ name }) => section.startsWith(`# ${name}\n`)),
+      )
       .join('')
       .replace(/\n+$/, '\n'),
   );
@@ -40,11 +43,11 @@ beforeEach(async () => {
 afterAll(() => grader.close());
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const open = (name: string) => join(copy.dir, name);
-const secret = (name: string) => join(copy.answerKey, name);
+const publicPath = (name: string) => join(copy.dir, name);
+const secretPath = (name: string) => join(copy.answerKey, name);
 const edit = (path: string, change: (text: string) => string) =>
   writeFileSync(path, change(readFileSync(path, 'utf8')));
-const nothing = {
+const noOpMutant = {
   name: 'does-nothing',
   find: 'export function filterNodeAffinity',
   replace: 'export  function filterNodeAffinity',
@@ -72,69 +75,75 @@ export const simulation = {
   },
 };
 `;
-const findings = async (options: CheckOptions = {}) =>
+const getCheckMessages = async (options: CheckOptions = {}) =>
   (await checkExercise(copy, { ...options, grader })).map(({ message }) =>
     message.replaceAll(folder, ''),
   );
 
-async function findInMutants(): Promise<string[]> {
-  const bench = new VariantBench(copy, grader);
-  const found = await mutantFindings(copy, bench, false).finally(() => bench.close());
-  return found.map(({ message }) => message);
+async function getMutantMessages(): Promise<string[]> {
+  const variantGrader = new VariantGrader(copy, grader);
+  const results = await checkMutants(copy, variantGrader, false).finally(() =>
+    variantGrader.close(),
+  );
+  return results.map(({ message }) => message);
 }
 
-describe('the author check finds', () => {
+describe('checkExercise', () => {
   it.each<[string, () => void, RegExp]>([
-    ['a missing brief', () => rmSync(open('brief.md')), /open\/brief\.md: is missing/],
+    ['a missing brief', () => rmSync(publicPath('brief.md')), /open\/brief\.md: is missing/],
     [
       'an empty suite',
-      () => writeFileSync(secret('suite.test.ts'), '\n'),
+      () => writeFileSync(secretPath('suite.test.ts'), '\n'),
       /suite\.test\.ts: is empty/,
     ],
     [
       'a stray file',
-      () => writeFileSync(open('notes.txt'), 'x'),
+      () => writeFileSync(publicPath('notes.txt'), 'x'),
       /notes\.txt: doesn't belong in an exercise/,
     ],
     [
       'a group without hints',
-      () => edit(open('hints.md'), (text) => text.replace('## Operators', '## Operatoren')),
+      () => edit(publicPath('hints.md'), (text) => text.replace('## Operators', '## Operatoren')),
       /"## Operators" is missing/,
     ],
     [
       'a stub that does not compile',
-      () => edit(open('stub.ts'), (text) => `${text}\nexport const wrong: number = 'text';\n`),
+      () =>
+        edit(publicPath('stub.ts'), (text) => `${text}\nexport const wrong: number = 'text';\n`),
       /stub\.ts: doesn't compile: line \d+: TS2322/,
     ],
     [
       'a reference that does not compile',
-      () => edit(secret('reference.ts'), (text) => `${text}\nexport const wrong: number = 'x';\n`),
+      () =>
+        edit(secretPath('reference.ts'), (text) => `${text}\nexport const wrong: number = 'x';\n`),
       /reference\.ts: doesn't compile: line \d+: TS2322/,
     ],
     [
       'a stub that earns points',
-      () => writeFileSync(open('stub.ts'), readFileSync(secret('reference.ts'))),
+      () => writeFileSync(publicPath('stub.ts'), readFileSync(secretPath('reference.ts'))),
       /stub\.ts: earns 100 points/,
     ],
     [
-      'a stub that earns much when its functions always give the same',
+      'a stub that earns too many points when its functions return a constant',
       () =>
-        edit(secret('groups/operators.ts'), (text) => text.replaceAll('toBe(false)', 'toBe(true)')),
+        edit(secretPath('groups/operators.ts'), (text) =>
+          text.replaceAll('toBe(false)', 'toBe(true)'),
+        ),
       /stub\.ts: earns \d+ points when every function just returns true/,
     ],
     [
       'a stub that does not load',
-      () => edit(open('stub.ts'), (text) => `${text}\nthrow new Error('at once');\n`),
+      () => edit(publicPath('stub.ts'), (text) => `${text}\nthrow new Error('at once');\n`),
       /stub\.ts: doesn't load: Error: at once/,
     ],
     [
       'a reference that fails',
-      () => edit(secret('reference.ts'), (text) => text.replace('Math.floor(', 'Math.ceil(')),
+      () => edit(secretPath('reference.ts'), (text) => text.replace('Math.floor(', 'Math.ceil(')),
       /reference\.ts: doesn't/,
     ],
     [
       'an accepted solution that fails',
-      () => writeFileSync(secret('accepted/stub.ts'), readFileSync(open('stub.ts'))),
+      () => writeFileSync(secretPath('accepted/stub.ts'), readFileSync(publicPath('stub.ts'))),
       /accepted\/stub\.ts: doesn't pass/,
     ],
     [
@@ -146,65 +155,70 @@ describe('the author check finds', () => {
     ],
     [
       'a missing score',
-      () => rmSync(secret('score.json')),
+      () => rmSync(secretPath('score.json')),
       /score\.json: is missing.*author mutate/,
     ],
-  ])('%s', async (_, spoil, said) => {
-    spoil();
-    expect(await findings({ mutants: false })).toContainEqual(expect.stringMatching(said));
+  ])('reports %s', async (_, breakExercise, expectedMessage) => {
+    breakExercise();
+    expect(await getCheckMessages({ mutants: false })).toContainEqual(
+      expect.stringMatching(expectedMessage),
+    );
   });
 
   it.each<[string, () => void, RegExp]>([
     [
-      'a score of another reference',
+      'a score recorded for a different reference',
       () =>
-        edit(secret('score.json'), (text) =>
+        edit(secretPath('score.json'), (text) =>
           text.replace(/"reference": "\w+"/, '"reference": "0000000000000000"'),
         ),
       /reference has changed since the score was recorded/,
     ],
     [
-      'a score below the mark',
-      () => edit(secret('score.json'), (text) => text.replace(/"score": [\d.]+/, '"score": 94.9')),
+      'a score below the threshold',
+      () =>
+        edit(secretPath('score.json'), (text) => text.replace(/"score": [\d.]+/, '"score": 94.9')),
       /is 94\.9%, below 95%/,
     ],
-  ])('%s', async (_, spoil, said) => {
-    spoil();
-    expect((await scoreFindings(copy)).map(({ message }) => message)).toEqual([
-      expect.stringMatching(said),
+  ])('reports %s', async (_, breakExercise, expectedMessage) => {
+    breakExercise();
+    expect((await checkScore(copy)).map(({ message }) => message)).toEqual([
+      expect.stringMatching(expectedMessage),
     ]);
   });
 
   it.each<[string, () => void, RegExp]>([
     [
       'feedback without a mutant',
-      () => edit(secret('feedback.txt'), (text) => `${text}\n# nobody\n\n✗ Nothing: at all\n`),
+      () => edit(secretPath('feedback.txt'), (text) => `${text}\n# nobody\n\n✗ Nothing: at all\n`),
       /feedback\.txt: has extra entries/,
     ],
     [
-      'feedback that is no longer what a learner sees',
+      'outdated feedback',
       () =>
-        edit(secret('feedback.txt'), (text) =>
+        edit(secretPath('feedback.txt'), (text) =>
           text.replace(/(# not-in-needs-the-label\n[^#]*)expected/, '$1wanted'),
         ),
       /feedback\.txt: "not-in-needs-the-label" is out of date.*--record/,
     ],
     [
-      'a mutant whose text is not there',
-      () => edit(secret('mutants.ts'), (text) => text.replace('"find":"', '"find":"nowhere ')),
+      'a mutant whose search text is missing',
+      () => edit(secretPath('mutants.ts'), (text) => text.replace('"find":"', '"find":"nowhere ')),
       /searches for text that occurs 0 times/,
     ],
     [
       'a mutant that survives',
       () =>
-        edit(secret('mutants.ts'), (text) => text.replace('= [', `= [${JSON.stringify(nothing)},`)),
+        edit(secretPath('mutants.ts'), (text) =>
+          text.replace('= [', `= [${JSON.stringify(noOpMutant)},`),
+        ),
       /"does-nothing" survives/,
     ],
     [
-      'a mutant that only random input finds',
+      'a mutant that only random input catches',
       () =>
         edit(
-          secret('suite.test.ts'),
+          secretPath('suite.test.ts'),
           (text) => `import { beforeEach } from 'vitest';
 import { seed as askSeed } from '#suite';
 beforeEach(() => void askSeed());
@@ -212,137 +226,138 @@ ${text}`,
         ),
       /"not-in-needs-the-label" fails only tests with random input/,
     ],
-  ])('%s', async (_, spoil, said) => {
-    spoil();
-    expect(await findInMutants()).toContainEqual(expect.stringMatching(said));
+  ])('reports %s', async (_, breakExercise, expectedMessage) => {
+    breakExercise();
+    expect(await getMutantMessages()).toContainEqual(expect.stringMatching(expectedMessage));
   });
 
-  it('missing feedback', async () => {
-    rmSync(secret('feedback.txt'));
-    expect(await findings()).toEqual([
+  it('reports a missing feedback file', async () => {
+    rmSync(secretPath('feedback.txt'));
+    expect(await getCheckMessages()).toEqual([
       expect.stringMatching(/feedback\.txt: is missing.*--record/),
     ]);
   });
 
-  it.each<[string, (good: string) => string, RegExp]>([
+  it.each<[string, (source: string) => string, RegExp]>([
     [
-      'draws too wide',
-      (good) => good.replace("'count '", "'count '.repeat(20)"),
+      'draws too many columns',
+      (source) => source.replace("'count '", "'count '.repeat(20)"),
       /draws 1 rows of up to 12[0-9] columns/,
     ],
     [
-      'draws too high',
-      (good) => good.replace('picture: [', 'picture: [...Array(20).fill([]), '),
+      'draws too many rows',
+      (source) => source.replace('picture: [', 'picture: [...Array(20).fill([]), '),
       /draws 21 rows/,
     ],
     [
-      'tells nothing',
-      (good) => good.replace('sentences: [said]', 'sentences: []'),
+      'has no narration',
+      (source) => source.replace('sentences: [said]', 'sentences: []'),
       /has no narration after the start/,
     ],
     [
-      'tells in fragments',
-      (good) => good.replace('The count is new.', 'new count'),
+      'narrates in sentence fragments',
+      (source) => source.replace('The count is new.', 'new count'),
       /says "new count" after the start with seed 1/,
     ],
     [
-      'keeps something outside its run',
-      (good) => `let outside = 0;\n${good}`.replace('count += by', 'count += by + outside++'),
+      'keeps state outside its run',
+      (source) => `let outside = 0;\n${source}`.replace('count += by', 'count += by + outside++'),
       /behaves differently when replayed/,
     ],
     [
-      'throws dice of its own',
-      (good) => good.replace('random.next()', 'Math.random()'),
+      'uses unseeded randomness',
+      (source) => source.replace('random.next()', 'Math.random()'),
       /behaves differently when replayed/,
     ],
     [
-      'has choices with one id',
-      (good) => good.replace("[{ id: 'add'", "[{ id: 'add', label: 'x' }, { id: 'add'"),
+      'has duplicate choice ids',
+      (source) => source.replace("[{ id: 'add'", "[{ id: 'add', label: 'x' }, { id: 'add'"),
       /offers a choice "add"/,
     ],
     [
       'has a choice that is too long',
-      (good) => good.replace("label: 'add one'", "label: 'add one '.repeat(5)"),
+      (source) => source.replace("label: 'add one'", "label: 'add one '.repeat(5)"),
       /offers "add one add one.*shorten it to 33 columns/,
     ],
     [
       'throws',
-      (good) => good.replace('count += ', "if (count > 3) throw new Error('too many'); count += "),
+      (source) =>
+        source.replace('count += ', "if (count > 3) throw new Error('too many'); count += "),
       /throws: Error: too many/,
     ],
     [
-      'uses what is not there',
-      (good) => good.replace("title: 'x'", "title: 'x', uses: ['a/b']"),
+      'uses an unknown exercise',
+      (source) => source.replace("title: 'x'", "title: 'x', uses: ['a/b']"),
       /it uses a\/b, which isn't an exercise/,
     ],
     [
-      'imports what it may not',
-      (good) => `import { x } from '#exercise/etcd/watch';\n${good}\nconsole.log(x);`,
+      'has a forbidden import',
+      (source) => `import { x } from '#exercise/etcd/watch';\n${source}\nconsole.log(x);`,
       /may not import #exercise\/etcd\/watch/,
     ],
-  ])('a simulation that %s', async (_, spoil, said) => {
-    writeFileSync(open('simulation.ts'), simulationText);
-    expect(await simulationFindings({ ...copy, simulation: copy.id }, [copy])).toEqual([]);
-    writeFileSync(open('simulation.ts'), spoil(simulationText));
-    const found = await simulationFindings({ ...copy, simulation: copy.id }, [copy]);
-    expect(found[0]?.message).toMatch(said);
+  ])('reports a simulation that %s', async (_, breakExercise, expectedMessage) => {
+    writeFileSync(publicPath('simulation.ts'), simulationText);
+    expect(await checkSimulation({ ...copy, simulation: copy.id }, [copy])).toEqual([]);
+    writeFileSync(publicPath('simulation.ts'), breakExercise(simulationText));
+    const found = await checkSimulation({ ...copy, simulation: copy.id }, [copy]);
+    expect(found[0]?.message).toMatch(expectedMessage);
   });
 
-  it('an exercise that names a simulation of which it is no part', async () => {
-    const named = { ...copy, simulation: 'etcd/mvcc-store' };
-    const [finding] = await simulationFindings(named, readCatalog(courseRoot));
+  it("reports an exercise that refers to a simulation that doesn't use it", async () => {
+    const exercise = { ...copy, simulation: 'etcd/mvcc-store' };
+    const [finding] = await checkSimulation(exercise, readCatalog(courseRoot));
     expect(finding?.message).toContain("whose simulation doesn't use it");
   });
 
-  it('nothing in an exercise that is right', async () => {
-    expect(await findings()).toEqual([]);
+  it('reports nothing for a valid exercise', async () => {
+    expect(await getCheckMessages()).toEqual([]);
   });
 
-  it('nothing in the mutants while it is not their turn', async () => {
-    rmSync(secret('feedback.txt'));
-    expect(await findings({ mutants: false })).toEqual([]);
+  it('skips the mutant checks when mutants is false', async () => {
+    rmSync(secretPath('feedback.txt'));
+    expect(await getCheckMessages({ mutants: false })).toEqual([]);
   });
 
-  it('nothing while it records the feedback, which is the same again', async () => {
-    const recorded = readFileSync(secret('feedback.txt'), 'utf8');
-    rmSync(secret('feedback.txt'));
+  it('reproduces the feedback file in record mode and reports nothing', async () => {
+    const recorded = readFileSync(secretPath('feedback.txt'), 'utf8');
+    rmSync(secretPath('feedback.txt'));
     expect(await checkExercise(copy, { record: true, grader })).toEqual([]);
-    expect(readFileSync(secret('feedback.txt'), 'utf8')).toBe(recorded);
+    expect(readFileSync(secretPath('feedback.txt'), 'utf8')).toBe(recorded);
   });
 
-  it('an answer key without an exercise', () => {
-    const known = readCatalog(courseRoot).filter(({ id }) => id !== real.id);
-    expect(orphans(courseRoot, known).map(({ message }) => message)).toContainEqual(
-      expect.stringContaining('has no matching exercise'),
-    );
+  it('reports an answer key without an exercise', () => {
+    const otherExercises = readCatalog(courseRoot).filter(({ id }) => id !== realExercise.id);
+    expect(
+      findOrphanedAnswerKeys(courseRoot, otherExercises).map(({ message }) => message),
+    ).toContainEqual(expect.stringContaining('has no matching exercise'));
   });
 });
 
-describe('a guide', () => {
-  const whole = `Welcome.\n\n${guideSections.map((heading) => `${heading}\n\nText.\n`).join('\n')}`;
-  const found = (text?: string, heart = true) => {
-    if (text !== undefined) writeFileSync(open('guide.md'), text);
-    return fileFindings({ ...copy, heart }).map(({ message }) => message);
+describe("an exercise's guide", () => {
+  const completeGuide = `Welcome.\n\n${guideSections.map((heading) => `${heading}\n\nText.\n`).join('\n')}`;
+  const found = (text?: string, isCorePath = true) => {
+    if (text !== undefined) writeFileSync(publicPath('guide.md'), text);
+    return checkExerciseFiles({ ...copy, heart: isCorePath }).map(({ message }) => message);
   };
 
-  it('is needed only with a ★', () => {
+  it('is required only for ★ exercises', () => {
     expect(found(undefined, false)).toEqual([]);
     expect(found()).toEqual([expect.stringContaining('every ★ exercise needs one')]);
-    expect(found(whole)).toEqual([]);
-    expect(found(whole.replaceAll('\n', '\r\n'))).toEqual([]);
+    expect(found(completeGuide)).toEqual([]);
+    expect(found(completeGuide.replaceAll('\n', '\r\n'))).toEqual([]);
   });
 
   it.each([
-    ['another heading', whole.replace('Answer', 'Solution')],
-    ['an empty section', whole.replace('Text.', '')],
-    ['a section after the answer', `${whole}\n## More\n\nText.\n`],
-  ])('is refused with %s', (_, text) => {
+    ['a wrong heading', completeGuide.replace('Answer', 'Solution')],
+    ['an empty section', completeGuide.replace('Text.', '')],
+    ['a section after the answer', `${completeGuide}\n## More\n\nText.\n`],
+  ])('is rejected if it has %s', (_, text) => {
     expect(found(text, false)).toEqual([expect.stringContaining('write these sections')]);
   });
 
-  it('links to lines at the tag of the course', () => {
+  it('must link to upstream sources at the tag that the course uses', () => {
     const link = (tag: string) =>
-      `${whole}[put](https://github.com/etcd-io/etcd/blob/${tag}/mvcc/kvstore.go#L10-L42)\n`;
+      `${completeGuide}[put](https://github.com/etcd-io/etcd/blob/${tag}/mvcc/kvstore.go#L10-L42)\n`;
     expect(found(link('v3.4.23'))).toEqual([]);
     expect(found(link('main'))).toEqual([expect.stringContaining('link to v3.4.23')]);
   });

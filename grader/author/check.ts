@@ -10,69 +10,84 @@ import {
 import { courseRoot } from '../course-root.ts';
 import type { Grader } from '../engine/grader.ts';
 import type { ResultRecord } from '../verdict/record.ts';
-import { fileFindings } from './check-files.ts';
-import { mutantFindings } from './check-mutants.ts';
-import { simulationFindings } from './check-simulation.ts';
-import { effortFindings } from './effort.ts';
-import { explainRefusal } from './explain-refusal.ts';
-import { scoreFindings } from './score.ts';
-import { sourceFindings } from './source-links.ts';
-import { VariantBench } from './variant-bench.ts';
+import { checkExerciseFiles } from './check-files.ts';
+import { checkMutants } from './check-mutants.ts';
+import { checkSimulation } from './check-simulation.ts';
+import { checkEffort } from './effort.ts';
+import { createFailingSolutionError } from './explain-refusal.ts';
+import { checkScore } from './score.ts';
+import { checkSourceLinks } from './source-links.ts';
+import { VariantGrader } from './variant-bench.ts';
 
-/** One thing wrong with an exercise: where, what, and the fix. */
+/** A problem with an exercise: its location, a description and a suggested fix. */
 export type Finding = AuthorError;
 
-/** How an exercise is checked. */
 export interface CheckOptions {
-  /** Writes what learners see of each mutant instead of comparing it. Read what has changed before you commit it. */
+  /**
+   * Records the feedback that learners see for each mutant instead of comparing it. Review the diff
+   * before you commit it.
+   */
   readonly record?: boolean;
-  /** All exercises: a simulation may need parts of others. By default those of the course. */
+  /**
+   * All exercises, since a simulation may use other exercises' modules. Defaults to the course's
+   * catalog.
+   */
   readonly catalog?: readonly Exercise[];
-  /** False leaves out the named mutants, which take most of the time. */
+  /** Set to false to skip the mutants in mutants.ts, which take most of the time. */
   readonly mutants?: boolean;
-  /** One that has graded before is quicker. By default a new one. */
+  /** A grader to reuse, which is faster once it's warm. Defaults to a new one. */
   readonly grader?: Grader | undefined;
 }
 
 /**
- * Proves an exercise: it fits an hour and promises honest minutes, the stub compiles and earns nothing, the reference and every accepted solution pass,
- * every named mutant fails as it says with its recorded feedback, the mutation score is fresh and high enough
- * (an open exercise has several designs instead),
- * the simulation, if there is one, goes on, fits and is the same again, no file is missing, empty or stray.
+ * Verifies that an exercise is ready for learners:
+ * - No file is missing, empty or stray.
+ * - The stub compiles and earns no points.
+ * - The reference solution and every accepted solution pass.
+ * - Every mutant fails the tests that it lists, with the recorded feedback.
+ * - The mutation score is up to date and high enough. An open exercise needs several designs
+ *   instead.
+ * - The exercise fits in one sitting, and its stated minutes match the estimate.
+ * - The simulation, if any, runs, fits the screen and is deterministic.
  */
 export async function checkExercise(
   exercise: Exercise,
   { record = false, catalog = readCatalog(courseRoot), mutants = true, grader }: CheckOptions = {},
 ): Promise<Finding[]> {
-  const inFiles = fileFindings(exercise);
-  if (inFiles.length > 0) return inFiles;
-  const bench = new VariantBench(exercise, grader);
+  const fileFindings = checkExerciseFiles(exercise);
+  if (fileFindings.length > 0) return fileFindings;
+  const variantGrader = new VariantGrader(exercise, grader);
   try {
-    const basics = [
-      ...(await typeFindings(exercise, bench)),
-      ...(await stubFindings(exercise, bench)),
-      ...(await fixedAnswerFindings(exercise, bench)),
-      ...(await referenceFindings(exercise, bench)),
+    const basicFindings = [
+      ...(await checkTypes(exercise, variantGrader)),
+      ...(await checkStub(exercise, variantGrader)),
+      ...(await checkConstantReturns(exercise, variantGrader)),
+      ...(await checkReference(exercise, variantGrader)),
     ];
-    if (basics.length > 0) return basics;
+    if (basicFindings.length > 0) return basicFindings;
     return [
-      ...(await acceptedFindings(exercise, bench)),
-      ...(mutants ? await mutantFindings(exercise, bench, record) : []),
-      ...(exercise.open ? designFindings(exercise) : await scoreFindings(exercise)),
-      ...effortFindings(exercise),
+      ...(await checkAcceptedSolutions(exercise, variantGrader)),
+      ...(mutants ? await checkMutants(exercise, variantGrader, record) : []),
+      ...(exercise.open ? checkDesignCount(exercise) : await checkScore(exercise)),
+      ...checkEffort(exercise),
       ...[publicFiles.brief, publicFiles.stub].flatMap((name) =>
-        sourceFindings(join(exercise.dir, name)),
+        checkSourceLinks(join(exercise.dir, name)),
       ),
-      ...(await simulationFindings(exercise, catalog)),
+      ...(await checkSimulation(exercise, catalog)),
     ];
   } finally {
-    await bench.close();
+    await variantGrader.close();
   }
 }
 
-async function typeFindings({ dir, answerKey }: Exercise, bench: VariantBench): Promise<Finding[]> {
+async function checkTypes(
+  { dir, answerKey }: Exercise,
+  variantGrader: VariantGrader,
+): Promise<Finding[]> {
   const paths = [join(dir, publicFiles.stub), join(answerKey, secretFiles.reference)];
-  const errors = await bench.findTypeErrors(paths.map((path) => readFileSync(path, 'utf8')));
+  const errors = await variantGrader.findTypeErrors(
+    paths.map((path) => readFileSync(path, 'utf8')),
+  );
   return paths.flatMap((path, i) =>
     errors[i]
       ? new AuthorError(path, '', `doesn't compile: ${errors[i]}`, 'correct the type error')
@@ -80,9 +95,9 @@ async function typeFindings({ dir, answerKey }: Exercise, bench: VariantBench): 
   );
 }
 
-async function stubFindings({ dir }: Exercise, bench: VariantBench): Promise<Finding[]> {
+async function checkStub({ dir }: Exercise, variantGrader: VariantGrader): Promise<Finding[]> {
   const path = join(dir, publicFiles.stub);
-  const record = await bench.grade(readFileSync(path, 'utf8'));
+  const record = await variantGrader.grade(readFileSync(path, 'utf8'));
   const findings: Finding[] = [];
   if (record.problem)
     findings.push(
@@ -105,23 +120,29 @@ async function stubFindings({ dir }: Exercise, bench: VariantBench): Promise<Fin
   return findings;
 }
 
-/** What a file can earn whose functions always give the same: the plain cases of the groups must not take it. */
-const mostForNothing = 5;
+/**
+ * The most points that a file may earn if all its functions return a constant. The groups' trivial
+ * cases must not push it higher.
+ */
+const maxPointsForConstants = 5;
 
-async function fixedAnswerFindings({ dir }: Exercise, bench: VariantBench): Promise<Finding[]> {
+async function checkConstantReturns(
+  { dir }: Exercise,
+  variantGrader: VariantGrader,
+): Promise<Finding[]> {
   const path = join(dir, publicFiles.stub);
   const text = readFileSync(path, 'utf8');
   const findings: Finding[] = [];
-  for (const answer of ['undefined', 'true', '0', "''", '[]']) {
-    const points = await bench.countPoints(
-      text.replace(/throw new NotImplemented\([^;]*\);/g, `return ${answer} as never;`),
+  for (const constant of ['undefined', 'true', '0', "''", '[]']) {
+    const points = await variantGrader.countPoints(
+      text.replace(/throw new NotImplemented\([^;]*\);/g, `return ${constant} as never;`),
     );
-    if (points > mostForNothing)
+    if (points > maxPointsForConstants)
       findings.push(
         new AuthorError(
           path,
           '',
-          `earns ${points} points when every function just returns ${answer}`,
+          `earns ${points} points when every function just returns ${constant}`,
           'start each group that it passes with a simple case that it fails',
         ),
       );
@@ -129,54 +150,63 @@ async function fixedAnswerFindings({ dir }: Exercise, bench: VariantBench): Prom
   return findings;
 }
 
-async function referenceFindings(exercise: Exercise, bench: VariantBench): Promise<Finding[]> {
+async function checkReference(
+  exercise: Exercise,
+  variantGrader: VariantGrader,
+): Promise<Finding[]> {
   const path = join(exercise.answerKey, secretFiles.reference);
-  const record = await bench.grade(readFileSync(path, 'utf8'));
+  const record = await variantGrader.grade(readFileSync(path, 'utf8'));
   return record.status === 'passed'
-    ? groupFindings(exercise, record)
-    : [explainRefusal(path, record)];
+    ? checkGroupTitles(exercise, record)
+    : [createFailingSolutionError(path, record)];
 }
 
-function listAccepted({ answerKey }: Exercise): string[] {
+function listAcceptedSolutions({ answerKey }: Exercise): string[] {
   const dir = join(answerKey, secretFiles.accepted);
   return existsSync(dir) ? readdirSync(dir).map((name) => join(dir, name)) : [];
 }
 
-async function acceptedFindings(exercise: Exercise, bench: VariantBench): Promise<Finding[]> {
+async function checkAcceptedSolutions(
+  exercise: Exercise,
+  variantGrader: VariantGrader,
+): Promise<Finding[]> {
   const findings: Finding[] = [];
-  for (const path of listAccepted(exercise)) {
-    const record = await bench.grade(readFileSync(path, 'utf8'));
-    if (record.status !== 'passed') findings.push(explainRefusal(path, record));
+  for (const path of listAcceptedSolutions(exercise)) {
+    const record = await variantGrader.grade(readFileSync(path, 'utf8'));
+    if (record.status !== 'passed') findings.push(createFailingSolutionError(path, record));
   }
   return findings;
 }
 
-/** Besides the reference. */
-const fewestDesigns = 2;
+/** The minimum number of accepted solutions for an open exercise, not counting the reference. */
+const minDesigns = 2;
 
-/** A suite that noticed each change of an open exercise's reference would demand its design. */
-function designFindings(exercise: Exercise): Finding[] {
-  const { length } = listAccepted(exercise);
-  if (length >= fewestDesigns) return [];
+/**
+ * Requires several designs for an open exercise. This replaces the mutation score, because a suite
+ * that caught every change to the reference would force the reference's design on learners.
+ */
+function checkDesignCount(exercise: Exercise): Finding[] {
+  const { length } = listAcceptedSolutions(exercise);
+  if (length >= minDesigns) return [];
   return [
     new AuthorError(
       join(exercise.answerKey, secretFiles.accepted),
       '',
-      `has ${length} of the ${fewestDesigns} solutions that an open exercise needs`,
+      `has ${length} of the ${minDesigns} solutions that an open exercise needs`,
       'add solutions whose design differs from the reference',
     ),
   ];
 }
 
-function groupFindings({ dir, points }: Exercise, record: ResultRecord): Finding[] {
-  const inSuite = [...new Set(record.tests.map(({ group }) => group))].join(', ');
-  const inFacts = Object.keys(points).join(', ');
-  if (inSuite === inFacts) return [];
+function checkGroupTitles({ dir, points }: Exercise, record: ResultRecord): Finding[] {
+  const suiteGroups = [...new Set(record.tests.map(({ group }) => group))].join(', ');
+  const declaredGroups = Object.keys(points).join(', ');
+  if (suiteGroups === declaredGroups) return [];
   return [
     new AuthorError(
       join(dir, publicFiles.metadata),
       'points',
-      `lists the groups ${inFacts}, but the suite has ${inSuite}`,
+      `lists the groups ${declaredGroups}, but the suite has ${suiteGroups}`,
       'use the same titles in the same order in both',
     ),
   ];

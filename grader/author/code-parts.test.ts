@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { namePartsByLine } from './code-parts.ts';
+import { getDeclarationsByLine } from './code-parts.ts';
 
-it('each line belongs to the part that began last', () => {
+it('maps each line to the most recent top-level declaration', () => {
   const text = 'import x;\nconst one = 1;\nexport class Two {\n  three() {}\n}\nfunction four() {}';
-  expect(namePartsByLine(text)).toEqual([undefined, 'one', 'Two', 'Two', 'Two', 'four']);
+  expect(getDeclarationsByLine(text)).toEqual([undefined, 'one', 'Two', 'Two', 'Two', 'four']);
 });

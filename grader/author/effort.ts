@@ -1,34 +1,38 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { AuthorError, type Exercise, publicFiles, secretFiles } from '../../exercises/index.ts';
-import { findOwnLines } from './own-lines.ts';
+import { findLearnerLines } from './own-lines.ts';
 
-/** What an exercise asks of a learner. */
+/** How much a learner has to read and write for an exercise. */
 export interface Effort {
-  /** Of the whole brief, its examples too. */
+  /** Words in the brief, including its examples. */
   readonly words: number;
   readonly rules: number;
-  /** Lines of code that the reference has and the stub does not. */
+  /** Lines of code that are in the reference solution but not in the stub. */
   readonly lines: number;
 }
 
-const most = { rules: 18, lines: 120, minutes: 90 } as const;
+const limits = { rules: 18, lines: 120, minutes: 90 } as const;
 
 /**
- * The minutes that a good programmer needs who has read the lesson: an estimate, not measured with people. Rules are read more
- * than once, hence the 1.2.
+ * Estimates the minutes needed by a good programmer who has read the lesson. The formula hasn't
+ * been measured with real learners. The factor of 1.2 is there because rules are read more than
+ * once.
  */
-export function minutesFor({ words, rules, lines }: Effort): number {
-  const minutes = 1.2 * (words / 100 + rules + 0.35 * lines) * (1 + surchargeFor(rules));
+export function estimateMinutes({ words, rules, lines }: Effort): number {
+  const minutes = 1.2 * (words / 100 + rules + 0.35 * lines) * (1 + getRuleOverhead(rules));
   return Math.max(5, 5 * Math.round(minutes / 5));
 }
 
-/** Many rules must also hold together. This costs nothing up to 6 rules, a quarter more at 12, and a half more from 18 on. */
-function surchargeFor(rules: number): number {
+/**
+ * Returns the extra share of time needed to satisfy many rules at once: none up to 6 rules, 25% at
+ * 12, and 50% from 18 on.
+ */
+function getRuleOverhead(rules: number): number {
   return Math.min(0.5, Math.max(0, (rules - 6) / 24));
 }
 
-/** Measures an exercise by its brief, its stub and its reference. */
+/** Measures an exercise from its brief, stub and reference solution. */
 export function measureEffort({ dir, answerKey }: Pick<Exercise, 'dir' | 'answerKey'>): Effort {
   const brief = readFileSync(join(dir, publicFiles.brief), 'utf8');
   const stub = readFileSync(join(dir, publicFiles.stub), 'utf8');
@@ -36,26 +40,26 @@ export function measureEffort({ dir, answerKey }: Pick<Exercise, 'dir' | 'answer
   return {
     words: brief.match(/\S+/g)?.length ?? 0,
     rules: brief.match(/^\d+\. /gm)?.length ?? 0,
-    lines: countCode(reference, findOwnLines(stub, reference)),
+    lines: countCodeLines(reference, findLearnerLines(stub, reference)),
   };
 }
 
-/** What is wrong with the size of an exercise, or with the minutes that it promises. */
-export function effortFindings(exercise: Exercise): AuthorError[] {
+/** Reports an exercise that is too large, or whose stated minutes differ from the estimate. */
+export function checkEffort(exercise: Exercise): AuthorError[] {
   const effort = measureEffort(exercise);
-  const minutes = minutesFor(effort);
+  const minutes = estimateMinutes(effort);
   const { words, rules, lines } = effort;
   const path = join(exercise.dir, publicFiles.metadata);
-  const why = `${words} words, ${rules} rules and ${lines} lines to write`;
-  const smaller = 'provide more code in the stub or the kit, or split the exercise in two';
+  const summary = `${words} words, ${rules} rules and ${lines} lines to write`;
+  const fix = 'provide more code in the stub or the kit, or split the exercise in two';
   const findings: AuthorError[] = [];
-  if (rules > most.rules || lines > most.lines || minutes > most.minutes)
+  if (rules > limits.rules || lines > limits.lines || minutes > limits.minutes)
     findings.push(
       new AuthorError(
         path,
         '',
-        `is too long for one sitting: ${why}, ${minutes} minutes; the limits are ${most.rules} rules, ${most.lines} lines and ${most.minutes} minutes`,
-        smaller,
+        `is too long for one sitting: ${summary}, ${minutes} minutes; the limits are ${limits.rules} rules, ${limits.lines} lines and ${limits.minutes} minutes`,
+        fix,
       ),
     );
   if (exercise.minutes !== minutes)
@@ -63,15 +67,18 @@ export function effortFindings(exercise: Exercise): AuthorError[] {
       new AuthorError(
         path,
         'minutes',
-        `is ${exercise.minutes}, but the estimate for ${why} is ${minutes}`,
+        `is ${exercise.minutes}, but the estimate for ${summary} is ${minutes}`,
         `set it to ${minutes}`,
       ),
     );
   return findings;
 }
 
-/** Lines with code on them: no blank ones, no comments, no lone brackets. */
-function countCode(text: string, among: ReadonlySet<number>): number {
+/**
+ * Counts the given lines that contain code, skipping blank lines, comments and lines with only
+ * brackets.
+ */
+function countCodeLines(text: string, lineNumbers: ReadonlySet<number>): number {
   const isCode = (line: string) => /\w/.test(line) && !/^\s*(?:\/\/|\/?\*)/.test(line);
-  return text.split('\n').filter((line, i) => among.has(i + 1) && isCode(line)).length;
+  return text.split('\n').filter((line, i) => lineNumbers.has(i + 1) && isCode(line)).length;
 }

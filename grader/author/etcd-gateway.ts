@@ -20,13 +20,13 @@ import {
 } from 'course/kit';
 import type { RealEtcd } from './real-etcd.ts';
 
-// The words of `course/kit` in the words of etcd's JSON gateway, and back. There, bytes are base64, 64-bit numbers
-// are text, and what is zero or empty is left out.
+// A message of etcd's JSON gateway, where bytes are base64, 64-bit numbers are strings, and zero or
+// empty fields are omitted.
 
 export type Json = Record<string, unknown>;
 
-/** A request that the real etcd refused, with the text that its clients print. */
-export class RealRefusal extends Error {
+/** Thrown when real etcd rejects a request. The message is the one that etcd's clients print. */
+export class RealEtcdError extends Error {
   override readonly name = 'RealRefusal';
 }
 
@@ -36,23 +36,27 @@ const paths = {
   deleteRange: '/v3/kv/deleterange',
 } as const;
 
-/** The real etcd, asked in the words of `course/kit`. Each call throws RealRefusal when etcd refuses. */
+/**
+ * A client for a real etcd server that uses the request and response types of `course/kit`, so that
+ * tests can compare a reference solution with etcd. Every method throws RealEtcdError if etcd
+ * rejects the request.
+ */
 export class EtcdGateway {
   constructor(private readonly etcd: RealEtcd) {}
 
-  /** One operation of its own. */
+  /** Runs a single operation outside a transaction. */
   async run(operation: RequestOp): Promise<ResponseOp> {
-    const [request] = Object.values(requestOp(operation));
-    return response(operation, await this.ask(paths[operation.op], request as Json));
+    const [request] = Object.values(encodeRequestOp(operation));
+    return decodeResponseOp(operation, await this.post(paths[operation.op], request as Json));
   }
 
   async compact(revision: number): Promise<CompactionResponse> {
     return {
-      revision: revisionOf(await this.ask('/v3/kv/compaction', { revision: String(revision) })),
+      revision: getRevision(await this.post('/v3/kv/compaction', { revision: String(revision) })),
     };
   }
 
-  /** All operations in one transaction without conditions. */
+  /** Runs all operations in one unconditional transaction. */
   async write(
     operations: readonly RequestOp[],
   ): Promise<{ revision: number; responses: readonly ResponseOp[] }> {
@@ -62,119 +66,124 @@ export class EtcdGateway {
   }
 
   async txn({ compare, success, failure }: TxnRequest): Promise<TxnResponse> {
-    const answer = await this.ask('/v3/kv/txn', {
-      compare: compare.map(condition),
-      success: success.map(requestOp),
-      failure: failure.map(requestOp),
+    const reply = await this.post('/v3/kv/txn', {
+      compare: compare.map(encodeCompare),
+      success: success.map(encodeRequestOp),
+      failure: failure.map(encodeRequestOp),
     });
-    const succeeded = answer.succeeded === true;
+    const succeeded = reply.succeeded === true;
     const ran = succeeded ? success : failure;
-    const responses = list(answer.responses).map((given, i) =>
-      response(ran[i] as RequestOp, Object.values(given)[0] as Json),
+    const responses = decodeList(reply.responses).map((item, i) =>
+      decodeResponseOp(ran[i] as RequestOp, Object.values(item)[0] as Json),
     );
-    return { revision: revisionOf(answer), succeeded, responses };
+    return { revision: getRevision(reply), succeeded, responses };
   }
 
-  /** Grants a lease under an id of our choice. */
+  /** Grants a lease with the given id. */
   async grant(id: number, ttlSeconds: number): Promise<LeaseGrantResponse> {
-    const answer = await this.ask('/v3/lease/grant', { ID: String(id), TTL: String(ttlSeconds) });
-    return { id: number(answer.ID), ttl: number(answer.TTL) };
+    const reply = await this.post('/v3/lease/grant', { ID: String(id), TTL: String(ttlSeconds) });
+    return { id: decodeNumber(reply.ID), ttl: decodeNumber(reply.TTL) };
   }
 
   async revoke(id: number): Promise<LeaseRevokeResponse> {
-    return { revision: revisionOf(await this.ask('/v3/lease/revoke', { ID: String(id) })) };
+    return { revision: getRevision(await this.post('/v3/lease/revoke', { ID: String(id) })) };
   }
 
-  /** The stream's answer for an unknown lease is a TTL of 0; clients make a refusal of it, and so does this. */
+  /**
+   * Renews a lease. For an unknown lease, the stream responds with a TTL of 0. Like etcd's clients,
+   * this method turns that into an error.
+   */
   async keepAlive(id: number): Promise<LeaseKeepAliveResponse> {
-    const answer = await this.ask('/v3/lease/keepalive', { ID: String(id) });
-    const { ID, TTL } = answer.result as Json;
-    if (number(TTL) <= 0) throw new RealRefusal(new EtcdError('LeaseNotFound').message);
-    return { id: number(ID), ttl: number(TTL) };
+    const reply = await this.post('/v3/lease/keepalive', { ID: String(id) });
+    const { ID, TTL } = reply.result as Json;
+    if (decodeNumber(TTL) <= 0) throw new RealEtcdError(new EtcdError('LeaseNotFound').message);
+    return { id: decodeNumber(ID), ttl: decodeNumber(TTL) };
   }
 
   async timeToLive(id: number): Promise<LeaseTimeToLiveResponse> {
-    const answer = await this.ask('/v3/lease/timetolive', { ID: String(id), keys: true });
-    const keys = ((answer.keys ?? []) as unknown[]).map(decodeBase64);
+    const reply = await this.post('/v3/lease/timetolive', { ID: String(id), keys: true });
+    const keys = ((reply.keys ?? []) as unknown[]).map(decodeBase64);
     return {
-      id: number(answer.ID),
-      ttl: number(answer.TTL),
-      grantedTtl: number(answer.grantedTTL),
+      id: decodeNumber(reply.ID),
+      ttl: decodeNumber(reply.TTL),
+      grantedTtl: decodeNumber(reply.grantedTTL),
       keys,
     };
   }
 
-  /** The ids of all leases, in the order in which etcd gives them. */
+  /** Returns the ids of all leases, in etcd's order. */
   async leases(): Promise<number[]> {
-    const answer = await this.ask('/v3/lease/leases', {});
-    return list(answer.leases).map(({ ID }) => number(ID));
+    const reply = await this.post('/v3/lease/leases', {});
+    return decodeList(reply.leases).map(({ ID }) => decodeNumber(ID));
   }
 
-  /** What a watcher of all keys that starts at `fromRevision` is told, up to and including `lastRevision`. */
+  /**
+   * Watches all keys and returns the events from `fromRevision` up to and including `lastRevision`.
+   */
   async changes(fromRevision: number, lastRevision: number): Promise<KeyValueEvent[]> {
-    const all = {
+    const watchAllKeys = {
       key: encodeBase64('\0'),
       range_end: encodeBase64('\0'),
       start_revision: String(fromRevision),
     };
     const events: KeyValueEvent[] = [];
     if (fromRevision > lastRevision) return events;
-    for await (const told of this.etcd.stream('/v3/watch', { create_request: all })) {
-      const { result } = told as { result: Json };
-      if (result.canceled) throw new RealRefusal(String(result.cancel_reason));
-      events.push(...list(result.events).map(event));
+    for await (const message of this.etcd.stream('/v3/watch', { create_request: watchAllKeys })) {
+      const { result } = message as { result: Json };
+      if (result.canceled) throw new RealEtcdError(String(result.cancel_reason));
+      events.push(...decodeList(result.events).map(decodeEvent));
       if ((events.at(-1)?.kv.modRevision ?? 0) >= lastRevision) break;
     }
     return events;
   }
 
-  private async ask(path: string, body: object): Promise<Json> {
-    const answer = (await this.etcd.post(path, body)) as Json;
-    // etcd 3.5 and later leave `error` out.
-    const refusal = answer.error ?? (answer.code === undefined ? undefined : answer.message);
-    if (refusal !== undefined) throw new RealRefusal(String(refusal));
-    return answer;
+  private async post(path: string, body: object): Promise<Json> {
+    const reply = (await this.etcd.post(path, body)) as Json;
+    // etcd 3.5 and later omit `error`.
+    const errorMessage = reply.error ?? (reply.code === undefined ? undefined : reply.message);
+    if (errorMessage !== undefined) throw new RealEtcdError(String(errorMessage));
+    return reply;
   }
 }
 
-const results = { '=': 'EQUAL', '!=': 'NOT_EQUAL', '>': 'GREATER', '<': 'LESS' } as const;
-const targets = {
+const compareResults = { '=': 'EQUAL', '!=': 'NOT_EQUAL', '>': 'GREATER', '<': 'LESS' } as const;
+const compareTargets = {
   version: 'version',
   create: 'create_revision',
   mod: 'mod_revision',
   lease: 'lease',
 };
 
-function condition(compare: Compare): Json {
+function encodeCompare(compare: Compare): Json {
   const { key, target } = compare;
-  const asked = {
+  const encoded = {
     key: encodeBase64(key),
     target: target.toUpperCase(),
-    result: results[compare.result],
+    result: compareResults[compare.result],
   };
-  if (compare.target === 'value') return { ...asked, value: encodeBase64(compare.than) };
-  return { ...asked, [targets[compare.target]]: String(compare.than) };
+  if (compare.target === 'value') return { ...encoded, value: encodeBase64(compare.than) };
+  return { ...encoded, [compareTargets[compare.target]]: String(compare.than) };
 }
 
-function requestOp(operation: RequestOp): Json {
+function encodeRequestOp(operation: RequestOp): Json {
   switch (operation.op) {
     case 'put':
-      return { request_put: putRequest(operation.key, operation.value, operation) };
+      return { request_put: encodePutRequest(operation.key, operation.value, operation) };
     case 'range':
-      return { request_range: rangeRequest(operation.key, operation) };
+      return { request_range: encodeRangeRequest(operation.key, operation) };
     case 'deleteRange':
-      return { request_delete_range: deleteRequest(operation.key, operation) };
+      return { request_delete_range: encodeDeleteRequest(operation.key, operation) };
   }
 }
 
-function response(operation: RequestOp, answer: Json): ResponseOp {
-  if (operation.op === 'range') return rangeResponse(answer);
-  if (operation.op === 'deleteRange') return deleteResponse(answer, operation);
-  const revision = revisionOf(answer);
-  return answer.prev_kv ? { revision, prevKv: keyValue(answer.prev_kv as Json) } : { revision };
+function decodeResponseOp(operation: RequestOp, reply: Json): ResponseOp {
+  if (operation.op === 'range') return decodeRangeResponse(reply);
+  if (operation.op === 'deleteRange') return decodeDeleteResponse(reply, operation);
+  const revision = getRevision(reply);
+  return reply.prev_kv ? { revision, prevKv: decodeKeyValue(reply.prev_kv as Json) } : { revision };
 }
 
-function putRequest(key: string, value: string, options: PutOptions = {}): Json {
+function encodePutRequest(key: string, value: string, options: PutOptions = {}): Json {
   return {
     key: encodeBase64(key),
     value: encodeBase64(value),
@@ -184,9 +193,9 @@ function putRequest(key: string, value: string, options: PutOptions = {}): Json 
   };
 }
 
-function rangeRequest(key: string, options: RangeOptions = {}): Json {
+function encodeRangeRequest(key: string, options: RangeOptions = {}): Json {
   return {
-    ...keyRange(key, options),
+    ...encodeKeyRange(key, options),
     revision: String(options.revision ?? 0),
     limit: String(options.limit ?? 0),
     sort_target: options.sort?.target.toUpperCase(),
@@ -196,67 +205,72 @@ function rangeRequest(key: string, options: RangeOptions = {}): Json {
   };
 }
 
-function rangeResponse(answer: Json): RangeResponse {
+function decodeRangeResponse(reply: Json): RangeResponse {
   return {
-    revision: revisionOf(answer),
-    kvs: list(answer.kvs).map(keyValue),
-    count: number(answer.count),
-    more: answer.more === true,
+    revision: getRevision(reply),
+    kvs: decodeList(reply.kvs).map(decodeKeyValue),
+    count: decodeNumber(reply.count),
+    more: reply.more === true,
   };
 }
 
-function deleteRequest(key: string, options: DeleteRangeOptions = {}): Json {
-  return { ...keyRange(key, options), prev_kv: options.prevKv };
+function encodeDeleteRequest(key: string, options: DeleteRangeOptions = {}): Json {
+  return { ...encodeKeyRange(key, options), prev_kv: options.prevKv };
 }
 
-function deleteResponse(answer: Json, options: DeleteRangeOptions = {}): DeleteRangeResponse {
-  const told = { revision: revisionOf(answer), deleted: number(answer.deleted) };
-  return options.prevKv ? { ...told, prevKvs: list(answer.prev_kvs).map(keyValue) } : told;
+function decodeDeleteResponse(reply: Json, options: DeleteRangeOptions = {}): DeleteRangeResponse {
+  const decoded = { revision: getRevision(reply), deleted: decodeNumber(reply.deleted) };
+  return options.prevKv
+    ? { ...decoded, prevKvs: decodeList(reply.prev_kvs).map(decodeKeyValue) }
+    : decoded;
 }
 
-export function event(given: Json): KeyValueEvent {
+export function decodeEvent(json: Json): KeyValueEvent {
   return {
-    type: given.type === 'DELETE' ? 'DELETE' : 'PUT',
-    kv: keyValue(given.kv as Json),
-    ...(given.prev_kv !== undefined && { prevKv: keyValue(given.prev_kv as Json) }),
+    type: json.type === 'DELETE' ? 'DELETE' : 'PUT',
+    kv: decodeKeyValue(json.kv as Json),
+    ...(json.prev_kv !== undefined && { prevKv: decodeKeyValue(json.prev_kv as Json) }),
   };
 }
 
-function keyValue(given: Json): KeyValue {
+function decodeKeyValue(json: Json): KeyValue {
   return {
-    key: decodeBase64(given.key),
-    value: decodeBase64(given.value),
-    createRevision: number(given.create_revision),
-    modRevision: number(given.mod_revision),
-    version: number(given.version),
-    lease: number(given.lease),
+    key: decodeBase64(json.key),
+    value: decodeBase64(json.value),
+    createRevision: decodeNumber(json.create_revision),
+    modRevision: decodeNumber(json.mod_revision),
+    version: decodeNumber(json.version),
+    lease: decodeNumber(json.lease),
   };
 }
 
-/** An end that is absent stays absent: to the server an empty one would mean "from the key on". */
-export function keyRange(key: string, { rangeEnd }: { rangeEnd?: string }): Json {
+/**
+ * Encodes a key range. A missing end stays missing, because the server would read an empty one as
+ * "everything from this key on".
+ */
+export function encodeKeyRange(key: string, { rangeEnd }: { rangeEnd?: string }): Json {
   return {
     key: encodeBase64(key),
     range_end: rangeEnd === undefined ? undefined : encodeBase64(rangeEnd),
   };
 }
 
-function revisionOf(answer: Json): number {
-  return number((answer.header as Json | undefined)?.revision);
+function getRevision(reply: Json): number {
+  return decodeNumber((reply.header as Json | undefined)?.revision);
 }
 
-export function number(given: unknown): number {
-  return Number(given ?? 0);
+export function decodeNumber(value: unknown): number {
+  return Number(value ?? 0);
 }
 
-export function list(given: unknown): Json[] {
-  return (given ?? []) as Json[];
+export function decodeList(value: unknown): Json[] {
+  return (value ?? []) as Json[];
 }
 
 function encodeBase64(text: string): string {
   return Buffer.from(text).toString('base64');
 }
 
-function decodeBase64(given: unknown): string {
-  return Buffer.from(String(given ?? ''), 'base64').toString();
+function decodeBase64(value: unknown): string {
+  return Buffer.from(String(value ?? ''), 'base64').toString();
 }

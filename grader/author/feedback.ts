@@ -5,40 +5,47 @@ import { failureText } from '../report/failure-text.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
 
-/** What a learner sees first of each mutant, by its name, in the order of mutants.ts. */
+/**
+ * The first failure that a learner would see for each mutant, keyed by mutant name, in the order of
+ * mutants.ts.
+ */
 export type Feedback = ReadonlyMap<string, string>;
 
-/** The first failure as a learner sees it; null when nothing has failed. */
-export function firstFailure({ tests }: ResultRecord): string | null {
+/** Formats the first failure as a learner would see it. Returns null if no test failed. */
+export function formatFirstFailure({ tests }: ResultRecord): string | null {
   const first = tests.find(isFailure);
   return first ? failureText(first) : null;
 }
 
-/** Writes the file that `feedbackFindings` compares. */
+/** Writes the golden file that `checkFeedback` compares against. */
 export function recordFeedback({ answerKey }: Exercise, feedback: Feedback): void {
-  writeFileSync(join(answerKey, secretFiles.feedback), textOf(feedback));
+  writeFileSync(join(answerKey, secretFiles.feedback), formatFeedbackFile(feedback));
 }
 
-/** Compares what learners see with what was recorded, to the letter. */
-export function feedbackFindings({ id, answerKey }: Exercise, feedback: Feedback): AuthorError[] {
+/** Checks that the feedback exactly matches the recorded file. */
+export function checkFeedback({ id, answerKey }: Exercise, feedback: Feedback): AuthorError[] {
   const path = join(answerKey, secretFiles.feedback);
   const fix = `record it with "npx course author check ${id} --record" and review the diff`;
-  const at = (field: string, problem: string) => new AuthorError(path, field, problem, fix);
-  if (!existsSync(path)) return [at('', 'is missing')];
+  const createFinding = (field: string, problem: string) =>
+    new AuthorError(path, field, problem, fix);
+  if (!existsSync(path)) return [createFinding('', 'is missing')];
   const recorded = readFileSync(path, 'utf8');
-  if (recorded === textOf(feedback)) return [];
-  const changed = [...feedback].filter((section) => !recorded.includes(sectionOf(section)));
+  if (recorded === formatFeedbackFile(feedback)) return [];
+  const changed = [...feedback].filter((section) => !recorded.includes(formatSection(section)));
   return changed.length > 0
-    ? changed.map(([name]) => at(`"${name}"`, 'is out of date'))
-    : [at('', 'has extra entries, or lists the mutants in a different order')];
+    ? changed.map(([name]) => createFinding(`"${name}"`, 'is out of date'))
+    : [createFinding('', 'has extra entries, or lists the mutants in a different order')];
 }
 
-function textOf(feedback: Feedback): string {
-  const head = `The first failure a learner sees for each mistake in ${secretFiles.mutants}.\n`;
-  return [head, ...[...feedback].map(sectionOf)].join('\n');
+function formatFeedbackFile(feedback: Feedback): string {
+  const header = `The first failure a learner sees for each mistake in ${secretFiles.mutants}.\n`;
+  return [header, ...[...feedback].map(formatSection)].join('\n');
 }
 
-/** Only a section's first line begins with `#`: a failure begins with its mark, and its other lines are indented. */
-function sectionOf([name, failure]: readonly [name: string, failure: string]): string {
+/**
+ * Formats one mutant's section. Only its first line can start with `#`, since a failure starts with
+ * a status symbol and indents its other lines.
+ */
+function formatSection([name, failure]: readonly [name: string, failure: string]): string {
   return `# ${name}\n\n${failure}\n`;
 }

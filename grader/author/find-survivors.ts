@@ -1,46 +1,53 @@
 import type { Exercise } from '../../exercises/index.ts';
 import type { ResultRecord } from '../verdict/record.ts';
-import type { MachineMutant } from './machine-mutants.ts';
-import { VariantBench } from './variant-bench.ts';
+import type { GeneratedMutant } from './machine-mutants.ts';
+import { VariantGrader } from './variant-bench.ts';
 
-/** An endless loop is a common mutant; the reference needs a few milliseconds a test. */
+/**
+ * Kept short because many mutants loop forever. The reference solution needs only a few
+ * milliseconds per test.
+ */
 const mutantTimeLimitMs = 800;
-const benches = 2;
-const attempts = 5;
+const concurrency = 2;
+const maxAttempts = 5;
 
-/** Those machine-made mutants that no fixed test notices. */
+/** Returns the generated mutants that no test with fixed input catches. */
 export async function findSurvivors(
   exercise: Exercise,
-  mutants: readonly MachineMutant[],
-  progress: (done: number, all: number) => void,
-): Promise<MachineMutant[]> {
-  const survived = new Set<MachineMutant>();
-  const waiting = [...mutants];
+  mutants: readonly GeneratedMutant[],
+  onProgress: (done: number, total: number) => void,
+): Promise<GeneratedMutant[]> {
+  const survived = new Set<GeneratedMutant>();
+  const queue = [...mutants];
   await Promise.all(
-    Array.from({ length: benches }, async () => {
-      const bench = new VariantBench({ ...exercise, timeLimitMs: mutantTimeLimitMs });
-      for (let mutant = waiting.shift(); mutant; mutant = waiting.shift()) {
-        const record = await judgeMutant(bench, mutant.text);
-        if (record.status === 'passed' || (await needsRandomInput(bench, mutant.text, record)))
+    Array.from({ length: concurrency }, async () => {
+      const grader = new VariantGrader({ ...exercise, timeLimitMs: mutantTimeLimitMs });
+      for (let mutant = queue.shift(); mutant; mutant = queue.shift()) {
+        const record = await gradeMutant(grader, mutant.text);
+        if (
+          record.status === 'passed' ||
+          (await failsOnlyWithRandomInput(grader, mutant.text, record))
+        )
           survived.add(mutant);
-        progress(mutants.length - waiting.length, mutants.length);
+        onProgress(mutants.length - queue.length, mutants.length);
       }
-      await bench.close();
+      await grader.close();
     }),
   );
   return mutants.filter((mutant) => survived.has(mutant));
 }
 
 /**
- * Whether a text fails only tests with random input, so that another seed could let it pass.
- * `begun` is its grading up to a failure; the other tests are run only if that leaves the answer open.
+ * Returns whether a solution fails only tests with random input, so that another seed could let it
+ * pass. `partialResult` is its result up to the first failure. The remaining tests run only if that
+ * result is inconclusive.
  */
-export async function needsRandomInput(
-  bench: Pick<VariantBench, 'grade'>,
+export async function failsOnlyWithRandomInput(
+  grader: Pick<VariantGrader, 'grade'>,
   text: string,
-  begun: ResultRecord,
+  partialResult: ResultRecord,
 ): Promise<boolean> {
-  return !failsForEverySeed(begun) && !failsForEverySeed(await bench.grade(text));
+  return !failsForEverySeed(partialResult) && !failsForEverySeed(await grader.grade(text));
 }
 
 function failsForEverySeed({ problem, tests }: ResultRecord): boolean {
@@ -48,15 +55,18 @@ function failsForEverySeed({ problem, tests }: ResultRecord): boolean {
   return problem !== null || failed.some(({ seed }) => seed === null);
 }
 
-/** The verdict on a mutant. A machine that was too busy says nothing about it, so it is graded again, a few times. */
-export async function judgeMutant(
-  bench: Pick<VariantBench, 'gradeUntilFailed'>,
+/**
+ * Grades a mutant. Retries a few times if the machine was too busy, since such a result says
+ * nothing about the mutant.
+ */
+export async function gradeMutant(
+  grader: Pick<VariantGrader, 'gradeUntilFailed'>,
   text: string,
 ): Promise<ResultRecord> {
   for (let attempt = 1; ; attempt++) {
-    const record = await bench.gradeUntilFailed(text);
+    const record = await grader.gradeUntilFailed(text);
     if (record.status !== 'error' && record.status !== 'not-gradable') return record;
-    if (attempt === attempts)
+    if (attempt === maxAttempts)
       throw new Error(`a mutant couldn't be graded: ${record.problem?.message}`);
   }
 }

@@ -3,18 +3,21 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { type Exercise, parseContentJson, secretFiles } from '../../exercises/index.ts';
 
-const judgedSchema = v.record(
+const exemptionsSchema = v.record(
   v.string(),
   v.record(v.string(), v.pipe(v.string(), v.minLength(10, 'give a convincing reason'))),
 );
 
 /**
- * By accepted solution, the changes that need no test, each with the reason: it is equal in meaning, or hurts nobody. The name of a
- * function, class or constant stands for all changes in it, as in what only older solutions write.
+ * The contents of judged.json: for each accepted solution, the mutations that need no test, each
+ * with a reason (it's equivalent, or harmless). The name of a function, class or constant exempts
+ * every mutation inside it, which is useful for code that only older solutions contain.
  */
-export type Judged = v.InferOutput<typeof judgedSchema>;
+export type MutantExemptions = v.InferOutput<typeof exemptionsSchema>;
 
-export function readJudged({ answerKey }: Exercise): Judged {
+export function readMutantExemptions({ answerKey }: Exercise): MutantExemptions {
   const path = join(answerKey, secretFiles.judged);
-  return existsSync(path) ? parseContentJson(judgedSchema, readFileSync(path, 'utf8'), path) : {};
+  return existsSync(path)
+    ? parseContentJson(exemptionsSchema, readFileSync(path, 'utf8'), path)
+    : {};
 }

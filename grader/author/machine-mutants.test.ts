@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { machineMutants } from './machine-mutants.ts';
+import { generateMutants } from './machine-mutants.ts';
 
-it('makes each change alone, and says where it is', async () => {
+it('generates distinct mutants, each with one change and its line number', async () => {
   const text = 'export function more(a: number, b: number): boolean {\n  return a > b;\n}\n';
-  const mutants = await machineMutants(text);
+  const mutants = await generateMutants(text);
   expect(mutants).toContainEqual({
     line: 2,
     change: 'a > b => a >= b',

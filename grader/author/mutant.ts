@@ -1,12 +1,15 @@
-/** A real-life mistake, as one small replacement in the reference. Its name says the mistake. */
+/** A realistic mistake, expressed as one small replacement in the reference solution. */
 export interface Mutant {
-  /** kebab-case, says what the mistake does: `reuses-revision-for-second-put`. */
+  /** Describes the mistake in kebab-case, such as `reuses-revision-for-second-put`. */
   readonly name: string;
   /** Text that occurs exactly once in reference.ts. */
   readonly find: string;
   readonly replace: string;
-  /** Ids of tests that must fail, `<group> > <test>`; others may fail too. */
+  /** Ids (`<group> > <test>`) of the tests that must fail. Other tests may fail too. */
   readonly fails: readonly string[];
-  /** Why no test can tell it from the reference; a mutant with a reason must survive. */
+  /**
+   * Explains why no test can distinguish the mutant from the reference. If this is set, the mutant
+   * must survive.
+   */
   readonly equivalent?: string;
 }

@@ -1,43 +1,48 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles, secretFiles } from '../../exercises/index.ts';
-import { namePartsByLine } from './code-parts.ts';
+import { getDeclarationsByLine } from './code-parts.ts';
 import { findSurvivors } from './find-survivors.ts';
-import { readJudged } from './judged.ts';
-import { type MachineMutant, machineMutants } from './machine-mutants.ts';
-import { findOwnLines } from './own-lines.ts';
+import { readMutantExemptions } from './judged.ts';
+import { type GeneratedMutant, generateMutants } from './machine-mutants.ts';
+import { findLearnerLines } from './own-lines.ts';
 
-/** A change of an accepted solution that no test notices, and that nobody has judged. */
-export interface OpenSurvivor {
-  /** Name of the solution's file. */
+/** A mutant of an accepted solution that no test catches and that judged.json doesn't exempt. */
+export interface UnreviewedSurvivor {
+  /** The solution's file name. */
   readonly file: string;
   readonly line: number;
-  /** How judged.json names it: the whole line, then the change. */
+  /** The mutant's key in judged.json: the full source line, followed by the change. */
   readonly name: string;
 }
 
-/** Mutates what others have written: code of another shape shows gaps that the reference hides. Gives what is to be judged. */
+/**
+ * Mutates the accepted solutions, because differently structured code exposes gaps in the suite
+ * that the reference hides. Returns the survivors that still need review.
+ */
 export async function mutateAccepted(
   exercise: Exercise,
-  progress: (done: number, all: number) => void,
-): Promise<OpenSurvivor[]> {
+  onProgress: (done: number, total: number) => void,
+): Promise<UnreviewedSurvivor[]> {
   const folder = join(exercise.answerKey, secretFiles.accepted);
   const stub = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
-  const judged = readJudged(exercise);
-  const open: OpenSurvivor[] = [];
+  const exemptions = readMutantExemptions(exercise);
+  const survivors: UnreviewedSurvivor[] = [];
   for (const file of existsSync(folder) ? readdirSync(folder) : []) {
     const text = readFileSync(join(folder, file), 'utf8');
-    const own = findOwnLines(stub, text);
-    const parts = namePartsByLine(text);
-    const nameOf = ({ line, change }: MachineMutant) =>
+    const learnerLines = findLearnerLines(stub, text);
+    const declarations = getDeclarationsByLine(text);
+    const formatMutantName = ({ line, change }: GeneratedMutant) =>
       `${text.split('\n')[line - 1]?.trim()}  ${change}`;
-    const isJudged = (mutant: MachineMutant) =>
-      [nameOf(mutant), parts[mutant.line - 1] ?? ''].some((name) => judged[file]?.[name]);
-    const mutants = (await machineMutants(text)).filter(
-      (mutant) => own.has(mutant.line) && !isJudged(mutant),
+    const isExempt = (mutant: GeneratedMutant) =>
+      [formatMutantName(mutant), declarations[mutant.line - 1] ?? ''].some(
+        (name) => exemptions[file]?.[name],
+      );
+    const mutants = (await generateMutants(text)).filter(
+      (mutant) => learnerLines.has(mutant.line) && !isExempt(mutant),
     );
-    for (const mutant of await findSurvivors(exercise, mutants, progress))
-      open.push({ file, line: mutant.line, name: nameOf(mutant) });
+    for (const mutant of await findSurvivors(exercise, mutants, onProgress))
+      survivors.push({ file, line: mutant.line, name: formatMutantName(mutant) });
   }
-  return open;
+  return survivors;
 }

@@ -1,13 +1,16 @@
 import { diffLines } from 'diff';
 
-/** The numbers of those lines of a reference, from 1, that its stub does not give: what the learner writes, as we wrote it. */
-export function findOwnLines(stub: string, reference: string): ReadonlySet<number> {
-  const own = new Set<number>();
+/**
+ * Returns the 1-based numbers of the lines in a solution that aren't in the stub, which are the
+ * lines that a learner has to write.
+ */
+export function findLearnerLines(stub: string, solution: string): ReadonlySet<number> {
+  const learnerLines = new Set<number>();
   let line = 0;
-  for (const { added, removed, count } of diffLines(stub, reference)) {
+  for (const { added, removed, count } of diffLines(stub, solution)) {
     if (removed) continue;
-    for (let i = 1; i <= count; i++) if (added) own.add(line + i);
+    for (let i = 1; i <= count; i++) if (added) learnerLines.add(line + i);
     line += count;
   }
-  return own;
+  return learnerLines;
 }

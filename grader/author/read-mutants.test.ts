@@ -4,7 +4,12 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readMutants } from './read-mutants.ts';
 
-const good = { name: 'counts-twice', find: 'a', replace: 'b', fails: ['Votes > one vote each'] };
+const validMutant = {
+  name: 'counts-twice',
+  find: 'a',
+  replace: 'b',
+  fails: ['Votes > one vote each'],
+};
 let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'course-mutants-'));
@@ -17,18 +22,18 @@ function writeAndRead(mutants: unknown): Promise<unknown> {
   return readMutants(path);
 }
 
-it('reads mutants from TypeScript', async () => {
-  expect(await writeAndRead([good])).toEqual([good]);
+it('reads mutants from a TypeScript file', async () => {
+  expect(await writeAndRead([validMutant])).toEqual([validMutant]);
 });
 
 it.each([
-  ['0.name', [{ ...good, name: 'Counts Twice' }], 'lowercase words'],
-  ['0.find', [{ ...good, find: '' }], 'find'],
-  ['0.equivalent', [{ ...good, equivalent: 'same' }], 'a convincing reason'],
-  ['0.because', [{ ...good, because: 'x' }], 'never'],
-  ['"counts-twice".fails', [{ ...good, fails: [] }], 'name the test that must fail'],
-  ['"counts-twice"', [good, good], 'give each mutant a unique name'],
-])('a wrong %s is named with the fix', async (field, mutants, fix) => {
+  ['0.name', [{ ...validMutant, name: 'Counts Twice' }], 'lowercase words'],
+  ['0.find', [{ ...validMutant, find: '' }], 'find'],
+  ['0.equivalent', [{ ...validMutant, equivalent: 'same' }], 'a convincing reason'],
+  ['0.because', [{ ...validMutant, because: 'x' }], 'never'],
+  ['"counts-twice".fails', [{ ...validMutant, fails: [] }], 'name the test that must fail'],
+  ['"counts-twice"', [validMutant, validMutant], 'give each mutant a unique name'],
+])('reports an invalid %s and suggests a fix', async (field, mutants, fix) => {
   await expect(writeAndRead(mutants)).rejects.toMatchObject({ name: 'AuthorError', field });
   await expect(writeAndRead(mutants)).rejects.toThrow(fix);
 });

@@ -16,7 +16,7 @@ const mutantSchema = v.strictObject({
   equivalent: v.optional(v.pipe(v.string(), v.minLength(20, 'give a convincing reason'))),
 });
 
-/** Reads and checks a mutants.ts. Throws AuthorError. */
+/** Loads and validates a mutants.ts file. Throws AuthorError if it's invalid. */
 export async function readMutants(path: string): Promise<Mutant[]> {
   const { code } = await bundleSource(path, []);
   const { mutants } = runCode(code, 'mutants.js', createRequire(path));

@@ -6,32 +6,45 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
-/** A real etcd server of our own: loopback only, on free ports, with a data folder that goes when it goes. */
+/**
+ * A real etcd server for tests. It listens on free loopback ports, and its data directory is
+ * deleted when it stops.
+ */
 export interface RealEtcd {
-  /** Posts JSON to its gRPC gateway, for example to `/v3/kv/put`. Gives the JSON body, also that of a refusal. */
+  /**
+   * Posts JSON to the gRPC gateway, for example to `/v3/kv/put`. Returns the parsed response body,
+   * even for an error.
+   */
   post(path: string, body: object): Promise<unknown>;
-  /** Posts JSON messages and gives the bodies of a stream, such as `/v3/watch`, as they come. Leaving the loop ends it. */
+  /**
+   * Posts JSON messages to a streaming endpoint such as `/v3/watch` and yields the responses as
+   * they arrive. Breaking out of the loop closes the stream.
+   */
   stream(path: string, ...messages: object[]): AsyncGenerator<unknown>;
-  /** Ends the server, by its process id, and removes its data. */
+  /** Kills the server by its process id and deletes its data. */
   stop(): Promise<void>;
 }
 
-const missing =
+const notInstalledMessage =
   'etcd is not installed, so the comparisons with real etcd are skipped. ' +
   'Install it (Debian, Ubuntu: apt-get install etcd-server) and run the tests again.';
 
 /**
- * Whether the tests against the real etcd can run. Without an etcd this says so on standard error and gives false;
- * in CI, where skipping would go unnoticed, it throws.
+ * Returns whether the tests against real etcd can run. If etcd is missing, prints a notice to
+ * stderr and returns false. In CI it throws instead, because skipped tests would go unnoticed
+ * there.
  */
-export function etcdIsInstalled(): boolean {
+export function isEtcdInstalled(): boolean {
   if (spawnSync('etcd', ['--version']).status === 0) return true;
-  if (process.env.CI) throw new Error(missing);
-  process.stderr.write(`\n${missing}\n\n`);
+  if (process.env.CI) throw new Error(notInstalledMessage);
+  process.stderr.write(`\n${notInstalledMessage}\n\n`);
   return false;
 }
 
-/** Starts a server and resolves when it serves clients. Tries again when somebody was quicker to take a free port. */
+/**
+ * Starts a server and resolves once it's ready for clients. Retries if another process grabs one of
+ * the free ports first.
+ */
 export async function startRealEtcd(attempts = 3): Promise<RealEtcd> {
   try {
     return await start();
@@ -44,30 +57,30 @@ export async function startRealEtcd(attempts = 3): Promise<RealEtcd> {
 
 async function start(): Promise<RealEtcd> {
   const dir = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'course-etcd-'));
-  const [clientPort, peerPort] = await freePorts();
+  const [clientPort, peerPort] = await findFreePorts();
   const child = spawn(
     'etcd',
-    flags(dir, `http://127.0.0.1:${clientPort}`, `http://127.0.0.1:${peerPort}`),
+    buildFlags(dir, `http://127.0.0.1:${clientPort}`, `http://127.0.0.1:${peerPort}`),
     { stdio: ['ignore', 'ignore', 'pipe'] },
   );
-  const ended = new Promise<void>((resolve) => {
+  const exited = new Promise<void>((resolve) => {
     child.once('exit', () => resolve());
     child.once('error', () => resolve());
   });
-  const endWithUs = () => child.kill('SIGKILL');
-  process.once('exit', endWithUs);
+  const killChild = () => child.kill('SIGKILL');
+  process.once('exit', killChild);
   const agent = new Agent({ keepAlive: true, maxSockets: 8, noDelay: true });
 
   async function stop(): Promise<void> {
     agent.destroy();
     child.kill('SIGKILL');
-    await ended;
-    process.off('exit', endWithUs);
+    await exited;
+    process.off('exit', killChild);
     rmSync(dir, { recursive: true, force: true });
   }
 
   try {
-    await servesClients(child, ended);
+    await waitUntilServing(child, exited);
   } catch (error) {
     await stop();
     throw error;
@@ -80,43 +93,45 @@ async function start(): Promise<RealEtcd> {
       messages.map((each) => JSON.stringify(each)).join('\n'),
     );
   return {
-    post: async (path, body) => JSON.parse(await wholeText(await send(path, [body]))),
-    stream: (path, ...messages) => bodies(send(path, messages)),
+    post: async (path, body) => JSON.parse(await readBody(await send(path, [body]))),
+    stream: (path, ...messages) => readJsonLines(send(path, messages)),
     stop,
   };
 }
 
-function flags(dir: string, clients: string, peers: string): string[] {
+function buildFlags(dir: string, clientUrl: string, peerUrl: string): string[] {
   return Object.entries({
     name: 'course',
     'data-dir': dir,
-    'listen-client-urls': clients,
-    'advertise-client-urls': clients,
-    'listen-peer-urls': peers,
-    'initial-advertise-peer-urls': peers,
-    'initial-cluster': `course=${peers}`,
+    'listen-client-urls': clientUrl,
+    'advertise-client-urls': clientUrl,
+    'listen-peer-urls': peerUrl,
+    'initial-advertise-peer-urls': peerUrl,
+    'initial-cluster': `course=${peerUrl}`,
     logger: 'zap',
     'log-outputs': 'stderr',
   }).flatMap(([name, value]) => [`--${name}`, value]);
 }
 
-/** Reads the log until it says that clients are served. */
-async function servesClients(child: ChildProcess, ended: Promise<void>): Promise<void> {
-  const seen: string[] = [];
+/** Reads etcd's log until it reports that it's serving clients. */
+async function waitUntilServing(child: ChildProcess, exited: Promise<void>): Promise<void> {
+  const recentLines: string[] = [];
   const serving = new Promise<boolean>((resolve, reject) => {
     child.once('error', reject);
     createInterface({ input: child.stderr! }).on('line', (line) => {
-      if (seen.push(line) > 20) seen.shift();
+      if (recentLines.push(line) > 20) recentLines.shift();
       if (line.includes('serving client traffic')) resolve(true);
     });
-    void ended.then(() => resolve(false));
+    void exited.then(() => resolve(false));
   });
   if (!(await serving))
-    throw new Error(`etcd exited before it was ready for clients. Its log:\n${seen.join('\n')}`);
+    throw new Error(
+      `etcd exited before it was ready for clients. Its log:\n${recentLines.join('\n')}`,
+    );
 }
 
-/** Two ports that were free a moment ago. */
-async function freePorts(): Promise<number[]> {
+/** Returns two ports that were free a moment ago. */
+async function findFreePorts(): Promise<number[]> {
   const servers = [createServer(), createServer()];
   const ports = await Promise.all(
     servers.map(
@@ -147,14 +162,14 @@ function postJson(
   });
 }
 
-async function wholeText(answer: IncomingMessage): Promise<string> {
+async function readBody(response: IncomingMessage): Promise<string> {
   let text = '';
-  for await (const part of answer.setEncoding('utf8')) text += part;
+  for await (const chunk of response.setEncoding('utf8')) text += chunk;
   return text;
 }
 
-async function* bodies(answer: Promise<IncomingMessage>): AsyncGenerator<unknown> {
-  const stream = await answer;
+async function* readJsonLines(response: Promise<IncomingMessage>): AsyncGenerator<unknown> {
+  const stream = await response;
   try {
     for await (const line of createInterface({ input: stream })) yield JSON.parse(line);
   } finally {

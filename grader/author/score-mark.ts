@@ -1,2 +1,5 @@
-/** The least score, and the most of all mutants that may be called equivalent, in percent. */
-export const scoreMark = { least: 95, mostEquivalent: 5 } as const;
+/**
+ * The minimum mutation score, and the maximum share of mutants that may be marked as equivalent,
+ * both in percent.
+ */
+export const scoreThresholds = { minScore: 95, maxEquivalent: 5 } as const;

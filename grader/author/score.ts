@@ -9,28 +9,28 @@ import {
 } from '../../exercises/index.ts';
 import { hashText } from '../bundle/hash.ts';
 import { suiteCode } from '../engine/suite/suite-code.ts';
-import { scoreMark } from './score-mark.ts';
+import { scoreThresholds } from './score-mark.ts';
 
 const scoreSchema = v.strictObject({
-  /** Killed / (all - equivalent), in percent, rounded down to a tenth. */
+  /** killed / (all - equivalent), in percent, rounded down to one decimal place. */
   score: v.number(),
   killed: v.number(),
   all: v.number(),
-  /** Proven not to change what the code does; their reasons stand in mutants.ts. */
+  /** Mutants known not to change behavior. The reasons are in mutants.ts. */
   equivalent: v.number(),
-  /** `line: change` of each that no test noticed. */
+  /** The mutants that no test caught, each as `line: change`. */
   survivors: v.array(v.string()),
-  /** Hash of the suite's sources that were run. */
+  /** Hash of the suite's source files. */
   suite: v.string(),
-  /** Hash of the reference that was mutated. */
+  /** Hash of the reference solution that was mutated. */
   reference: v.string(),
 });
 
-/** What a mutation run found, kept beside the answer key. */
+/** The result of mutation testing, stored as score.json in the answer key. */
 export type Score = v.InferOutput<typeof scoreSchema>;
 
-/** Hashes of what a score is about. */
-export async function hashScored({
+/** Hashes the suite and the reference solution, so that a stale score can be detected. */
+export async function hashScoreInputs({
   id,
   answerKey,
 }: Exercise): Promise<Pick<Score, 'suite' | 'reference'>> {
@@ -42,37 +42,38 @@ export async function hashScored({
   };
 }
 
-/** Writes the score beside the answer key. */
 export function writeScore({ answerKey }: Exercise, score: Score): void {
   writeFileSync(join(answerKey, secretFiles.score), `${JSON.stringify(score, null, 2)}\n`);
 }
 
-/** What is wrong with an exercise's recorded score: missing, stale, or below the mark. */
-export async function scoreFindings(exercise: Exercise): Promise<AuthorError[]> {
+/** Reports a recorded score that is missing, stale or below the threshold. */
+export async function checkScore(exercise: Exercise): Promise<AuthorError[]> {
   const path = join(exercise.answerKey, secretFiles.score);
-  const again = `run "npx course author mutate ${exercise.id}"`;
-  if (!existsSync(path)) return [new AuthorError(path, '', 'is missing', again)];
+  const rerunHint = `run "npx course author mutate ${exercise.id}"`;
+  if (!existsSync(path)) return [new AuthorError(path, '', 'is missing', rerunHint)];
   const score = parseContentJson(scoreSchema, readFileSync(path, 'utf8'), path);
-  const now = await hashScored(exercise);
+  const currentHashes = await hashScoreInputs(exercise);
   const findings: AuthorError[] = [];
-  for (const what of ['suite', 'reference'] as const)
-    if (score[what] !== now[what])
-      findings.push(new AuthorError(path, what, `has changed since the score was recorded`, again));
-  if (score.score < scoreMark.least)
+  for (const field of ['suite', 'reference'] as const)
+    if (score[field] !== currentHashes[field])
+      findings.push(
+        new AuthorError(path, field, `has changed since the score was recorded`, rerunHint),
+      );
+  if (score.score < scoreThresholds.minScore)
     findings.push(
       new AuthorError(
         path,
         'score',
-        `is ${score.score}%, below ${scoreMark.least}%`,
+        `is ${score.score}%, below ${scoreThresholds.minScore}%`,
         'add tests that kill the survivors listed in the file',
       ),
     );
-  if (score.equivalent > (score.all * scoreMark.mostEquivalent) / 100)
+  if (score.equivalent > (score.all * scoreThresholds.maxEquivalent) / 100)
     findings.push(
       new AuthorError(
         path,
         'equivalent',
-        `is ${score.equivalent} of ${score.all}, more than ${scoreMark.mostEquivalent}%`,
+        `is ${score.equivalent} of ${score.all}, more than ${scoreThresholds.maxEquivalent}%`,
         'rewrite the reference solution so that it has fewer equivalent mutants',
       ),
     );

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { sourceFindings } from './source-links.ts';
+import { checkSourceLinks } from './source-links.ts';
 
 const link = (tag: string, repository = 'etcd-io/etcd') =>
   `https://github.com/${repository}/blob/${tag}/lease/lessor.go`;
 const check = (text: string, file = 'brief.md') =>
-  sourceFindings(file, text).map(({ message }) => message);
+  checkSourceLinks(file, text).map(({ message }) => message);
 
 it.each([
   ['brief.md', `See [\`lessor.go\`](${link('v3.4.23')}).`],
   ['brief.md', `etcd 3.5 has [\`lease/lessor.go\`](${link('v3.5.0')}).`],
   ['brief.md', '```ts\nnodes.c\n```'],
   ['stub.ts', `/**\n * Settled by: lease/lessor.go.\n * ${link('v3.4.23')}\n */\nlet a = b.c;`],
-])('%s is right with %j', (file, text) => {
+])('accepts a %s that contains %j', (file, text) => {
   expect(check(text, file)).toEqual([]);
 });
 
@@ -22,6 +22,6 @@ it.each([
   ['brief.md', link('main'), 'link to v3.4.23'],
   ['brief.md', `etcd 3.4: ${link('v3.5.0')}`, 'link to v3.4.23'],
   ['brief.md', link('v1.0.0', 'a/b'), 'add the tag of a/b'],
-])('%s is wrong with %j', (file, text, said) => {
-  expect(check(text, file)).toEqual([expect.stringContaining(said)]);
+])('rejects a %s that contains %j', (file, text, expectedMessage) => {
+  expect(check(text, file)).toEqual([expect.stringContaining(expectedMessage)]);
 });

@@ -1,5 +1,5 @@
-/** Kubernetes publishes these folders of its `staging/` as repositories of their own. */
-const libraries = [
+/** Directories of Kubernetes' `staging/` that are published as separate repositories. */
+const stagingRepositories = [
   'api',
   'apiextensions-apiserver',
   'apimachinery',
@@ -16,9 +16,9 @@ const libraries = [
   'sample-controller',
 ];
 
-/** The release of each project that the course describes, by its repository on GitHub. */
+/** The release of each project that the course describes, keyed by GitHub repository. */
 export const upstreamTags: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(libraries.map((name) => [`kubernetes/${name}`, 'v0.32.0'])),
+  ...Object.fromEntries(stagingRepositories.map((name) => [`kubernetes/${name}`, 'v0.32.0'])),
   'containerd/containerd': 'v2.0.0',
   'coredns/coredns': 'v1.11.3',
   'distribution/reference': 'v0.6.0',

@@ -6,58 +6,67 @@ import { type GradeRequest, Grader } from '../engine/grader.ts';
 import { typeErrors } from '../type-check.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 
-/** An author's hundreds of gradings share the machine with others; no verdict may depend on that. */
+/**
+ * Passed to the grader as a generous allowance for waiting. An author's hundreds of grading runs
+ * share the machine with other work, and no verdict may depend on that load.
+ */
 const patience = 200;
 
-/** Grades texts as if a learner had written them, each in the exercise's own file name. */
-export class VariantBench {
+/**
+ * Grades variants of a solution (the stub, the reference, mutants) as if a learner had saved each
+ * one under the exercise's file name.
+ */
+export class VariantGrader {
   private readonly grader: Grader;
   private readonly folder = mkdtempSync(join(tmpdir(), 'course-variant-'));
 
-  /** A grader that is `lent` is warm, and stays open. */
+  /** Pass `sharedGrader` to reuse a warm grader. `close` leaves it open. */
   constructor(
     private readonly exercise: Exercise,
-    private readonly lent?: Grader,
+    private readonly sharedGrader?: Grader,
   ) {
-    this.grader = lent ?? Grader.open();
+    this.grader = sharedGrader ?? Grader.open();
   }
 
   grade(text: string): Promise<ResultRecord> {
     return this.gradeText(text);
   }
 
-  /** As `grade`, but it ends when a test has failed and those with these ids have: most that are wrong show it early. */
+  /**
+   * Like `grade`, but stops once at least one test and all the tests in `ids` have failed. Most
+   * wrong solutions fail early.
+   */
   gradeUntilFailed(text: string, ids: readonly string[] = []): Promise<ResultRecord> {
     return this.gradeText(text, { untilFailed: ids });
   }
 
-  /** What a text earns. */
+  /** Returns the points that a solution earns. */
   async countPoints(text: string): Promise<number> {
     return (await this.gradeText(text, { pointsOnly: true })).points;
   }
 
-  /** Of each text the first error of the type checker, as `line N: message`; null if there is none. */
+  /** Returns the first type error of each source as `line N: message`, or null if it has none. */
   async findTypeErrors(texts: readonly string[]): Promise<(string | null)[]> {
     const files = texts.map((text, i) => this.write(`typed-${i}.ts`, text));
-    const found = await typeErrors(this.folder, files);
+    const errorsByFile = await typeErrors(this.folder, files);
     return files.map((file) => {
-      const [first] = found?.get(file) ?? [];
+      const [first] = errorsByFile?.get(file) ?? [];
       return first ? `line ${first.at.line}: ${first.message}` : null;
     });
   }
 
   async close(): Promise<void> {
-    if (!this.lent) await this.grader.close();
+    if (!this.sharedGrader) await this.grader.close();
     rmSync(this.folder, { recursive: true, force: true });
   }
 
   private gradeText(
     text: string,
-    extent: Pick<GradeRequest, 'untilFailed' | 'pointsOnly'> = {},
+    options: Pick<GradeRequest, 'untilFailed' | 'pointsOnly'> = {},
   ): Promise<ResultRecord> {
     const { exercise, folder: root } = this;
     this.write(exercise.file, text);
-    return this.grader.grade({ exercise, root, patience, owner: root, ...extent });
+    return this.grader.grade({ exercise, root, patience, owner: root, ...options });
   }
 
   private write(file: string, text: string): string {

@@ -6,9 +6,9 @@ import type {
   ResponseOp,
 } from 'course/kit';
 import { afterEach, describe, expect, it } from 'vitest';
-import { answerOf } from '../../../author/answer.ts';
+import { captureOutcome } from '../../../author/answer.ts';
 import { EtcdGateway } from '../../../author/etcd-gateway.ts';
-import { etcdIsInstalled, type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
+import { isEtcdInstalled, type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
 import { MvccStore } from '../mvcc-store/reference.ts';
 import { type Call, randomCalls } from './random-calls.ts';
 import { LeasedStore, Lessor } from './reference.ts';
@@ -106,7 +106,7 @@ function one(on: KeyOperations, operation: RequestOp): ResponseOp {
   }
 }
 
-describe.skipIf(!etcdIsInstalled())('the reference against the real etcd', () => {
+describe.skipIf(!isEtcdInstalled())('the reference against the real etcd', () => {
   it.each(seeds)(
     `gives the same answer to each of ${operations} random calls, seed %i`,
     async (seed) => {
@@ -114,8 +114,8 @@ describe.skipIf(!etcdIsInstalled())('the reference against the real etcd', () =>
       const ours = new Ours();
       let count = 0;
       for (const call of randomCalls(seed, operations, ours.lessor, ours.store)) {
-        const expected = await answerOf(() => asked(gateway, call, ours.store.revision));
-        const answer = await answerOf(() => ours.run(call, ++count));
+        const expected = await captureOutcome(() => asked(gateway, call, ours.store.revision));
+        const answer = await captureOutcome(() => ours.run(call, ++count));
         expect(answer, `call ${count}: ${JSON.stringify(call)}`).toEqual(expected);
       }
     },
@@ -136,8 +136,8 @@ describe.skipIf(!etcdIsInstalled())('the reference against the real etcd', () =>
     ];
     const begun = performance.now();
     for (const call of setUp)
-      expect(await answerOf(() => asked(gateway, call, 0)), JSON.stringify(call)).toEqual(
-        await answerOf(() => ours.run(call, 0)),
+      expect(await captureOutcome(() => asked(gateway, call, 0)), JSON.stringify(call)).toEqual(
+        await captureOutcome(() => ours.run(call, 0)),
       );
     const next = ours.store.revision + 1;
     const told: KeyValueEvent[] = await gateway.changes(next, next);
@@ -148,8 +148,8 @@ describe.skipIf(!etcdIsInstalled())('the reference against the real etcd', () =>
     ours.lessor.revoke(7);
     expect(told, 'What a watcher of the real etcd was told').toEqual(ours.store.changes(next));
     for (const op of ['timeToLive', 'keepAlive', 'revoke'] as const)
-      expect(await answerOf(() => asked(gateway, { op, id: 7 }, 0)), op).toEqual(
-        await answerOf(() => ours.run({ op, id: 7 }, 2000)),
+      expect(await captureOutcome(() => asked(gateway, { op, id: 7 }, 0)), op).toEqual(
+        await captureOutcome(() => ours.run({ op, id: 7 }, 2000)),
       );
   });
 });

@@ -1,8 +1,8 @@
 import type { KeyOperations, RequestOp, ResponseOp } from 'course/kit';
 import { afterAll, describe, expect, it } from 'vitest';
-import { answerOf } from '../../../author/answer.ts';
+import { captureOutcome } from '../../../author/answer.ts';
 import { EtcdGateway } from '../../../author/etcd-gateway.ts';
-import { etcdIsInstalled, type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
+import { isEtcdInstalled, type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
 import { type Call, leases, randomCalls } from './random-calls.ts';
 import { MvccStore } from './reference.ts';
 
@@ -11,7 +11,7 @@ import { MvccStore } from './reference.ts';
 const seeds = (process.env.ETCD_SEEDS ?? '1').split(',').map(Number);
 const operations = Number(process.env.ETCD_OPERATIONS ?? 3000);
 
-describe.skipIf(!etcdIsInstalled())('the reference against the real etcd', () => {
+describe.skipIf(!isEtcdInstalled())('the reference against the real etcd', () => {
   const started: RealEtcd[] = [];
   afterAll(async () => {
     await Promise.all(started.map((etcd) => etcd.stop()));
@@ -27,8 +27,8 @@ describe.skipIf(!etcdIsInstalled())('the reference against the real etcd', () =>
       const store = new MvccStore();
       let count = 0;
       for (const call of randomCalls(seed, operations, store)) {
-        const expected = await answerOf(() => asked(gateway, call, store.revision));
-        const answer = await answerOf(() => answered(store, call));
+        const expected = await captureOutcome(() => asked(gateway, call, store.revision));
+        const answer = await captureOutcome(() => answered(store, call));
         expect(answer, `call ${++count}: ${JSON.stringify(call)}`).toEqual(expected);
       }
     },

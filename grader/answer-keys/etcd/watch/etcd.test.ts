@@ -1,9 +1,9 @@
 import type { KeyOperations, RequestOp, WatchResponse } from 'course/kit';
 import { afterAll, describe, expect, it } from 'vitest';
-import { answerOf } from '../../../author/answer.ts';
+import { captureOutcome } from '../../../author/answer.ts';
 import { EtcdGateway } from '../../../author/etcd-gateway.ts';
-import { EtcdWatcher, type RealNews } from '../../../author/etcd-watcher.ts';
-import { etcdIsInstalled, type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
+import { EtcdWatcher, type RealWatchResult } from '../../../author/etcd-watcher.ts';
+import { isEtcdInstalled, type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
 import { type Call, leases, randomCalls } from '../mvcc-store/random-calls.ts';
 import { MvccStore } from '../mvcc-store/reference.ts';
 import { RandomWatches, type Step } from './random-watches.ts';
@@ -16,7 +16,7 @@ const seeds = (process.env.ETCD_SEEDS ?? '1').split(',').map(Number);
 const operations = Number(process.env.ETCD_OPERATIONS ?? 1000);
 const bell = 'z';
 
-describe.skipIf(!etcdIsInstalled())('the reference against the real etcd', () => {
+describe.skipIf(!isEtcdInstalled())('the reference against the real etcd', () => {
   const started: RealEtcd[] = [];
   afterAll(async () => {
     await Promise.all(started.map((etcd) => etcd.stop()));
@@ -76,8 +76,8 @@ class BothSides {
   async run(call: Call): Promise<void> {
     if (call.op === 'changes') return;
     if (call.op === 'compact') await this.drainAll();
-    const expected = await answerOf(() => this.asked(call));
-    expect(await answerOf(() => this.answered(call)), JSON.stringify(call)).toEqual(expected);
+    const expected = await captureOutcome(() => this.asked(call));
+    expect(await captureOutcome(() => this.answered(call)), JSON.stringify(call)).toEqual(expected);
   }
 
   async take(step: Step): Promise<void> {
@@ -97,7 +97,7 @@ class BothSides {
     const revision = await this.ring();
     for (const pair of [...this.pairs]) {
       const ours = outline(this.hub.drain(pair.id));
-      const real = await pair.real.told(revision, 'events' in ours ? ours.events.length : 0);
+      const real = await pair.real.takeEvents(revision, 'events' in ours ? ours.events.length : 0);
       expect(ours, `${pair.about}, drained at revision ${revision}`).toEqual(real);
       if ('events' in ours) this.compared.events += ours.events.length;
       else await this.sawTooLate(pair);
@@ -158,7 +158,7 @@ function one(on: KeyOperations, operation: RequestOp): object {
 }
 
 /** What one drain told, in the form in which the real etcd's news come. */
-function outline(responses: readonly WatchResponse[]): RealNews {
+function outline(responses: readonly WatchResponse[]): RealWatchResult {
   const [first] = responses;
   if (first?.canceled) return { compactRevision: first.compactRevision ?? 0 };
   return { events: responses.flatMap(({ events }) => events) };
