@@ -1,6 +1,6 @@
 // The grader's public API.
 export type { Finding } from './author/check.ts';
-export { scoreThresholds } from './author/score-mark.ts';
+export { scoreThresholds } from './author/score-thresholds.ts';
 export { checkSourceLinks } from './author/source-links.ts';
 export { tellMissingPackage } from './broken-install.ts';
 export { learnerCompilerOptions } from './compiler-options.ts';

@@ -6,7 +6,7 @@ import { checkFeedback, formatFirstFailure, recordFeedback } from './feedback.ts
 import { failsOnlyWithRandomInput } from './find-survivors.ts';
 import type { Mutant } from './mutant.ts';
 import { readMutants } from './read-mutants.ts';
-import type { VariantGrader } from './variant-bench.ts';
+import type { VariantGrader } from './variant-grader.ts';
 
 const minMutants = 8;
 

@@ -12,7 +12,7 @@ import { checkMutants } from './check-mutants.ts';
 import { checkSimulation } from './check-simulation.ts';
 import { readMutants } from './read-mutants.ts';
 import { checkScore } from './score.ts';
-import { VariantGrader } from './variant-bench.ts';
+import { VariantGrader } from './variant-grader.ts';
 
 const realExercise = readCatalog(courseRoot).find(({ id }) => id === 'scheduler/node-affinity')!;
 const grader = Grader.open();

@@ -14,10 +14,10 @@ import { checkExerciseFiles } from './check-files.ts';
 import { checkMutants } from './check-mutants.ts';
 import { checkSimulation } from './check-simulation.ts';
 import { checkEffort } from './effort.ts';
-import { createFailingSolutionError } from './explain-refusal.ts';
+import { createFailingSolutionError } from './failing-solution-error.ts';
 import { checkScore } from './score.ts';
 import { checkSourceLinks } from './source-links.ts';
-import { VariantGrader } from './variant-bench.ts';
+import { VariantGrader } from './variant-grader.ts';
 
 /** A problem with an exercise: its location, a description and a suggested fix. */
 export type Finding = AuthorError;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { AuthorError, type Exercise, publicFiles, secretFiles } from '../../exercises/index.ts';
-import { findLearnerLines } from './own-lines.ts';
+import { findLearnerLines } from './learner-lines.ts';
 
 /** How much a learner has to read and write for an exercise. */
 export interface Effort {

@@ -1,7 +1,7 @@
 import type { Exercise } from '../../exercises/index.ts';
 import type { ResultRecord } from '../verdict/record.ts';
-import type { GeneratedMutant } from './machine-mutants.ts';
-import { VariantGrader } from './variant-bench.ts';
+import type { GeneratedMutant } from './generate-mutants.ts';
+import { VariantGrader } from './variant-grader.ts';
 
 /**
  * Kept short because many mutants loop forever. The reference solution needs only a few

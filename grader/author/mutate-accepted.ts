@@ -1,11 +1,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles, secretFiles } from '../../exercises/index.ts';
-import { getDeclarationsByLine } from './code-parts.ts';
+import { getDeclarationsByLine } from './declarations-by-line.ts';
 import { findSurvivors } from './find-survivors.ts';
-import { readMutantExemptions } from './judged.ts';
-import { type GeneratedMutant, generateMutants } from './machine-mutants.ts';
-import { findLearnerLines } from './own-lines.ts';
+import { type GeneratedMutant, generateMutants } from './generate-mutants.ts';
+import { findLearnerLines } from './learner-lines.ts';
+import { readMutantExemptions } from './mutant-exemptions.ts';
 
 /** A mutant of an accepted solution that no test catches and that judged.json doesn't exempt. */
 export interface UnreviewedSurvivor {

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles, secretFiles } from '../../exercises/index.ts';
-import { createFailingSolutionError } from './explain-refusal.ts';
+import { createFailingSolutionError } from './failing-solution-error.ts';
 import { findSurvivors } from './find-survivors.ts';
-import { generateMutants } from './machine-mutants.ts';
-import { findLearnerLines } from './own-lines.ts';
+import { generateMutants } from './generate-mutants.ts';
+import { findLearnerLines } from './learner-lines.ts';
 import { readMutants } from './read-mutants.ts';
 import { hashScoreInputs, type Score, writeScore } from './score.ts';
-import { VariantGrader } from './variant-bench.ts';
+import { VariantGrader } from './variant-grader.ts';
 
 /**
  * Runs mutation testing on the lines of the reference solution that a learner has to write. Saves

@@ -9,7 +9,7 @@ import {
 } from '../../exercises/index.ts';
 import { hashText } from '../bundle/hash.ts';
 import { suiteCode } from '../engine/suite/suite-code.ts';
-import { scoreThresholds } from './score-mark.ts';
+import { scoreThresholds } from './score-thresholds.ts';
 
 const scoreSchema = v.strictObject({
   /** killed / (all - equivalent), in percent, rounded down to one decimal place. */

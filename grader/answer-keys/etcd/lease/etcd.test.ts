@@ -6,8 +6,8 @@ import type {
   ResponseOp,
 } from 'course/kit';
 import { afterEach, describe, expect, it } from 'vitest';
-import { captureOutcome } from '../../../author/answer.ts';
 import { EtcdGateway } from '../../../author/etcd-gateway.ts';
+import { captureOutcome } from '../../../author/etcd-outcome.ts';
 import { isEtcdInstalled, type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
 import { MvccStore } from '../mvcc-store/reference.ts';
 import { type Call, randomCalls } from './random-calls.ts';

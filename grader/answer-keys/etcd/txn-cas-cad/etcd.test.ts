@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { captureOutcome } from '../../../author/answer.ts';
 import { EtcdGateway } from '../../../author/etcd-gateway.ts';
+import { captureOutcome } from '../../../author/etcd-outcome.ts';
 import { isEtcdInstalled, type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
 import { leases } from '../mvcc-store/random-calls.ts';
 import { MvccStore } from '../mvcc-store/reference.ts';

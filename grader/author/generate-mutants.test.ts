@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { generateMutants } from './machine-mutants.ts';
+import { generateMutants } from './generate-mutants.ts';
 
 it('generates distinct mutants, each with one change and its line number', async () => {
   const text = 'export function more(a: number, b: number): boolean {\n  return a > b;\n}\n';
