@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { MachineFault, tellMissingPackage } from '../grader/index.ts';
+import { MachineFault, toMissingPackageFault } from '../grader/index.ts';
 import { commandForRights, isInOwnFolder } from '../learner/index.ts';
 import { isWindows, windowsAdvice } from '../platform/index.ts';
 
@@ -32,7 +32,7 @@ const troubles: Readonly<Record<string, readonly [what: string, fix: string]>> =
 /** An error that comes from the machine, not from the course, in words with what to do; undefined for any other. */
 export function tellMachineTrouble(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
-  const fault = error instanceof MachineFault ? error : tellMissingPackage(error);
+  const fault = error instanceof MachineFault ? error : toMissingPackageFault(error);
   if (fault) return fault.message;
   const { code = '', path } = error as NodeJS.ErrnoException;
   // SQLite's extended codes go on behind its plain ones: SQLITE_IOERR_WRITE.

@@ -27,7 +27,7 @@ export { gradeOrder } from './engine/thread/grade-order.ts';
 export type { GradeOrder, SuiteCode } from './engine/thread/protocol.ts';
 export type { RawRun } from './engine/thread/raw-run.ts';
 export { totalLimitFactor } from './engine/time/time-account.ts';
-export { nameFunctions, type TypeErrors } from './name-functions.ts';
+export { addEnclosingFunctions, type TypeErrors } from './name-functions.ts';
 export type { SimulationCode } from './simulation/built-simulation.ts';
 export { type Cast, partsOf, placeParts } from './simulation/cast.ts';
 export { loadTrusted } from './simulation/load-simulation.ts';

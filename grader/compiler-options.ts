@@ -1,6 +1,7 @@
 /**
- * How learners' files are type-checked: the same in their workspace's tsconfig.json, in their editor and beside a verdict.
- * `kitIndex` is the path of the kit's index.d.ts.
+ * Returns the compiler options for learner code. The workspace's tsconfig.json, the editor and the
+ * grader all use them, so they report the same errors. `kitIndex` is the path to the kit's
+ * index.d.ts.
  */
 export function learnerCompilerOptions(kitIndex: string): object {
   return {

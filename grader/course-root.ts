@@ -2,7 +2,10 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The course's own folder: the nearest one upward that holds both lessons/ and package.json. */
+/**
+ * The root of the course: the nearest ancestor directory that contains both lessons/ and
+ * package.json.
+ */
 export const courseRoot = findRoot(dirname(fileURLToPath(import.meta.url)));
 
 function findRoot(from: string): string {

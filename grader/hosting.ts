@@ -1,5 +1,5 @@
-// The entry point for a program that runs learners' code in a box of its own, as the live cluster does.
-// It is apart from index.ts, which each command loads.
+// The entry point for programs that run learner code in their own sandbox, such as the live
+// cluster. It's separate from index.ts because every command loads that file.
 
 export type { ModuleAnswer, Question } from './boundary/protocol.ts';
 export type { EntryFile } from './boundary/session.ts';

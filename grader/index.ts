@@ -2,7 +2,7 @@
 export type { Finding } from './author/check.ts';
 export { scoreThresholds } from './author/score-thresholds.ts';
 export { checkSourceLinks } from './author/source-links.ts';
-export { tellMissingPackage } from './broken-install.ts';
+export { toMissingPackageFault } from './broken-install.ts';
 export { learnerCompilerOptions } from './compiler-options.ts';
 export { courseRoot } from './course-root.ts';
 export { courseVersion } from './course-version.ts';
@@ -12,7 +12,7 @@ export { wasCancelled } from './engine/was-cancelled.ts';
 export { kitTypes } from './kit-types.ts';
 export * from './lazy.ts';
 export { MachineFault } from './machine-fault.ts';
-export { longestFile } from './max-file-size.ts';
+export { maxFileBytes } from './max-file-size.ts';
 export { listModulePaths } from './module-paths.ts';
 export { breakValue } from './report/break-value.ts';
 export {

@@ -1,4 +1,4 @@
 import { builtFile } from './bundle/built-file.ts';
 
-/** Where the declarations of `course/kit` lie once built. */
+/** The directory that contains the built type declarations of `course/kit`. */
 export const kitTypes = builtFile('kit-types');

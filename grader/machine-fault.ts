@@ -1,7 +1,13 @@
-/** Something of this computer keeps the course from working: nothing that a learner wrote, and no mistake of the course. */
+/**
+ * A problem with the user's machine that stops the course from working, as opposed to a bug in
+ * learner code or in the course.
+ */
 export class MachineFault extends Error {
   override readonly name = 'MachineFault';
-  /** `what` is wrong, and the `fix`, with one command for it. The message holds both, because some places show nothing else. */
+  /**
+   * `what` describes the problem, and `fix` explains how to solve it with one command. The message
+   * includes both because some callers show only the message.
+   */
   constructor(
     readonly what: string,
     readonly fix: string,

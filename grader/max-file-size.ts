@@ -1,2 +1,5 @@
-/** Bytes that a learner's file may have: far above any solution, and small enough that no text of this size overwhelms a parser. */
-export const longestFile = 64 * 1024;
+/**
+ * The size limit for a learner's file. It's far larger than any solution, but small enough not to
+ * overwhelm a parser.
+ */
+export const maxFileBytes = 64 * 1024;

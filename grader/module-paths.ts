@@ -1,7 +1,9 @@
-/** Where a learner's own module may lie that is imported as `wanted`, in the order in which TypeScript looks. */
-export function listModulePaths(wanted: string): string[] {
-  if (wanted.endsWith('.ts')) return [wanted];
-  return [wanted.replace(/\.js$/, '.ts'), `${wanted}.ts`, `${wanted}/index.ts`].filter((path) =>
-    path.endsWith('.ts'),
+/**
+ * Lists the files that an import in learner code may refer to, in TypeScript's resolution order.
+ */
+export function listModulePaths(specifier: string): string[] {
+  if (specifier.endsWith('.ts')) return [specifier];
+  return [specifier.replace(/\.js$/, '.ts'), `${specifier}.ts`, `${specifier}/index.ts`].filter(
+    (path) => path.endsWith('.ts'),
   );
 }

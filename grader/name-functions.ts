@@ -3,18 +3,18 @@ import type { ResultRecord } from './verdict/record.ts';
 
 export type TypeErrors = NonNullable<ResultRecord['typeErrors']>;
 
-/** A function at the left margin, or a method one level in. */
-const functionHead =
+/** Matches the first line of a top-level function, or of a method indented by one level. */
+const declarationPattern =
   /^(?:export )?(?:function\*? |const )([\w$]+)|^(?: {2}| {4}|\t)(?:\w+ )*(?!(?:if|for|while|switch)\b)([#\w$]+)(?:<.*>)?\((?:.*\{)?$/;
 
-/** Adds to each error the function whose head is the nearest above it. */
-export function nameFunctions(errors: TypeErrors, path: string): TypeErrors {
+/** Sets `within` on each error to the name of the nearest function declared above it. */
+export function addEnclosingFunctions(errors: TypeErrors, path: string): TypeErrors {
   if (errors.length === 0 || !existsSync(path)) return errors;
-  const heads = readFileSync(path, 'utf8')
+  const namesByLine = readFileSync(path, 'utf8')
     .split(/\r?\n/)
-    .map((line) => functionHead.exec(line)?.slice(1).join(''));
+    .map((line) => declarationPattern.exec(line)?.slice(1).join(''));
   return errors.map((error) => {
-    const within = heads.slice(0, error.at.line).findLast(Boolean);
+    const within = namesByLine.slice(0, error.at.line).findLast(Boolean);
     return within ? { ...error, within } : error;
   });
 }

@@ -4,19 +4,23 @@ import { join } from 'node:path';
 import { courseRoot } from './course-root.ts';
 
 /**
- * Loads a package that is installed beside the course. Yarn's Plug'n'Play has no folder of packages but a map of them,
- * `.pnp.cjs`, which only programs that Yarn starts know: not `npx course` in a workspace, nor a process of the grader.
+ * Loads one of the course's dependencies. Yarn Plug'n'Play replaces node_modules with `.pnp.cjs`,
+ * which is only active in processes that Yarn starts. `npx course` in a workspace and the grader's
+ * child processes have to set it up themselves.
  */
 export function requirePackage(name: string): unknown {
   const require = createRequire(import.meta.url);
-  const map = packageMapOf(courseRoot);
-  if (map && !process.versions.pnp) require(map).setup();
+  const pnpFile = findPnpFile(courseRoot);
+  if (pnpFile && !process.versions.pnp) require(pnpFile).setup();
   return require(name);
 }
 
-/** Yarn's map of packages, where it installed the course; undefined anywhere else. */
-export function packageMapOf(root: string): string | undefined {
+/**
+ * Returns the path to `.pnp.cjs` if the course was installed with Yarn Plug'n'Play, or undefined
+ * otherwise.
+ */
+export function findPnpFile(root: string): string | undefined {
   const end = root.lastIndexOf('/.yarn/');
-  const map = join(root.slice(0, Math.max(0, end)), '.pnp.cjs');
-  return end >= 0 && existsSync(map) ? map : undefined;
+  const pnpFile = join(root.slice(0, Math.max(0, end)), '.pnp.cjs');
+  return end >= 0 && existsSync(pnpFile) ? pnpFile : undefined;
 }

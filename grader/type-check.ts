@@ -16,47 +16,58 @@ import { makeVisible } from '../text/index.ts';
 import { learnerCompilerOptions } from './compiler-options.ts';
 import { courseRoot } from './course-root.ts';
 import { kitTypes } from './kit-types.ts';
-import { longestFile } from './max-file-size.ts';
-import { nameFunctions, type TypeErrors } from './name-functions.ts';
+import { maxFileBytes } from './max-file-size.ts';
+import { addEnclosingFunctions, type TypeErrors } from './name-functions.ts';
 import { onPath } from './sandbox/host.ts';
 
-/** What the type checker says of each file; a file of which it says nothing is missing. */
+/** Type errors by file. Files that weren't checked have no entry. */
 export type CheckedFiles = ReadonlyMap<string, TypeErrors>;
 
 /**
- * What the type checker says of files of a submission, in file order; null where no TypeScript is installed, no file can be
- * written, or the compiler fails without a word. A file that is too long to be an exercise is left out. The learner's own
- * tsconfig.json has no say, so that everyone is told the same. Takes about 0.2 s, and hardly more for many files.
+ * Type-checks a submission's files and returns the errors in file order. Returns null if TypeScript
+ * isn't installed, no temporary file can be written, or the compiler fails without output. Skips
+ * files that are too large to be a solution, and ignores the learner's tsconfig.json so that
+ * everyone gets the same errors. Takes about 0.2 s, almost regardless of the number of files.
  */
-export async function typeErrors(
+export async function findTypeErrors(
   root: string,
   files: readonly string[],
 ): Promise<CheckedFiles | null> {
   const compiler = findCompiler();
   if (!compiler) return null;
-  const checked = files.filter((file) => !isTooLong(join(root, file)));
+  const checked = files.filter((file) => !isTooLarge(join(root, file)));
   if (checked.length === 0) return new Map();
-  const folder = tryMakeFolder();
+  const folder = tryCreateTempFolder();
   if (!folder) return null;
   try {
     const project = join(folder, 'tsconfig.json');
-    writeFileSync(project, JSON.stringify(projectFor(checked.map((file) => join(root, file)))));
-    const said = await output(compiler, ['--project', project, '--pretty', 'false'], root);
-    if (said === null) return null;
+    writeFileSync(project, JSON.stringify(createTsconfig(checked.map((file) => join(root, file)))));
+    const compilerOutput = await runCompiler(
+      compiler,
+      ['--project', project, '--pretty', 'false'],
+      root,
+    );
+    if (compilerOutput === null) return null;
     return new Map(
-      checked.map((file) => [file, nameFunctions(parseTypeErrors(said, file), join(root, file))]),
+      checked.map((file) => [
+        file,
+        addEnclosingFunctions(parseTypeErrors(compilerOutput, file), join(root, file)),
+      ]),
     );
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-function isTooLong(path: string): boolean {
-  return (statSync(path, { throwIfNoEntry: false })?.size ?? 0) > longestFile;
+function isTooLarge(path: string): boolean {
+  return (statSync(path, { throwIfNoEntry: false })?.size ?? 0) > maxFileBytes;
 }
 
-/** A verdict does not fail because the temporary folder is full; `course doctor` tells of that. */
-function tryMakeFolder(): string | null {
+/**
+ * Returns null on failure, because a full temporary directory shouldn't fail a verdict.
+ * `course doctor` reports that problem.
+ */
+function tryCreateTempFolder(): string | null {
   try {
     return mkdtempSync(join(tmpdir(), 'course-types-'));
   } catch {
@@ -64,23 +75,29 @@ function tryMakeFolder(): string | null {
   }
 }
 
-/** The TypeScript that would be used, for `course doctor`; null if there is none. */
+/**
+ * Returns the command line of the TypeScript compiler, or null if there is none. Also used by
+ * `course doctor`.
+ */
 export function findCompiler(): readonly string[] | null {
   try {
     const require = createRequire(join(courseRoot, 'package.json'));
-    const home = dirname(require.resolve('typescript/package.json'));
-    return nativeCompiler(home) ?? [process.execPath, join(home, 'bin', 'tsc')];
+    const packageRoot = dirname(require.resolve('typescript/package.json'));
+    return findNativeCompiler(packageRoot) ?? [process.execPath, join(packageRoot, 'bin', 'tsc')];
   } catch {
     const program = onPath('tsc');
     return program ? [program] : null;
   }
 }
 
-/** From version 7 on the compiler is a native program in a package beside; started directly it saves a node's start. */
-function nativeCompiler(home: string): readonly string[] | null {
+/**
+ * Finds the native compiler that TypeScript 7 and later ship in a platform package. Running it
+ * directly avoids starting Node.
+ */
+function findNativeCompiler(packageRoot: string): readonly string[] | null {
   const name = `@typescript/typescript-${process.platform}-${process.arch}`;
   try {
-    const require = createRequire(join(home, 'package.json'));
+    const require = createRequire(join(packageRoot, 'package.json'));
     const program = join(
       dirname(require.resolve(`${name}/package.json`)),
       'lib',
@@ -93,7 +110,7 @@ function nativeCompiler(home: string): readonly string[] | null {
   }
 }
 
-/** Reads `file(line,column): error TS2322: message` lines; those of other files are left out. */
+/** Parses `file(line,column): error TS2322: message` lines, ignoring those about other files. */
 export function parseTypeErrors(text: string, file: string): TypeErrors {
   const errors: TypeErrors = [];
   for (const line of text.split(/\r?\n/)) {
@@ -108,40 +125,43 @@ export function parseTypeErrors(text: string, file: string): TypeErrors {
   return errors;
 }
 
-/** The text of a tsconfig.json for these files, which import the kit. */
-export function projectFor(files: readonly string[]): object {
+/** Creates a tsconfig.json for files that import the kit. */
+export function createTsconfig(files: readonly string[]): object {
   const built = join(kitTypes, 'index.d.ts');
   const kit = existsSync(built) ? built : join(courseRoot, 'exercises', 'kit', 'index.ts');
-  // Names of a file that exports nothing yet must not clash with those of another one.
+  // Treat every file as a module, so names in files that have no exports yet don't clash.
   const compilerOptions = { ...learnerCompilerOptions(kit), moduleDetection: 'force' };
-  // The kit declares the globals, such as `console`, also for a file that does not import it.
+  // Always include the kit, because it declares globals such as `console`.
   return { compilerOptions, files: [...files, kit] };
 }
 
-function output(
-  [program, ...first]: readonly string[],
+function runCompiler(
+  [program, ...leadingArgs]: readonly string[],
   args: readonly string[],
   cwd: string,
 ): Promise<string | null> {
-  // The native compiler then leaves the other processors to the grading, and takes a third less time of its own.
+  // These settings leave the other cores free for grading, and cut the native compiler's CPU time
+  // by a third.
   const env = { PATH: process.env.PATH, GOMAXPROCS: '1', GOGC: '400' };
   return new Promise((resolve) => {
     const child = execFile(
       program!,
-      [...first, ...args],
+      [...leadingArgs, ...args],
       { cwd, env, timeout: 60_000, maxBuffer: 4 << 20 },
       (error, stdout) => resolve(error && stdout === '' ? null : stdout),
     );
-    stepBack(child.pid);
+    lowerPriority(child.pid);
   });
 }
 
-/** The verdict comes first: it may be made at the same time. */
-function stepBack(pid: number | undefined): void {
+/**
+ * Lowers the compiler's priority, because grading may be running at the same time and matters more.
+ */
+function lowerPriority(pid: number | undefined): void {
   try {
     if (pid !== undefined) setPriority(pid, niceness);
   } catch {
-    // It runs as fast as everything else then.
+    // The compiler just keeps its normal priority.
   }
 }
 

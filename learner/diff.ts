@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { structuredPatch } from 'diff';
-import { longestFile } from '../grader/index.ts';
+import { maxFileBytes } from '../grader/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { removeSourceLinks } from '../text/index.ts';
 import { readGivenStub } from './given-stub.ts';
@@ -73,9 +73,9 @@ function diffLine(line: string): DiffLine[] {
 function learnerText(workspace: Workspace, exercise: Compared): string {
   const path = learnerFile(workspace, exercise);
   const { size } = statSync(path);
-  if (size > longestFile)
+  if (size > maxFileBytes)
     throw new UsageError(
-      `${exercise.file} is ${size} bytes, but the limit for an exercise file is ${longestFile}.`,
+      `${exercise.file} is ${size} bytes, but the limit for an exercise file is ${maxFileBytes}.`,
       `Did you save something else there? Run \`npx course reset ${exercise.id}\` to back up your file and restore the stub.`,
     );
   return readFileSync(path, 'utf8');

@@ -16,9 +16,9 @@ import {
   checkSourceLinks,
   courseRoot,
   type Finding,
+  findOrphanedAnswerKeys,
   type Grader,
   openGrader,
-  orphans,
 } from '../../grader/index.ts';
 import {
   buildOutline,
@@ -62,7 +62,7 @@ export async function authorCheck(
   if (withLessons) {
     tell('lessons, glossary, quizzes, orphaned files', [
       ...lessonFindings(catalog),
-      ...(await orphans(courseRoot, catalog)),
+      ...(await findOrphanedAnswerKeys(courseRoot, catalog)),
     ]);
     tell('translations', checkTranslations(courseRoot));
   }

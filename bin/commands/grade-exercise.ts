@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import { type Grader, type ResultRecord, stepsOf, typeErrors } from '../../grader/index.ts';
+import { findTypeErrors, type Grader, type ResultRecord, stepsOf } from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import { keepGrading } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
@@ -39,7 +39,7 @@ export type TypeCheck = () => Promise<ResultRecord['typeErrors']>;
 
 /** Checks the types of the learner's file when it is called. */
 export function typeCheck({ workspace }: LearnerSession, { file }: Exercise): TypeCheck {
-  return async () => (await typeErrors(workspace.dir, [file]))?.get(file) ?? null;
+  return async () => (await findTypeErrors(workspace.dir, [file]))?.get(file) ?? null;
 }
 
 /**
@@ -50,7 +50,7 @@ export function typeCheckBeside(
   { workspace }: LearnerSession,
   exercises: readonly Exercise[],
 ): (exercise: Exercise) => TypeCheck {
-  const checked = typeErrors(
+  const checked = findTypeErrors(
     workspace.dir,
     exercises.map(({ file }) => file),
   );

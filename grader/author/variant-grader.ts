@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { type GradeRequest, Grader } from '../engine/grader.ts';
-import { typeErrors } from '../type-check.ts';
+import { findTypeErrors } from '../type-check.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 
 /**
@@ -48,7 +48,7 @@ export class VariantGrader {
   /** Returns the first type error of each source as `line N: message`, or null if it has none. */
   async findTypeErrors(texts: readonly string[]): Promise<(string | null)[]> {
     const files = texts.map((text, i) => this.write(`typed-${i}.ts`, text));
-    const errorsByFile = await typeErrors(this.folder, files);
+    const errorsByFile = await findTypeErrors(this.folder, files);
     return files.map((file) => {
       const [first] = errorsByFile?.get(file) ?? [];
       return first ? `line ${first.at.line}: ${first.message}` : null;

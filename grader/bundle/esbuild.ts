@@ -1,5 +1,5 @@
 import type * as Esbuild from 'esbuild';
-import { brokenInstall } from '../broken-install.ts';
+import { brokenInstallError } from '../broken-install.ts';
 import { MachineFault } from '../machine-fault.ts';
 import { requirePackage } from '../require-package.ts';
 import { findStartFault } from '../sandbox/start-fault.ts';
@@ -38,7 +38,7 @@ export function explainEsbuild(error: unknown): unknown {
     );
   return (
     findStartFault() ??
-    brokenInstall(
+    brokenInstallError(
       `The course needs esbuild to compile TypeScript, but esbuild failed to run: ${line}`,
     )
   );

@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { listModulePaths, longestFile } from '../../grader/index.ts';
+import { listModulePaths, maxFileBytes } from '../../grader/index.ts';
 
 /** Tells one content of a file from the next without reading it; '' while there is no file. */
 export function stampOf(path: string): string {
@@ -42,7 +42,7 @@ const relativeImport = /\b(?:from|import|require\()\s*['"](\.{1,2}\/[^'"\n]+)['"
 /** Nothing for a file that is gone, cannot be read or is far too long: its grading will say so. */
 function readText(file: string): string {
   try {
-    return statSync(file).size > longestFile ? '' : readFileSync(file, 'utf8');
+    return statSync(file).size > maxFileBytes ? '' : readFileSync(file, 'utf8');
   } catch {
     return '';
   }

@@ -1,6 +1,6 @@
 // Stands for grader/type-check.ts, whose checker is a native program.
 import { join } from 'node:path';
-import { nameFunctions, type TypeErrors } from '../../grader/browser.ts';
+import { addEnclosingFunctions, type TypeErrors } from '../../grader/browser.ts';
 import { makeVisible } from '../../text/index.ts';
 import { typeWorker } from '../types/type-worker.ts';
 
@@ -25,7 +25,7 @@ export async function typeErrors(
       at: { file, line, column },
       message: makeVisible(`TS${code}: ${message.split('\n')[0]}`),
     }));
-    checked.set(file, nameFunctions(errors, path));
+    checked.set(file, addEnclosingFunctions(errors, path));
   }
   return checked;
 }

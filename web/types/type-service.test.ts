@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
-import { courseRoot, typeErrors } from '../../grader/index.ts';
+import { courseRoot, findTypeErrors } from '../../grader/index.ts';
 import { splitCases } from '../../test/support/nightly.ts';
 import { readDeclarations } from './read-declarations.ts';
 import { TypeService } from './type-service.ts';
@@ -39,7 +39,7 @@ export const loose = (what) => console.log(what, document, process);`;
   const folder = mkdtempSync(join(tmpdir(), 'course-types-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'file.ts'), text);
-  const installed = (await typeErrors(folder, ['file.ts']))!.get('file.ts')!;
+  const installed = (await findTypeErrors(folder, ['file.ts']))!.get('file.ts')!;
   expect(installed).toHaveLength(4);
   expect(check(text)).toEqual(
     installed.map(({ at, message }) => `${at.line}:${at.column} ${message}`),

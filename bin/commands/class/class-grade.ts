@@ -11,7 +11,7 @@ import {
   tryClass,
 } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
-import { courseRoot, proveCompiler } from '../../../grader/index.ts';
+import { courseRoot, verifyCompiler } from '../../../grader/index.ts';
 import { makeVisible } from '../../../text/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
@@ -54,7 +54,7 @@ export async function classGrade(
     printText(`${makeVisible(run.tell())}\n`);
     if (options.dryRun) return tellPreview(await run.preview());
     // Else each learner's grading would fail for the same reason.
-    await proveCompiler();
+    await verifyCompiler();
     await demandBox(options.sandbox);
     const course = await (options.preview ? tryClass : beginClass)(out, catalog, {
       database: options.database,

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { readAssignment, readAssignmentFile, workOnClasses } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
-import { courseRoot, proveCompiler } from '../../../grader/index.ts';
+import { courseRoot, verifyCompiler } from '../../../grader/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
 import { printText } from '../../terminal.ts';
@@ -20,7 +20,7 @@ export interface ClassWorkOptions {
 
 /** Takes part in grading the classes of a database, until nothing is left to do. It can be ended at any time. */
 export async function classWork(options: ClassWorkOptions): Promise<ExitCode> {
-  await proveCompiler();
+  await verifyCompiler();
   await demandBox(options.sandbox);
   const stop = listenForStop();
   const progress = classProgress();

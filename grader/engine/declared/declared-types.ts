@@ -7,7 +7,7 @@ import { readBuilt, writeBuilt } from '../../bundle/built-file.ts';
 import { hashText } from '../../bundle/hash.ts';
 import { courseRoot } from '../../course-root.ts';
 import { requirePackage } from '../../require-package.ts';
-import { projectFor } from '../../type-check.ts';
+import { createTsconfig } from '../../type-check.ts';
 import { TypeReader } from './type-reader.ts';
 
 type Home = Pick<Exercise, 'dir'>;
@@ -41,7 +41,8 @@ function readStubs(stubs: readonly string[]): ByStub {
   const isConfig = (path: string) => relative(path, config) === '';
   const fs = {
     fileExists: (path: string) => isConfig(path) || undefined,
-    readFile: (path: string) => (isConfig(path) ? JSON.stringify(projectFor(stubs)) : undefined),
+    readFile: (path: string) =>
+      isConfig(path) ? JSON.stringify(createTsconfig(stubs)) : undefined,
   };
   const api = new compiler.API({ cwd: courseRoot, fs });
   try {

@@ -8,7 +8,7 @@ import {
   realpathSync,
 } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
-import { longestFile } from '../../max-file-size.ts';
+import { maxFileBytes } from '../../max-file-size.ts';
 import { SubmissionProblem } from './submission-problem.ts';
 
 /** Neither follows a link nor waits for a writer of a named pipe. */
@@ -61,13 +61,13 @@ function readOrdinary(path: string, file: string): string {
   try {
     const stat = fstatSync(fd);
     if (!stat.isFile()) throw new SubmissionProblem('missing', `${file} isn't a regular file`);
-    if (stat.size > longestFile)
+    if (stat.size > maxFileBytes)
       throw new SubmissionProblem(
         'unreadable',
-        `${file} is ${stat.size} bytes; the limit is ${longestFile}`,
+        `${file} is ${stat.size} bytes; the limit is ${maxFileBytes}`,
       );
-    const buffer = Buffer.alloc(longestFile);
-    return decodeText(buffer.subarray(0, readSync(fd, buffer, 0, longestFile, 0)));
+    const buffer = Buffer.alloc(maxFileBytes);
+    return decodeText(buffer.subarray(0, readSync(fd, buffer, 0, maxFileBytes, 0)));
   } finally {
     closeSync(fd);
   }

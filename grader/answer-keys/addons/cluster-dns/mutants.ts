@@ -1,8 +1,8 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: parts of the reference
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are fragments of the reference solution
 
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with names and what exists. */
+/** Common mistakes in resolving names and deciding whether they exist. */
 export const mutants: Mutant[] = [
   {
     name: 'capital-letters-make-another-name',

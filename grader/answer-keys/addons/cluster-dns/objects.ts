@@ -12,13 +12,13 @@ import type {
   Stored,
 } from 'course/kit';
 
-/** `shop/web` as the beginning of an object. */
-function named(key: string) {
+/** Parses a key such as `shop/web` into a namespace and a name. */
+function parseKey(key: string) {
   const [namespace = '', name = ''] = key.split('/');
   return { namespace, name };
 }
 
-/** Ports as `http 80`, `dns 53 UDP`, or only `80` for one without a name. */
+/** Parses ports written as `http 80`, `dns 53 UDP`, or just `80` for an unnamed port. */
 export function ports(...texts: string[]): { name?: string; port: number; protocol?: string }[] {
   return texts.map((text) => {
     const [first = '', second, protocol] = text.split(' ');
@@ -27,16 +27,16 @@ export function ports(...texts: string[]): { name?: string; port: number; protoc
   });
 }
 
-/** A Service with cluster IPs, `None` for a headless one. */
+/** Builds a Service. `clusterIPs` is space-separated, or `None` for a headless Service. */
 export function service(key: string, clusterIPs: string, spec: ServiceSpec = {}): Service {
-  const all = clusterIPs.split(' ');
-  const [clusterIP = ''] = all;
+  const addresses = clusterIPs.split(' ');
+  const [clusterIP = ''] = addresses;
   return {
-    metadata: named(key),
+    metadata: parseKey(key),
     spec: {
       type: 'ClusterIP',
       clusterIP,
-      clusterIPs: all,
+      clusterIPs: addresses,
       ports: servicePorts('http 80'),
       ...spec,
     },
@@ -48,32 +48,36 @@ export function servicePorts(...texts: string[]): ServicePort[] {
 }
 
 export function externalName(key: string, name: string): Service {
-  return { metadata: named(key), spec: { type: 'ExternalName', externalName: name } };
+  return { metadata: parseKey(key), spec: { type: 'ExternalName', externalName: name } };
 }
 
 /**
- * An endpoint as `10.244.1.4`, `10.244.1.4 db-0` with a hostname, and `10.244.1.4 - sick` if it is not ready. It can have more
- * addresses: `10.244.1.4+10.244.1.5`.
+ * Parses an endpoint: `10.244.1.4`, `10.244.1.4 db-0` with a hostname, or `10.244.1.4 - sick` if it
+ * isn't ready. Multiple addresses are joined by `+`, as in `10.244.1.4+10.244.1.5`.
  */
 function endpoint(text: string): Endpoint {
-  const [address = '', hostname = '-', fate] = text.split(' ');
+  const [address = '', hostname = '-', state] = text.split(' ');
   const conditions = {
-    ...(fate === undefined && { ready: true, serving: true, terminating: false }),
-    ...(fate === 'sick' && { ready: false, serving: false, terminating: false }),
-    ...(fate === 'leaving' && { ready: false, serving: true, terminating: true }),
-    // So says the controller if the Service wants it, even of a Pod that is leaving.
-    ...(fate === 'published' && { ready: true, serving: false, terminating: true }),
+    ...(state === undefined && { ready: true, serving: true, terminating: false }),
+    ...(state === 'sick' && { ready: false, serving: false, terminating: false }),
+    ...(state === 'leaving' && { ready: false, serving: true, terminating: true }),
+    // With `publishNotReadyAddresses`, the controller marks even a terminating Pod as ready.
+    ...(state === 'published' && { ready: true, serving: false, terminating: true }),
   };
   return {
     addresses: address.split('+'),
-    ...(fate !== 'unknown' && { conditions }),
+    ...(state !== 'unknown' && { conditions }),
     ...(hostname !== '-' && { hostname }),
   };
 }
 
-/** A slice of this Service with these endpoints. */
-export function slice(of: string, endpoints: string, ownPorts = ['http 8080']): EndpointSlice {
-  const { namespace, name } = named(of);
+/** Builds an EndpointSlice for a Service from a comma-separated list of endpoints. */
+export function slice(
+  serviceKey: string,
+  endpoints: string,
+  slicePorts = ['http 8080'],
+): EndpointSlice {
+  const { namespace, name } = parseKey(serviceKey);
   return {
     metadata: {
       namespace,
@@ -82,70 +86,69 @@ export function slice(of: string, endpoints: string, ownPorts = ['http 8080']): 
     },
     addressType: endpoints.includes(':') ? 'IPv6' : 'IPv4',
     endpoints: endpoints.split(', ').filter(Boolean).map(endpoint),
-    ports: ports(...ownPorts) as EndpointPort[],
+    ports: ports(...slicePorts) as EndpointPort[],
   };
 }
 
 export function pod(key: string, podIP?: string): Pod {
   return {
-    metadata: named(key),
+    metadata: parseKey(key),
     ...(podIP && { status: { phase: 'Running', podIP, podIPs: [{ ip: podIP }] } }),
   };
 }
 
-/** The same object, while it waits for its end. */
+/** Returns a copy of the object with a deletion timestamp. */
 export function beingDeleted<T extends KubernetesObject>(object: T): T {
   return { ...object, metadata: { ...object.metadata, deletionTimestamp: '2025-01-01T00:00:00Z' } };
 }
 
-/** A lister of a few objects. */
-export class Shelf<T extends KubernetesObject> implements Lister<T> {
+/** A lister backed by an array. */
+export class FakeLister<T extends KubernetesObject> implements Lister<T> {
   #items: readonly T[] = [];
 
-  /** These are there from now on, and no others. */
-  hold(items: readonly T[]): void {
+  setItems(items: readonly T[]): void {
     this.#items = items;
   }
 
   get(namespace: string, name: string): Stored<T> | undefined {
-    const isMeant = ({ metadata }: T) =>
+    const matches = ({ metadata }: T) =>
       metadata?.name === name && (metadata.namespace ?? '') === namespace;
-    return this.#items.find(isMeant) as Stored<T> | undefined;
+    return this.#items.find(matches) as Stored<T> | undefined;
   }
 
   list(namespace?: string): Stored<T>[] {
-    const isMeant = ({ metadata }: T) => !namespace || metadata?.namespace === namespace;
-    return this.#items.filter(isMeant) as Stored<T>[];
+    const matches = ({ metadata }: T) => !namespace || metadata?.namespace === namespace;
+    return this.#items.filter(matches) as Stored<T>[];
   }
 }
 
-/** What there is; each list may be left out. */
-export interface World {
+/** The objects in a test cluster. */
+export interface ClusterState {
   readonly services?: readonly Service[];
   readonly endpointSlices?: readonly EndpointSlice[];
   readonly pods?: readonly Pod[];
-  /** Without it, those of the Services and Pods. */
+  /** Defaults to the namespaces of the Services and Pods. */
   readonly namespaces?: readonly string[];
 }
 
-/** The four listers of a world that can change. */
-export class Shelves {
-  readonly services = new Shelf<Service>();
-  readonly endpointSlices = new Shelf<EndpointSlice>();
-  readonly pods = new Shelf<Pod>();
-  readonly namespaces = new Shelf<Namespace>();
+/** The four listers that the DNS server reads from. */
+export class FakeListers {
+  readonly services = new FakeLister<Service>();
+  readonly endpointSlices = new FakeLister<EndpointSlice>();
+  readonly pods = new FakeLister<Pod>();
+  readonly namespaces = new FakeLister<Namespace>();
 
-  constructor(world: World) {
-    this.become(world);
+  constructor(cluster: ClusterState) {
+    this.reset(cluster);
   }
 
-  /** From now on, there is this and nothing else. */
-  become({ services = [], endpointSlices = [], pods = [], namespaces }: World): void {
-    this.services.hold(services);
-    this.endpointSlices.hold(endpointSlices);
-    this.pods.hold(pods);
-    const used = [...services, ...pods].map(({ metadata }) => metadata?.namespace ?? '');
-    const names = namespaces ?? [...new Set(used)];
-    this.namespaces.hold(names.map((name) => ({ metadata: { name } })));
+  /** Replaces the contents of all four listers. */
+  reset({ services = [], endpointSlices = [], pods = [], namespaces }: ClusterState): void {
+    this.services.setItems(services);
+    this.endpointSlices.setItems(endpointSlices);
+    this.pods.setItems(pods);
+    const usedNamespaces = [...services, ...pods].map(({ metadata }) => metadata?.namespace ?? '');
+    const names = namespaces ?? [...new Set(usedNamespaces)];
+    this.namespaces.setItems(names.map((name) => ({ metadata: { name } })));
   }
 }

@@ -1,17 +1,17 @@
 // @seed 856200559
 import { describe } from 'vitest';
-import { anyCluster } from './groups/any-cluster.ts';
-import { clusterIps } from './groups/cluster-ips.ts';
-import { headlessServices } from './groups/headless-services.ts';
-import { namedPorts } from './groups/named-ports.ts';
-import { otherNames } from './groups/other-names.ts';
-import { shortNames } from './groups/short-names.ts';
+import { randomClusterTests } from './groups/any-cluster.ts';
+import { clusterIpTests } from './groups/cluster-ips.ts';
+import { headlessServiceTests } from './groups/headless-services.ts';
+import { namedPortTests } from './groups/named-ports.ts';
+import { aliasAndPodNameTests } from './groups/other-names.ts';
+import { shortNameTests } from './groups/short-names.ts';
 
-describe('Cluster IPs', clusterIps);
-describe('Headless Services', headlessServices);
-describe('Ports', namedPorts);
+describe('Cluster IPs', clusterIpTests);
+describe('Headless Services', headlessServiceTests);
+describe('Ports', namedPortTests);
 describe('Aliases and Pod names', () => {
-  otherNames();
-  anyCluster();
+  aliasAndPodNameTests();
+  randomClusterTests();
 });
-describe('Short names', shortNames);
+describe('Short names', shortNameTests);

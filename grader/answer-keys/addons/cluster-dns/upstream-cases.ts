@@ -1,15 +1,15 @@
-import { externalName, pod, service, slice, type World } from './objects.ts';
+import { type ClusterState, externalName, pod, service, slice } from './objects.ts';
 
-// What the test tables of CoreDNS (v1.12, plugin/kubernetes) and the examples of the specification (kubernetes/dns,
-// docs/specification.md) settle, retyped as data of this course.
-// Left out: records of the zone itself (SOA, NS, TXT), and what CoreDNS answers beyond the specification, such as SRV records
-// for the bare name of a Service.
+// Cases adapted from the test tables of CoreDNS (v1.12, plugin/kubernetes) and the examples in the
+// specification (kubernetes/dns, docs/specification.md). Omitted: the zone's own records (SOA, NS,
+// TXT), and CoreDNS behavior beyond the specification, such as SRV records for a plain Service
+// name.
 
-/** A question with its answer, as `nameServer` tells it. */
+/** A query and its expected answer, in the format of `formatAnswer`. */
 export type UpstreamCase = readonly [name: string, type: string, answer: string];
 
-/** The objects behind the tables of CoreDNS. */
-export const coreDnsWorld: World = {
+/** The objects that the CoreDNS tables assume. */
+export const coreDnsCluster: ClusterState = {
   services: [
     service('kube-system/kubedns', '10.0.0.10'),
     service('testns/svc1', '10.0.0.1'),
@@ -92,7 +92,7 @@ export const handlerCases: readonly UpstreamCase[] = [
 ];
 
 /** `handler_case_test.go`. */
-export const caseCases: readonly UpstreamCase[] = [
+export const mixedCaseCases: readonly UpstreamCase[] = [
   ['not-a-service.testns.svc.ClUsTeR.lOcAl', 'A', 'NXDOMAIN'],
   ['SvC1.TeStNs.SvC.cLuStEr.LoCaL', 'A', 'NOERROR, A 10.0.0.1'],
   ['_HtTp._TcP.sVc1.TeStNs.SvC.cLuStEr.LoCaL', 'SRV', `NOERROR, SRV port 80 target ${svc1}`],
@@ -107,8 +107,8 @@ export const podCases: readonly UpstreamCase[] = [
   ['172-0-0-2.podns.pod.cluster.local', 'A', 'NXDOMAIN'],
 ];
 
-/** `reverse_test.go` and `parse_test.go`: names that only look like some. */
-export const oddCases: readonly UpstreamCase[] = [
+/** `reverse_test.go` and `parse_test.go`: names that only look valid. */
+export const malformedNameCases: readonly UpstreamCase[] = [
   ['example.org.cluster.local', 'PTR', 'NXDOMAIN'],
   [svc1, 'PTR', 'NOERROR'],
   ['100.0.0.10.cluster.local', 'PTR', 'NXDOMAIN'],
@@ -116,8 +116,8 @@ export const oddCases: readonly UpstreamCase[] = [
   ['too.long.for.what.I.am.trying.to.pod.cluster.local', 'A', 'NXDOMAIN'],
 ];
 
-/** The objects behind the examples of the specification. */
-export const specificationWorld: World = {
+/** The objects that the specification's examples assume. */
+export const specificationCluster: ClusterState = {
   services: [
     service('default/kubernetes', '10.3.0.1', { ports: [{ name: 'https', port: 443 }] }),
     service('default/headless', 'None'),

@@ -1,7 +1,7 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: parts of the reference
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are fragments of the reference solution
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with the values of charts. */
+/** Common mistakes in computing chart values. */
 export const mutants: Mutant[] = [
   {
     name: 'reads-small-letters-only',

@@ -1,18 +1,18 @@
 // @seed 1453521576
 import { describe } from 'vitest';
-import { checkAnyChart, checkAnyRelease } from './groups/any-chart.ts';
-import { computeValues } from './groups/charts.ts';
-import { layLayers } from './groups/layers.ts';
-import { setValues } from './groups/settings.ts';
+import { randomChartTests, randomReleaseTests } from './groups/any-chart.ts';
+import { chartValueTests } from './groups/charts.ts';
+import { layerTests } from './groups/layers.ts';
+import { settingTests } from './groups/settings.ts';
 import { planUpgrades } from './groups/upgrades.ts';
 
-describe('Settings', setValues);
-describe('Layers', layLayers);
+describe('Settings', settingTests);
+describe('Layers', layerTests);
 describe('Charts', () => {
-  computeValues();
-  checkAnyChart();
+  chartValueTests();
+  randomChartTests();
 });
 describe('Upgrades', () => {
   planUpgrades();
-  checkAnyRelease();
+  randomReleaseTests();
 });

@@ -1,12 +1,15 @@
 import type { Chart, JsonObject } from 'course/kit';
 
-// What the test tables of Helm settle, retyped as data of this course.
+// Cases adapted from Helm's test tables.
 
-/** The text, and what it means; undefined if it is refused. */
-export type SettingCase = readonly [text: string, values?: JsonObject];
+/** A `--set` argument and the values it produces, or undefined if it's rejected. */
+export type SetCase = readonly [text: string, values?: JsonObject];
 
-/** helm v4.2: pkg/strvals/parser_test.go, TestParseSet. Left out: an index without a value, which Helm takes for an empty list. */
-export const settingCases: readonly SettingCase[] = [
+/**
+ * helm v4.2: pkg/strvals/parser_test.go, TestParseSet. Omitted: an index without a value, which
+ * Helm treats as an empty list.
+ */
+export const setCases: readonly SetCase[] = [
   ['a=null,b=false,c=true', { a: null, b: false, c: true }],
   ['a=x', { a: 'x' }],
   ['a=x,b=y', { a: 'x', b: 'y' }],
@@ -57,16 +60,16 @@ export const settingCases: readonly SettingCase[] = [
   [']={}].'],
 ];
 
-/** The same file, testsString: what `--set-string` makes of it. */
-export const textCases: readonly SettingCase[] = [
+/** parser_test.go, testsString: `--set-string` arguments. */
+export const setStringCases: readonly SetCase[] = [
   ['a=1234567890', { a: '1234567890' }],
   ['a=true', { a: 'true' }],
   ['a=null', { a: 'null' }],
   ['a=0', { a: '0' }],
 ];
 
-/** The same file, TestParseInto: settings over values that are there. */
-export const changeCases: readonly (readonly [JsonObject, readonly string[], JsonObject])[] = [
+/** parser_test.go, TestParseInto: `--set` arguments applied to existing values. */
+export const parseIntoCases: readonly (readonly [JsonObject, readonly string[], JsonObject])[] = [
   [{ a: { b: 'old', c: 'x' } }, ['a.b=y,a.d=z,a.e=4'], { a: { b: 'y', c: 'x', d: 'z', e: 4 } }],
   [{}, ['a[0][0].b=x', 'a[0][0].c=y'], { a: [[{ b: 'x', c: 'y' }]] }],
   [{}, ['a[0][0].b=x', 'a[1][0].c=y'], { a: [[{ b: 'x' }], [{ c: 'y' }]] }],
@@ -81,8 +84,11 @@ const chart = (name: string, values: JsonObject, ...subcharts: Chart[]): Chart =
   ...{ name, values, subcharts },
 });
 
-/** helm v4.2: pkg/chart/common/util/coalesce_test.go, TestCoalesceValues: a ship, its boats, and what the user says. */
-export const ship = {
+/**
+ * helm v4.2: pkg/chart/common/util/coalesce_test.go, TestCoalesceValues: a chart with nested
+ * subcharts, and the user's overrides.
+ */
+export const coalesceInput = {
   chart: chart(
     'ship',
     {
@@ -114,8 +120,8 @@ export const ship = {
   },
 };
 
-/** What is then found at each place; undefined for nothing. */
-export const placeCases: readonly (readonly [path: string, value: unknown])[] = [
+/** The expected value at each path after coalescing, or undefined if there is none. */
+export const coalesceCases: readonly (readonly [path: string, value: unknown])[] = [
   ['top', 'yes'],
   ['back', ''],
   ['bottom', undefined],

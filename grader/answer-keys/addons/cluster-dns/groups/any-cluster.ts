@@ -3,11 +3,14 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { oneOf } from '#lifelike';
 import { ClusterDns } from '#reference/addons/cluster-dns';
-import { nameServer } from '../ask.ts';
-import { externalName, pod, service, servicePorts, slice, type World } from '../objects.ts';
-import { tellAnswer } from '../tell-answer.ts';
+import { createDnsServer } from '../ask.ts';
+import { type ClusterState, externalName, pod, service, servicePorts, slice } from '../objects.ts';
+import { formatAnswer } from '../tell-answer.ts';
 
-/** Objects in short, as their makers take them. */
+/**
+ * A random cluster and the queries to run against it. Objects are in the shorthand that the
+ * builders in objects.ts accept.
+ */
 interface Case {
   readonly services: readonly (readonly [key: string, address: string])[];
   readonly slices: readonly (readonly [of: string, endpoints: string, port: string])[];
@@ -22,13 +25,13 @@ const anyAddress = oneOf(['10.244.1.4', '10.244.1.40', '10.244.11.4', '10.24.41.
 const anyEndpoint = fc
   .tuple(anyAddress, oneOf(['-', 'web-1', 'web-10']), oneOf(['', 'sick', 'unknown', 'leaving']))
   .map((parts) => parts.join(' ').trimEnd());
-/** All addresses of a slice are of one family. */
+/** All addresses in a slice belong to the same IP family. */
 const anyEndpoints = fc
   .array(anyEndpoint, { maxLength: 4 })
   .map((all) => all.filter((each) => each.includes(':') === all[0]!.includes(':')).join(', '));
 const anyPort = oneOf(['http 80', 'http 18080', 'http2 80', 'dns 53 UDP']);
 const anyOwner = fc.tuple(oneOf(names), oneOf(namespaces)).map((parts) => parts.join('.'));
-const anyQuestion = fc.tuple(
+const anyQuery = fc.tuple(
   fc.oneof(
     anyOwner.map((owner) => `${owner}.svc`),
     fc
@@ -48,20 +51,20 @@ const anyCase: fc.Arbitrary<Case> = fc.record({
   ),
   slices: fc.array(fc.tuple(anyKey, anyEndpoints, anyPort), { minLength: 4, maxLength: 16 }),
   pods: fc.uniqueArray(fc.tuple(anyKey, anyAddress), { selector: ([key]) => key, maxLength: 12 }),
-  questions: fc.array(anyQuestion, { minLength: 1, maxLength: 6 }),
+  questions: fc.array(anyQuery, { minLength: 1, maxLength: 6 }),
 });
 
-/** Clusters in which many names begin alike (rules 1 to 13). */
-export function anyCluster(): void {
+/** Tests random clusters in which many names share a prefix (rules 1 to 13). */
+export function randomClusterTests(): void {
   it('answers random queries in random clusters', () => {
     const property = fc.property(casesOf(anyCase, 5), (cases) => {
       for (const { questions, ...objects } of cases) {
-        const { ask, shelves } = nameServer(worldOf(objects));
-        const reference = new ClusterDns(shelves);
+        const { query, listers } = createDnsServer(toClusterState(objects));
+        const reference = new ClusterDns(listers);
         for (const [name, type] of questions) {
           const full = `${name}.cluster.local`;
-          const expected = tellAnswer(reference.answer(full, type));
-          expect(ask(full, type), `rules 3 to 13: ${full}, ${type}`).toBe(expected);
+          const expected = formatAnswer(reference.answer(full, type));
+          expect(query(full, type), `rules 3 to 13: ${full}, ${type}`).toBe(expected);
         }
       }
     });
@@ -69,22 +72,22 @@ export function anyCluster(): void {
   });
 }
 
-function worldOf({ services, slices, pods }: Omit<Case, 'questions'>): World {
+function toClusterState({ services, slices, pods }: Omit<Case, 'questions'>): ClusterState {
   return {
     services: services.map(([key, address], i) =>
       address.includes('example')
         ? externalName(key, address)
         : service(key, makeUnique(address, i), { ports: servicePorts('http 80', 'dns 53 UDP') }),
     ),
-    endpointSlices: slices.map(([of, endpoints, port], i) => {
-      const { metadata, ...rest } = slice(of, endpoints, [port]);
-      return { metadata: { ...metadata, name: `${of.split('/')[1]}-${i}` }, ...rest };
+    endpointSlices: slices.map(([serviceKey, endpoints, port], i) => {
+      const { metadata, ...rest } = slice(serviceKey, endpoints, [port]);
+      return { metadata: { ...metadata, name: `${serviceKey.split('/')[1]}-${i}` }, ...rest };
     }),
     pods: pods.map(([key, address]) => pod(key, address)),
   };
 }
 
-/** No two Services have one cluster IP. */
+/** Derives distinct addresses from the index, so that no two Services share a cluster IP. */
 function makeUnique(addresses: string, i: number): string {
   return addresses.replace('10.96.0.', `10.96.${i}.`).replace('fd00::', `fd00::${i + 1}:`);
 }

@@ -1,36 +1,36 @@
 import { expect, it } from 'vitest';
-import { nameServer } from '../ask.ts';
+import { createDnsServer } from '../ask.ts';
 import { beingDeleted, service } from '../objects.ts';
 
-/** Rules 1 to 5. */
-export function clusterIps(): void {
+/** Tests lookups of Services that have a cluster IP (rules 1 to 5). */
+export function clusterIpTests(): void {
   const web = service('shop/web', '10.96.0.7');
 
   it('resolves a Service to its cluster IP', () => {
-    const { ask } = nameServer({ services: [service('shop/db', '10.96.0.8'), web] });
-    expect(ask('web.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.7');
-    expect(ask('db.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.8');
+    const { query } = createDnsServer({ services: [service('shop/db', '10.96.0.8'), web] });
+    expect(query('web.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.7');
+    expect(query('db.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.8');
   });
 
   it("returns NXDOMAIN for a name that doesn't exist", () => {
-    const { ask } = nameServer({ services: [web], namespaces: ['shop', 'bank'] });
-    expect(ask('wep.shop.svc.cluster.local'), 'rule 3').toBe('NXDOMAIN');
-    expect(ask('web.bank.svc.cluster.local'), 'rule 3').toBe('NXDOMAIN');
-    expect(ask('web.cluster.local'), "rule 3: rule 2 doesn't refuse this name").toBe('NXDOMAIN');
-    expect(ask('web.shop.svc.cluster.local'), 'rule 4').toBe('NOERROR, A 10.96.0.7');
+    const { query } = createDnsServer({ services: [web], namespaces: ['shop', 'bank'] });
+    expect(query('wep.shop.svc.cluster.local'), 'rule 3').toBe('NXDOMAIN');
+    expect(query('web.bank.svc.cluster.local'), 'rule 3').toBe('NXDOMAIN');
+    expect(query('web.cluster.local'), "rule 3: rule 2 doesn't refuse this name").toBe('NXDOMAIN');
+    expect(query('web.shop.svc.cluster.local'), 'rule 4').toBe('NOERROR, A 10.96.0.7');
   });
 
   it('returns NOERROR for a name with no records of the requested type', () => {
-    const { ask } = nameServer({ services: [web] });
-    expect(ask('web.shop.svc.cluster.local', 'AAAA'), 'rule 4').toBe('NOERROR');
-    expect(ask('web.shop.svc.cluster.local', 'TXT'), 'rule 4').toBe('NOERROR');
-    expect(ask('shop.svc.cluster.local'), 'rule 4').toBe('NOERROR');
+    const { query } = createDnsServer({ services: [web] });
+    expect(query('web.shop.svc.cluster.local', 'AAAA'), 'rule 4').toBe('NOERROR');
+    expect(query('web.shop.svc.cluster.local', 'TXT'), 'rule 4').toBe('NOERROR');
+    expect(query('shop.svc.cluster.local'), 'rule 4').toBe('NOERROR');
   });
 
   it('resolves a Service that has both an IPv4 and an IPv6 address', () => {
-    const { ask } = nameServer({ services: [service('shop/web', 'fd00::7 10.96.0.7')] });
-    expect(ask('web.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.7');
-    expect(ask('web.shop.svc.cluster.local', 'AAAA'), 'rule 5').toBe('NOERROR, AAAA fd00::7');
+    const { query } = createDnsServer({ services: [service('shop/web', 'fd00::7 10.96.0.7')] });
+    expect(query('web.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.7');
+    expect(query('web.shop.svc.cluster.local', 'AAAA'), 'rule 5').toBe('NOERROR, AAAA fd00::7');
   });
 
   it('uses only the cluster IPs, whatever other fields a Service has', () => {
@@ -40,44 +40,44 @@ export function clusterIps(): void {
       ...outside,
     });
     const status = { loadBalancer: { ingress: [{ ip: '203.0.113.9' }] } };
-    const { ask, shelves } = nameServer({ services: [{ metadata, spec, status }] });
-    expect(ask('web.shop.svc.cluster.local'), 'rule 5: a LoadBalancer').toBe(
+    const { query, listers } = createDnsServer({ services: [{ metadata, spec, status }] });
+    expect(query('web.shop.svc.cluster.local'), 'rule 5: a LoadBalancer').toBe(
       'NOERROR, A 10.96.0.7',
     );
-    shelves.become({ services: [beingDeleted(web)] });
+    listers.reset({ services: [beingDeleted(web)] });
     expect(
-      ask('web.shop.svc.cluster.local'),
+      query('web.shop.svc.cluster.local'),
       'rule 5: the Service is being deleted, but still exists',
     ).toBe('NOERROR, A 10.96.0.7');
   });
 
   it('ignores case', () => {
-    const { ask } = nameServer({ services: [web] });
-    expect(ask('Web.SHOP.svc.Cluster.Local'), 'rule 1').toBe('NOERROR, A 10.96.0.7');
-    expect(ask('Example.COM'), 'rules 1 and 2').toBe('REFUSED');
+    const { query } = createDnsServer({ services: [web] });
+    expect(query('Web.SHOP.svc.Cluster.Local'), 'rule 1').toBe('NOERROR, A 10.96.0.7');
+    expect(query('Example.COM'), 'rules 1 and 2').toBe('REFUSED');
   });
 
   it('refuses names in other domains', () => {
-    const { ask } = nameServer({ services: [web] });
+    const { query } = createDnsServer({ services: [web] });
     for (const name of [
       'example.com',
       'web.shop',
       'cluster-local',
       'web.shop.svc.cluster.local.example.com',
     ])
-      expect(ask(name), `rule 2: ${name}`).toBe('REFUSED');
-    expect(ask('web.shop.svc.mycluster.local'), 'rule 2').toBe('REFUSED');
-    expect(ask('cluster.local'), 'rule 2: this name belongs to the cluster').toBe('NOERROR');
+      expect(query(name), `rule 2: ${name}`).toBe('REFUSED');
+    expect(query('web.shop.svc.mycluster.local'), 'rule 2').toBe('REFUSED');
+    expect(query('cluster.local'), 'rule 2: this name belongs to the cluster').toBe('NOERROR');
   });
 
   it('answers each query from the current objects', () => {
-    const { ask, shelves } = nameServer({ services: [web] });
-    expect(ask('web.shop.svc.cluster.local')).toBe('NOERROR, A 10.96.0.7');
-    shelves.become({ services: [service('shop/web', '10.96.0.9')] });
-    expect(ask('web.shop.svc.cluster.local'), 'after the Service is recreated').toBe(
+    const { query, listers } = createDnsServer({ services: [web] });
+    expect(query('web.shop.svc.cluster.local')).toBe('NOERROR, A 10.96.0.7');
+    listers.reset({ services: [service('shop/web', '10.96.0.9')] });
+    expect(query('web.shop.svc.cluster.local'), 'after the Service is recreated').toBe(
       'NOERROR, A 10.96.0.9',
     );
-    shelves.become({ namespaces: ['shop'] });
-    expect(ask('web.shop.svc.cluster.local'), 'after the Service is deleted').toBe('NXDOMAIN');
+    listers.reset({ namespaces: ['shop'] });
+    expect(query('web.shop.svc.cluster.local'), 'after the Service is deleted').toBe('NXDOMAIN');
   });
 }

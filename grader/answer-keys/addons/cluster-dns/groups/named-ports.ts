@@ -1,34 +1,36 @@
 import { expect, it } from 'vitest';
-import { nameServer } from '../ask.ts';
+import { createDnsServer } from '../ask.ts';
 import { service, servicePorts, slice } from '../objects.ts';
 
-/** Rules 10 and 11. */
-export function namedPorts(): void {
+/** Tests SRV records for named ports (rules 10 and 11). */
+export function namedPortTests(): void {
   const web = 'web.shop.svc.cluster.local';
   const db = 'db.shop.svc.cluster.local';
 
   it("returns the Service's own port if it has a cluster IP", () => {
     const services = [service('shop/web', '10.96.0.7')];
     const endpointSlices = [slice('shop/web', '10.244.1.4')];
-    const { ask } = nameServer({ services, endpointSlices });
-    expect(ask(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 80 target ${web}`);
+    const { query } = createDnsServer({ services, endpointSlices });
+    expect(query(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 80 target ${web}`);
   });
 
   it("returns the Service's port, not its node port", () => {
     const ports = [{ name: 'http', port: 80, nodePort: 30080 }];
-    const { ask } = nameServer({
+    const { query } = createDnsServer({
       services: [service('shop/web', '10.96.0.7', { type: 'NodePort', ports })],
     });
-    expect(ask(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 80 target ${web}`);
+    expect(query(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 80 target ${web}`);
   });
 
   it('selects the port by name and protocol', () => {
     const ports = servicePorts('dns 53 UDP', 'dns 5353 TCP', 'metrics 9153', '99');
-    const { ask } = nameServer({ services: [service('shop/web', '10.96.0.7', { ports })] });
-    expect(ask(`_dns._udp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 53 target ${web}`);
-    expect(ask(`_dns._tcp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 5353 target ${web}`);
-    expect(ask(`_metrics._udp.${web}`, 'SRV'), 'rule 10').toBe('NXDOMAIN');
-    expect(ask(`_dns._tcp.${web}`, 'A'), 'rule 4').toBe('NOERROR');
+    const { query } = createDnsServer({ services: [service('shop/web', '10.96.0.7', { ports })] });
+    expect(query(`_dns._udp.${web}`, 'SRV'), 'rule 10').toBe(`NOERROR, SRV port 53 target ${web}`);
+    expect(query(`_dns._tcp.${web}`, 'SRV'), 'rule 10').toBe(
+      `NOERROR, SRV port 5353 target ${web}`,
+    );
+    expect(query(`_metrics._udp.${web}`, 'SRV'), 'rule 10').toBe('NXDOMAIN');
+    expect(query(`_dns._tcp.${web}`, 'A'), 'rule 4').toBe('NOERROR');
   });
 
   it("returns the slice's port for each endpoint of a headless Service", () => {
@@ -38,21 +40,21 @@ export function namedPorts(): void {
       slice('shop/db', '10.244.1.6 db-2', ['http 9090', 'admin 9091']),
       slice('shop/db', '10.244.1.7 db-3', []),
     ];
-    const { ask } = nameServer({ services, endpointSlices });
+    const { query } = createDnsServer({ services, endpointSlices });
     const expected = `NOERROR, SRV port 8080 target 10-244-1-5.${db}, SRV port 8080 target db-0.${db}, SRV port 9090 target db-2.${db}`;
-    expect(ask(`_http._tcp.${db}`, 'SRV'), 'rule 11').toBe(expected);
+    expect(query(`_http._tcp.${db}`, 'SRV'), 'rule 11').toBe(expected);
     const admin = `NOERROR, SRV port 9091 target db-2.${db}`;
-    expect(ask(`_admin._tcp.${db}`, 'SRV'), 'rule 11').toBe(admin);
+    expect(query(`_admin._tcp.${db}`, 'SRV'), 'rule 11').toBe(admin);
   });
 
   it("selects a slice's port by name and protocol", () => {
     const endpointSlices = [slice('shop/db', 'fd00::4', ['dns2 54 UDP', 'dns 53 UDP'])];
-    const { ask } = nameServer({ services: [service('shop/db', 'None')], endpointSlices });
-    expect(ask(`_dns._udp.${db}`, 'SRV'), 'rule 11').toBe(
+    const { query } = createDnsServer({ services: [service('shop/db', 'None')], endpointSlices });
+    expect(query(`_dns._udp.${db}`, 'SRV'), 'rule 11').toBe(
       `NOERROR, SRV port 53 target fd00--4.${db}`,
     );
-    expect(ask(`_dns._tcp.${db}`, 'SRV'), 'rule 11').toBe('NXDOMAIN');
-    expect(ask(`_http._tcp.${db}`, 'SRV'), 'rule 11: only the Service has this port').toBe(
+    expect(query(`_dns._tcp.${db}`, 'SRV'), 'rule 11').toBe('NXDOMAIN');
+    expect(query(`_http._tcp.${db}`, 'SRV'), 'rule 11: only the Service has this port').toBe(
       'NXDOMAIN',
     );
   });
@@ -64,9 +66,9 @@ export function namedPorts(): void {
       { metadata: { namespace: 'shop', name: 'web' }, spec: { clusterIPs: ['10.96.0.7'] } },
     ];
     const { ports: _, ...withoutPorts } = slice('shop/db', '10.244.1.4');
-    const { ask } = nameServer({ services, endpointSlices: [withoutPorts] });
-    expect(ask(`_http._tcp.${db}`, 'SRV'), 'rule 11').toBe('NXDOMAIN');
-    expect(ask(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe('NXDOMAIN');
-    expect(ask(db), 'rule 9').toBe('NOERROR, A 10.244.1.4');
+    const { query } = createDnsServer({ services, endpointSlices: [withoutPorts] });
+    expect(query(`_http._tcp.${db}`, 'SRV'), 'rule 11').toBe('NXDOMAIN');
+    expect(query(`_http._tcp.${web}`, 'SRV'), 'rule 10').toBe('NXDOMAIN');
+    expect(query(db), 'rule 9').toBe('NOERROR, A 10.244.1.4');
   });
 }

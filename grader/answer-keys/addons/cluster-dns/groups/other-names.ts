@@ -1,48 +1,52 @@
 import { expect, it } from 'vitest';
-import { nameServer } from '../ask.ts';
+import { createDnsServer } from '../ask.ts';
 import { beingDeleted, externalName, pod, service } from '../objects.ts';
 
-/** Rules 12 and 13. */
-export function otherNames(): void {
+/** Tests ExternalName Services and Pod records (rules 12 and 13). */
+export function aliasAndPodNameTests(): void {
   it('resolves an ExternalName Service to a CNAME record', () => {
     const services = [
       externalName('shop/bank', 'api.bank.example'),
       service('shop/web', '10.96.0.7'),
     ];
-    const { ask } = nameServer({ services });
+    const { query } = createDnsServer({ services });
     const name = 'bank.shop.svc.cluster.local';
-    expect(ask(name, 'CNAME'), 'rule 12').toBe('NOERROR, CNAME api.bank.example');
-    expect(ask(name, 'A'), 'rule 12').toBe('NOERROR, CNAME api.bank.example');
-    expect(ask(name, 'AAAA'), 'rule 12').toBe('NOERROR, CNAME api.bank.example');
-    expect(ask('web.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.7');
+    expect(query(name, 'CNAME'), 'rule 12').toBe('NOERROR, CNAME api.bank.example');
+    expect(query(name, 'A'), 'rule 12').toBe('NOERROR, CNAME api.bank.example');
+    expect(query(name, 'AAAA'), 'rule 12').toBe('NOERROR, CNAME api.bank.example');
+    expect(query('web.shop.svc.cluster.local'), 'rule 5').toBe('NOERROR, A 10.96.0.7');
   });
 
   it('returns the CNAME record for any query type', () => {
-    const { ask } = nameServer({ services: [externalName('shop/bank', 'api.bank.example')] });
+    const { query } = createDnsServer({
+      services: [externalName('shop/bank', 'api.bank.example')],
+    });
     for (const type of ['TXT', 'MX', 'SRV'])
-      expect(ask('bank.shop.svc.cluster.local', type), `rule 12: a query of type ${type}`).toBe(
+      expect(query('bank.shop.svc.cluster.local', type), `rule 12: a query of type ${type}`).toBe(
         'NOERROR, CNAME api.bank.example',
       );
   });
 
   it('resolves a Pod by its address', () => {
     const pods = [pod('shop/new'), pod('shop/web-1', '10.244.1.7'), pod('shop/web-2', 'fd00::7')];
-    const { ask } = nameServer({ pods });
-    expect(ask('10-244-1-7.shop.pod.cluster.local'), 'rule 13').toBe('NOERROR, A 10.244.1.7');
-    expect(ask('fd00--7.shop.pod.cluster.local', 'AAAA'), 'rule 13').toBe('NOERROR, AAAA fd00::7');
+    const { query } = createDnsServer({ pods });
+    expect(query('10-244-1-7.shop.pod.cluster.local'), 'rule 13').toBe('NOERROR, A 10.244.1.7');
+    expect(query('fd00--7.shop.pod.cluster.local', 'AAAA'), 'rule 13').toBe(
+      'NOERROR, AAAA fd00::7',
+    );
   });
 
   it('distinguishes addresses that have the same digits', () => {
-    const { ask } = nameServer({
+    const { query } = createDnsServer({
       pods: [
         pod('shop/a', '10.24.41.4'),
         pod('shop/b', '10.244.1.4'),
         pod('shop2/c', '10.244.1.5'),
       ],
     });
-    expect(ask('10-244-1-4.shop.pod.cluster.local'), 'rule 13').toBe('NOERROR, A 10.244.1.4');
-    expect(ask('10-244-1-4.shop.pod.cluster.local', 'AAAA'), 'rule 4').toBe('NOERROR');
-    expect(ask('10-244-1-5.shop.pod.cluster.local'), 'rule 13').toBe('NXDOMAIN');
+    expect(query('10-244-1-4.shop.pod.cluster.local'), 'rule 13').toBe('NOERROR, A 10.244.1.4');
+    expect(query('10-244-1-4.shop.pod.cluster.local', 'AAAA'), 'rule 4').toBe('NOERROR');
+    expect(query('10-244-1-5.shop.pod.cluster.local'), 'rule 13').toBe('NXDOMAIN');
   });
 
   it('uses only the podIP, whatever state the Pod is in', () => {
@@ -52,8 +56,8 @@ export function otherNames(): void {
       { ...pod('shop/agent', '172.18.0.2'), spec: { hostNetwork: true, containers: [] } },
       { ...pod('shop/new'), status: { phase: 'Pending', hostIP: '172.18.0.3' } },
     ];
-    const { ask } = nameServer({ pods });
-    const find = (label: string) => ask(`${label}.shop.pod.cluster.local`);
+    const { query } = createDnsServer({ pods });
+    const find = (label: string) => query(`${label}.shop.pod.cluster.local`);
     expect(find('10-244-1-7'), 'rule 13: the Pod is pending').toBe('NOERROR, A 10.244.1.7');
     expect(find('10-244-1-8'), 'rule 13: the Pod is being deleted').toBe('NOERROR, A 10.244.1.8');
     expect(find('172-18-0-2'), "rule 13: the Pod uses its node's network").toBe(
@@ -64,12 +68,12 @@ export function otherNames(): void {
 
   it('resolves a Pod only in its namespace, and only while it exists', () => {
     const pods = [pod('shop/web-1', '10.244.1.7'), pod('shop/web-2', '10.244.1.75')];
-    const world = { pods, namespaces: ['shop', 'bank'] };
-    const { ask, shelves } = nameServer(world);
-    expect(ask('10-244-1-7.bank.pod.cluster.local'), 'rule 13').toBe('NXDOMAIN');
-    expect(ask('10-244-1-70.shop.pod.cluster.local'), 'rule 13').toBe('NXDOMAIN');
-    expect(ask('10-244-1-7.shop.pod.cluster.local'), 'rule 13').toBe('NOERROR, A 10.244.1.7');
-    shelves.become({ namespaces: ['shop'] });
-    expect(ask('10-244-1-7.shop.pod.cluster.local'), 'after the Pod is deleted').toBe('NXDOMAIN');
+    const cluster = { pods, namespaces: ['shop', 'bank'] };
+    const { query, listers } = createDnsServer(cluster);
+    expect(query('10-244-1-7.bank.pod.cluster.local'), 'rule 13').toBe('NXDOMAIN');
+    expect(query('10-244-1-70.shop.pod.cluster.local'), 'rule 13').toBe('NXDOMAIN');
+    expect(query('10-244-1-7.shop.pod.cluster.local'), 'rule 13').toBe('NOERROR, A 10.244.1.7');
+    listers.reset({ namespaces: ['shop'] });
+    expect(query('10-244-1-7.shop.pod.cluster.local'), 'after the Pod is deleted').toBe('NXDOMAIN');
   });
 }

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { namesToTry } from '#exercise/addons/cluster-dns';
-import { nameServer } from '../ask.ts';
+import { createDnsServer } from '../ask.ts';
 import { service } from '../objects.ts';
 
-/** Rules 14 to 16. */
-export function shortNames(): void {
+/** Tests how a resolver expands short names with search domains (rules 14 to 16). */
+export function shortNameTests(): void {
   it('tries a short name in each search domain, then unchanged', () => {
     expect(namesToTry('web', 'shop'), 'rule 14').toEqual([
       'web.shop.svc.cluster.local',
@@ -41,9 +41,9 @@ export function shortNames(): void {
 
   it('lets a Pod find Services in its own namespace and in others', () => {
     const services = [service('shop/web', '10.96.0.7'), service('bank/web', '10.96.0.8')];
-    const { ask } = nameServer({ services });
+    const { query } = createDnsServer({ services });
     const find = (name: string, namespace: string) => {
-      const answers = namesToTry(name, namespace).map((each) => ask(each));
+      const answers = namesToTry(name, namespace).map((each) => query(each));
       return answers.find((answer) => answer.startsWith('NOERROR'));
     };
     expect(find('web', 'shop'), 'web, looked up from shop').toBe('NOERROR, A 10.96.0.7');

@@ -7,35 +7,38 @@ import { edgeNumbers, oneOf } from '#lifelike';
 import * as reference from '#reference/addons/helm-values';
 import { callAll } from '#suite';
 
-const anyPlain = oneOf<unknown>(['x', '', 0, false, null, [1, null], [{ a: 1 }], ...edgeNumbers]);
+const anyLeaf = oneOf<unknown>(['x', '', 0, false, null, [1, null], [{ a: 1 }], ...edgeNumbers]);
 
-/** Tables in tables. `global` is always a table: the rules do not say what else it could mean. */
+/**
+ * Generates nested tables. `global` is always a table, because the rules don't define anything
+ * else.
+ */
 function anyTable(depth: number): fc.Arbitrary<JsonObject> {
   const table = depth === 0 ? fc.constant({}) : anyTable(depth - 1);
-  const below = fc.oneof(anyPlain, table);
-  // The values for a subchart, or a switch that turns them off.
+  const child = fc.oneof(anyLeaf, table);
+  // Either a subchart's values, or null or false in their place.
   const section = fc.oneof(oneOf([null, false]), table, table);
-  const fields = { image: below, image2: section, db: section, disk: section };
-  const global = fc.record({ zone: below, zone2: anyPlain }, { requiredKeys: [] });
+  const fields = { image: child, image2: section, db: section, disk: section };
+  const global = fc.record({ zone: child, zone2: anyLeaf }, { requiredKeys: [] });
   return fc.record(
-    { ...fields, constructor: anyPlain, global },
+    { ...fields, constructor: anyLeaf, global },
     { requiredKeys: [], noNullPrototype: true },
   );
 }
 
 function anyChart(name: string, ...subcharts: fc.Arbitrary<Chart>[]): fc.Arbitrary<Chart> {
-  const below = fc.tuple(...subcharts);
-  return fc.record({ name: fc.constant(name), values: anyTable(1), subcharts: below });
+  const children = fc.tuple(...subcharts);
+  return fc.record({ name: fc.constant(name), values: anyTable(1), subcharts: children });
 }
 
-/** Charts in charts, with several layers of values (rules 6 to 11). */
-export function checkAnyChart(): void {
+/** Tests random nested charts with several layers of values (rules 6 to 11). */
+export function randomChartTests(): void {
   it('computes the values of random charts', () => {
     const shop = anyChart('shop', anyChart('db', anyChart('disk')), anyChart('image2'));
     const property = fc.property(casesOf(fc.tuple(shop, anyTable(2)), 10), (cases) => {
-      const answers = callAll(cases.map((args) => ({ on: chartValues, args })));
+      const results = callAll(cases.map((args) => ({ on: chartValues, args })));
       for (const [i, args] of cases.entries())
-        expect(answers[i], 'rules 6 to 11').toEqual(reference.chartValues(...args));
+        expect(results[i], 'rules 6 to 11').toEqual(reference.chartValues(...args));
     });
     fc.assert(property, { numRuns: 1 });
   });
@@ -58,8 +61,8 @@ const anyObject: fc.Arbitrary<ReleaseObject> = fc
     },
   }));
 
-/** Releases whose objects have names that are alike (rules 12 to 14). */
-export function checkAnyRelease(): void {
+/** Tests random releases whose objects have similar names (rules 12 to 14). */
+export function randomReleaseTests(): void {
   it('plans upgrades between random releases', () => {
     const selector = ({ apiVersion = '', kind, metadata: { namespace, name } }: ReleaseObject) =>
       [apiVersion.replace(/\/?v\d$/, ''), kind, namespace, name].join(' ');

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { chartValues } from '#exercise/addons/helm-values';
 import { advise, copyBack } from '#suite';
 
-/** Rules 8 to 11. */
-export function computeValues(): void {
+/** Tests how values are computed for a chart and its subcharts (rules 8 to 11). */
+export function chartValueTests(): void {
   const chart = (name: string, values: JsonObject, ...subcharts: Chart[]): Chart => ({
     name,
     values,
@@ -61,7 +61,8 @@ export function computeValues(): void {
     const shop = chart('shop', { db: { size: 5 } }, chart('db', { size: 1 }));
     for (const db of [null, false])
       expect(chartValues(shop, { db }), 'rule 9').toEqual({ db: { size: 1, global: {} } });
-    // A released solution takes texts and lists apart, so this gets advice and passes.
+    // A released solution spreads strings and arrays into fields and has to keep passing, so this
+    // is only advice.
     const fields = ['off', [1]].flatMap((db) => Object.keys(chartValues(shop, { db }).db ?? {}));
     if (fields.includes('0'))
       advise(
@@ -70,9 +71,16 @@ export function computeValues(): void {
   });
 
   it('removes only nulls, including those from a chart', () => {
-    const kept = { zero: 0, no: false, text: '', table: {} };
-    const shop = chart('shop', { a: null, ...kept }, chart('db', { b: null, ...kept }));
-    expect(chartValues(shop, {}), 'rule 11').toEqual({ ...kept, db: { ...kept, global: {} } });
+    const emptyValues = { zero: 0, no: false, text: '', table: {} };
+    const shop = chart(
+      'shop',
+      { a: null, ...emptyValues },
+      chart('db', { b: null, ...emptyValues }),
+    );
+    expect(chartValues(shop, {}), 'rule 11').toEqual({
+      ...emptyValues,
+      db: { ...emptyValues, global: {} },
+    });
   });
 
   it('passes values and nulls down to nested subcharts', () => {
@@ -140,12 +148,12 @@ export function computeValues(): void {
   });
 
   it("doesn't modify the chart or the values", () => {
-    const make = () =>
+    const createArgs = () =>
       [
         chart('shop', { global: { a: 1 }, db: { b: 1 } }, chart('db', { b: 2, c: { d: 1 } })),
         { db: { c: { d: 2 } }, global: { e: 1 } },
       ] as const;
-    const { args } = copyBack(chartValues, ...make());
-    expect(args, 'rule 5').toEqual(make());
+    const { args } = copyBack(chartValues, ...createArgs());
+    expect(args, 'rule 5').toEqual(createArgs());
   });
 }

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { layValues } from '#exercise/addons/helm-values';
 import { copyBack } from '#suite';
 
-/** Rules 6 and 7, and rule 5. */
-export function layLayers(): void {
+/** Tests merging one layer of values over another (rules 5 to 7). */
+export function layerTests(): void {
   it('replaces a lower value with the upper one, and keeps other fields', () => {
     expect(layValues({ color: 'red', size: 1 }, { color: 'blue', new: 2 }), 'rule 7').toEqual({
       color: 'blue',
@@ -70,8 +70,8 @@ export function layLayers(): void {
   });
 
   it('allows any field name', () => {
-    const read = (text: string): JsonObject => JSON.parse(text);
-    const result = layValues({ x: 1 }, read('{"__proto__":{"a":1},"constructor":{"b":2}}'));
+    const parse = (text: string): JsonObject => JSON.parse(text);
+    const result = layValues({ x: 1 }, parse('{"__proto__":{"a":1},"constructor":{"b":2}}'));
     expect(new Map(Object.entries(result)), 'rule 5').toEqual(
       new Map<string, unknown>([
         ['x', 1],

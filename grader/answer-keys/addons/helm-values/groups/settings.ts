@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { applySettings, putValue, readValue } from '#exercise/addons/helm-values';
 import { attachCalls, callAll, copyBack } from '#suite';
 
-/** Rules 1 to 5. */
-export function setValues(): void {
+/** Tests parsing and applying `--set` arguments (rules 1 to 5). */
+export function settingTests(): void {
   it('changes one value and keeps the others', () => {
     const values = { image: { name: 'web', tag: 1 }, color: 'red' };
     expect(applySettings(values, 'image.tag=2'), 'rules 2 and 3').toEqual({
@@ -13,7 +13,7 @@ export function setValues(): void {
     });
   });
 
-  const reads = (rule: string, cases: readonly (readonly [string, unknown])[]) => {
+  const expectParsed = (rule: string, cases: readonly (readonly [string, unknown])[]) => {
     const values = callAll(cases.map(([text]) => ({ on: readValue, args: [text] })));
     for (const [i, [text, value]] of cases.entries()) {
       attachCalls(() => [`readValue(${JSON.stringify(text)})`]);
@@ -22,7 +22,7 @@ export function setValues(): void {
   };
 
   it('parses true, false and null, regardless of case', () => {
-    reads('rule 1', [
+    expectParsed('rule 1', [
       ['true', true],
       ['false', false],
       ['null', null],
@@ -33,7 +33,7 @@ export function setValues(): void {
   });
 
   it('parses integers as numbers', () => {
-    reads('rule 2', [
+    expectParsed('rule 2', [
       ['0', 0],
       ['80', 80],
       ['-5', -5],
@@ -59,7 +59,7 @@ export function setValues(): void {
       '-',
       ' true',
     ];
-    reads(
+    expectParsed(
       'rule 2',
       texts.map((text) => [text, text]),
     );
@@ -80,7 +80,7 @@ export function setValues(): void {
       'a\n1',
       '1\n2',
     ];
-    reads(
+    expectParsed(
       'rule 2',
       texts.map((text) => [text, text]),
     );
