@@ -15,9 +15,9 @@ import { isWindows } from '../platform/index.ts';
 import { makeVisible } from '../text/index.ts';
 import { learnerCompilerOptions } from './compiler-options.ts';
 import { courseRoot } from './course-root.ts';
+import { addEnclosingFunctions, type TypeErrors } from './enclosing-functions.ts';
 import { kitTypes } from './kit-types.ts';
 import { maxFileBytes } from './max-file-size.ts';
-import { addEnclosingFunctions, type TypeErrors } from './name-functions.ts';
 import { onPath } from './sandbox/host.ts';
 
 /** Type errors by file. Files that weren't checked have no entry. */

@@ -1,10 +1,10 @@
 // @seed 856200559
 import { describe } from 'vitest';
-import { randomClusterTests } from './groups/any-cluster.ts';
+import { aliasAndPodNameTests } from './groups/aliases-and-pod-names.ts';
 import { clusterIpTests } from './groups/cluster-ips.ts';
 import { headlessServiceTests } from './groups/headless-services.ts';
 import { namedPortTests } from './groups/named-ports.ts';
-import { aliasAndPodNameTests } from './groups/other-names.ts';
+import { randomClusterTests } from './groups/random-clusters.ts';
 import { shortNameTests } from './groups/short-names.ts';
 
 describe('Cluster IPs', clusterIpTests);

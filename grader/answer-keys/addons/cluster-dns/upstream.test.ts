@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { formatAnswer } from './format-answer.ts';
 import { type ClusterState, FakeListers } from './objects.ts';
 import { ClusterDns } from './reference.ts';
-import { formatAnswer } from './tell-answer.ts';
 import * as cases from './upstream-cases.ts';
 
 function testAgainstUpstream(

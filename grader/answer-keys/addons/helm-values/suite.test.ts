@@ -1,8 +1,8 @@
 // @seed 1453521576
 import { describe } from 'vitest';
-import { randomChartTests, randomReleaseTests } from './groups/any-chart.ts';
 import { chartValueTests } from './groups/charts.ts';
 import { layerTests } from './groups/layers.ts';
+import { randomChartTests, randomReleaseTests } from './groups/random-charts.ts';
 import { settingTests } from './groups/settings.ts';
 import { planUpgrades } from './groups/upgrades.ts';
 

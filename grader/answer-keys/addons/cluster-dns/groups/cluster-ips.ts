@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createDnsServer } from '../ask.ts';
+import { createDnsServer } from '../harness.ts';
 import { beingDeleted, service } from '../objects.ts';
 
 /** Tests lookups of Services that have a cluster IP (rules 1 to 5). */

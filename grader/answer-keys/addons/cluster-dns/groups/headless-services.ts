@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createDnsServer } from '../ask.ts';
+import { createDnsServer } from '../harness.ts';
 import { service, slice } from '../objects.ts';
 
 /** Tests lookups of headless Services and their endpoints (rules 6 to 9). */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createDnsServer } from '../ask.ts';
+import { createDnsServer } from '../harness.ts';
 import { service, servicePorts, slice } from '../objects.ts';
 
 /** Tests SRV records for named ports (rules 10 and 11). */

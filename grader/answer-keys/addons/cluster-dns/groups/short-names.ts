@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { namesToTry } from '#exercise/addons/cluster-dns';
-import { createDnsServer } from '../ask.ts';
+import { createDnsServer } from '../harness.ts';
 import { service } from '../objects.ts';
 
 /** Tests how a resolver expands short names with search domains (rules 14 to 16). */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createDnsServer } from '../ask.ts';
+import { createDnsServer } from '../harness.ts';
 import { beingDeleted, externalName, pod, service } from '../objects.ts';
 
 /** Tests ExternalName Services and Pod records (rules 12 and 13). */

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { oneOf } from '#lifelike';
 import { ClusterDns } from '#reference/addons/cluster-dns';
-import { createDnsServer } from '../ask.ts';
+import { formatAnswer } from '../format-answer.ts';
+import { createDnsServer } from '../harness.ts';
 import { type ClusterState, externalName, pod, service, servicePorts, slice } from '../objects.ts';
-import { formatAnswer } from '../tell-answer.ts';
 
 /**
  * A random cluster and the queries to run against it. Objects are in the shorthand that the

@@ -1,7 +1,7 @@
 import { ClusterDns } from '#exercise/addons/cluster-dns';
 import { shown } from '#suite';
+import { formatAnswer } from './format-answer.ts';
 import { type ClusterState, FakeListers } from './objects.ts';
-import { formatAnswer } from './tell-answer.ts';
 
 /** The DNS server under test, and the listers it reads from. */
 export interface DnsHarness {
