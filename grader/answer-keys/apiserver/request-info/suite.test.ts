@@ -3,15 +3,15 @@ import { describe } from 'vitest';
 import { readAnyRequest } from './groups/any-request.ts';
 import { readPathNames } from './groups/names.ts';
 import { findPaths } from './groups/paths.ts';
-import { readRequests } from './groups/requests.ts';
-import { findRows } from './groups/rows.ts';
-import { findVerbs } from './groups/verbs.ts';
+import { testParseRequestInfo } from './groups/requests.ts';
+import { testRowLookup } from './groups/rows.ts';
+import { testVerbs } from './groups/verbs.ts';
 
 describe('Names', readPathNames);
-describe('Verbs', findVerbs);
+describe('Verbs', testVerbs);
 describe('Requests', () => {
-  readRequests();
+  testParseRequestInfo();
   readAnyRequest();
 });
-describe('From a request to a row', findRows);
+describe('From a request to a row', testRowLookup);
 describe('From a word to a path', findPaths);

@@ -1,3 +1,4 @@
+// Wrappers that call the learner's functions and log each call, to be shown if the test fails.
 import type { Pod, Stored } from 'course/kit';
 import {
   type DaemonNode,
@@ -10,16 +11,19 @@ import {
 import { attachCalls, batch } from '#suite';
 import { describeDaemonPod, describeNode, describePod, nameOf } from './describe.ts';
 
-/** What the present test has asked, in short: whole Pods would hide what matters. */
+/** Summaries of the current test's calls. Printing entire Pods would bury the relevant details. */
 let calls: string[] = [];
 
-/** Before each test. */
-export function forgetCalls(): void {
+/** Clears the call log. Runs before each test. */
+export function clearCallLog(): void {
   calls = [];
 }
 
-/** Calls `findSurplus` for each list in one crossing, and tells it in short if the test fails. */
-export function askSurplus(
+/**
+ * Calls `findSurplus` on each array of Pods in a single round trip to the sandbox, and logs the
+ * calls.
+ */
+export function callFindSurplus(
   lists: readonly (readonly Stored<Pod>[])[],
   canStay: boolean,
 ): Stored<Pod>[][] {
@@ -28,54 +32,65 @@ export function askSurplus(
     lists.map((pods) => [pods, canStay]),
   );
   return lists.map((pods, i) =>
-    tell(`findSurplus(${listNames(pods)}, ${canStay})`, pods.map(describePod), listNames, () => {
-      const outcome = outcomes[i]!;
-      if ('error' in outcome) throw outcome.error;
-      return outcome.value as Stored<Pod>[];
-    }),
+    logCall(
+      `findSurplus(${formatPodNames(pods)}, ${canStay})`,
+      pods.map(describePod),
+      formatPodNames,
+      () => {
+        const outcome = outcomes[i]!;
+        if ('error' in outcome) throw outcome.error;
+        return outcome.value as Stored<Pod>[];
+      },
+    ),
   );
 }
 
-/** Calls `planPods`, and tells it in short if the test fails. */
-export function askPlan(nodes: readonly DaemonNode[], pods: readonly Stored<Pod>[]): PodPlan {
-  const call = `planPods([${nodes.map(({ name }) => name).join(', ')}], ${listNames(pods)})`;
+/** Calls `planPods` and logs the call. */
+export function callPlanPods(nodes: readonly DaemonNode[], pods: readonly Stored<Pod>[]): PodPlan {
+  const call = `planPods([${nodes.map(({ name }) => name).join(', ')}], ${formatPodNames(pods)})`;
   const details = [...nodes.map(describeNode), ...pods.map(describePod)];
-  const answer = ({ missing, surplus }: PodPlan) =>
-    `{ missing: [${missing?.join(', ')}], surplus: ${listNames(surplus)} }`;
-  return tell(call, details, answer, () => planPods(nodes, pods));
+  const formatResult = ({ missing, surplus }: PodPlan) =>
+    `{ missing: [${missing?.join(', ')}], surplus: ${formatPodNames(surplus)} }`;
+  return logCall(call, details, formatResult, () => planPods(nodes, pods));
 }
 
-/** The same for `podsToReplace`. */
-export function askReplaced(pods: readonly DaemonPod[], maxUnavailable: number): Stored<Pod>[] {
-  const names = listNames(pods.map(({ pod }) => pod));
+/** Calls `podsToReplace` and logs the call. */
+export function callPodsToReplace(
+  pods: readonly DaemonPod[],
+  maxUnavailable: number,
+): Stored<Pod>[] {
+  const names = formatPodNames(pods.map(({ pod }) => pod));
   const call = `podsToReplace(${names}, ${maxUnavailable})`;
-  return tell(call, pods.map(describeDaemonPod), listNames, () =>
+  return logCall(call, pods.map(describeDaemonPod), formatPodNames, () =>
     podsToReplace(pods, maxUnavailable),
   );
 }
 
-function tell<T>(
+/** Runs `invoke` and logs its result or error. A failing test shows the last four calls. */
+function logCall<T>(
   call: string,
   details: readonly string[],
-  answer: (value: T) => string,
-  work: () => T,
+  formatResult: (value: T) => string,
+  invoke: () => T,
 ): T {
-  const at = calls.length;
-  const note = (end: string) => {
-    calls[at] = [`${call} ${end}`, ...details.map((each) => `  ${each}`)].join('\n');
+  const index = calls.length;
+  const record = (outcomeText: string) => {
+    calls[index] = [`${call} ${outcomeText}`, ...details.map((detail) => `  ${detail}`)].join('\n');
   };
   attachCalls(() => calls.slice(-4));
   try {
-    const value = work();
-    note(`-> ${value === undefined ? 'undefined' : answer(value)}`);
+    const value = invoke();
+    record(`-> ${value === undefined ? 'undefined' : formatResult(value)}`);
     return value;
   } catch (error) {
-    note(`throws ${error}`);
+    record(`throws ${error}`);
     throw error;
   }
 }
 
-/** What is no list is told as it is. */
-function listNames(pods: readonly Pod[]): string {
+/**
+ * Formats Pod names as `[a, b]`. Learner code may return a non-array, which is just stringified.
+ */
+function formatPodNames(pods: readonly Pod[]): string {
   return Array.isArray(pods) ? `[${pods.map(nameOf).join(', ')}]` : String(pods);
 }

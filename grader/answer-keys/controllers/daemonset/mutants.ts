@@ -2,7 +2,7 @@ import type { Mutant } from '../../../author/mutant.ts';
 
 const present = 'const present = pods.filter(({ metadata }) => !metadata.deletionTimestamp);';
 
-/** Mistakes that people make with nodes, taints and the Pods that are already there. */
+/** Common mistakes in handling nodes, taints and existing Pods. */
 export const mutants: Mutant[] = [
   {
     name: 'no-schedule-ends-running-pods',

@@ -1,22 +1,22 @@
 import type { Pod, Stored, Taint } from 'course/kit';
 import type { DaemonNode } from '#exercise/controllers/daemonset';
 
-/** What a Pod of a test says of itself, in few words. */
-export interface PodFacts {
-  /** Its node. */
+/** Shorthand for the Pod fields that these tests care about. */
+export interface PodOptions {
+  /** The node that the Pod is bound to. */
   readonly on?: string;
-  /** The node for which it waits, because the scheduler has not placed it yet. */
+  /** The target node of a Pod that hasn't been scheduled yet. */
   readonly waitsFor?: string;
-  /** The hour in which it was created; 5 if it does not matter. */
+  /** The hour of its `creationTimestamp`. Defaults to 5. */
   readonly hour?: number;
   readonly phase?: string;
-  /** Whether it is being deleted. */
+  /** Whether the Pod is terminating. */
   readonly isLeaving?: boolean;
 }
 
-/** A Pod with these facts. */
-export function pod(name: string, facts: PodFacts = {}): Stored<Pod> {
-  const { on, waitsFor, hour = 5, phase = 'Running', isLeaving } = facts;
+/** Builds a Pod, which is Running by default. */
+export function pod(name: string, options: PodOptions = {}): Stored<Pod> {
+  const { on, waitsFor, hour = 5, phase = 'Running', isLeaving } = options;
   const matchFields = [{ key: 'metadata.name', operator: 'In', values: [waitsFor ?? ''] }];
   const required = { nodeSelectorTerms: [{ matchFields }] };
   const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: required };
@@ -38,18 +38,18 @@ export function pod(name: string, facts: PodFacts = {}): Stored<Pod> {
   };
 }
 
-/** Pods that run on one node. */
+/** Builds a running Pod on `node` for each name. */
 export function podsOn(node: string, ...names: string[]): Stored<Pod>[] {
   return names.map((name) => pod(name, { on: node }));
 }
 
-/** A node that allows the Pods, with taints of these effects that they do not tolerate. */
+/** Builds a node that matches the node selector, with an untolerated taint for each effect. */
 export function node(name: string, ...effects: string[]): DaemonNode {
   return { name, isChosen: true, taints: effects.map(taint) };
 }
 
-/** A node that the node selector leaves out. */
-export function otherNode(name: string, ...effects: string[]): DaemonNode {
+/** Builds a node that doesn't match the node selector. */
+export function unselectedNode(name: string, ...effects: string[]): DaemonNode {
   return { ...node(name, ...effects), isChosen: false };
 }
 
@@ -57,7 +57,7 @@ function taint(effect: string): Taint {
   return { key: 'team', value: 'db', effect };
 }
 
-/** The names of Pods in the order of the alphabet. */
-export function namesOf(pods: readonly Pod[]): string[] {
+/** Returns the Pods' names in alphabetical order. */
+export function sortedNames(pods: readonly Pod[]): string[] {
   return pods.map(({ metadata }) => metadata?.name ?? '').sort();
 }

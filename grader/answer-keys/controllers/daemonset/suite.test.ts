@@ -1,26 +1,26 @@
 // @seed 2043389496
 import { beforeEach, describe } from 'vitest';
-import { forgetCalls } from './ask.ts';
-import { planAnyNodes } from './groups/any-nodes.ts';
-import { replaceAnyPods } from './groups/any-update.ts';
-import { findSurplusPods } from './groups/find-surplus.ts';
-import { judgeNodes } from './groups/judge-nodes.ts';
-import { pinPods } from './groups/pin-pods.ts';
-import { planAllPods } from './groups/plan-pods.ts';
-import { replacePods } from './groups/replace-pods.ts';
-import { tellStories } from './groups/stories.ts';
+import { clearCallLog } from './ask.ts';
+import { testRandomPlans } from './groups/any-nodes.ts';
+import { testRandomUpdates } from './groups/any-update.ts';
+import { testSurplusPods } from './groups/find-surplus.ts';
+import { testNodeEligibility } from './groups/judge-nodes.ts';
+import { testNodePinning } from './groups/pin-pods.ts';
+import { testPlanPods } from './groups/plan-pods.ts';
+import { testRollingUpdates } from './groups/replace-pods.ts';
+import { testScenarios } from './groups/stories.ts';
 
-beforeEach(forgetCalls);
+beforeEach(clearCallLog);
 
-describe('Node eligibility', judgeNodes);
-describe('Surplus Pods', findSurplusPods);
+describe('Node eligibility', testNodeEligibility);
+describe('Surplus Pods', testSurplusPods);
 describe('All nodes', () => {
-  planAllPods();
-  planAnyNodes();
+  testPlanPods();
+  testRandomPlans();
 });
-describe('Pinning to a node', pinPods);
+describe('Pinning to a node', testNodePinning);
 describe('Rolling updates', () => {
-  replacePods();
-  replaceAnyPods();
-  tellStories();
+  testRollingUpdates();
+  testRandomUpdates();
+  testScenarios();
 });

@@ -1,13 +1,13 @@
 import type { Affinity, NodeSelectorTerm, Pod, PodSpec, Taint, Toleration } from 'course/kit';
 
-/** Where a case comes from in kubernetes: file, test and what the case is about, in our words. */
+/** The Kubernetes test that a case was ported from, and our own description of the case. */
 export type Origin = readonly [file: string, test: string, about: string];
 
-const controller = 'pkg/controller/daemon/daemon_controller_test.go';
-const update = 'pkg/controller/daemon/update_test.go';
-const util = 'pkg/controller/daemon/util/daemonset_util_test.go';
+const controllerTestFile = 'pkg/controller/daemon/daemon_controller_test.go';
+const updateTestFile = 'pkg/controller/daemon/update_test.go';
+const utilTestFile = 'pkg/controller/daemon/util/daemonset_util_test.go';
 
-/** So many nodes, `node-0` and so on, or beginning with another number. */
+/** A group of identical nodes named `node-0`, `node-1` and so on. `from` sets the first number. */
 export interface NodeGroup {
   readonly count: number;
   readonly from?: number;
@@ -17,13 +17,16 @@ export interface NodeGroup {
   readonly unschedulable?: boolean;
 }
 
-/** Pods that are already on nodes. Those of others have other labels, or another controller. */
+/**
+ * A group of existing Pods on one node. `hasOtherOwner` marks Pods that don't belong to the
+ * DaemonSet.
+ */
 export interface PodGroup {
   readonly on: string;
   readonly count: number;
   readonly phase?: string;
-  readonly isLeaving?: boolean;
-  readonly ofOthers?: boolean;
+  readonly isTerminating?: boolean;
+  readonly hasOtherOwner?: boolean;
 }
 
 const blue = { color: 'blue', speed: 'fast' };
@@ -33,13 +36,13 @@ const tenHalfBlue: readonly NodeGroup[] = [{ count: 5 }, { count: 5, from: 5, la
 const dedicated = { key: 'dedicated', value: 'user1' };
 const noSchedule = { ...dedicated, effect: 'NoSchedule' };
 const noExecute = { ...dedicated, effect: 'NoExecute' };
-const tolerant: readonly Toleration[] = [noSchedule];
+const tolerations: readonly Toleration[] = [noSchedule];
 
-function trouble(name: string, effect: string): Taint {
+function conditionTaint(name: string, effect: string): Taint {
   return { key: `node.kubernetes.io/${name}`, effect };
 }
 
-function requires(...nodeSelectorTerms: NodeSelectorTerm[]): Affinity {
+function requiredAffinity(...nodeSelectorTerms: NodeSelectorTerm[]): Affinity {
   const required = { nodeSelectorTerms };
   return { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } };
 }
@@ -52,7 +55,7 @@ function fieldIn(key: string, ...values: string[]): NodeSelectorTerm {
   return { matchFields: [{ key, operator: 'In', values }] };
 }
 
-/** One sync: what is there before, and how many Pods are created and deleted. */
+/** Cases for a single sync: the initial state, and how many Pods it should create and delete. */
 export const syncCases: readonly {
   readonly origin: Origin;
   readonly nodes: readonly NodeGroup[];
@@ -65,33 +68,41 @@ export const syncCases: readonly {
   readonly deleted: number;
 }[] = [
   {
-    origin: [controller, 'TestSimpleDaemonSetLaunchesPods', 'one Pod for each of five nodes'],
+    origin: [
+      controllerTestFile,
+      'TestSimpleDaemonSetLaunchesPods',
+      'one Pod for each of five nodes',
+    ],
     nodes: [{ count: 5 }],
     ...{ created: 5, deleted: 0 },
   },
   {
-    origin: [controller, 'TestNoNodesDoesNothing', 'no nodes'],
+    origin: [controllerTestFile, 'TestNoNodesDoesNothing', 'no nodes'],
     nodes: [],
     ...{ created: 0, deleted: 0 },
   },
   {
-    origin: [controller, 'TestOneNodeDaemonLaunchesPod', 'a single node'],
+    origin: [controllerTestFile, 'TestOneNodeDaemonLaunchesPod', 'a single node'],
     nodes: [{ count: 1 }],
     ...{ created: 1, deleted: 0 },
   },
   {
-    origin: [controller, 'TestNotReadyNodeDaemonDoesLaunchPod', 'a node that is not ready'],
+    origin: [controllerTestFile, 'TestNotReadyNodeDaemonDoesLaunchPod', 'a node that is not ready'],
     nodes: [{ count: 1, conditions: { Ready: 'False' } }],
     ...{ created: 1, deleted: 0 },
   },
   {
-    origin: [controller, 'TestNetworkUnavailableNodeDaemonLaunchesPod', 'a node without network'],
+    origin: [
+      controllerTestFile,
+      'TestNetworkUnavailableNodeDaemonLaunchesPod',
+      'a node without network',
+    ],
     nodes: [{ count: 1, conditions: { NetworkUnavailable: 'True' } }],
     ...{ created: 1, deleted: 0 },
   },
   {
     origin: [
-      controller,
+      controllerTestFile,
       'TestInsufficientCapacityNodeSufficientCapacityWithNodeLabelDaemonLaunchPod',
       'one of two nodes has the label',
     ],
@@ -101,26 +112,30 @@ export const syncCases: readonly {
   },
   {
     origin: [
-      controller,
+      controllerTestFile,
       'TestInsufficientCapacityNodeDaemonDoesNotUnscheduleRunningPod',
-      'a Pod of others has used up the memory',
+      "another owner's Pod has used up the memory",
     ],
     nodes: [{ count: 1 }],
     template: { nodeName: 'node-0' },
-    pods: [{ on: 'node-0', count: 1, ofOthers: true }],
+    pods: [{ on: 'node-0', count: 1, hasOtherOwner: true }],
     ...{ created: 1, deleted: 0 },
   },
   {
-    origin: [controller, 'TestDontDoAnythingIfBeingDeleted', 'the DaemonSet is being deleted'],
+    origin: [
+      controllerTestFile,
+      'TestDontDoAnythingIfBeingDeleted',
+      'the DaemonSet is being deleted',
+    ],
     nodes: [{ count: 1 }],
     isDeleted: true,
     ...{ created: 0, deleted: 0 },
   },
   {
     origin: [
-      controller,
+      controllerTestFile,
       'TestPortConflictWithSameDaemonPodDoesNotDeletePod',
-      'its own Pod already has the port',
+      'its own Pod already uses the port',
     ],
     nodes: [{ count: 1 }],
     template: { nodeName: 'node-0' },
@@ -129,91 +144,103 @@ export const syncCases: readonly {
   },
   {
     origin: [
-      controller,
+      controllerTestFile,
       'TestNoPortConflictNodeDaemonLaunchesPod',
-      'a Pod of others has another port',
+      "another owner's Pod uses a different port",
     ],
     nodes: [{ count: 1 }],
     template: { nodeName: 'node-0' },
-    pods: [{ on: 'node-0', count: 1, ofOthers: true }],
+    pods: [{ on: 'node-0', count: 1, hasOtherOwner: true }],
     ...{ created: 1, deleted: 0 },
   },
   {
-    origin: [controller, 'TestDealsWithExistingPods', 'some nodes have several Pods'],
+    origin: [controllerTestFile, 'TestDealsWithExistingPods', 'some nodes have several Pods'],
     nodes: [{ count: 5 }],
     pods: [
       { on: 'node-1', count: 1 },
       { on: 'node-2', count: 2 },
       { on: 'node-3', count: 5 },
-      { on: 'node-4', count: 2, ofOthers: true },
+      { on: 'node-4', count: 2, hasOtherOwner: true },
     ],
     ...{ created: 2, deleted: 5 },
   },
   {
-    origin: [controller, 'TestSelectorDaemonLaunchesPods', 'a node selector'],
+    origin: [controllerTestFile, 'TestSelectorDaemonLaunchesPods', 'a node selector'],
     nodes: halfBlue,
     template: { nodeSelector: blue },
     ...{ created: 3, deleted: 0 },
   },
   {
     origin: [
-      controller,
+      controllerTestFile,
       'TestSelectorDaemonDeletesUnselectedPods',
       'Pods on nodes that are not selected',
     ],
     nodes: tenHalfBlue,
     template: { nodeSelector: blue },
     pods: [
-      { on: 'node-0', count: 2, ofOthers: true },
+      { on: 'node-0', count: 2, hasOtherOwner: true },
       { on: 'node-1', count: 3 },
-      { on: 'node-1', count: 1, ofOthers: true },
+      { on: 'node-1', count: 1, hasOtherOwner: true },
       { on: 'node-4', count: 1 },
     ],
     ...{ created: 5, deleted: 4 },
   },
   {
-    origin: [controller, 'TestSelectorDaemonDealsWithExistingPods', 'too many Pods everywhere'],
+    origin: [
+      controllerTestFile,
+      'TestSelectorDaemonDealsWithExistingPods',
+      'too many Pods everywhere',
+    ],
     nodes: tenHalfBlue,
     template: { nodeSelector: blue },
     pods: [
       { on: 'node-0', count: 1 },
       { on: 'node-1', count: 3 },
-      { on: 'node-1', count: 2, ofOthers: true },
+      { on: 'node-1', count: 2, hasOtherOwner: true },
       { on: 'node-2', count: 4 },
       { on: 'node-6', count: 13 },
-      { on: 'node-7', count: 4, ofOthers: true },
+      { on: 'node-7', count: 4, hasOtherOwner: true },
       { on: 'node-9', count: 1 },
-      { on: 'node-9', count: 1, ofOthers: true },
+      { on: 'node-9', count: 1, hasOtherOwner: true },
     ],
     ...{ created: 3, deleted: 20 },
   },
   {
-    origin: [controller, 'TestBadSelectorDaemonDoesNothing', 'no node has the labels'],
+    origin: [controllerTestFile, 'TestBadSelectorDaemonDoesNothing', 'no node has the labels'],
     nodes: halfBlue,
     template: { nodeSelector: red },
     ...{ created: 0, deleted: 0 },
   },
   {
-    origin: [controller, 'TestNameDaemonSetLaunchesPods', 'a node name'],
+    origin: [controllerTestFile, 'TestNameDaemonSetLaunchesPods', 'a node name'],
     nodes: [{ count: 5 }],
     template: { nodeName: 'node-0' },
     ...{ created: 1, deleted: 0 },
   },
   {
-    origin: [controller, 'TestBadNameDaemonSetDoesNothing', 'a node name that does not exist'],
+    origin: [
+      controllerTestFile,
+      'TestBadNameDaemonSetDoesNothing',
+      'a node name that does not exist',
+    ],
     nodes: [{ count: 5 }],
     template: { nodeName: 'node-10' },
     ...{ created: 0, deleted: 0 },
   },
   {
-    origin: [controller, 'TestNameAndSelectorDaemonSetLaunchesPods', 'name and selector agree'],
+    origin: [
+      controllerTestFile,
+      'TestNameAndSelectorDaemonSetLaunchesPods',
+      'name and selector agree',
+    ],
     nodes: halfBlue,
     template: { nodeName: 'node-6', nodeSelector: blue },
     ...{ created: 1, deleted: 0 },
   },
   {
     origin: [
-      controller,
+      controllerTestFile,
       'TestInconsistentNameSelectorDaemonSetDoesNothing',
       'name and selector disagree',
     ],
@@ -222,30 +249,34 @@ export const syncCases: readonly {
     ...{ created: 0, deleted: 0 },
   },
   {
-    origin: [controller, 'TestNodeAffinityDaemonLaunchesPods', 'a node affinity'],
+    origin: [controllerTestFile, 'TestNodeAffinityDaemonLaunchesPods', 'a node affinity'],
     nodes: halfBlue,
-    template: { affinity: requires(labelIn('color', 'blue')) },
+    template: { affinity: requiredAffinity(labelIn('color', 'blue')) },
     ...{ created: 3, deleted: 0 },
   },
   {
-    origin: [controller, 'TestDaemonKillFailedPods', 'a normal Pod'],
+    origin: [controllerTestFile, 'TestDaemonKillFailedPods', 'a normal Pod'],
     nodes: [{ count: 1 }],
     pods: [{ on: 'node-0', count: 1 }],
     ...{ created: 0, deleted: 0 },
   },
   {
-    origin: [controller, 'TestDaemonKillFailedPods', 'no Pod'],
+    origin: [controllerTestFile, 'TestDaemonKillFailedPods', 'no Pod'],
     nodes: [{ count: 1 }],
     ...{ created: 1, deleted: 0 },
   },
   {
-    origin: [controller, 'TestDaemonKillFailedPods', 'a failed Pod; the new one comes later'],
+    origin: [
+      controllerTestFile,
+      'TestDaemonKillFailedPods',
+      'a failed Pod; the new one comes later',
+    ],
     nodes: [{ count: 1 }],
     pods: [{ on: 'node-0', count: 1, phase: 'Failed' }],
     ...{ created: 0, deleted: 1 },
   },
   {
-    origin: [controller, 'TestDaemonKillFailedPods', 'a failed Pod and three normal ones'],
+    origin: [controllerTestFile, 'TestDaemonKillFailedPods', 'a failed Pod and three normal ones'],
     nodes: [{ count: 1 }],
     pods: [
       { on: 'node-0', count: 1, phase: 'Failed' },
@@ -255,7 +286,7 @@ export const syncCases: readonly {
   },
   {
     origin: [
-      controller,
+      controllerTestFile,
       'TestNoScheduleTaintedDoesntEvicitRunningIntolerantPod',
       'NoSchedule leaves a running Pod alone',
     ],
@@ -265,9 +296,9 @@ export const syncCases: readonly {
   },
   {
     origin: [
-      controller,
+      controllerTestFile,
       'TestNoExecuteTaintedDoesEvicitRunningIntolerantPod',
-      'NoExecute ends a running Pod',
+      'NoExecute evicts a running Pod',
     ],
     nodes: [{ count: 1, taints: [noExecute] }],
     pods: [{ on: 'node-0', count: 1 }],
@@ -275,203 +306,237 @@ export const syncCases: readonly {
   },
   {
     origin: [
-      controller,
+      controllerTestFile,
       'TestTaintedNodeDaemonDoesNotLaunchIntolerantPod',
-      'NoSchedule keeps a new Pod away',
+      'NoSchedule blocks a new Pod',
     ],
     nodes: [{ count: 1, taints: [noSchedule] }],
     ...{ created: 0, deleted: 0 },
   },
   {
-    origin: [controller, 'TestTaintedNodeDaemonLaunchesToleratePod', 'the taint is tolerated'],
+    origin: [
+      controllerTestFile,
+      'TestTaintedNodeDaemonLaunchesToleratePod',
+      'the taint is tolerated',
+    ],
     nodes: [{ count: 1, taints: [noSchedule] }],
-    template: { tolerations: tolerant },
+    template: { tolerations },
     ...{ created: 1, deleted: 0 },
   },
   {
-    origin: [controller, 'TestNodeDaemonLaunchesToleratePod', 'a toleration without a taint'],
+    origin: [
+      controllerTestFile,
+      'TestNodeDaemonLaunchesToleratePod',
+      'a toleration without a taint',
+    ],
     nodes: [{ count: 1 }],
-    template: { tolerations: tolerant },
+    template: { tolerations },
     ...{ created: 1, deleted: 0 },
   },
   {
-    origin: [controller, 'TestNotReadyNodeDaemonLaunchesPod', 'the taint not-ready'],
+    origin: [controllerTestFile, 'TestNotReadyNodeDaemonLaunchesPod', 'the not-ready taint'],
     nodes: [
       {
         ...{ count: 1, conditions: { Ready: 'False' } },
-        taints: [trouble('not-ready', 'NoExecute')],
+        taints: [conditionTaint('not-ready', 'NoExecute')],
       },
     ],
     ...{ created: 1, deleted: 0 },
   },
   {
-    origin: [controller, 'TestUnreachableNodeDaemonLaunchesPod', 'the taint unreachable'],
+    origin: [controllerTestFile, 'TestUnreachableNodeDaemonLaunchesPod', 'the unreachable taint'],
     nodes: [
       {
         ...{ count: 1, conditions: { Ready: 'Unknown' } },
-        taints: [trouble('unreachable', 'NoExecute')],
+        taints: [conditionTaint('unreachable', 'NoExecute')],
       },
     ],
     ...{ created: 1, deleted: 0 },
   },
   {
-    origin: [controller, 'TestTaintPressureNodeDaemonLaunchesPod', 'taints of a full node'],
+    origin: [
+      controllerTestFile,
+      'TestTaintPressureNodeDaemonLaunchesPod',
+      'resource pressure taints',
+    ],
     nodes: [
       {
         count: 1,
-        taints: ['disk', 'memory', 'pid'].map((what) => trouble(`${what}-pressure`, 'NoSchedule')),
+        taints: ['disk', 'memory', 'pid'].map((what) =>
+          conditionTaint(`${what}-pressure`, 'NoSchedule'),
+        ),
       },
     ],
     ...{ created: 1, deleted: 0 },
   },
   {
-    origin: [controller, 'TestDaemonSetRespectsTermination', 'the old Pod is still ending'],
+    origin: [
+      controllerTestFile,
+      'TestDaemonSetRespectsTermination',
+      'the old Pod is still terminating',
+    ],
     nodes: [{ count: 1, labels: blue }],
-    pods: [{ on: 'node-0', count: 1, isLeaving: true }],
+    pods: [{ on: 'node-0', count: 1, isTerminating: true }],
     ...{ created: 0, deleted: 0 },
   },
 ];
 
-const judged = 'TestNodeShouldRunDaemonPod';
+const shouldRunTest = 'TestNodeShouldRunDaemonPod';
 const production = { name: 'simple-daemon', type: 'production' };
 
-/** Whether a Pod of this template belongs on `test-node`, which has the labels name=simple-daemon and type=production. */
-export const judgeCases: readonly {
+/**
+ * Cases for whether a template's Pod should run on `test-node`, which has the labels
+ * name=simple-daemon and type=production.
+ */
+export const shouldRunCases: readonly {
   readonly origin: Origin;
   readonly template: Partial<PodSpec>;
   readonly unschedulable?: boolean;
-  /** Both answers are the same in each of these cases. */
+  /**
+   * The expected value of both `shouldRun` and `shouldContinue`, which agree in all of these cases.
+   */
   readonly expected: boolean;
 }[] = [
   {
-    origin: [controller, judged, 'a template that asks for nothing'],
+    origin: [controllerTestFile, shouldRunTest, 'a template with no constraints'],
     template: {},
     expected: true,
   },
   {
-    origin: [controller, judged, 'more memory than the node has: the scheduler decides'],
+    origin: [
+      controllerTestFile,
+      shouldRunTest,
+      'more memory than the node has: the scheduler decides',
+    ],
     template: {
       containers: [{ name: 'a', resources: { requests: { memory: '200M', cpu: '0.5' } } }],
     },
     expected: true,
   },
   {
-    origin: [controller, judged, 'the name of another node'],
+    origin: [controllerTestFile, shouldRunTest, 'the name of another node'],
     template: { nodeName: 'other-node' },
     expected: false,
   },
   {
-    origin: [controller, judged, 'a port that is taken: the scheduler decides'],
+    origin: [controllerTestFile, shouldRunTest, 'a port that is taken: the scheduler decides'],
     template: { containers: [{ name: 'a', ports: [{ containerPort: 666, hostPort: 666 }] }] },
     expected: true,
   },
   {
-    origin: [controller, judged, 'a node selector that does not match'],
+    origin: [controllerTestFile, shouldRunTest, 'a node selector that does not match'],
     template: { nodeSelector: { ...production, type: 'test' } },
     expected: false,
   },
   {
-    origin: [controller, judged, 'a node selector that matches'],
+    origin: [controllerTestFile, shouldRunTest, 'a node selector that matches'],
     template: { nodeSelector: production },
     expected: true,
   },
   {
-    origin: [controller, judged, 'a node affinity that does not match'],
-    template: { affinity: requires(labelIn('type', 'test')) },
+    origin: [controllerTestFile, shouldRunTest, 'a node affinity that does not match'],
+    template: { affinity: requiredAffinity(labelIn('type', 'test')) },
     expected: false,
   },
   {
-    origin: [controller, judged, 'a node affinity that matches'],
-    template: { affinity: requires(labelIn('type', 'production')) },
+    origin: [controllerTestFile, shouldRunTest, 'a node affinity that matches'],
+    template: { affinity: requiredAffinity(labelIn('type', 'production')) },
     expected: true,
   },
   {
-    origin: [controller, judged, 'a cordoned node'],
+    origin: [controllerTestFile, shouldRunTest, 'a cordoned node'],
     template: {},
     unschedulable: true,
     expected: true,
   },
 ];
 
-const pinned = 'TestReplaceDaemonSetPodNodeNameNodeAffinity';
+const pinTest = 'TestReplaceDaemonSetPodNodeNameNodeAffinity';
 const preferred = {
   preferredDuringSchedulingIgnoredDuringExecution: [
     { weight: 1, preference: labelIn('kubernetes.io/hostname', 'host_1') },
   ],
 };
 
-/** Affinities that are pinned to `host_1`. In each of them, exactly this requirement is left, and all preferences. */
+/**
+ * Affinities to pin to `host_1`. Afterward, that must be the only requirement, and all preferences
+ * must be preserved.
+ */
 export const pinCases: readonly {
   readonly origin: Origin;
   readonly affinity?: Affinity;
-  readonly kept?: typeof preferred;
+  readonly preserved?: typeof preferred;
 }[] = [
-  { origin: [util, pinned, 'no affinity'] },
+  { origin: [utilTestFile, pinTest, 'no affinity'] },
   {
-    origin: [util, pinned, 'a required label'],
-    affinity: requires(labelIn('kubernetes.io/hostname', 'host_1')),
+    origin: [utilTestFile, pinTest, 'a required label'],
+    affinity: requiredAffinity(labelIn('kubernetes.io/hostname', 'host_1')),
   },
   {
-    origin: [util, pinned, 'a preferred label'],
+    origin: [utilTestFile, pinTest, 'a preferred label'],
     affinity: { nodeAffinity: preferred },
-    kept: preferred,
+    preserved: preferred,
   },
   {
-    origin: [util, pinned, 'two names'],
-    affinity: requires(fieldIn('metadata.name', 'host_1', 'host_2')),
+    origin: [utilTestFile, pinTest, 'two names'],
+    affinity: requiredAffinity(fieldIn('metadata.name', 'host_1', 'host_2')),
   },
   {
-    origin: [util, pinned, 'a label, or the name of another node'],
-    affinity: requires(labelIn('hostname', 'host_1'), fieldIn('metadata.name', 'host_2')),
+    origin: [utilTestFile, pinTest, 'a label, or the name of another node'],
+    affinity: requiredAffinity(labelIn('hostname', 'host_1'), fieldIn('metadata.name', 'host_2')),
   },
   {
-    origin: [util, pinned, 'any name but one'],
-    affinity: requires({
+    origin: [utilTestFile, pinTest, 'any name but one'],
+    affinity: requiredAffinity({
       matchFields: [{ key: 'metadata.name', operator: 'NotIn', values: ['host_2'] }],
     }),
   },
   {
-    origin: [util, pinned, 'a field that does not exist yet'],
-    affinity: requires(fieldIn('metadata.foo', 'bar')),
+    origin: [utilTestFile, pinTest, 'a field that does not exist yet'],
+    affinity: requiredAffinity(fieldIn('metadata.foo', 'bar')),
   },
 ];
 
-const target = 'TestGetTargetNodeName';
+const targetNodeTest = 'TestGetTargetNodeName';
 
-/** For which node a Pod was made; '' where the real function gives an error. */
+/** Cases for finding a Pod's target node. `expected` is '' where upstream returns an error. */
 export const targetCases: readonly {
   readonly origin: Origin;
   readonly spec: Partial<NonNullable<Pod['spec']>>;
   readonly expected: string;
 }[] = [
-  { origin: [util, target, 'a placed Pod'], spec: { nodeName: 'node-1' }, expected: 'node-1' },
   {
-    origin: [util, target, 'a Pod that waits for the scheduler'],
-    spec: { affinity: requires(fieldIn('metadata.name', 'node-1')) },
+    origin: [utilTestFile, targetNodeTest, 'a scheduled Pod'],
+    spec: { nodeName: 'node-1' },
     expected: 'node-1',
   },
   {
-    origin: [util, target, 'a Pod that asks for one of two nodes'],
-    spec: { affinity: requires(fieldIn('metadata.name', 'node-1', 'node-2')) },
+    origin: [utilTestFile, targetNodeTest, 'an unscheduled Pod'],
+    spec: { affinity: requiredAffinity(fieldIn('metadata.name', 'node-1')) },
+    expected: 'node-1',
+  },
+  {
+    origin: [utilTestFile, targetNodeTest, 'a Pod that targets either of two nodes'],
+    spec: { affinity: requiredAffinity(fieldIn('metadata.name', 'node-1', 'node-2')) },
     expected: '',
   },
-  { origin: [util, target, 'a Pod that asks for no node'], spec: {}, expected: '' },
+  { origin: [utilTestFile, targetNodeTest, 'a Pod with no target node'], spec: {}, expected: '' },
 ];
 
-/** What happens before a sync. */
-export type Before = 'a new template' | 'new Pods get ready' | 'nothing';
+/** The change that a test makes before a sync. */
+export type Change = 'a new template' | 'new Pods get ready' | 'nothing';
 
-/** Updates of a DaemonSet whose Pods are ready at first, unless said otherwise: Pods created and deleted in each sync. */
+/** Rolling update cases, with the number of Pods that each sync should create and delete. */
 export const updateCases: readonly {
   readonly origin: Origin;
   readonly nodes: number;
   readonly maxUnavailable: number | string;
-  readonly isReadyAtFirst: boolean;
-  readonly syncs: readonly (readonly [before: Before, created: number, deleted: number])[];
+  readonly isInitiallyReady: boolean;
+  readonly syncs: readonly (readonly [before: Change, created: number, deleted: number])[];
 }[] = [
   {
-    origin: [update, 'TestDaemonSetUpdatesPods', 'two at a time'],
-    ...{ nodes: 5, maxUnavailable: 2, isReadyAtFirst: true },
+    origin: [updateTestFile, 'TestDaemonSetUpdatesPods', 'two at a time'],
+    ...{ nodes: 5, maxUnavailable: 2, isInitiallyReady: true },
     syncs: [
       ['a new template', 0, 2],
       ['nothing', 2, 0],
@@ -483,8 +548,12 @@ export const updateCases: readonly {
     ],
   },
   {
-    origin: [update, 'TestDaemonSetUpdatesWhenNewPosIsNotReady', 'new Pods never get ready'],
-    ...{ nodes: 5, maxUnavailable: 3, isReadyAtFirst: true },
+    origin: [
+      updateTestFile,
+      'TestDaemonSetUpdatesWhenNewPosIsNotReady',
+      'new Pods never become ready',
+    ],
+    ...{ nodes: 5, maxUnavailable: 3, isInitiallyReady: true },
     syncs: [
       ['a new template', 0, 3],
       ['nothing', 3, 0],
@@ -492,8 +561,8 @@ export const updateCases: readonly {
     ],
   },
   {
-    origin: [update, 'TestDaemonSetUpdatesAllOldPodsNotReady', 'no old Pod is ready'],
-    ...{ nodes: 5, maxUnavailable: 3, isReadyAtFirst: false },
+    origin: [updateTestFile, 'TestDaemonSetUpdatesAllOldPodsNotReady', 'no old Pod is ready'],
+    ...{ nodes: 5, maxUnavailable: 3, isInitiallyReady: false },
     syncs: [
       ['a new template', 0, 5],
       ['nothing', 5, 0],
@@ -502,11 +571,11 @@ export const updateCases: readonly {
   },
   {
     origin: [
-      update,
+      updateTestFile,
       'TestDaemonSetUpdatesSomeOldPodsNotReady',
       'a second update replaces the Pods of the first',
     ],
-    ...{ nodes: 5, maxUnavailable: 2, isReadyAtFirst: true },
+    ...{ nodes: 5, maxUnavailable: 2, isInitiallyReady: true },
     syncs: [
       ['a new template', 0, 2],
       ['nothing', 2, 0],
@@ -517,23 +586,27 @@ export const updateCases: readonly {
     ],
   },
   {
-    origin: [update, 'TestDaemonSetUpdatesNoTemplateChanged', 'the template stays the same'],
-    ...{ nodes: 5, maxUnavailable: 3, isReadyAtFirst: false },
+    origin: [
+      updateTestFile,
+      'TestDaemonSetUpdatesNoTemplateChanged',
+      'the template stays the same',
+    ],
+    ...{ nodes: 5, maxUnavailable: 3, isInitiallyReady: false },
     syncs: [['nothing', 0, 0]],
   },
   {
-    origin: [update, 'TestGetUnavailableNumbers', '50 % of two nodes'],
-    ...{ nodes: 2, maxUnavailable: '50%', isReadyAtFirst: true },
+    origin: [updateTestFile, 'TestGetUnavailableNumbers', '50% of two nodes'],
+    ...{ nodes: 2, maxUnavailable: '50%', isInitiallyReady: true },
     syncs: [['a new template', 0, 1]],
   },
   {
-    origin: [update, 'TestGetUnavailableNumbers', '50 % of three nodes is rounded up'],
-    ...{ nodes: 3, maxUnavailable: '50%', isReadyAtFirst: true },
+    origin: [updateTestFile, 'TestGetUnavailableNumbers', '50% of three nodes is rounded up'],
+    ...{ nodes: 3, maxUnavailable: '50%', isInitiallyReady: true },
     syncs: [['a new template', 0, 2]],
   },
   {
-    origin: [update, 'TestGetUnavailableNumbers', '0 means 1'],
-    ...{ nodes: 2, maxUnavailable: 0, isReadyAtFirst: true },
+    origin: [updateTestFile, 'TestGetUnavailableNumbers', '0 means 1'],
+    ...{ nodes: 2, maxUnavailable: 0, isInitiallyReady: true },
     syncs: [['a new template', 0, 1]],
   },
 ];

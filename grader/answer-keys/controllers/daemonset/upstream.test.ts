@@ -19,11 +19,11 @@ import {
 import { referTo } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
 import * as part from './reference.ts';
 import {
-  judgeCases,
   type NodeGroup,
   type Origin,
   type PodGroup,
   pinCases,
+  shouldRunCases,
   syncCases,
   targetCases,
   updateCases,
@@ -35,8 +35,10 @@ const rules = {
   tolerates: toleratesTaint,
 };
 
-/** A cluster with the DaemonSet `foo`. */
-class World {
+/**
+ * A fake cluster with a DaemonSet named `foo` and a controller that uses the reference solution.
+ */
+class Harness {
   readonly cluster = new FakeCluster();
   readonly #controller: DaemonSetController;
 
@@ -44,19 +46,19 @@ class World {
     const { client, clock, events, server } = this.cluster;
     this.#controller = new DaemonSetController({ client, clock, events, part, rules });
     const selector = { matchLabels: { name: 'foo' } };
-    const template = makeTemplate({});
+    const template = createTemplate({});
     server.place('daemonsets', {
       metadata: { name: 'foo' },
       spec: { selector, template, ...spec },
     });
-    for (const group of nodes) this.#join(group);
+    for (const group of nodes) this.#addNodes(group);
   }
 
-  get set(): Stored<DaemonSet> {
+  get daemonSet(): Stored<DaemonSet> {
     return this.cluster.server.get('daemonsets', 'default', 'foo');
   }
 
-  #join({ count, from = 0, labels, taints, conditions = {}, unschedulable }: NodeGroup): void {
+  #addNodes({ count, from = 0, labels, taints, conditions = {}, unschedulable }: NodeGroup): void {
     const status = Object.entries(conditions).map(([type, status]) => ({ type, status }));
     for (let i = from; i < from + count; i++)
       this.cluster.server.place('nodes', {
@@ -66,19 +68,19 @@ class World {
       });
   }
 
-  /** Pods that are already there, made from the newest template. */
-  addPods({ on, count, phase = 'Running', isLeaving, ofOthers }: PodGroup): void {
+  /** Adds existing Pods that belong to the latest revision. */
+  addPods({ on, count, phase = 'Running', isTerminating, hasOtherOwner }: PodGroup): void {
     const { server } = this.cluster;
-    const owner = referTo(this.set);
-    const { metadata } = keepRevision(server as Client, this.set);
+    const owner = referTo(this.daemonSet);
+    const { metadata } = keepRevision(server as Client, this.daemonSet);
     const labels = { name: 'foo', [revisionLabel]: metadata.labels![revisionLabel]! };
     for (let i = 0; i < count; i++)
       server.place('pods', {
         metadata: {
           generateName: `${on}-`,
           labels,
-          ownerReferences: [ofOthers ? { ...owner, uid: 'others' } : owner],
-          ...(isLeaving && { deletionTimestamp: '2025-01-01T00:00:00Z' }),
+          ownerReferences: [hasOtherOwner ? { ...owner, uid: 'others' } : owner],
+          ...(isTerminating && { deletionTimestamp: '2025-01-01T00:00:00Z' }),
         },
         spec: { containers: [], nodeName: on },
         status: { phase },
@@ -86,18 +88,21 @@ class World {
   }
 
   setImage(image: string): void {
-    const { spec } = this.set;
-    const template = makeTemplate({ containers: [{ name: 'a', image }] });
-    this.cluster.server.update('daemonsets', { ...this.set, spec: { ...spec!, template } });
+    const { spec } = this.daemonSet;
+    const template = createTemplate({ containers: [{ name: 'a', image }] });
+    this.cluster.server.update('daemonsets', { ...this.daemonSet, spec: { ...spec!, template } });
   }
 
-  makeReady(): void {
+  markPodsReady(): void {
     const { server, clock } = this.cluster;
     for (const pod of server.list('pods').items)
       server.updateStatus('pods', readyPod(pod, clock.now()));
   }
 
-  /** How many Pods one sync creates and deletes. What is deleted is gone at once. */
+  /**
+   * Runs one sync and returns how many Pods it created and deleted. Deleted Pods are removed
+   * immediately.
+   */
   sync(): [created: number, deleted: number] {
     const { server } = this.cluster;
     this.cluster.takeWrites();
@@ -106,70 +111,74 @@ class World {
     for (const { metadata } of server.list('pods').items)
       if (metadata.deletionTimestamp)
         server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
-    const count = (wanted: string) => writes.filter(({ verb }) => verb === wanted).length;
+    const count = (expectedVerb: string) =>
+      writes.filter(({ verb }) => verb === expectedVerb).length;
     return [count('create'), count('delete')];
   }
 }
 
-function makeTemplate(spec: object): PodTemplateSpec {
-  const all = { containers: [{ name: 'a', image: 'foo' }], ...spec };
-  return { metadata: { labels: { name: 'foo' } }, spec: all };
+function createTemplate(spec: object): PodTemplateSpec {
+  const podSpec = { containers: [{ name: 'a', image: 'foo' }], ...spec };
+  return { metadata: { labels: { name: 'foo' } }, spec: podSpec };
 }
 
-describe('the reference and the controller around it agree with the tests of Kubernetes', () => {
+describe('the reference solution and its controller pass the upstream Kubernetes tests', () => {
   for (const { origin, nodes, template = {}, pods = [], isDeleted, created, deleted } of syncCases)
     for (const type of ['RollingUpdate', 'OnDelete'])
-      it(`${titled(origin)} (${type})`, () => {
-        const spec = { template: makeTemplate(template), updateStrategy: { type } };
-        const world = new World(nodes, spec);
-        for (const group of pods) world.addPods(group);
+      it(`${formatTitle(origin)} (${type})`, () => {
+        const spec = { template: createTemplate(template), updateStrategy: { type } };
+        const harness = new Harness(nodes, spec);
+        for (const group of pods) harness.addPods(group);
         if (isDeleted) {
-          const metadata = { ...world.set.metadata, deletionTimestamp: '2025-01-01T00:00:00Z' };
-          world.cluster.server.place('daemonsets', { ...world.set, metadata });
+          const metadata = {
+            ...harness.daemonSet.metadata,
+            deletionTimestamp: '2025-01-01T00:00:00Z',
+          };
+          harness.cluster.server.place('daemonsets', { ...harness.daemonSet, metadata });
         }
-        expect(world.sync()).toEqual([created, deleted]);
+        expect(harness.sync()).toEqual([created, deleted]);
       });
 
-  for (const { origin, template, unschedulable, expected } of judgeCases)
-    it(titled(origin), () => {
+  for (const { origin, template, unschedulable, expected } of shouldRunCases)
+    it(formatTitle(origin), () => {
       const labels = { name: 'simple-daemon', type: 'production' };
       const { server } = new FakeCluster();
       const node = server.place('nodes', {
         metadata: { name: 'test-node', labels },
         spec: { ...(unschedulable && { unschedulable }) },
       });
-      const verdict = part.judgeNode(viewNode(template as PodSpec, node, rules));
-      expect(verdict).toEqual({ shouldRun: expected, shouldContinue: expected });
+      const eligibility = part.judgeNode(viewNode(template as PodSpec, node, rules));
+      expect(eligibility).toEqual({ shouldRun: expected, shouldContinue: expected });
     });
 
-  for (const { origin, affinity, kept } of pinCases)
-    it(titled(origin), () => {
+  for (const { origin, affinity, preserved } of pinCases)
+    it(formatTitle(origin), () => {
       const matchFields = [{ key: 'metadata.name', operator: 'In', values: ['host_1'] }];
       const required = { nodeSelectorTerms: [{ matchFields }] };
       expect(part.pinToNode(affinity, 'host_1')).toEqual({
-        nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required, ...kept },
+        nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required, ...preserved },
       });
     });
 
   for (const { origin, spec, expected } of targetCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       expect(targetNode({ spec: spec as PodSpec })).toBe(expected);
     });
 
-  for (const { origin, nodes, maxUnavailable, isReadyAtFirst, syncs } of updateCases)
-    it(titled(origin), () => {
+  for (const { origin, nodes, maxUnavailable, isInitiallyReady, syncs } of updateCases)
+    it(formatTitle(origin), () => {
       const updateStrategy = { type: 'RollingUpdate', rollingUpdate: { maxUnavailable } };
-      const world = new World([{ count: nodes }], { updateStrategy });
-      expect(world.sync()).toEqual([nodes, 0]);
-      if (isReadyAtFirst) world.makeReady();
-      for (const [i, [before, ...expected]] of syncs.entries()) {
-        if (before === 'a new template') world.setImage(`foo${i}`);
-        if (before === 'new Pods get ready') world.makeReady();
-        expect(world.sync(), `sync ${i + 1}`).toEqual(expected);
+      const harness = new Harness([{ count: nodes }], { updateStrategy });
+      expect(harness.sync()).toEqual([nodes, 0]);
+      if (isInitiallyReady) harness.markPodsReady();
+      for (const [i, [change, ...expected]] of syncs.entries()) {
+        if (change === 'a new template') harness.setImage(`foo${i}`);
+        if (change === 'new Pods get ready') harness.markPodsReady();
+        expect(harness.sync(), `sync ${i + 1}`).toEqual(expected);
       }
     });
 });
 
-function titled([file, test, about]: Origin): string {
-  return `${file.split('/').at(-1)} ${test}: ${about}`;
+function formatTitle([file, test, description]: Origin): string {
+  return `${file.split('/').at(-1)} ${test}: ${description}`;
 }

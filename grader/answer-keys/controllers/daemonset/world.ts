@@ -3,105 +3,112 @@ import type { DaemonNode, DaemonPod, PodPlan } from '#exercise/controllers/daemo
 import { filterNodeAffinity } from '#reference/scheduler/node-affinity';
 import { node, pod } from './objects.ts';
 
-/** What the exercise's file exports. */
-export interface Part {
+/** The functions under test. */
+export interface Solution {
   planPods(nodes: readonly DaemonNode[], pods: readonly Stored<Pod>[]): PodPlan;
   pinToNode(affinity: Affinity | undefined, node: string): Affinity;
   podsToReplace(pods: readonly DaemonPod[], maxUnavailable: number): Stored<Pod>[];
 }
 
-/** A small cluster with one DaemonSet. A test says when its controller, the scheduler and the kubelets have their turns. */
+/**
+ * A simulated cluster with one DaemonSet. The test decides when the controller, the scheduler and
+ * the kubelets run.
+ */
 export class World {
-  readonly #part: Part;
+  readonly #solution: Solution;
   readonly #nodes = new Map<string, DaemonNode>();
   #pods: Stored<Pod>[] = [];
-  #created = 0;
-  /** The image of the template. */
+  #createdCount = 0;
+  /** The image in the DaemonSet's Pod template. */
   image = 'v1';
-  /** Whether the programs of this image get ready. */
-  isGood = (_image: string): boolean => true;
+  /** Decides whether Pods that run an image become ready. */
+  isHealthyImage = (_image: string): boolean => true;
 
-  constructor(part: Part, ...nodes: string[]) {
-    this.#part = part;
+  constructor(solution: Solution, ...nodes: string[]) {
+    this.#solution = solution;
     this.setNodes(...nodes.map((name) => node(name)));
   }
 
-  /** Nodes join, or change. */
+  /** Adds nodes, or replaces existing nodes with the same names. */
   setNodes(...nodes: DaemonNode[]): void {
-    for (const each of nodes) this.#nodes.set(each.name, each);
+    for (const daemonNode of nodes) this.#nodes.set(daemonNode.name, daemonNode);
   }
 
-  /** A node is taken out of the cluster. */
   removeNode(name: string): void {
     this.#nodes.delete(name);
   }
 
-  /** One sync of the DaemonSet's controller. */
+  /** Runs one sync of the DaemonSet controller. */
   sync(maxUnavailable = 1): void {
-    const { missing, surplus } = this.#part.planPods([...this.#nodes.values()], this.#pods);
-    for (const name of [...missing].sort()) this.#create(this.#part.pinToNode(undefined, name));
+    const { missing, surplus } = this.#solution.planPods([...this.#nodes.values()], this.#pods);
+    for (const name of [...missing].sort()) this.#create(this.#solution.pinToNode(undefined, name));
     this.#delete(surplus);
-    this.#delete(this.#part.podsToReplace(this.#pods.map(this.#view), maxUnavailable));
+    this.#delete(this.#solution.podsToReplace(this.#pods.map(this.#toDaemonPod), maxUnavailable));
   }
 
   #create(affinity: Affinity): void {
-    this.#created += 1;
-    const { metadata } = pod(`p${this.#created}`);
+    this.#createdCount += 1;
+    const { metadata } = pod(`p${this.#createdCount}`);
     const spec = { containers: [{ name: 'agent', image: this.image }], affinity };
     this.#pods = [...this.#pods, { metadata, spec, status: { phase: 'Pending' } }];
   }
 
   #delete(pods: readonly Pod[]): void {
     const names = pods.map(({ metadata }) => metadata?.name);
-    this.#pods = this.#pods.map((each) =>
-      names.includes(each.metadata.name)
-        ? { ...each, metadata: { ...each.metadata, deletionTimestamp: '2025-01-01T09:00:00Z' } }
-        : each,
+    this.#pods = this.#pods.map((storedPod) =>
+      names.includes(storedPod.metadata.name)
+        ? {
+            ...storedPod,
+            metadata: { ...storedPod.metadata, deletionTimestamp: '2025-01-01T09:00:00Z' },
+          }
+        : storedPod,
     );
   }
 
-  readonly #view = (each: Stored<Pod>): DaemonPod => {
-    const isLeaving = each.metadata.deletionTimestamp !== undefined;
-    const isOld = !isLeaving && imageOf(each) !== this.image;
-    return { pod: each, isOld, isAvailable: !isLeaving && isReady(each) };
+  readonly #toDaemonPod = (storedPod: Stored<Pod>): DaemonPod => {
+    const isTerminating = storedPod.metadata.deletionTimestamp !== undefined;
+    const isOld = !isTerminating && imageOf(storedPod) !== this.image;
+    return { pod: storedPod, isOld, isAvailable: !isTerminating && isReady(storedPod) };
   };
 
-  /** The scheduler places each Pod on the first node that its affinity allows. */
+  /** Binds each unscheduled Pod to the first node that its affinity allows. */
   schedule(): void {
-    this.#pods = this.#pods.map((each) => {
+    this.#pods = this.#pods.map((storedPod) => {
       const names = [...this.#nodes.keys()];
       const fits = (name: string) =>
-        filterNodeAffinity(each, { metadata: { name } }).code === 'Success';
-      const nodeName = each.spec!.nodeName ?? names.find(fits);
-      return { ...each, spec: { ...each.spec!, ...(nodeName && { nodeName }) } };
+        filterNodeAffinity(storedPod, { metadata: { name } }).code === 'Success';
+      const nodeName = storedPod.spec!.nodeName ?? names.find(fits);
+      return { ...storedPod, spec: { ...storedPod.spec!, ...(nodeName && { nodeName }) } };
     });
   }
 
-  /** The kubelets end what is being deleted, and start the rest. */
+  /** Removes terminating Pods and starts the scheduled ones. */
   runKubelets(): void {
     this.#pods = this.#pods
       .filter(({ metadata }) => !metadata.deletionTimestamp)
-      .map((each) => {
-        const status = this.isGood(imageOf(each)) ? 'True' : 'False';
+      .map((storedPod) => {
+        const status = this.isHealthyImage(imageOf(storedPod)) ? 'True' : 'False';
         const conditions = [{ type: 'Ready', status }];
-        return each.spec?.nodeName ? { ...each, status: { phase: 'Running', conditions } } : each;
+        return storedPod.spec?.nodeName
+          ? { ...storedPod, status: { phase: 'Running', conditions } }
+          : storedPod;
       });
   }
 
-  /** All of them have a turn. */
-  pass(maxUnavailable?: number): void {
+  /** Runs the controller, the scheduler and the kubelets once each. */
+  runRound(maxUnavailable?: number): void {
     this.sync(maxUnavailable);
     this.schedule();
     this.runKubelets();
   }
 
-  /** The Pods by their nodes: `n1 has v1`, `n2 has v2 (not ready)`. */
+  /** Describes the Pods, sorted by node: `n1 has v1`, `n2 has v2 (not ready)`. */
   get pods(): string[] {
     return this.#pods
       .filter(({ metadata }) => !metadata.deletionTimestamp)
-      .map((each) => {
-        const news = isReady(each) ? '' : ' (not ready)';
-        return `${each.spec?.nodeName ?? 'no node'} has ${imageOf(each)}${news}`;
+      .map((storedPod) => {
+        const suffix = isReady(storedPod) ? '' : ' (not ready)';
+        return `${storedPod.spec?.nodeName ?? 'no node'} has ${imageOf(storedPod)}${suffix}`;
       })
       .sort();
   }

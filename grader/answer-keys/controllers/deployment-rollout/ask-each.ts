@@ -1,12 +1,15 @@
 import { batch } from '#suite';
 
-/** What a function gives for several lists of arguments. What it throws comes out. */
-export function askEach<Answer>(
-  ask: (...args: never[]) => Answer,
-  questions: readonly (readonly unknown[])[],
-): Answer[] {
-  return batch(ask, questions).map((outcome) => {
+/**
+ * Calls `fn` with each array of arguments in one round trip to the sandbox and returns the results.
+ * Rethrows the first error.
+ */
+export function callEach<Result>(
+  fn: (...args: never[]) => Result,
+  argLists: readonly (readonly unknown[])[],
+): Result[] {
+  return batch(fn, argLists).map((outcome) => {
     if ('error' in outcome) throw outcome.error;
-    return outcome.value as Answer;
+    return outcome.value as Result;
   });
 }

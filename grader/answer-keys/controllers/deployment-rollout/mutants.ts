@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with rollouts. */
+/** Common mistakes in implementing rollouts. */
 export const mutants: Mutant[] = [
   {
     name: 'surge-rounds-down',

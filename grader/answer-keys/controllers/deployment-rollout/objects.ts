@@ -7,18 +7,26 @@ import type {
   StringMap,
 } from 'course/kit';
 
-/** What stands before the names of the controller's annotations. */
-export const annotation = 'deployment.kubernetes.io';
+/** The prefix of the Deployment controller's annotation keys. */
+export const annotationPrefix = 'deployment.kubernetes.io';
 
-/** What a test says of a Deployment; the rest is as usual. */
-export interface Wish extends Partial<Omit<DeploymentSpec, 'strategy'>> {
+/** Overrides for a test Deployment's spec, with shorthand for its strategy. */
+export interface DeploymentOptions extends Partial<Omit<DeploymentSpec, 'strategy'>> {
   readonly surge?: number | string;
   readonly unavailable?: number | string;
   readonly recreate?: boolean;
 }
 
-/** The Deployment `web`. What counts comes first, and little else, so that it is not cut off where a call is told. */
-export function web({ surge, unavailable, recreate, ...spec }: Wish = {}): Deployment {
+/**
+ * Builds a minimal Deployment named `web`. The relevant fields come first so that they aren't
+ * truncated when a call is printed.
+ */
+export function createDeployment({
+  surge,
+  unavailable,
+  recreate,
+  ...spec
+}: DeploymentOptions = {}): Deployment {
   const rollingUpdate = {
     ...(surge !== undefined && { maxSurge: surge }),
     ...(unavailable !== undefined && { maxUnavailable: unavailable }),
@@ -35,39 +43,48 @@ export function web({ surge, unavailable, recreate, ...spec }: Wish = {}): Deplo
   };
 }
 
-export function template(image: string, labels: StringMap = {}): PodTemplateSpec {
+export function createTemplate(image: string, labels: StringMap = {}): PodTemplateSpec {
   return {
     metadata: { labels: { app: 'web', ...labels } },
     spec: { containers: [{ name: 'c', image }] },
   };
 }
 
-/** What a test says of a ReplicaSet besides its size. */
-export interface SetWish {
-  /** `availableReplicas`; as many as its size when absent. */
+/** Optional settings for a test ReplicaSet. */
+export interface ReplicaSetOptions {
+  /** `availableReplicas`. Defaults to the size. */
   readonly available?: number;
-  /** `readyReplicas`; as many as are available when absent. */
+  /** `readyReplicas`. Defaults to `available`. */
   readonly ready?: number;
-  /** `status.replicas`; as many as its size when absent. */
+  /** `status.replicas`. Defaults to the size. */
   readonly running?: number;
-  /** Seconds since the oldest; the name breaks a tie. */
+  /** The creation time, in seconds after the oldest ReplicaSet. Ties are broken by name. */
   readonly at?: number;
   readonly revision?: number | string;
-  /** For which `replicas` and `replicas + maxSurge` its size was written. */
+  /**
+   * The Deployment's `replicas` when this ReplicaSet was last scaled. `max` is
+   * `replicas + maxSurge` at that time.
+   */
   readonly desired?: number | string;
   readonly max?: number;
   readonly image?: string;
 }
 
-/** A ReplicaSet as the cache has it. */
-export function set(name: string, size: number, wish: SetWish = {}): ReplicaSet {
-  const { available = size, ready = available, running = size, at = 0, image } = wish;
-  const { desired, max, revision } = wish;
+/** Builds a ReplicaSet as it would appear in the informer's cache. */
+export function createReplicaSet(
+  name: string,
+  size: number,
+  options: ReplicaSetOptions = {},
+): ReplicaSet {
+  const { available = size, ready = available, running = size, at = 0, image } = options;
+  const { desired, max, revision } = options;
   const annotations = Object.entries({
     'desired-replicas': desired,
     'max-replicas': max,
     revision,
-  }).flatMap(([key, value]) => (value === undefined ? [] : [[`${annotation}/${key}`, `${value}`]]));
+  }).flatMap(([key, value]) =>
+    value === undefined ? [] : [[`${annotationPrefix}/${key}`, `${value}`]],
+  );
   return {
     metadata: {
       name,
@@ -77,41 +94,44 @@ export function set(name: string, size: number, wish: SetWish = {}): ReplicaSet 
     spec: {
       replicas: size,
       selector: {},
-      ...(image && { template: template(image, { 'pod-template-hash': image }) }),
+      ...(image && { template: createTemplate(image, { 'pod-template-hash': image }) }),
     },
     status: { replicas: running, readyReplicas: ready, availableReplicas: available },
   };
 }
 
-/** The sizes of all sets once these are written: those left out keep theirs. */
-export function fillSizes(
+/**
+ * Returns every ReplicaSet's size after applying `sizes`. Omitted ReplicaSets keep their current
+ * size.
+ */
+export function applySizes(
   sizes: Record<string, number>,
   sets: readonly ReplicaSet[],
 ): Record<string, number> {
-  const now = sets.map(({ metadata, spec }) => [metadata?.name, spec?.replicas ?? 1]);
-  return { ...Object.fromEntries(now), ...sizes };
+  const current = sets.map(({ metadata, spec }) => [metadata?.name, spec?.replicas ?? 1]);
+  return { ...Object.fromEntries(current), ...sizes };
 }
 
-/** Second 0 of the tests about time. */
-export const start = 1735689600000;
+/** The time at which the tests start, 2025-01-01T00:00:00Z. */
+export const startMs = 1735689600000;
 
-/** So many seconds after it, as the API writes it. */
-export function time(seconds: number): string {
-  return new Date(start + seconds * 1000).toISOString().replace('.000', '');
+/** Returns the API timestamp for a number of seconds after `startMs`. */
+export function timestampAt(seconds: number): string {
+  return new Date(startMs + seconds * 1000).toISOString().replace('.000', '');
 }
 
-/** `Progressing` as it was said so many seconds after the start. */
+/** Builds a `Progressing` condition that was last updated `seconds` after `startMs`. */
 export function progressing(
   status: string,
   reason: string,
   seconds = 0,
-  since = seconds,
+  transitionSeconds = seconds,
 ): DeploymentCondition {
   return {
     type: 'Progressing',
     status,
     reason,
-    lastUpdateTime: time(seconds),
-    lastTransitionTime: time(since),
+    lastUpdateTime: timestampAt(seconds),
+    lastTransitionTime: timestampAt(transitionSeconds),
   };
 }

@@ -1,4 +1,4 @@
-// The groups in the order of the brief. Each is a step.
+// One group per step, in the same order as the brief.
 // @seed 600345600
 
 import { testFencePosts } from './groups/fence-posts.ts';

@@ -1,11 +1,14 @@
 import { expect, it } from 'vitest';
 import { FakeCluster } from '../../../fake-cluster/fake-cluster.ts';
 import { ReplicaSetController } from '../replicaset/reference.ts';
-import { template } from './objects.ts';
+import { createTemplate } from './objects.ts';
 import { DeploymentController } from './reference.ts';
 
-/** A cluster with both controllers, and how many Pods of each image run. */
-function clusterOfBoth() {
+/**
+ * Creates a fake cluster that runs the Deployment and ReplicaSet controllers. `countPodsByImage`
+ * ignores terminating Pods.
+ */
+function createCluster() {
   const cluster = new FakeCluster();
   const { client, clock, events } = cluster;
   const [replicaSets, pods] = [cluster.informer('replicasets'), cluster.informer('pods')];
@@ -25,7 +28,7 @@ function clusterOfBoth() {
       queue: setQueue,
     },
   ];
-  const images = () => {
+  const countPodsByImage = () => {
     const counts: Record<string, number> = {};
     for (const { spec, metadata } of cluster.server.list('pods').items) {
       const image = spec?.containers[0]?.image ?? '';
@@ -33,45 +36,45 @@ function clusterOfBoth() {
     }
     return counts;
   };
-  /** Controllers and kubelets in turn, a second each. */
-  const live = (seconds: number, each = () => {}) => {
+  /** Alternates between the controllers and the kubelets, one simulated second at a time. */
+  const runFor = (seconds: number, onTick = () => {}) => {
     for (let second = 0; second < seconds; second++) {
       cluster.run(1000, ...workers);
-      each();
+      onTick();
       cluster.runPods();
     }
   };
-  return { cluster, live, images };
+  return { cluster, runFor, countPodsByImage };
 }
 
-it('with the ReplicaSet controller of the exercise before, Pods roll out, between the fence posts', () => {
-  const { cluster, live, images } = clusterOfBoth();
+it('rolls out Pods within maxSurge when run with the ReplicaSet controller from the previous exercise', () => {
+  const { cluster, runFor, countPodsByImage } = createCluster();
   const { server } = cluster;
   server.create('deployments', {
     metadata: { name: 'web' },
     spec: {
       replicas: 4,
       selector: { matchLabels: { app: 'web' } },
-      template: template('v1'),
+      template: createTemplate('v1'),
       strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 1 } },
     },
   });
-  live(5);
-  expect(images()).toEqual({ v1: 4 });
+  runFor(5);
+  expect(countPodsByImage()).toEqual({ v1: 4 });
   const deployment = server.get('deployments', 'default', 'web');
   server.update('deployments', {
     ...deployment,
-    spec: { ...deployment.spec!, template: template('v2') },
+    spec: { ...deployment.spec!, template: createTemplate('v2') },
   });
-  let most = 0;
-  live(20, () => {
-    most = Math.max(
-      most,
-      Object.values(images()).reduce((sum, count) => sum + count, 0),
+  let peakPods = 0;
+  runFor(20, () => {
+    peakPods = Math.max(
+      peakPods,
+      Object.values(countPodsByImage()).reduce((sum, count) => sum + count, 0),
     );
   });
-  expect(images()).toEqual({ v2: 4 });
-  expect(most, 'Pods at once').toBe(5);
+  expect(countPodsByImage()).toEqual({ v2: 4 });
+  expect(peakPods, 'Pods at once').toBe(5);
   const { status } = server.get('deployments', 'default', 'web');
   expect(status).toMatchObject({ replicas: 4, updatedReplicas: 4, availableReplicas: 4 });
   expect(status?.conditions?.map(({ reason }) => reason).sort()).toEqual([

@@ -1,24 +1,31 @@
-/** Where a case comes from in kubernetes, below pkg/controller/deployment: file, test and what it is about, in our words. */
+/**
+ * The Kubernetes test that a case was ported from (relative to pkg/controller/deployment), and our
+ * own description of the case.
+ */
 export type Origin = readonly [file: string, test: string, about: string];
 
-type Amount = number | string;
+type IntOrPercent = number | string;
 
-const util = 'util/deployment_util_test.go';
-const from = (file: string, test: string) => (about: string) => [file, test, about] as const;
+const utilTestFile = 'util/deployment_util_test.go';
+const fromTest = (file: string, test: string) => (description: string) =>
+  [file, test, description] as const;
 
-const fenceposts = from(util, 'TestResolveFenceposts');
-const unavailable = from(util, 'TestMaxUnavailable');
+const fenceposts = fromTest(utilTestFile, 'TestResolveFenceposts');
+const unavailable = fromTest(utilTestFile, 'TestMaxUnavailable');
 
-/** Fence posts in Pods; undefined: the case does not say. */
-export const fenceCases: readonly {
+/**
+ * Cases for resolving maxSurge and maxUnavailable to Pod counts. Undefined means that the case
+ * doesn't specify the value.
+ */
+export const fencePostCases: readonly {
   readonly origin: Origin;
   readonly replicas: number;
-  readonly surge: Amount;
-  readonly unavailable: Amount;
+  readonly surge: IntOrPercent;
+  readonly unavailable: IntOrPercent;
   readonly expected: readonly [maxSurge: number | undefined, maxUnavailable: number];
 }[] = [
   {
-    origin: fenceposts('39 % of 10'),
+    origin: fenceposts('39% of 10'),
     ...{ replicas: 10, surge: '39%', unavailable: '39%', expected: [4, 3] },
   },
   {
@@ -42,122 +49,130 @@ export const fenceCases: readonly {
     ...{ replicas: 10, surge: 1, unavailable: '50%', expected: [1, 5] },
   },
   {
-    origin: unavailable('100 %'),
+    origin: unavailable('100%'),
     ...{ replicas: 10, surge: 1, unavailable: '100%', expected: [1, 10] },
   },
   {
-    origin: unavailable('100 % of fewer'),
+    origin: unavailable('100% of fewer replicas'),
     ...{ replicas: 5, surge: 1, unavailable: '100%', expected: [1, 5] },
   },
 ];
 
-const reconcileNew = from('rolling_test.go', 'TestDeploymentController_reconcileNewReplicaSet');
-const newReplicas = from(util, 'TestNewRSNewReplicas');
+const reconcileNew = fromTest('rolling_test.go', 'TestDeploymentController_reconcileNewReplicaSet');
+const newReplicas = fromTest(utilTestFile, 'TestNewRSNewReplicas');
 
-/** The size that the new ReplicaSet gets. Left out is Recreate with old Pods: here the old ones are empty before it is asked. */
+/**
+ * Cases for the new ReplicaSet's size. Upstream's Recreate case with old Pods is omitted, because
+ * our controller empties the old ReplicaSets first.
+ */
 export const newSizeCases: readonly {
   readonly origin: Origin;
   readonly replicas: number;
   readonly surge: number;
   readonly old: number;
-  readonly own: number;
+  readonly newSet: number;
   readonly expected: number;
 }[] = [
   {
     origin: reconcileNew('no surge, no room'),
-    ...{ replicas: 10, surge: 0, old: 10, own: 0, expected: 0 },
+    ...{ replicas: 10, surge: 0, old: 10, newSet: 0, expected: 0 },
   },
   {
-    origin: reconcileNew('the surge is room'),
-    ...{ replicas: 10, surge: 2, old: 10, own: 0, expected: 2 },
+    origin: reconcileNew('the surge makes room'),
+    ...{ replicas: 10, surge: 2, old: 10, newSet: 0, expected: 2 },
   },
   {
-    origin: reconcileNew('more room, since fewer are old'),
-    ...{ replicas: 10, surge: 2, old: 5, own: 0, expected: 7 },
+    origin: reconcileNew('fewer old Pods leave more room'),
+    ...{ replicas: 10, surge: 2, old: 5, newSet: 0, expected: 7 },
   },
   {
     origin: reconcileNew('the surge is used up'),
-    ...{ replicas: 10, surge: 2, old: 10, own: 2, expected: 2 },
+    ...{ replicas: 10, surge: 2, old: 10, newSet: 2, expected: 2 },
   },
   {
-    origin: reconcileNew('larger than wanted'),
-    ...{ replicas: 10, surge: 2, old: 2, own: 11, expected: 10 },
+    origin: reconcileNew('larger than the desired count'),
+    ...{ replicas: 10, surge: 2, old: 2, newSet: 11, expected: 10 },
   },
   {
-    origin: newReplicas('up to what is wanted'),
-    ...{ replicas: 6, surge: 10, old: 5, own: 2, expected: 6 },
+    origin: newReplicas('capped at the desired count'),
+    ...{ replicas: 6, surge: 10, old: 5, newSet: 2, expected: 6 },
   },
 ];
 
-const reconcileOld = from('rolling_test.go', 'TestDeploymentController_reconcileOldReplicaSets');
-const scaleDown = from(
+const reconcileOld = fromTest(
+  'rolling_test.go',
+  'TestDeploymentController_reconcileOldReplicaSets',
+);
+const scaleDown = fromTest(
   'rolling_test.go',
   'TestDeploymentController_scaleDownOldReplicaSetsForRollingUpdate',
 );
 
-/** The size that the old ReplicaSet gets; no surge. */
+/** Cases for the old ReplicaSet's size, with a maxSurge of 0. */
 export const oldSizeCases: readonly {
   readonly origin: Origin;
   readonly replicas: number;
   readonly unavailable: number;
   readonly old: readonly [size: number, available: number];
-  readonly own: readonly [size: number, available: number];
+  readonly newSet: readonly [size: number, available: number];
   readonly expected: number;
 }[] = [
   {
-    origin: reconcileOld('neither surge nor unavailable: one may go'),
-    ...{ replicas: 10, unavailable: 0, old: [10, 10], own: [0, 0], expected: 9 },
+    origin: reconcileOld('removes one Pod if both limits are 0'),
+    ...{ replicas: 10, unavailable: 0, old: [10, 10], newSet: [0, 0], expected: 9 },
   },
   {
     origin: reconcileOld('two may be unavailable'),
-    ...{ replicas: 10, unavailable: 2, old: [10, 10], own: [0, 0], expected: 8 },
+    ...{ replicas: 10, unavailable: 2, old: [10, 10], newSet: [0, 0], expected: 8 },
   },
   {
-    origin: reconcileOld('two are broken and go'),
-    ...{ replicas: 10, unavailable: 2, old: [10, 8], own: [0, 0], expected: 8 },
+    origin: reconcileOld('removes two unhealthy Pods'),
+    ...{ replicas: 10, unavailable: 2, old: [10, 8], newSet: [0, 0], expected: 8 },
   },
   {
-    origin: reconcileOld('one is broken and goes, and one that is not'),
-    ...{ replicas: 10, unavailable: 2, old: [10, 9], own: [0, 0], expected: 8 },
+    origin: reconcileOld('removes one unhealthy and one healthy Pod'),
+    ...{ replicas: 10, unavailable: 2, old: [10, 9], newSet: [0, 0], expected: 8 },
   },
   {
     origin: reconcileOld('the new ones are not available yet'),
-    ...{ replicas: 10, unavailable: 2, old: [8, 8], own: [2, 0], expected: 8 },
+    ...{ replicas: 10, unavailable: 2, old: [8, 8], newSet: [2, 0], expected: 8 },
   },
   {
-    origin: scaleDown('neither surge nor unavailable'),
-    ...{ replicas: 10, unavailable: 0, old: [10, 10], own: [0, 0], expected: 9 },
+    origin: scaleDown('both limits are 0'),
+    ...{ replicas: 10, unavailable: 0, old: [10, 10], newSet: [0, 0], expected: 9 },
   },
   {
     origin: scaleDown('two may be unavailable'),
-    ...{ replicas: 10, unavailable: 2, old: [10, 10], own: [0, 0], expected: 8 },
+    ...{ replicas: 10, unavailable: 2, old: [10, 10], newSet: [0, 0], expected: 8 },
   },
   {
-    origin: scaleDown('nothing is left to go'),
-    ...{ replicas: 10, unavailable: 2, old: [0, 10], own: [0, 0], expected: 0 },
+    origin: scaleDown('already scaled to 0'),
+    ...{ replicas: 10, unavailable: 2, old: [0, 10], newSet: [0, 0], expected: 0 },
   },
 ];
 
-const scale = from('sync_test.go', 'TestScale');
+const scale = fromTest('sync_test.go', 'TestScale');
 
-type Sized = readonly [name: string, before: number, after: number];
+type SizeChange = readonly [name: string, before: number, after: number];
 
 /**
- * ReplicaSets before and after a resize, from the newest to the oldest; the first is the new one, null for none.
- * `was` is the Deployment for which their sizes were written: replicas and surge.
+ * Cases for proportional scaling. `sets` runs from newest to oldest and starts with the new
+ * ReplicaSet, or null if there is none.
+ * `was` holds the Deployment's replicas and surge when they were last scaled, and `is` holds the
+ * current values.
  */
 export const resizeCases: readonly {
   readonly origin: Origin;
   readonly was: readonly [replicas: number, surge: number];
   readonly is: readonly [replicas: number, surge: number];
-  readonly sets: readonly [own: Sized | null, ...olds: Sized[]];
-  /** For ReplicaSets whose size was written for another number of replicas. */
+  readonly sets: readonly [own: SizeChange | null, ...olds: SizeChange[]];
+  /** Overrides for ReplicaSets that were last scaled for a different number of replicas. */
   readonly desired?: Record<string, number>;
 }[] = [
   { origin: scale('10 to 12'), was: [10, 0], is: [12, 0], sets: [['v1', 10, 12]] },
   { origin: scale('10 to 5'), was: [10, 0], is: [5, 0], sets: [['v1', 10, 5]] },
   {
-    origin: scale('in proportion, 5 to 10'),
+    origin: scale('proportional, 5 to 10'),
     ...{ was: [5, 0], is: [10, 0] },
     sets: [
       ['v2', 2, 4],
@@ -165,7 +180,7 @@ export const resizeCases: readonly {
     ],
   },
   {
-    origin: scale('in proportion, 5 to 3'),
+    origin: scale('proportional, 5 to 3'),
     ...{ was: [5, 0], is: [3, 0] },
     sets: [
       ['v2', 2, 1],
@@ -173,7 +188,7 @@ export const resizeCases: readonly {
     ],
   },
   {
-    origin: scale('in proportion, 9 to 4'),
+    origin: scale('proportional, 9 to 4'),
     ...{ was: [9, 0], is: [4, 0] },
     sets: [
       ['v2', 8, 4],
@@ -181,7 +196,7 @@ export const resizeCases: readonly {
     ],
   },
   {
-    origin: scale('in proportion, 7 to 10'),
+    origin: scale('proportional, 7 to 10'),
     ...{ was: [7, 0], is: [10, 0] },
     sets: [
       ['v3', 2, 3],
@@ -190,7 +205,7 @@ export const resizeCases: readonly {
     ],
   },
   {
-    origin: scale('in proportion, 13 to 8'),
+    origin: scale('proportional, 13 to 8'),
     ...{ was: [13, 0], is: [8, 0] },
     sets: [
       ['v3', 2, 1],
@@ -199,7 +214,7 @@ export const resizeCases: readonly {
     ],
   },
   {
-    origin: scale('what is left over, 3 to 4: the newest'),
+    origin: scale('3 to 4 adds the remainder to the newest'),
     ...{ was: [3, 0], is: [4, 0] },
     sets: [
       ['v3', 1, 2],
@@ -208,7 +223,7 @@ export const resizeCases: readonly {
     ],
   },
   {
-    origin: scale('what is left over, 3 to 2: the oldest'),
+    origin: scale('3 to 2 takes the remainder from the oldest'),
     ...{ was: [3, 0], is: [2, 0] },
     sets: [
       ['v3', 1, 1],
@@ -217,7 +232,7 @@ export const resizeCases: readonly {
     ],
   },
   {
-    origin: scale('without a new one, 4 to 5'),
+    origin: scale('no new ReplicaSet, 4 to 5'),
     ...{ was: [4, 0], is: [5, 0] },
     sets: [null, ['v2', 2, 3], ['v1', 2, 2]],
   },
@@ -240,7 +255,7 @@ export const resizeCases: readonly {
     ],
   },
   {
-    origin: scale('one update had failed'),
+    origin: scale('after a failed update'),
     ...{ was: [5, 0], is: [5, 0], desired: { v2: 3 } },
     sets: [
       ['v3', 2, 2],
@@ -257,7 +272,7 @@ export const resizeCases: readonly {
     ],
   },
   {
-    origin: scale('another surge too'),
+    origin: scale('the surge changes too'),
     ...{ was: [10, 3], is: [50, 6] },
     sets: [
       ['v2', 5, 22],
@@ -265,12 +280,12 @@ export const resizeCases: readonly {
     ],
   },
   {
-    origin: scale('another template too'),
+    origin: scale('the template changes too'),
     ...{ was: [10, 0], is: [14, 0] },
     sets: [null, ['v2', 7, 10], ['v1', 3, 4]],
   },
   {
-    origin: scale('a new one that is complete and broken'),
+    origin: scale('a fully scaled but unhealthy new ReplicaSet'),
     ...{ was: [2, 1], is: [2, 1] },
     sets: [
       ['v2', 2, 2],
@@ -279,36 +294,35 @@ export const resizeCases: readonly {
   },
 ];
 
-const equalIgnoreHash = from(util, 'TestEqualIgnoreHash');
+const equalIgnoreHash = fromTest(utilTestFile, 'TestEqualIgnoreHash');
 
-/** A template: its name, labels, annotations. */
 type Template = readonly [
   name: string,
   labels: Record<string, string>,
   annotations?: Record<string, string>,
 ];
 
-const hash = 'pod-template-hash';
+const hashLabel = 'pod-template-hash';
 
-/** Two templates, and whether they are the same. */
+/** Cases for whether two Pod templates are equal, ignoring the hash label. */
 export const templateCases: readonly {
   readonly origin: Origin;
   readonly templates: readonly [Template, Template];
   readonly same: boolean;
 }[] = [
   {
-    origin: equalIgnoreHash('all the same'),
+    origin: equalIgnoreHash('identical templates'),
     templates: [
-      ['foo', { [hash]: 'value-1', something: 'else' }],
-      ['foo', { [hash]: 'value-1', something: 'else' }],
+      ['foo', { [hashLabel]: 'value-1', something: 'else' }],
+      ['foo', { [hashLabel]: 'value-1', something: 'else' }],
     ],
     same: true,
   },
   {
-    origin: equalIgnoreHash('another hash'),
+    origin: equalIgnoreHash('different hashes'),
     templates: [
-      ['foo', { [hash]: 'value-1', something: 'else' }],
-      ['foo', { [hash]: 'value-2', something: 'else' }],
+      ['foo', { [hashLabel]: 'value-1', something: 'else' }],
+      ['foo', { [hashLabel]: 'value-2', something: 'else' }],
     ],
     same: true,
   },
@@ -316,44 +330,44 @@ export const templateCases: readonly {
     origin: equalIgnoreHash('one without a hash'),
     templates: [
       ['foo', { something: 'else' }],
-      ['foo', { [hash]: 'value-2', something: 'else' }],
+      ['foo', { [hashLabel]: 'value-2', something: 'else' }],
     ],
     same: true,
   },
   {
-    origin: equalIgnoreHash('another label, the same hash'),
+    origin: equalIgnoreHash('different labels, same hash'),
     templates: [
-      ['foo', { [hash]: 'value-1' }],
-      ['foo', { [hash]: 'value-1', something: 'else' }],
+      ['foo', { [hashLabel]: 'value-1' }],
+      ['foo', { [hashLabel]: 'value-1', something: 'else' }],
     ],
     same: false,
   },
   {
-    origin: equalIgnoreHash('other annotations, the same labels'),
+    origin: equalIgnoreHash('different annotations, same labels'),
     templates: [
-      ['foo', { [hash]: 'value-1', something: 'else' }, { former: 'value' }],
-      ['foo', { [hash]: 'value-1', something: 'else' }, { latter: 'value' }],
+      ['foo', { [hashLabel]: 'value-1', something: 'else' }, { former: 'value' }],
+      ['foo', { [hashLabel]: 'value-1', something: 'else' }, { latter: 'value' }],
     ],
     same: false,
   },
   {
-    origin: equalIgnoreHash('another name, another hash'),
+    origin: equalIgnoreHash('different names and hashes'),
     templates: [
-      ['foo-1', { [hash]: 'value-1', something: 'else' }],
-      ['foo-2', { [hash]: 'value-2', something: 'else' }],
+      ['foo-1', { [hashLabel]: 'value-1', something: 'else' }],
+      ['foo-2', { [hashLabel]: 'value-2', something: 'else' }],
     ],
     same: false,
   },
   {
-    origin: equalIgnoreHash('another name, one without a hash'),
+    origin: equalIgnoreHash('different names, one without a hash'),
     templates: [
       ['foo-1', { something: 'else' }],
-      ['foo-2', { [hash]: 'value-2', something: 'else' }],
+      ['foo-2', { [hashLabel]: 'value-2', something: 'else' }],
     ],
     same: false,
   },
   {
-    origin: equalIgnoreHash('other labels'),
+    origin: equalIgnoreHash('different labels'),
     templates: [
       ['foo', { something: 'else' }],
       ['foo', { nothing: 'else' }],
@@ -362,10 +376,10 @@ export const templateCases: readonly {
   },
 ];
 
-const findNew = from(util, 'TestFindNewReplicaSet');
+const findNew = fromTest(utilTestFile, 'TestFindNewReplicaSet');
 
-/** ReplicaSets by name, image and age; the Deployment has the image `nginx`. */
-export const findCases: readonly {
+/** Cases for finding the new ReplicaSet of a Deployment whose image is `nginx`. */
+export const findNewCases: readonly {
   readonly origin: Origin;
   readonly sets: readonly (readonly [name: string, image: string, at: number])[];
   readonly expected: string | undefined;
@@ -390,17 +404,20 @@ export const findCases: readonly {
   { origin: findNew('none'), sets: [['old', 'old', 0]], expected: undefined },
 ];
 
-const cleanup = from('sync_test.go', 'TestDeploymentController_cleanupDeployment');
-const order = from('sync_test.go', 'TestDeploymentController_cleanupDeploymentOrder');
+const cleanup = fromTest('sync_test.go', 'TestDeploymentController_cleanupDeployment');
+const order = fromTest('sync_test.go', 'TestDeploymentController_cleanupDeploymentOrder');
 
-/** Old ReplicaSets from the oldest to the newest; what is deleted, or only how many. */
+/**
+ * Cases for pruning the revision history. `olds` runs from oldest to newest, and `expected` is the
+ * deleted names or just their count.
+ */
 export const historyCases: readonly {
   readonly origin: Origin;
   readonly olds: readonly {
     readonly size?: number;
     readonly running?: number;
     readonly revision?: string;
-    readonly leaving?: boolean;
+    readonly isTerminating?: boolean;
   }[];
   readonly limit: number;
   readonly expected: number | readonly string[];
@@ -421,8 +438,8 @@ export const historyCases: readonly {
     ...{ limit: 0, expected: 0 },
   },
   {
-    origin: cleanup('it is being deleted already'),
-    ...{ olds: [{ leaving: true }], limit: 0, expected: 0 },
+    origin: cleanup('already being deleted'),
+    ...{ olds: [{ isTerminating: true }], limit: 0, expected: 0 },
   },
   {
     origin: order('1 before 2'),
@@ -455,15 +472,15 @@ export const historyCases: readonly {
     ...{ limit: 1, expected: [] },
   },
   {
-    origin: order('revisions in another order than ages'),
+    origin: order('revision order differs from creation order'),
     olds: [{ revision: '3' }, { revision: '1' }, { revision: '4' }, { revision: '2' }],
     ...{ limit: 2, expected: ['foo-2', 'foo-4'] },
   },
 ];
 
-const complete = from(util, 'TestDeploymentComplete');
+const complete = fromTest(utilTestFile, 'TestDeploymentComplete');
 
-/** Counts of a status, and whether the rollout is complete. */
+/** Cases for whether a rollout with these replica counts is complete. */
 export const completeCases: readonly {
   readonly origin: Origin;
   readonly counts: readonly [wanted: number, current: number, updated: number, available: number];
@@ -471,17 +488,17 @@ export const completeCases: readonly {
 }[] = [
   { origin: complete('one is not available'), counts: [5, 5, 5, 4], expected: false },
   { origin: complete('two are not available'), counts: [5, 5, 5, 3], expected: false },
-  { origin: complete('all are'), counts: [5, 5, 5, 5], expected: true },
-  { origin: complete('one is not new'), counts: [5, 5, 4, 5], expected: false },
+  { origin: complete('all are available'), counts: [5, 5, 5, 5], expected: true },
+  { origin: complete('one is not updated'), counts: [5, 5, 4, 5], expected: false },
   { origin: complete('an old one still runs'), counts: [1, 2, 1, 1], expected: false },
   { origin: complete('the only one does not come up'), counts: [1, 1, 1, 0], expected: false },
 ];
 
-const isProgress = from(util, 'TestDeploymentProgressing');
+const isProgress = fromTest(utilTestFile, 'TestDeploymentProgressing');
 
 type Counts = readonly [current: number, updated: number, ready: number, available: number];
 
-/** Counts before and now, and whether that is progress. */
+/** Cases for whether a change in replica counts is progress. */
 export const progressCases: readonly {
   readonly origin: Origin;
   readonly before: Counts;
@@ -489,23 +506,23 @@ export const progressCases: readonly {
   readonly expected: boolean;
 }[] = [
   {
-    origin: isProgress('more new ones'),
+    origin: isProgress('more updated Pods'),
     ...{ before: [10, 4, 4, 4], now: [10, 6, 4, 4], expected: true },
   },
   {
-    origin: isProgress('the same'),
+    origin: isProgress('no change'),
     ...{ before: [10, 4, 4, 4], now: [10, 4, 4, 4], expected: false },
   },
   {
-    origin: isProgress('fewer old ones'),
+    origin: isProgress('fewer old Pods'),
     ...{ before: [10, 4, 6, 6], now: [8, 4, 6, 6], expected: true },
   },
   {
-    origin: isProgress('fewer new ones'),
+    origin: isProgress('fewer updated Pods'),
     ...{ before: [10, 7, 3, 3], now: [10, 6, 3, 3], expected: false },
   },
   {
-    origin: isProgress('fewer in all, more new ones'),
+    origin: isProgress('fewer Pods in total, but more updated'),
     ...{ before: [10, 4, 7, 7], now: [8, 8, 5, 5], expected: true },
   },
   {
@@ -518,66 +535,72 @@ export const progressCases: readonly {
   },
 ];
 
-const timedOut = from(util, 'TestDeploymentTimedOut');
+const timedOut = fromTest(utilTestFile, 'TestDeploymentTimedOut');
 
-/** Seconds since the condition's last update, its reason, and whether a deadline of 10 s is exceeded. */
-export const timeCases: readonly {
+/**
+ * Cases for whether a 10-second progress deadline is exceeded. `elapsedSeconds` counts from the
+ * condition's last update.
+ */
+export const deadlineCases: readonly {
   readonly origin: Origin;
   readonly reason: string;
-  readonly passed: number;
+  readonly elapsedSeconds: number;
   readonly expected: boolean;
 }[] = [
-  { origin: timedOut('11 s'), reason: '', passed: 11, expected: true },
-  { origin: timedOut('9 s'), reason: '', passed: 9, expected: false },
+  { origin: timedOut('11 s'), reason: '', elapsedSeconds: 11, expected: true },
+  { origin: timedOut('9 s'), reason: '', elapsedSeconds: 9, expected: false },
   {
-    origin: timedOut('complete before'),
-    ...{ reason: 'NewReplicaSetAvailable', passed: 9999, expected: false },
+    origin: timedOut('already complete'),
+    ...{ reason: 'NewReplicaSetAvailable', elapsedSeconds: 9999, expected: false },
   },
 ];
 
-const requeue = from('progress_test.go', 'TestRequeueStuckDeployment');
+const requeue = fromTest('progress_test.go', 'TestRequeueStuckDeployment');
 
-/** Seconds since the condition's last update, of a deadline of 60 s; when to look again, in seconds, null for not at all. */
+/**
+ * Cases for requeuing with a 60-second progress deadline. `elapsedSeconds` counts from the
+ * condition's last update, and `expected` is the delay in seconds, or null for no requeue.
+ */
 export const requeueCases: readonly {
   readonly origin: Origin;
   readonly available: number;
   readonly condition: readonly [status: string, reason: string];
-  readonly passed: number;
+  readonly elapsedSeconds: number;
   readonly expected: number | null;
 }[] = [
   {
     origin: requeue('complete'),
-    ...{ available: 3, condition: ['True', ''], passed: 0, expected: null },
+    ...{ available: 3, condition: ['True', ''], elapsedSeconds: 0, expected: null },
   },
   {
-    origin: requeue('failed already'),
-    ...{ available: 0, condition: ['False', 'ProgressDeadlineExceeded'], passed: 0 },
+    origin: requeue('already failed'),
+    ...{ available: 0, condition: ['False', 'ProgressDeadlineExceeded'], elapsedSeconds: 0 },
     expected: null,
   },
   {
     origin: requeue('stuck for 30 s'),
-    ...{ available: 1, condition: ['True', ''], passed: 30, expected: 30 },
+    ...{ available: 1, condition: ['True', ''], elapsedSeconds: 30, expected: 30 },
   },
   {
     origin: requeue('stuck for 59 s'),
-    ...{ available: 1, condition: ['True', ''], passed: 59, expected: 1 },
+    ...{ available: 1, condition: ['True', ''], elapsedSeconds: 59, expected: 1 },
   },
 ];
 
-const oldPods = from('recreate_test.go', 'TestOldPodsRunning');
+const oldPods = fromTest('recreate_test.go', 'TestOldPodsRunning');
 
-/** Pods by the old ReplicaSet that they belong to, and whether Recreate waits. */
+/** Cases for whether Recreate waits for the Pods of old ReplicaSets. */
 export const recreateCases: readonly {
   readonly origin: Origin;
-  /** `status.replicas` of the old ReplicaSets, whose sizes are 0. */
+  /** The `status.replicas` of each old ReplicaSet. All of them are scaled to 0. */
   readonly running: readonly number[];
-  /** Phases of their Pods; undefined for none. */
+  /** The phases of each old ReplicaSet's Pods. Undefined means that a Pod has no phase. */
   readonly pods: readonly (readonly (string | undefined)[])[];
   readonly waits: boolean;
 }[] = [
   { origin: oldPods('no old ReplicaSets'), running: [], pods: [], waits: false },
   {
-    origin: oldPods('Pods of two'),
+    origin: oldPods('two old ReplicaSets have Pods'),
     running: [0, 0],
     pods: [
       [undefined, undefined],
@@ -585,19 +608,24 @@ export const recreateCases: readonly {
     ],
     waits: true,
   },
-  { origin: oldPods('counted, though not seen'), running: [1], pods: [], waits: true },
-  { origin: oldPods('nobody left'), running: [0], pods: [], waits: false },
   {
-    origin: oldPods('all have ended'),
+    origin: oldPods('the status counts a Pod that is not in the cache'),
+    running: [1],
+    pods: [],
+    waits: true,
+  },
+  { origin: oldPods('no Pods left'), running: [0], pods: [], waits: false },
+  {
+    origin: oldPods('all Pods have terminated'),
     running: [0],
     pods: [['Failed', 'Succeeded']],
     waits: false,
   },
   { origin: oldPods('in phase Unknown'), running: [0], pods: [['Unknown']], waits: true },
   { origin: oldPods('one is pending'), running: [0], pods: [['Pending']], waits: true },
-  { origin: oldPods('one runs'), running: [0], pods: [['Running']], waits: true },
+  { origin: oldPods('one is running'), running: [0], pods: [['Running']], waits: true },
   {
-    origin: oldPods('some have ended, one is pending'),
+    origin: oldPods('some have terminated, one is pending'),
     ...{ running: [0, 0, 0], pods: [['Failed', 'Succeeded'], [], ['Pending']], waits: true },
   },
 ];

@@ -1,6 +1,13 @@
 import type { DeploymentStatus, PodTemplateSpec } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { progressing, type SetWish, set, start, type Wish, web } from './objects.ts';
+import {
+  createDeployment,
+  createReplicaSet,
+  type DeploymentOptions,
+  progressing,
+  type ReplicaSetOptions,
+  startMs,
+} from './objects.ts';
 import {
   DeploymentController,
   deploymentStatus,
@@ -14,144 +21,178 @@ import {
 import * as upstream from './upstream-cases.ts';
 import { podOf, World } from './world.ts';
 
-function titled([file, test, about]: upstream.Origin): string {
-  return `${file.split('/').at(-1)} ${test}: ${about}`;
+function formatTitle([file, test, description]: upstream.Origin): string {
+  return `${file.split('/').at(-1)} ${test}: ${description}`;
 }
 
-function reasonOf({ conditions = [] }: DeploymentStatus): string | undefined {
+function progressingReason({ conditions = [] }: DeploymentStatus): string | undefined {
   return conditions.find(({ type }) => type === 'Progressing')?.reason;
 }
 
-describe('the reference agrees with the tests of Kubernetes', () => {
-  for (const { origin, expected, ...wish } of upstream.fenceCases)
-    it(titled(origin), () => {
-      const { maxSurge, maxUnavailable } = fencePosts(web(wish));
+describe('the reference solution passes the upstream Kubernetes tests', () => {
+  for (const { origin, expected, ...options } of upstream.fencePostCases)
+    it(formatTitle(origin), () => {
+      const { maxSurge, maxUnavailable } = fencePosts(createDeployment(options));
       expect([maxSurge, maxUnavailable]).toEqual(expected);
     });
 
-  it('deployment_util_test.go TestMaxUnavailable: Recreate', () => {
-    expect(fencePosts(web({ recreate: true })).maxUnavailable).toBe(0);
+  it('deployment_util_test.go TestMaxUnavailable: is 0 for the Recreate strategy', () => {
+    expect(fencePosts(createDeployment({ recreate: true })).maxUnavailable).toBe(0);
   });
 
-  for (const { origin, old, own, expected, ...wish } of upstream.newSizeCases)
-    it(titled(origin), () => {
-      expect(newReplicaSetSize(web(wish), set('new', own), [set('old', old)])).toBe(expected);
+  for (const { origin, old, newSet, expected, ...options } of upstream.newSizeCases)
+    it(formatTitle(origin), () => {
+      expect(
+        newReplicaSetSize(createDeployment(options), createReplicaSet('new', newSet), [
+          createReplicaSet('old', old),
+        ]),
+      ).toBe(expected);
     });
 
-  for (const { origin, replicas, unavailable, old, own, expected } of upstream.oldSizeCases)
-    it(titled(origin), () => {
-      const deployment = web({ replicas, surge: 0, unavailable });
-      const [older, newer] = [set('old', old[0]), set('new', own[0])].map((each, i) => ({
-        ...each,
-        status: { replicas: 0, availableReplicas: [old, own][i]![1] },
+  for (const { origin, replicas, unavailable, old, newSet, expected } of upstream.oldSizeCases)
+    it(formatTitle(origin), () => {
+      const deployment = createDeployment({ replicas, surge: 0, unavailable });
+      const [older, newer] = [
+        createReplicaSet('old', old[0]),
+        createReplicaSet('new', newSet[0]),
+      ].map((entry, i) => ({
+        ...entry,
+        status: { replicas: 0, availableReplicas: [old, newSet][i]![1] },
       }));
       const sizes = oldReplicaSetSizes(deployment, newer!, [older!]);
       expect(sizes.old ?? old[0]).toBe(expected);
     });
 
   for (const { origin, was, is, sets, desired = {} } of upstream.resizeCases)
-    it(titled(origin), () => {
-      const made = sets.map((each, i) => {
-        if (!each) return undefined;
-        const replicas = desired[each[0]] ?? was[0];
+    it(formatTitle(origin), () => {
+      const replicaSets = sets.map((entry, i) => {
+        if (!entry) return undefined;
+        const replicas = desired[entry[0]] ?? was[0];
         const annotated = { desired: replicas, max: replicas + was[1] };
-        return set(each[0], each[1], { ...annotated, available: 0, at: 10 - i });
+        return createReplicaSet(entry[0], entry[1], { ...annotated, available: 0, at: 10 - i });
       });
-      const [own, ...olds] = made;
-      const deployment = web({ replicas: is[0], surge: is[1], unavailable: 0 });
+      const [newSet, ...olds] = replicaSets;
+      const deployment = createDeployment({ replicas: is[0], surge: is[1], unavailable: 0 });
       const sizes = resizedSizes(
         deployment,
-        own,
-        olds.flatMap((each) => each ?? []),
+        newSet,
+        olds.flatMap((entry) => entry ?? []),
       );
-      for (const each of sets) if (each) expect(sizes[each[0]] ?? each[1], each[0]).toBe(each[2]);
+      for (const entry of sets)
+        if (entry) expect(sizes[entry[0]] ?? entry[1], entry[0]).toBe(entry[2]);
     });
 
   for (const { origin, templates, same } of upstream.templateCases)
-    it(titled(origin), () => {
-      const [one, other] = templates.map(
+    it(formatTitle(origin), () => {
+      const [first, second] = templates.map(
         ([name, labels, annotations]): PodTemplateSpec => ({
           metadata: { name, labels, ...(annotations && { annotations }) },
         }),
       );
-      for (const [its, ours] of [
-        [one, other],
-        [other, one],
+      for (const [setTemplate, deploymentTemplate] of [
+        [first, second],
+        [second, first],
       ]) {
-        const only = { spec: { selector: {}, template: its! } };
-        const found = findNewReplicaSet(web({ template: ours! }), [only]);
-        expect(found).toBe(same ? only : undefined);
+        const onlySet = { spec: { selector: {}, template: setTemplate! } };
+        const found = findNewReplicaSet(createDeployment({ template: deploymentTemplate! }), [
+          onlySet,
+        ]);
+        expect(found).toBe(same ? onlySet : undefined);
       }
     });
 
-  for (const { origin, sets, expected } of upstream.findCases)
-    it(titled(origin), () => {
-      const made = sets.map(([name, image, at]) => set(name, 1, { image, at }));
-      const template = set('x', 1, { image: 'nginx' }).spec!.template!;
-      expect(findNewReplicaSet(web({ template }), made)?.metadata?.name).toBe(expected);
+  for (const { origin, sets, expected } of upstream.findNewCases)
+    it(formatTitle(origin), () => {
+      const replicaSets = sets.map(([name, image, at]) => createReplicaSet(name, 1, { image, at }));
+      const template = createReplicaSet('x', 1, { image: 'nginx' }).spec!.template!;
+      expect(findNewReplicaSet(createDeployment({ template }), replicaSets)?.metadata?.name).toBe(
+        expected,
+      );
     });
 
   for (const { origin, olds, limit, expected } of upstream.historyCases)
-    it(titled(origin), () => {
-      const made = olds.map(({ size = 0, running = 0, revision, leaving }, at) => {
-        const wish: SetWish = { running, available: 0, at, ...(revision && { revision }) };
-        const each = set(`foo-${at + 1}`, size, wish);
+    it(formatTitle(origin), () => {
+      const replicaSets = olds.map(({ size = 0, running = 0, revision, isTerminating }, at) => {
+        const options: ReplicaSetOptions = {
+          running,
+          available: 0,
+          at,
+          ...(revision && { revision }),
+        };
+        const entry = createReplicaSet(`foo-${at + 1}`, size, options);
         const deletionTimestamp = '2025-01-01T00:00:00Z';
-        return leaving ? { ...each, metadata: { ...each.metadata, deletionTimestamp } } : each;
+        return isTerminating
+          ? { ...entry, metadata: { ...entry.metadata, deletionTimestamp } }
+          : entry;
       });
-      const names = setsToDelete(web({ revisionHistoryLimit: limit }), made).sort();
+      const names = setsToDelete(
+        createDeployment({ revisionHistoryLimit: limit }),
+        replicaSets,
+      ).sort();
       expect(typeof expected === 'number' ? names.length : names).toEqual(expected);
     });
 
   for (const { origin, counts, expected } of upstream.completeCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       const [replicas, current, updated, available] = counts;
-      const own = set('new', updated, { available });
-      const old = set('old', current - updated, { available: 0 });
-      const status = deploymentStatus(web({ replicas }), own, [old], start);
-      expect(reasonOf(status) === 'NewReplicaSetAvailable').toBe(expected);
+      const newSet = createReplicaSet('new', updated, { available });
+      const old = createReplicaSet('old', current - updated, { available: 0 });
+      const status = deploymentStatus(createDeployment({ replicas }), newSet, [old], startMs);
+      expect(progressingReason(status) === 'NewReplicaSetAvailable').toBe(expected);
     });
 
   for (const { origin, before, now, expected } of upstream.progressCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       const [replicas, updatedReplicas, readyReplicas, availableReplicas] = before;
       const conditions = [progressing('True', 'Before')];
       const status = { conditions, replicas, updatedReplicas, readyReplicas, availableReplicas };
       const [current, updated, ready, available] = now;
-      const own = set('new', updated, { ready, available });
-      const old = set('old', current - updated, { available: 0 });
-      const after = deploymentStatus({ ...web({ replicas: 99 }), status }, own, [old], start);
-      expect(reasonOf(after)).toBe(expected ? 'ReplicaSetUpdated' : 'Before');
+      const newSet = createReplicaSet('new', updated, { ready, available });
+      const old = createReplicaSet('old', current - updated, { available: 0 });
+      const after = deploymentStatus(
+        { ...createDeployment({ replicas: 99 }), status },
+        newSet,
+        [old],
+        startMs,
+      );
+      expect(progressingReason(after)).toBe(expected ? 'ReplicaSetUpdated' : 'Before');
     });
 
-  for (const { origin, reason, passed, expected } of upstream.timeCases)
-    it(titled(origin), () => {
+  for (const { origin, reason, elapsedSeconds, expected } of upstream.deadlineCases)
+    it(formatTitle(origin), () => {
       const status = { conditions: [progressing('True', reason)] };
-      const deployment = { ...web({ progressDeadlineSeconds: 10 }), status };
-      const after = deploymentStatus(deployment, undefined, [], start + passed * 1000);
-      expect(reasonOf(after)).toBe(expected ? 'ProgressDeadlineExceeded' : reason);
+      const deployment = { ...createDeployment({ progressDeadlineSeconds: 10 }), status };
+      const after = deploymentStatus(deployment, undefined, [], startMs + elapsedSeconds * 1000);
+      expect(progressingReason(after)).toBe(expected ? 'ProgressDeadlineExceeded' : reason);
     });
 
-  for (const { origin, available, condition, passed, expected } of upstream.requeueCases)
-    it(titled(origin), () => {
-      const wish: Wish = { replicas: 3, surge: 0, unavailable: 0, progressDeadlineSeconds: 60 };
+  for (const { origin, available, condition, elapsedSeconds, expected } of upstream.requeueCases)
+    it(formatTitle(origin), () => {
+      const options: DeploymentOptions = {
+        replicas: 3,
+        surge: 0,
+        unavailable: 0,
+        progressDeadlineSeconds: 60,
+      };
       const counts = { replicas: 3, updatedReplicas: 3 };
       const status = {
         ...counts,
         readyReplicas: available,
         availableReplicas: available,
-        conditions: [progressing(condition[0], condition[1], -passed)],
+        conditions: [progressing(condition[0], condition[1], -elapsedSeconds)],
       };
-      const sets = [set('new', 3, { available, image: 'v2', revision: 1 })];
-      const world = new World(wish, sets, { status, Part: DeploymentController });
+      const sets = [createReplicaSet('new', 3, { available, image: 'v2', revision: 1 })];
+      const world = new World(options, sets, { status, Part: DeploymentController });
       const { requeueAfterMs } = world.sync() ?? {};
-      // A second more, as upstream's enqueueAfter.
+      // Upstream's enqueueAfter adds one second.
       expect(requeueAfterMs).toBe(expected === null ? undefined : (expected + 1) * 1000);
     });
 
   for (const { origin, running, pods, waits } of upstream.recreateCases)
-    it(titled(origin), () => {
-      const olds = running.map((each, i) => set(`old-${i}`, 0, { running: each, available: 0 }));
+    it(formatTitle(origin), () => {
+      const olds = running.map((entry, i) =>
+        createReplicaSet(`old-${i}`, 0, { running: entry, available: 0 }),
+      );
       const world = new World({ replicas: 1, recreate: true }, olds, {
         Part: DeploymentController,
       });
@@ -161,8 +202,8 @@ describe('the reference agrees with the tests of Kubernetes', () => {
       expect(world.step().length).toBe(waits ? 0 : 1);
     });
 
-  it('recreate_test.go TestScaleDownOldReplicaSets: the old one goes first', () => {
-    const world = new World({ replicas: 3, recreate: true }, [set('old', 3)], {
+  it('recreate_test.go TestScaleDownOldReplicaSets: scales down the old ReplicaSet first', () => {
+    const world = new World({ replicas: 3, recreate: true }, [createReplicaSet('old', 3)], {
       Part: DeploymentController,
     });
     expect(world.step()).toEqual(['old gets size 0']);

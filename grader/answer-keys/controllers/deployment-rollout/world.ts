@@ -24,8 +24,14 @@ import {
   type DeploymentControllerOptions,
 } from '#exercise/controllers/deployment-rollout';
 import { attachCalls, FakeCluster, type Write } from '#suite';
-import { annotation, start, template, type Wish, web } from './objects.ts';
-import { describeCall, describeDeployment, describeSet } from './sentences.ts';
+import {
+  annotationPrefix,
+  createDeployment,
+  createTemplate,
+  type DeploymentOptions,
+  startMs,
+} from './objects.ts';
+import { describeCall, describeDeployment, describeReplicaSet } from './sentences.ts';
 
 type Read = Stored<ReplicaSet>;
 
@@ -45,18 +51,22 @@ export interface Beginning extends Pick<Deployment, 'status'> {
 
 /** The Deployment `web` in a cluster whose ReplicaSets do what they should, or what a test says. */
 export class World {
-  readonly cluster = new FakeCluster(manualClock(start));
+  readonly cluster = new FakeCluster(manualClock(startMs));
   readonly queue = this.cluster.queue();
   readonly #controller: Controller;
   readonly #revisions: boolean;
   /** Each sync in words. */
   readonly #syncs: string[] = [];
 
-  constructor(wish: Wish, sets: readonly ReplicaSet[] = [], beginning: Beginning = {}) {
+  constructor(
+    wish: DeploymentOptions,
+    sets: readonly ReplicaSet[] = [],
+    beginning: Beginning = {},
+  ) {
     const { cluster, queue } = this;
     const { metadata, handled, revisions, Part = DeploymentController, ...before } = beginning;
     this.#revisions = revisions === true;
-    const usual = web({ template: template('v2'), ...wish });
+    const usual = createDeployment({ template: createTemplate('v2'), ...wish });
     usual.spec!.selector = { matchLabels: { app: 'web' } };
     const named = { ...usual.metadata, uid: 'uid-web', ...metadata };
     cluster.server.place('deployments', { ...usual, ...before, metadata: named });
@@ -167,7 +177,7 @@ export class World {
     const deployment = server.list('deployments').items.find((each) => keyOf(each) === key);
     return [
       describeDeployment(deployment ?? {}),
-      ...server.list('replicasets', namespace).items.map(describeSet),
+      ...server.list('replicasets', namespace).items.map(describeReplicaSet),
       ...server.list('pods', namespace).items.map(describePod),
     ];
   }
@@ -207,7 +217,7 @@ export function owned(set: ReplicaSet, uid = 'uid-web'): ReplicaSet {
   const owner = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web', uid, controller: true };
   const metadata = { namespace: 'default', uid: `uid-${set.metadata?.name}`, ...set.metadata };
   const status = { replicas: 0, observedGeneration: 1, ...set.status };
-  const spec = { ...set.spec!, template: set.spec?.template ?? template('v1') };
+  const spec = { ...set.spec!, template: set.spec?.template ?? createTemplate('v1') };
   return {
     kind: 'ReplicaSet',
     ...set,
@@ -261,7 +271,7 @@ function shorten(name: string): string {
 }
 
 function describeSize({ spec, metadata }: ReplicaSet, revisions: boolean): string {
-  const revision = revisions ? metadata?.annotations?.[`${annotation}/revision`] : undefined;
+  const revision = revisions ? metadata?.annotations?.[`${annotationPrefix}/revision`] : undefined;
   return `size ${spec?.replicas}${revision === undefined ? '' : ` revision ${revision}`}`;
 }
 

@@ -3,14 +3,14 @@ import { expect, it } from 'vitest';
 import { parseRequestInfo } from '#exercise/apiserver/request-info';
 import { advise } from '#suite';
 
-/** Compares some parts of what a request means. */
-function expectParts(rule: string, request: string, parts: Partial<RequestInfo>): void {
+/** Parses a request such as `GET /api/v1/pods` and checks only the listed fields of the result. */
+function expectRequestInfo(rule: string, request: string, parts: Partial<RequestInfo>): void {
   const [method = '', url = ''] = request.split(' ');
   expect(parseRequestInfo(method, url), `${rule}: ${request}`).toMatchObject(parts);
 }
 
-/** The request is about no resource. */
-function expectPath(request: string): void {
+/** Checks that the request is parsed as a non-resource request. */
+function expectNonResourceRequest(request: string): void {
   const [method = '', url = ''] = request.split(' ');
   const [path = ''] = url.split('?');
   expect(parseRequestInfo(method, url), `rule 7: ${request}`).toEqual({
@@ -20,8 +20,8 @@ function expectPath(request: string): void {
   });
 }
 
-/** Rules 7 to 9. */
-export function readRequests(): void {
+/** Tests `parseRequestInfo` (rules 7 to 9). */
+export function testParseRequestInfo(): void {
   it('parses a request for a resource in the core group', () => {
     const path = '/api/v1/namespaces/shop/pods/web/log';
     expect(parseRequestInfo('GET', path), `rule 7: GET ${path}`).toEqual({
@@ -56,58 +56,58 @@ export function readRequests(): void {
 
   it('excludes the query from the path', () => {
     const parts = { path: '/api/v1/pods', resource: 'pods' };
-    expectParts('rule 7', 'GET /api/v1/pods?limit=500', { ...parts, verb: 'list' });
-    expectParts('rule 6', 'GET /api/v1/pods?limit=5&watch=1', { ...parts, verb: 'watch' });
-    expectParts('rule 6', 'GET /api/v1/pods?watch=0', { ...parts, verb: 'list' });
-    expectParts('rule 6', 'GET /api/v1/pods?watch=', { ...parts, verb: 'watch' });
+    expectRequestInfo('rule 7', 'GET /api/v1/pods?limit=500', { ...parts, verb: 'list' });
+    expectRequestInfo('rule 6', 'GET /api/v1/pods?limit=5&watch=1', { ...parts, verb: 'watch' });
+    expectRequestInfo('rule 6', 'GET /api/v1/pods?watch=0', { ...parts, verb: 'list' });
+    expectRequestInfo('rule 6', 'GET /api/v1/pods?watch=', { ...parts, verb: 'watch' });
   });
 
   it('uses the decoded, non-empty names from parts', () => {
     const roles = '/apis/rbac.authorization.k8s.io/v1/clusterroles';
-    expectParts('rule 7', `GET ${roles}/system%3Anode`, { verb: 'get', name: 'system:node' });
-    expectParts('rule 7', `GET ${roles}/Admin`, { verb: 'get', name: 'Admin' });
-    expectParts('rule 7', `DELETE ${roles}/`, { verb: 'deletecollection', name: '' });
-    expectPath('GET /api/v1/');
+    expectRequestInfo('rule 7', `GET ${roles}/system%3Anode`, { verb: 'get', name: 'system:node' });
+    expectRequestInfo('rule 7', `GET ${roles}/Admin`, { verb: 'get', name: 'Admin' });
+    expectRequestInfo('rule 7', `DELETE ${roles}/`, { verb: 'deletecollection', name: '' });
+    expectNonResourceRequest('GET /api/v1/');
   });
 
   it('uses the lowercase method as the verb for other paths', () => {
     for (const request of ['GET /healthz', 'HEAD /healthz', 'POST /', 'DELETE /metrics?a=b'])
-      expectPath(request);
+      expectNonResourceRequest(request);
   });
 
   it('treats a path with no names as a non-resource request', () => {
     for (const path of ['/api', '/api/v1', '/apis', '/apis/apps', '/apis/apps/v1'])
-      expectPath(`GET ${path}`);
+      expectNonResourceRequest(`GET ${path}`);
   });
 
   it('finds resources only under /api and /apis', () => {
     for (const path of ['/openapi/v3/apis/apps', '/apiserver/v1/pods', '/v1/api/pods'])
-      expectPath(`GET ${path}`);
+      expectNonResourceRequest(`GET ${path}`);
   });
 
   it('allows any group name and any version', () => {
     const parts = { apiGroup: 'api', apiVersion: 'v1', resource: 'pods' };
-    expectParts('rule 7', 'GET /apis/api/v1/pods', parts);
+    expectRequestInfo('rule 7', 'GET /apis/api/v1/pods', parts);
     const widgets = { apiGroup: 'acme.com', apiVersion: 'next', resource: 'widgets' };
-    expectParts('rule 7', 'GET /apis/acme.com/next/widgets', widgets);
+    expectRequestInfo('rule 7', 'GET /apis/acme.com/next/widgets', widgets);
   });
 
   it('recognizes watch as the first name in the path', () => {
     const pods = { verb: 'watch', resource: 'pods', subresource: '' };
-    expectParts('rule 8', 'GET /api/v1/watch/pods', { ...pods, namespace: '', name: '' });
-    expectParts('rule 8', 'HEAD /api/v1/watch/pods', pods);
-    expectParts('rule 8', 'DELETE /api/v1/watch/pods', pods);
-    const one = 'GET /api/v1/watch/namespaces/shop/pods/web';
-    expectParts('rule 8', one, { ...pods, namespace: 'shop', name: 'web' });
+    expectRequestInfo('rule 8', 'GET /api/v1/watch/pods', { ...pods, namespace: '', name: '' });
+    expectRequestInfo('rule 8', 'HEAD /api/v1/watch/pods', pods);
+    expectRequestInfo('rule 8', 'DELETE /api/v1/watch/pods', pods);
+    const singlePod = 'GET /api/v1/watch/namespaces/shop/pods/web';
+    expectRequestInfo('rule 8', singlePod, { ...pods, namespace: 'shop', name: 'web' });
     const node = { verb: 'watch', resource: 'nodes', name: 'n1' };
-    expectParts('rule 8', 'GET /api/v1/watch/nodes/n1', node);
+    expectRequestInfo('rule 8', 'GET /api/v1/watch/nodes/n1', node);
     const jobs = { verb: 'watch', apiGroup: 'batch', resource: 'jobs', name: '' };
-    expectParts('rule 8', 'GET /apis/batch/v1/watch/jobs', jobs);
+    expectRequestInfo('rule 8', 'GET /apis/batch/v1/watch/jobs', jobs);
   });
 
   it('ignores the query and the method if the path has watch', () => {
-    expectParts('rule 8', 'GET /api/v1/watch/pods?watch=false', { verb: 'watch' });
-    expectParts('rule 8', 'OPTIONS /api/v1/watch/pods', { verb: 'watch' });
+    expectRequestInfo('rule 8', 'GET /api/v1/watch/pods?watch=false', { verb: 'watch' });
+    expectRequestInfo('rule 8', 'OPTIONS /api/v1/watch/pods', { verb: 'watch' });
     const status = {
       verb: 'watch',
       namespace: 'shop',
@@ -115,47 +115,61 @@ export function readRequests(): void {
       name: 'shop',
       subresource: 'status',
     };
-    expectParts('rule 8', 'POST /api/v1/watch/namespaces/shop/status', status);
+    expectRequestInfo('rule 8', 'POST /api/v1/watch/namespaces/shop/status', status);
   });
 
   it('recognizes watch only as a whole word, and only once', () => {
-    expectParts('rule 8', 'GET /api/v1/watches/a', { verb: 'get', resource: 'watches', name: 'a' });
-    expectParts('rule 8', 'GET /api/v1/watch/nodes/watch', { resource: 'nodes', name: 'watch' });
-    expectParts('rule 8', 'GET /api/v1/watch/pods', { path: '/api/v1/watch/pods' });
+    expectRequestInfo('rule 8', 'GET /api/v1/watches/a', {
+      verb: 'get',
+      resource: 'watches',
+      name: 'a',
+    });
+    expectRequestInfo('rule 8', 'GET /api/v1/watch/nodes/watch', {
+      resource: 'nodes',
+      name: 'watch',
+    });
+    expectRequestInfo('rule 8', 'GET /api/v1/watch/pods', { path: '/api/v1/watch/pods' });
   });
 
   it('still finds the resource for a method that has no verb', () => {
     const parts = { isResourceRequest: true, verb: '', resource: 'pods', name: '' };
-    expectParts('rules 4 and 9', 'OPTIONS /api/v1/pods?fieldSelector=metadata.name%3Dweb', parts);
+    expectRequestInfo(
+      'rules 4 and 9',
+      'OPTIONS /api/v1/pods?fieldSelector=metadata.name%3Dweb',
+      parts,
+    );
   });
 
   it('ignores watch in the query for a named object or a non-resource request', () => {
-    expectParts('rule 6', 'GET /api/v1/nodes/n1?watch=true', { verb: 'get', name: 'n1' });
-    expectParts('rule 6', 'GET /api/v1/namespaces/shop?watch=true', { verb: 'get', name: 'shop' });
-    expectPath('GET /healthz?watch=true');
+    expectRequestInfo('rule 6', 'GET /api/v1/nodes/n1?watch=true', { verb: 'get', name: 'n1' });
+    expectRequestInfo('rule 6', 'GET /api/v1/namespaces/shop?watch=true', {
+      verb: 'get',
+      name: 'shop',
+    });
+    expectNonResourceRequest('GET /healthz?watch=true');
   });
 
   it('treats watch anywhere else as an ordinary name', () => {
-    const inside = { verb: 'list', namespace: 'watch', resource: 'pods' };
-    expectParts('rule 8', 'GET /api/v1/namespaces/watch/pods', inside);
-    expectParts('rule 8', 'GET /api/v1/nodes/watch', { verb: 'get', name: 'watch' });
+    const namespaced = { verb: 'list', namespace: 'watch', resource: 'pods' };
+    expectRequestInfo('rule 8', 'GET /api/v1/namespaces/watch/pods', namespaced);
+    expectRequestInfo('rule 8', 'GET /api/v1/nodes/watch', { verb: 'get', name: 'watch' });
   });
 
   it('takes the name from a field selector without changing the verb', () => {
     const url = '/api/v1/namespaces/shop/pods?fieldSelector=metadata.name%3Dweb';
     const parts = { namespace: 'shop', resource: 'pods', name: 'web' };
-    expectParts('rule 9', `GET ${url}`, { ...parts, verb: 'list' });
-    expectParts('rule 9', `HEAD ${url}&watch=0`, { ...parts, verb: 'list' });
-    expectParts('rule 9', `GET ${url}&watch=true`, { ...parts, verb: 'watch' });
+    expectRequestInfo('rule 9', `GET ${url}`, { ...parts, verb: 'list' });
+    expectRequestInfo('rule 9', `HEAD ${url}&watch=0`, { ...parts, verb: 'list' });
+    expectRequestInfo('rule 9', `GET ${url}&watch=true`, { ...parts, verb: 'watch' });
     const shop = 'GET /api/v1/namespaces?fieldSelector=metadata.name%3D%3Dshop';
-    expectParts('rule 9', shop, { verb: 'list', name: 'shop', namespace: '' });
+    expectRequestInfo('rule 9', shop, { verb: 'list', name: 'shop', namespace: '' });
   });
 
   it('ignores the field selector if the path has watch', () => {
     const url = '/api/v1/watch/pods?fieldSelector=metadata.name%3Dweb';
-    // Released solutions take the selected name, so this gets advice and passes.
+    // Solutions from earlier releases use the selector's name here, so that passes with advice.
     const name = parseRequestInfo('GET', url)?.name === 'web' ? 'web' : '';
-    expectParts('rules 8 and 9', `GET ${url}`, { verb: 'watch', resource: 'pods', name });
+    expectRequestInfo('rules 8 and 9', `GET ${url}`, { verb: 'watch', resource: 'pods', name });
     if (name !== '')
       advise(
         `For GET ${url}, your code returns the name 'web'. The real server returns '', because it ignores the field selector when the path has watch (rule 9).`,
@@ -164,17 +178,17 @@ export function readRequests(): void {
 
   it('takes no name from a field selector on another field', () => {
     const url = '/api/v1/pods?fieldSelector=spec.nodeName%3Dn1';
-    expectParts('rule 9', `GET ${url}`, { verb: 'list', name: '' });
+    expectRequestInfo('rule 9', `GET ${url}`, { verb: 'list', name: '' });
     const percent = 'GET /api/v1/pods?fieldSelector=spec.share%3D100%25';
-    expectParts('rule 9', percent, { verb: 'list', name: '' });
+    expectRequestInfo('rule 9', percent, { verb: 'list', name: '' });
   });
 
   it('ignores the field selector for other verbs', () => {
     const query = '?fieldSelector=metadata.name%3Dweb';
-    const all = { verb: 'deletecollection', name: '' };
-    expectParts('rule 9', `DELETE /api/v1/pods${query}`, all);
-    expectParts('rule 9', `POST /api/v1/pods${query}`, { verb: 'create', name: '' });
-    const one = { verb: 'get', name: 'db' };
-    expectParts('rule 9', `GET /api/v1/namespaces/shop/pods/db${query}`, one);
+    const collection = { verb: 'deletecollection', name: '' };
+    expectRequestInfo('rule 9', `DELETE /api/v1/pods${query}`, collection);
+    expectRequestInfo('rule 9', `POST /api/v1/pods${query}`, { verb: 'create', name: '' });
+    const singlePod = { verb: 'get', name: 'db' };
+    expectRequestInfo('rule 9', `GET /api/v1/namespaces/shop/pods/db${query}`, singlePod);
   });
 }

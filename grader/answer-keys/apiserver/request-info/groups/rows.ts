@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { askRow } from '../ask-table.ts';
 import { lists, makeRow } from '../table.ts';
 
-/** A request for `apps/v1 deployments/scale`. */
+/** Builds a request from a string such as `apps/v1 deployments/scale`. */
 function requestFor(text: string): RequestInfo {
   const [groupVersion = '', names = ''] = text.split(' ');
   const [apiVersion = '', apiGroup = ''] = groupVersion.split('/').reverse();
@@ -22,14 +22,17 @@ function requestFor(text: string): RequestInfo {
   };
 }
 
-/** Compares the row with the one at this place of the table. */
-function expectRow(text: string, list?: number, row?: number): void {
-  const wanted = list === undefined ? undefined : lists[list]!.resources[row!];
-  expect(askRow(lists, requestFor(text)), `rule 10: ${text}`).toEqual(wanted);
+/**
+ * Checks that the request resolves to the discovery table's row at these indexes, or to undefined
+ * if they're omitted.
+ */
+function expectRow(text: string, listIndex?: number, rowIndex?: number): void {
+  const expected = listIndex === undefined ? undefined : lists[listIndex]!.resources[rowIndex!];
+  expect(askRow(lists, requestFor(text)), `rule 10: ${text}`).toEqual(expected);
 }
 
-/** Rule 10. */
-export function findRows(): void {
+/** Tests looking up a request's resource in the discovery table (rule 10). */
+export function testRowLookup(): void {
   it("finds a resource's row", () => {
     expectRow('v1 pods', 0, 5);
     expectRow('v1 secrets', 0, 6);

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { findVerb } from '#exercise/apiserver/request-info';
 
-/** Compares the verb; `watch` is null where it is left out. */
+/** Checks the verb that `findVerb` returns. An omitted `watch` is passed as null. */
 function expectVerb(rule: string, [method, name, watch]: [string, string, string?], verb: string) {
   const text = watch ?? null;
-  const why = `${rule}: ${method}, name ${JSON.stringify(name)}, watch ${JSON.stringify(text)}`;
-  expect(findVerb(method, name, text), why).toBe(verb);
+  const message = `${rule}: ${method}, name ${JSON.stringify(name)}, watch ${JSON.stringify(text)}`;
+  expect(findVerb(method, name, text), message).toBe(verb);
 }
 
-/** Rules 4 to 6. */
-export function findVerbs(): void {
+/** Tests mapping an HTTP method to an API verb (rules 4 to 6). */
+export function testVerbs(): void {
   it('maps each method to its verb', () => {
     expectVerb('rule 4', ['GET', 'web'], 'get');
     expectVerb('rule 4', ['PUT', 'web'], 'update');

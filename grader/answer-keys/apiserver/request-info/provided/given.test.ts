@@ -1,7 +1,7 @@
 import { readUrl, selectedName } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 
-describe('a URL is taken apart', () => {
+describe('splitting a URL into its path, segments and query', () => {
   it.each([
     ['/api/v1/pods?watch=true', '/api/v1/pods', ['api', 'v1', 'pods'], 'true'],
     ['/api/v1/pods?watch', '/api/v1/pods', ['api', 'v1', 'pods'], ''],
@@ -9,13 +9,13 @@ describe('a URL is taken apart', () => {
     ['/a/system%3Anode', '/a/system%3Anode', ['a', 'system:node'], null],
     ['/a/100%', '/a/100%', ['a', '100%'], null],
     ['', '', [], null],
-  ])('%j', (url, path, parts, watch) => {
-    const read = readUrl(url);
-    expect([read.path, read.parts, read.query.get('watch')]).toEqual([path, parts, watch]);
+  ])('parses %j', (url, path, parts, watch) => {
+    const parsed = readUrl(url);
+    expect([parsed.path, parsed.parts, parsed.query.get('watch')]).toEqual([path, parts, watch]);
   });
 });
 
-describe('a field selector names an object', () => {
+describe("getting an object's name from a field selector", () => {
   it.each([
     ['metadata.name=web', 'web'],
     ['metadata.name==web', 'web'],
@@ -27,7 +27,7 @@ describe('a field selector names an object', () => {
     ['metadata.name=web,nonsense', ''],
     ['status.phase=Running', ''],
     [null, ''],
-  ])('%j', (selector, name) => {
+  ])('handles %j', (selector, name) => {
     expect(selectedName(selector)).toBe(name);
   });
 });

@@ -4,12 +4,12 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { type DaemonNode, type PodPlan, planPods } from '#exercise/controllers/daemonset';
 import { oneOf } from '#lifelike';
-import { planPods as planRightly } from '#reference/controllers/daemonset';
+import { planPods as referencePlanPods } from '#reference/controllers/daemonset';
 import { callAll } from '#suite';
 import { describeNode, describePod } from '../describe.ts';
-import { namesOf, pod } from '../objects.ts';
+import { pod, sortedNames } from '../objects.ts';
 
-/** Nodes, and Pods of one DaemonSet, some of them on nodes that are gone. */
+/** The nodes and one DaemonSet's Pods. Some Pods may be on nodes that no longer exist. */
 type Cluster = readonly [nodes: readonly DaemonNode[], pods: readonly Stored<Pod>[]];
 
 const names = ['n1', 'n10', 'n', 'my-n1', 'constructor'];
@@ -24,7 +24,7 @@ const node: fc.Arbitrary<DaemonNode> = fc.record({
   ),
 });
 
-/** Each Pod has an hour of its own, so it is clear which one is the oldest. */
+/** Each Pod is created in a different hour, so there's never a tie for the oldest. */
 const pods = fc
   .uniqueArray(
     fc.record({
@@ -36,24 +36,26 @@ const pods = fc
     }),
     { selector: ({ hour }) => hour, maxLength: 10 },
   )
-  .map((all) =>
-    all.map(({ hour, place, where, ...facts }) =>
-      pod(`p${hour}`, { hour, [place]: where, ...facts }),
+  .map((records) =>
+    records.map(({ hour, place, where, ...options }) =>
+      pod(`p${hour}`, { hour, [place]: where, ...options }),
     ),
   );
 
 const clusters = casesOf(
   fc.tuple(fc.uniqueArray(node, { selector: ({ name }) => name }), pods),
   80,
-).map((cases) => Object.assign(cases, { [fc.toStringMethod]: () => cases.map(tell).join('\n') }));
+).map((cases) =>
+  Object.assign(cases, { [fc.toStringMethod]: () => cases.map(describeCluster).join('\n') }),
+);
 
-function tell([nodes, pods]: Cluster): string {
+function describeCluster([nodes, pods]: Cluster): string {
   const lines = [...nodes.map((each) => `node ${describeNode(each)}`), ...pods.map(describePod)];
   return lines.join('\n') || 'no nodes and no Pods';
 }
 
-/** The whole plan, for nodes and Pods of all kinds. */
-export function planAnyNodes(): void {
+/** Compares `planPods` with the reference solution on random nodes and Pods. */
+export function testRandomPlans(): void {
   it('plans correctly for random nodes and Pods (rules 1 to 10)', () => {
     fc.assert(fc.property(clusters, checkPlans), { numRuns: 1 });
   });
@@ -62,9 +64,11 @@ export function planAnyNodes(): void {
 function checkPlans(cases: readonly Cluster[]): void {
   const plans = callAll(cases.map((args) => ({ on: planPods, args })));
   for (const [i, [nodes, pods]] of cases.entries())
-    expect(inOrder(plans[i] as PodPlan)).toEqual(inOrder(planRightly(nodes, pods)));
+    expect(normalizePlan(plans[i] as PodPlan)).toEqual(
+      normalizePlan(referencePlanPods(nodes, pods)),
+    );
 }
 
-function inOrder({ missing, surplus }: PodPlan) {
-  return { missing: [...missing].sort(), surplus: namesOf(surplus) };
+function normalizePlan({ missing, surplus }: PodPlan) {
+  return { missing: [...missing].sort(), surplus: sortedNames(surplus) };
 }

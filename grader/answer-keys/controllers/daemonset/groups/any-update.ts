@@ -3,15 +3,15 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { type DaemonPod, podsToReplace } from '#exercise/controllers/daemonset';
 import { oneOf } from '#lifelike';
-import { podsToReplace as replaceRightly } from '#reference/controllers/daemonset';
+import { podsToReplace as referencePodsToReplace } from '#reference/controllers/daemonset';
 import { callAll } from '#suite';
 import { describeDaemonPod } from '../describe.ts';
-import { namesOf, pod } from '../objects.ts';
+import { pod, sortedNames } from '../objects.ts';
 
 type Update = readonly [pods: readonly DaemonPod[], maxUnavailable: number];
 
-/** Most Pods are available. One that is leaving is not, and does not count as old any more. */
-const daemon = fc
+/** Most Pods are available. A terminating Pod is unavailable and no longer counts as old. */
+const podState = fc
   .record({
     state: oneOf([...Array<string>(8).fill('ready'), 'crashes', 'Pending', 'Unknown', 'leaving']),
     isFromOldTemplate: fc.boolean(),
@@ -24,8 +24,8 @@ const daemon = fc
   });
 
 const update: fc.Arbitrary<Update> = fc.tuple(
-  fc.array(daemon, { maxLength: 12 }).map((all) =>
-    all.map(({ facts, ...rest }, i) => ({
+  fc.array(podState, { maxLength: 12 }).map((states) =>
+    states.map(({ facts, ...rest }, i) => ({
       pod: pod(`p${i}`, { on: `n${i}`, ...facts }),
       ...rest,
     })),
@@ -34,24 +34,26 @@ const update: fc.Arbitrary<Update> = fc.tuple(
 );
 
 const updates = casesOf(update, 80).map((cases) =>
-  Object.assign(cases, { [fc.toStringMethod]: () => cases.map(tell).join('\n') }),
+  Object.assign(cases, { [fc.toStringMethod]: () => cases.map(describeUpdate).join('\n') }),
 );
 
-function tell([pods, maxUnavailable]: Update): string {
+function describeUpdate([pods, maxUnavailable]: Update): string {
   return [`maxUnavailable is ${maxUnavailable}`, ...pods.map(describeDaemonPod)].join('\n');
 }
 
-/** The Pods that are replaced, for Pods of all kinds. */
-export function replaceAnyPods(): void {
+/** Compares `podsToReplace` with the reference solution on random Pods. */
+export function testRandomUpdates(): void {
   it('replaces the right Pods in random updates (rules 13 and 14)', () => {
     fc.assert(fc.property(updates, checkUpdates), { numRuns: 1 });
   });
 }
 
 function checkUpdates(cases: readonly Update[]): void {
-  const answers = callAll(cases.map((args) => ({ on: podsToReplace, args })));
-  for (const [i, [pods, most]] of cases.entries()) {
-    const replaced = answers[i] as ReturnType<typeof podsToReplace>;
-    expect(namesOf(replaced)).toEqual(namesOf(replaceRightly(pods, most)));
+  const results = callAll(cases.map((args) => ({ on: podsToReplace, args })));
+  for (const [i, [pods, maxUnavailable]] of cases.entries()) {
+    const replaced = results[i] as ReturnType<typeof podsToReplace>;
+    expect(sortedNames(replaced)).toEqual(
+      sortedNames(referencePodsToReplace(pods, maxUnavailable)),
+    );
   }
 }

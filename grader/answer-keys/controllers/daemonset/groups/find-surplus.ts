@@ -2,15 +2,15 @@ import type { Pod, Stored } from 'course/kit';
 import { expect, it } from 'vitest';
 import { findSurplus } from '#exercise/controllers/daemonset';
 import { copyBack } from '#suite';
-import { askSurplus } from '../ask.ts';
+import { callFindSurplus } from '../ask.ts';
 import { nameOf } from '../describe.ts';
-import { namesOf, pod, podsOn } from '../objects.ts';
+import { pod, podsOn, sortedNames } from '../objects.ts';
 
-/** The tests of the group "One too many". */
-export function findSurplusPods(): void {
-  /** Asks for each of these lists, with the same second argument. */
+/** Tests `findSurplus`, which picks the Pods to delete from a node. */
+export function testSurplusPods(): void {
+  /** Returns the names of the surplus Pods in each array. */
   const find = (canStay: boolean, ...lists: Stored<Pod>[][]) =>
-    askSurplus(lists, canStay).map(namesOf);
+    callFindSurplus(lists, canStay).map(sortedNames);
   const [old, young] = [pod('old', { on: 'n1', hour: 1 }), pod('young', { on: 'n1', hour: 2 })];
 
   it('returns all Pods if none may stay, and keeps a lone Pod otherwise (rules 4 and 6)', () => {
@@ -21,9 +21,9 @@ export function findSurplusPods(): void {
   });
 
   it('returns a finished Pod as surplus (rule 5)', () => {
-    const ended = ['Failed', 'Succeeded'].map((phase) => [pod(phase, { on: 'n1', phase })]);
-    expect(find(true, ...ended)).toEqual([['Failed'], ['Succeeded']]);
-    expect(find(true, ended.flat()), 'Both are on the same node').toEqual([
+    const finished = ['Failed', 'Succeeded'].map((phase) => [pod(phase, { on: 'n1', phase })]);
+    expect(find(true, ...finished)).toEqual([['Failed'], ['Succeeded']]);
+    expect(find(true, finished.flat()), 'Both are on the same node').toEqual([
       ['Failed', 'Succeeded'],
     ]);
   });
@@ -39,18 +39,24 @@ export function findSurplusPods(): void {
 
   it('keeps an unscheduled Pod if all the others have finished (rules 5 and 6)', () => {
     const waiting = pod('waiting', { waitsFor: 'n1', phase: 'Pending' });
-    const ended = [
+    const finished = [
       pod('a', { on: 'n1', hour: 1, phase: 'Succeeded' }),
       pod('b', { waitsFor: 'n1', phase: 'Failed' }),
     ];
-    expect(find(true, [waiting, ...ended], [])).toEqual([['a', 'b'], []]);
+    expect(find(true, [waiting, ...finished], [])).toEqual([['a', 'b'], []]);
   });
 
   it('keeps a Pod in any unfinished phase (rule 5)', () => {
     const phases = ['Pending', 'Running', 'Unknown', ''];
-    const { status: _, ...bare } = pod('new', { on: 'n1' });
+    const { status: _, ...withoutStatus } = pod('new', { on: 'n1' });
     const pods = phases.map((phase) => [pod('a', { on: 'n1', phase })]);
-    expect(find(true, ...pods, [bare]), 'The last one has no status').toEqual([[], [], [], [], []]);
+    expect(find(true, ...pods, [withoutStatus]), 'The last one has no status').toEqual([
+      [],
+      [],
+      [],
+      [],
+      [],
+    ]);
   });
 
   it('keeps the oldest of several Pods (rule 6)', () => {
@@ -96,17 +102,17 @@ export function findSurplusPods(): void {
   });
 
   it('never returns a Pod that is being deleted (rule 7)', () => {
-    const leaving = [
+    const terminating = [
       pod('leaving', { on: 'n1', isLeaving: true }),
       pod('failed', { on: 'n1', phase: 'Failed', isLeaving: true }),
     ];
-    expect(find(false, leaving), 'canStay is false').toEqual([[]]);
-    expect(find(true, leaving), 'canStay is true').toEqual([[]]);
+    expect(find(false, terminating), 'canStay is false').toEqual([[]]);
+    expect(find(true, terminating), 'canStay is true').toEqual([[]]);
   });
 
   it("doesn't pick a Pod that is being deleted as the one to keep (rule 7)", () => {
-    const leaving = pod('leaving', { on: 'n1', hour: 0, isLeaving: true });
-    expect(find(true, [leaving, young], [leaving, old, young])).toEqual([[], ['young']]);
+    const terminating = pod('leaving', { on: 'n1', hour: 0, isLeaving: true });
+    expect(find(true, [terminating, young], [terminating, old, young])).toEqual([[], ['young']]);
   });
 
   it("doesn't modify the input array (rule 7)", () => {

@@ -1,30 +1,36 @@
 import { expect, it } from 'vitest';
 import { judgeNode } from '#exercise/controllers/daemonset';
 import { callAll, copyBack } from '#suite';
-import { node, otherNode } from '../objects.ts';
+import { node, unselectedNode } from '../objects.ts';
 
-/** The tests of the group "Two questions". */
-export function judgeNodes(): void {
+/**
+ * Tests `judgeNode`, which decides whether a Pod should start on a node and whether one may keep
+ * running there.
+ */
+export function testNodeEligibility(): void {
   const both = { shouldRun: true, shouldContinue: true };
   const neither = { shouldRun: false, shouldContinue: false };
   const onlyStay = { shouldRun: false, shouldContinue: true };
-  const judge = (...nodes: ReturnType<typeof node>[]) =>
+  const eligibilityOf = (...nodes: ReturnType<typeof node>[]) =>
     callAll(nodes.map((each) => ({ on: judgeNode, args: [each] })));
 
   it('runs a Pod on a chosen node with no taints, but not on an unchosen one (rule 1)', () => {
-    expect(judge(node('n1'), otherNode('n2')), 'n1 is chosen, n2 is not').toEqual([both, neither]);
+    expect(eligibilityOf(node('n1'), unselectedNode('n2')), 'n1 is chosen, n2 is not').toEqual([
+      both,
+      neither,
+    ]);
   });
 
   it('keeps new Pods off a NoSchedule node, but lets an existing one stay (rule 2)', () => {
-    expect(judge(node('n1', 'NoSchedule'))).toEqual([onlyStay]);
+    expect(eligibilityOf(node('n1', 'NoSchedule'))).toEqual([onlyStay]);
   });
 
   it('keeps new Pods off a NoExecute node, and removes an existing one (rule 3)', () => {
-    expect(judge(node('n1', 'NoExecute'))).toEqual([neither]);
+    expect(eligibilityOf(node('n1', 'NoExecute'))).toEqual([neither]);
   });
 
   it('ignores taints with other effects (rule 3)', () => {
-    expect(judge(node('n1', 'PreferNoSchedule'))).toEqual([both]);
+    expect(eligibilityOf(node('n1', 'PreferNoSchedule'))).toEqual([both]);
   });
 
   it('finds the relevant taint among several, in any position (rules 2 and 3)', () => {
@@ -33,7 +39,7 @@ export function judgeNodes(): void {
       node('n2', 'NoSchedule', 'NoExecute'),
       node('n3', 'NoExecute', 'NoSchedule'),
     ];
-    expect(judge(...nodes)).toEqual([onlyStay, neither, neither]);
+    expect(eligibilityOf(...nodes)).toEqual([onlyStay, neither, neither]);
   });
 
   it("looks only at a taint's effect, not its key (rules 2 and 3)", () => {
@@ -47,16 +53,16 @@ export function judgeNodes(): void {
       },
     ];
     const nodes = taints.map((taint, i) => ({ ...node(`n${i + 1}`), taints: [taint] }));
-    expect(judge(...nodes)).toEqual([onlyStay, onlyStay, neither]);
+    expect(eligibilityOf(...nodes)).toEqual([onlyStay, onlyStay, neither]);
   });
 
   it('lets no Pod stay on an unchosen node, whatever its taints (rule 1)', () => {
-    const nodes = [otherNode('n1', 'NoSchedule'), otherNode('n2', 'PreferNoSchedule')];
-    expect(judge(...nodes)).toEqual([neither, neither]);
+    const nodes = [unselectedNode('n1', 'NoSchedule'), unselectedNode('n2', 'PreferNoSchedule')];
+    expect(eligibilityOf(...nodes)).toEqual([neither, neither]);
   });
 
   it("doesn't modify the node", () => {
-    const given = node('n1', 'NoSchedule', 'NoExecute', 'PreferNoSchedule');
-    expect(copyBack(judgeNode, given).args).toEqual([given]);
+    const input = node('n1', 'NoSchedule', 'NoExecute', 'PreferNoSchedule');
+    expect(copyBack(judgeNode, input).args).toEqual([input]);
   });
 }

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { pinToNode } from '#exercise/controllers/daemonset';
 import { copyBack } from '#suite';
 
-/** The tests of the group "The way to the node". */
-export function pinPods(): void {
+/** Tests `pinToNode`, which uses node affinity to tie a Pod to one node. */
+export function testNodePinning(): void {
   const matchFields = [{ key: 'metadata.name', operator: 'In', values: ['n2'] }];
   const required = { nodeSelectorTerms: [{ matchFields }] };
   const pinned = { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } };

@@ -2,15 +2,17 @@ import type { Pod, Stored } from 'course/kit';
 import { expect, it } from 'vitest';
 import { type DaemonNode, planPods } from '#exercise/controllers/daemonset';
 import { copyBack } from '#suite';
-import { askPlan } from '../ask.ts';
-import { namesOf, node, otherNode, pod, podsOn } from '../objects.ts';
+import { callPlanPods } from '../ask.ts';
+import { node, pod, podsOn, sortedNames, unselectedNode } from '../objects.ts';
 
-/** The tests of the group "All nodes". */
-export function planAllPods(): void {
-  /** The plan, with names instead of Pods, in the order of the alphabet. */
+/**
+ * Tests `planPods`, which finds the nodes that need a Pod and the surplus Pods across all nodes.
+ */
+export function testPlanPods(): void {
+  /** Returns the plan with sorted names in place of Pods. */
   const plan = (nodes: readonly DaemonNode[], pods: readonly Stored<Pod>[]) => {
-    const { missing, surplus } = askPlan(nodes, pods);
-    return { missing: [...missing].sort(), surplus: namesOf(surplus) };
+    const { missing, surplus } = callPlanPods(nodes, pods);
+    return { missing: [...missing].sort(), surplus: sortedNames(surplus) };
   };
 
   it('lists every node that is missing a Pod (rule 8)', () => {
@@ -23,7 +25,12 @@ export function planAllPods(): void {
   });
 
   it("skips nodes that shouldn't run a Pod (rule 8)", () => {
-    const nodes = [otherNode('n1'), node('n2', 'NoSchedule'), node('n3', 'NoExecute'), node('n4')];
+    const nodes = [
+      unselectedNode('n1'),
+      node('n2', 'NoSchedule'),
+      node('n3', 'NoExecute'),
+      node('n4'),
+    ];
     expect(plan(nodes, [])).toEqual({ missing: ['n4'], surplus: [] });
   });
 
@@ -33,8 +40,8 @@ export function planAllPods(): void {
   });
 
   it('waits until the old Pod is gone before replacing it (rule 8)', () => {
-    const leaving = pod('a', { on: 'n1', isLeaving: true });
-    expect(plan([node('n1')], [leaving]), 'a is being deleted').toEqual({
+    const terminating = pod('a', { on: 'n1', isLeaving: true });
+    expect(plan([node('n1')], [terminating]), 'a is being deleted').toEqual({
       missing: [],
       surplus: [],
     });
@@ -49,7 +56,7 @@ export function planAllPods(): void {
       ...podsOn('n3', 'd', 'e'),
       ...podsOn('n4', 'f', 'g'),
     ];
-    const nodes = [node('n1'), node('n2'), otherNode('n3'), node('n4', 'NoExecute')];
+    const nodes = [node('n1'), node('n2'), unselectedNode('n3'), node('n4', 'NoExecute')];
     expect(plan(nodes, pods)).toEqual({ missing: [], surplus: ['b', 'd', 'e', 'f', 'g'] });
   });
 
@@ -71,7 +78,7 @@ export function planAllPods(): void {
     ];
     for (const nodes of [[node('n1')], [node('n1', 'NoSchedule')]])
       expect(plan(nodes, pods)).toEqual({ missing: [], surplus: ['done', 'waiting'] });
-    for (const nodes of [[otherNode('n1')], [node('n1', 'PreferNoSchedule', 'NoExecute')], []])
+    for (const nodes of [[unselectedNode('n1')], [node('n1', 'PreferNoSchedule', 'NoExecute')], []])
       expect(plan(nodes, pods)).toEqual({ missing: [], surplus: ['done', 'placed', 'waiting'] });
     expect(plan([node('n1')], pods.slice(2, 3))).toEqual({ missing: [], surplus: ['done'] });
     expect(plan([node('n1', 'PreferNoSchedule')], [])).toEqual({ missing: ['n1'], surplus: [] });

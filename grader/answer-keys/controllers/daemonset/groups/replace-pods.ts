@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
 import { type DaemonPod, podsToReplace } from '#exercise/controllers/daemonset';
 import { copyBack } from '#suite';
-import { askReplaced } from '../ask.ts';
-import { namesOf, pod } from '../objects.ts';
+import { callPodsToReplace } from '../ask.ts';
+import { pod, sortedNames } from '../objects.ts';
 
-/** The tests of the group "A new version". */
-export function replacePods(): void {
-  /** Pods by their names: `old a`, `new b down`. The last word says that the Pod is not available. */
-  const daemons = (...texts: string[]): DaemonPod[] =>
-    texts.map((text) => {
+/** Tests `podsToReplace`, which picks the old Pods to delete during a rolling update. */
+export function testRollingUpdates(): void {
+  /** Builds Pods from strings such as `old a` and `new b down`, where `down` means unavailable. */
+  const daemonPods = (...specs: string[]): DaemonPod[] =>
+    specs.map((text) => {
       const [age, name = '', down] = text.split(' ');
       return { pod: pod(name, { on: `n-${name}` }), isOld: age === 'old', isAvailable: !down };
     });
-  const replace = (most: number, ...texts: string[]): string[] =>
-    namesOf(askReplaced(daemons(...texts), most));
+  const replace = (maxUnavailable: number, ...specs: string[]): string[] =>
+    sortedNames(callPodsToReplace(daemonPods(...specs), maxUnavailable));
 
   it('deletes up to maxUnavailable old Pods, in array order (rule 14)', () => {
     const pods = ['old c', 'old b', 'old a'];
@@ -50,12 +50,12 @@ export function replacePods(): void {
       'b',
     ]);
     const stuck = { pod: pod('a', { phase: 'Pending' }), isOld: true, isAvailable: false };
-    expect(namesOf(askReplaced([stuck], 1)), 'Its image does not exist').toEqual(['a']);
+    expect(sortedNames(callPodsToReplace([stuck], 1)), 'Its image does not exist').toEqual(['a']);
   });
 
   it('counts a terminating Pod as unavailable and waits for it (rule 14)', () => {
-    const leaving = { pod: pod('a', { isLeaving: true }), isOld: false, isAvailable: false };
-    expect(namesOf(askReplaced([leaving, ...daemons('old b')], 1))).toEqual([]);
+    const terminating = { pod: pod('a', { isLeaving: true }), isOld: false, isAvailable: false };
+    expect(sortedNames(callPodsToReplace([terminating, ...daemonPods('old b')], 1))).toEqual([]);
   });
 
   it('counts unavailable old Pods toward the limit (rule 14)', () => {
@@ -72,7 +72,7 @@ export function replacePods(): void {
   });
 
   it("doesn't modify the input array", () => {
-    const pods = daemons('old a', 'new b', 'old c down');
+    const pods = daemonPods('old a', 'new b', 'old c down');
     expect(copyBack(podsToReplace, pods, 2).args).toEqual([pods, 2]);
   });
 }

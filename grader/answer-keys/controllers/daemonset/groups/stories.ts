@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { pinToNode } from '#exercise/controllers/daemonset';
-import { askPlan, askReplaced } from '../ask.ts';
+import { callPlanPods, callPodsToReplace } from '../ask.ts';
 import { node } from '../objects.ts';
 import { World } from '../world.ts';
 
-/** Whole stories, in which all functions work together. */
-export function tellStories(): void {
-  const newWorld = (...nodes: string[]) =>
-    new World({ planPods: askPlan, pinToNode, podsToReplace: askReplaced }, ...nodes);
+/** Runs end-to-end scenarios that use all of the learner's functions together. */
+export function testScenarios(): void {
+  const createWorld = (...nodes: string[]) =>
+    new World({ planPods: callPlanPods, pinToNode, podsToReplace: callPodsToReplace }, ...nodes);
 
   it('creates one Pod per node, even with a slow scheduler (rules 8 and 11)', () => {
-    const world = newWorld('n1', 'n2', 'n3');
+    const world = createWorld('n1', 'n2', 'n3');
     for (let sync = 0; sync < 3; sync++) world.sync();
     world.schedule();
     world.runKubelets();
@@ -18,26 +18,26 @@ export function tellStories(): void {
   });
 
   it('keeps up as nodes are added, removed and tainted (rules 2, 3, 8 and 10)', () => {
-    const world = newWorld('n1', 'n2', 'n3');
-    world.pass();
+    const world = createWorld('n1', 'n2', 'n3');
+    world.runRound();
     world.setNodes(node('n4'), node('n1', 'NoSchedule'), node('n2', 'NoExecute'));
     world.removeNode('n3');
-    world.pass();
+    world.runRound();
     expect(
       world.pods,
       'n4 was added, n3 is gone, n1 has a NoSchedule taint, and n2 has a NoExecute taint',
     ).toEqual(['n1 has v1', 'n4 has v1']);
     world.setNodes(node('n2'));
-    world.pass();
+    world.runRound();
     expect(world.pods, 'n2 is no longer tainted').toEqual(['n1 has v1', 'n2 has v1', 'n4 has v1']);
   });
 
   it('rolls out a new version one node at a time (rules 8 and 14)', () => {
-    const world = newWorld('n1', 'n2', 'n3');
-    world.pass();
+    const world = createWorld('n1', 'n2', 'n3');
+    world.runRound();
     world.image = 'v2';
     const steps = Array.from({ length: 7 }, () => {
-      world.pass();
+      world.runRound();
       return world.pods.join(', ');
     });
     expect(steps, 'The Pods after each round').toEqual([
@@ -52,16 +52,16 @@ export function tellStories(): void {
   });
 
   it('stops a bad version at the first node, and fixes that node first (rules 13 and 14)', () => {
-    const world = newWorld('n1', 'n2', 'n3');
-    world.pass();
-    world.isGood = (image) => image !== 'bad';
+    const world = createWorld('n1', 'n2', 'n3');
+    world.runRound();
+    world.isHealthyImage = (image) => image !== 'bad';
     world.image = 'bad';
-    for (let turn = 0; turn < 6; turn++) world.pass();
+    for (let round = 0; round < 6; round++) world.runRound();
     expect(world.pods).toEqual(['n1 has bad (not ready)', 'n2 has v1', 'n3 has v1']);
     world.image = 'v3';
-    world.pass();
+    world.runRound();
     expect(world.pods, 'After v3 is released').toEqual(['n2 has v1', 'n3 has v1']);
-    world.pass();
+    world.runRound();
     expect(world.pods, 'One round later').toEqual(['n1 has v3', 'n2 has v1', 'n3 has v1']);
   });
 }

@@ -1,6 +1,6 @@
 import type { Deployment, ReplicaSet } from 'course/kit';
 import fc from 'fast-check';
-import { set, web } from '../objects.ts';
+import { createDeployment, createReplicaSet } from '../objects.ts';
 import { addSizes, type Group, type Rolling } from './model.ts';
 
 /** A ReplicaSet with two more numbers in its status, which must not count. */
@@ -62,12 +62,15 @@ export const anyMoment: fc.Arbitrary<Moment> = fc
 /** The Deployment, whose own status must not count. */
 export function deploymentOf({ rolling }: Moment): Deployment {
   const replicas = rolling.replicas + 2;
-  return { ...web(rolling), status: { replicas, updatedReplicas: 1, availableReplicas: 1 } };
+  return {
+    ...createDeployment(rolling),
+    status: { replicas, updatedReplicas: 1, availableReplicas: 1 },
+  };
 }
 
 /** Its ReplicaSets: the new one and the old ones. */
 export function setsOf({ young, olds }: Moment): readonly [ReplicaSet, ReplicaSet[]] {
-  const build = ({ name, size, ...wish }: Counted) => set(name, size, wish);
+  const build = ({ name, size, ...wish }: Counted) => createReplicaSet(name, size, wish);
   return [build(young), olds.map(build)];
 }
 

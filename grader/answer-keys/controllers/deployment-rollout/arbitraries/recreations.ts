@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { namesLike, namespaces, oneOf } from '#lifelike';
-import { set, template, web } from '../objects.ts';
+import { createDeployment, createReplicaSet, createTemplate } from '../objects.ts';
 import { owned, podOf, World } from '../world.ts';
 
 /** A Deployment that waits for its old Pods, made anew where another one may have been. All old sizes are 0. */
@@ -54,12 +54,12 @@ function place({ cluster }: World, wait: Wait, turn: number): void {
   const { server } = cluster;
   const uid = `uid-${turn}`;
   // The new ReplicaSet is named by its template, and that of a Deployment that had this name can still be there.
-  const made = template(`made-${turn}`);
-  const deployment = web({ replicas: 3, recreate: true, template: made });
+  const made = createTemplate(`made-${turn}`);
+  const deployment = createDeployment({ replicas: 3, recreate: true, template: made });
   server.place('deployments', { ...deployment, metadata: { namespace, name, uid } });
   const nameOf = (number: number) => `${name}-v${number}`;
   for (let number = 0; number < olds; number++) {
-    const old = set(nameOf(number), 0, { desired: 3, max: 3 });
+    const old = createReplicaSet(nameOf(number), 0, { desired: 3, max: 3 });
     const metadata = { ...old.metadata, namespace, uid: `${uid}-${nameOf(number)}` };
     server.place('replicasets', owned({ ...old, metadata }, uid));
   }

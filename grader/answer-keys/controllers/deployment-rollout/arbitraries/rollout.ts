@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { newReplicaSetSize, oldReplicaSetSizes } from '#exercise/controllers/deployment-rollout';
-import { askEach } from '../ask-each.ts';
-import { set, web } from '../objects.ts';
+import { callEach } from '../ask-each.ts';
+import { createDeployment, createReplicaSet } from '../objects.ts';
 import { addSizes, findLimits, type Group, type Rolling } from './model.ts';
 import { canRoll, describeRolling } from './moments.ts';
 
@@ -44,8 +44,8 @@ export class Rollout {
 
   /** What to ask the learner's functions at this moment. */
   question(): unknown[] {
-    const build = ({ name, size, ...wish }: Group) => set(name, size, wish);
-    return [web(this.#run.rolling), build(this.#young), this.#olds.map(build)];
+    const build = ({ name, size, ...wish }: Group) => createReplicaSet(name, size, wish);
+    return [createDeployment(this.#run.rolling), build(this.#young), this.#olds.map(build)];
   }
 
   /** Pods come up; in the first turns some do not, and one breaks. */
@@ -113,10 +113,10 @@ function addUp(young: Group, olds: readonly Group[]): { sizes: number; available
 /** One turn of all rollouts together: Pods live, then the new one grows or the old ones shrink. */
 export function takeTurn(rollouts: readonly Rollout[], turn: number): void {
   for (const rollout of rollouts) rollout.live(turn);
-  const sizes = askEach(newReplicaSetSize, rollouts.map(askRollout));
+  const sizes = callEach(newReplicaSetSize, rollouts.map(askRollout));
   const still = rollouts.filter((rollout, i) => !rollout.grow(sizes[i]!));
   if (still.length === 0) return;
-  const answers = askEach(oldReplicaSetSizes, still.map(askRollout));
+  const answers = callEach(oldReplicaSetSizes, still.map(askRollout));
   for (const [i, rollout] of still.entries()) rollout.shrink(answers[i]!);
 }
 

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { fencePosts } from '#exercise/controllers/deployment-rollout';
 import { attachCalls, batch, callAll } from '#suite';
-import { type Wish, web } from '../objects.ts';
+import { createDeployment, type DeploymentOptions } from '../objects.ts';
 import { describeCall, describeDeployment } from '../sentences.ts';
 
 /** Asks for the fence posts of Deployments, and expects `maxSurge` and `maxUnavailable` of each. */
 function expectPosts(
   rule: string,
-  ...rows: [wish: Wish, maxSurge: number, maxUnavailable: number][]
+  ...rows: [wish: DeploymentOptions, maxSurge: number, maxUnavailable: number][]
 ): void {
   const outcomes = batch(
     fencePosts,
-    rows.map(([wish]) => [web(wish)]),
+    rows.map(([wish]) => [createDeployment(wish)]),
   );
   for (const [i, [wish, maxSurge, maxUnavailable]] of rows.entries()) {
-    const line = describeDeployment(web(wish));
+    const line = describeDeployment(createDeployment(wish));
     attachCalls(() => [describeCall('fencePosts(web)', [line])]);
     const outcome = outcomes[i]!;
     if ('error' in outcome) throw outcome.error;
@@ -81,7 +81,7 @@ export function testFencePosts(): void {
 
     it("uses the Deployment's current values on every call", () => {
       const scaleTo = (replicas: number) => {
-        const { spec, metadata } = web({ replicas });
+        const { spec, metadata } = createDeployment({ replicas });
         const strategy = { type: 'RollingUpdate' };
         return [
           {
@@ -101,7 +101,7 @@ export function testFencePosts(): void {
 
     it('returns 0 for both limits with Recreate', () => {
       expectPosts('Rule 3', [{ replicas: 10, recreate: true }, 0, 0]);
-      const changed = web({ replicas: 10, surge: 3, unavailable: 2 });
+      const changed = createDeployment({ replicas: 10, surge: 3, unavailable: 2 });
       changed.spec!.strategy!.type = 'Recreate';
       expect(fencePosts(changed), 'Rule 3: the strategy used to be RollingUpdate').toEqual({
         maxSurge: 0,

@@ -3,14 +3,15 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { anyWaits, describeWait, expectStep, takeSteps } from '../arbitraries/recreations.ts';
-import { progressing, set, time, type Wish } from '../objects.ts';
+import { createReplicaSet, type DeploymentOptions, progressing, timestampAt } from '../objects.ts';
 import { imageOf, nameOutcome, ownerOf, podOf, World } from '../world.ts';
 
-const three: Wish = { replicas: 3, recreate: true };
+const three: DeploymentOptions = { replicas: 3, recreate: true };
 const annotated = { desired: 3, max: 3 };
-const old = (size: number, more = {}) => set('old', size, { ...annotated, revision: 1, ...more });
+const old = (size: number, more = {}) =>
+  createReplicaSet('old', size, { ...annotated, revision: 1, ...more });
 const young = (size: number, more = {}) =>
-  set('young', size, { ...annotated, image: 'v2', revision: 2, at: 9, ...more });
+  createReplicaSet('young', size, { ...annotated, image: 'v2', revision: 2, at: 9, ...more });
 const refusals = [
   [409, 'Conflict'],
   [404, 'NotFound'],
@@ -22,7 +23,7 @@ const created = ['the new one is created with size 3'];
 export function testRecreate(): void {
   describe('Recreate', () => {
     it('scales all old ReplicaSets to 0 before creating the new one', () => {
-      const world = new World(three, [old(2), set('older', 1, annotated)]);
+      const world = new World(three, [old(2), createReplicaSet('older', 1, annotated)]);
       expect(world.step().sort(), 'Rule 13').toEqual(['old gets size 0', 'older gets size 0']);
     });
 
@@ -33,35 +34,41 @@ export function testRecreate(): void {
     });
 
     it("waits while an old ReplicaSet's status still counts Pods", () => {
-      const world = new World(three, [old(0, { running: 1 }), set('older', 0, annotated)]);
+      const world = new World(three, [
+        old(0, { running: 1 }),
+        createReplicaSet('older', 0, annotated),
+      ]);
       expect(world.step(), 'Rule 14').toEqual([]);
       world.report();
       expect(world.step(), 'Rule 14: no Pods are left').toEqual(created);
     });
 
     it('checks the status of every old ReplicaSet', () => {
-      const world = new World(three, [old(0), set('older', 0, { ...annotated, running: 1 })]);
+      const world = new World(three, [
+        old(0),
+        createReplicaSet('older', 0, { ...annotated, running: 1 }),
+      ]);
       expect(world.step(), 'Rule 14: `older` has a status.replicas of 1').toEqual([]);
     });
 
     it('waits for the Pods of every old ReplicaSet', () => {
-      const world = new World(three, [old(0), set('older', 0, annotated)]);
+      const world = new World(three, [old(0), createReplicaSet('older', 0, annotated)]);
       world.cluster.server.place('pods', podOf('leaving', 'older', 'Running'));
       expect(world.step(), 'Rule 15: a Pod of `older` is still running').toEqual([]);
     });
 
     it('waits for the twelfth old ReplicaSet too', () => {
-      const olds = Array.from({ length: 12 }, (_, i) => set(`old-${i}`, 0, annotated));
+      const olds = Array.from({ length: 12 }, (_, i) => createReplicaSet(`old-${i}`, 0, annotated));
       const world = new World(three, olds);
       world.cluster.server.place('pods', podOf('leaving', 'old-11', 'Running'));
       expect(world.step(), 'Rule 15: a Pod of `old-11` is still running').toEqual([]);
-      const counting = set('old-11', 0, { ...annotated, running: 1 });
+      const counting = createReplicaSet('old-11', 0, { ...annotated, running: 1 });
       const other = new World(three, [...olds.slice(0, 11), counting]);
       expect(other.step(), 'Rule 14: `old-11` has a status.replicas of 1').toEqual([]);
     });
 
     it('waits for terminating Pods', () => {
-      const world = new World(three, [old(0), set('older', 0, annotated)]);
+      const world = new World(three, [old(0), createReplicaSet('older', 0, annotated)]);
       const { server } = world.cluster;
       const { metadata, ...rest } = podOf('leaving', 'old', 'Running');
       const deletionTimestamp = '2025-01-01T00:00:00Z';
@@ -76,7 +83,7 @@ export function testRecreate(): void {
       const world = new World(three, [old(0)], { status });
       const { metadata } = podOf('stuck', 'old');
       world.cluster.server.place('pods', {
-        metadata: { ...metadata, deletionTimestamp: time(-3600) },
+        metadata: { ...metadata, deletionTimestamp: timestampAt(-3600) },
         status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }] },
       });
       const why =
@@ -189,7 +196,7 @@ export function testRecreate(): void {
 
     it('never runs two versions at once', () => {
       const world = new World({ replicas: 4, recreate: true }, [
-        set('first', 4, { image: 'v1', revision: 1, desired: 4, max: 4 }),
+        createReplicaSet('first', 4, { image: 'v1', revision: 1, desired: 4, max: 4 }),
       ]);
       const { server } = world.cluster;
       server.place('pods', podOf('slow', 'first', 'Running'));

@@ -4,17 +4,18 @@ import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { attachCalls } from '#suite';
 import { anyRun, Rollout, takeTurn } from '../arbitraries/rollout.ts';
-import { progressing, set, type Wish } from '../objects.ts';
+import { createReplicaSet, type DeploymentOptions, progressing } from '../objects.ts';
 import { imageOf, nameOutcome, World, watchLimits } from '../world.ts';
 
 /** At least 8 must be available. */
-const ten: Wish = { replicas: 10, surge: 3, unavailable: 2 };
+const ten: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 };
 const annotated = { desired: 10, max: 13 };
-const old = (size: number, more = {}) => set('old', size, { ...annotated, revision: 1, ...more });
+const old = (size: number, more = {}) =>
+  createReplicaSet('old', size, { ...annotated, revision: 1, ...more });
 const young = (size: number, more = {}) =>
-  set('young', size, { ...annotated, image: 'v2', revision: 2, at: 9, ...more });
+  createReplicaSet('young', size, { ...annotated, image: 'v2', revision: 2, at: 9, ...more });
 const first = (size: number) =>
-  set('first', size, { image: 'v1', revision: 1, desired: size, max: size + 1 });
+  createReplicaSet('first', size, { image: 'v1', revision: 1, desired: size, max: size + 1 });
 
 /** Rolling. */
 export function testRolling(): void {
@@ -28,7 +29,7 @@ export function testRolling(): void {
     });
 
     it('can scale down several old ReplicaSets in one step', () => {
-      const older = set('older', 2, { ...annotated, at: 1 });
+      const older = createReplicaSet('older', 2, { ...annotated, at: 1 });
       const world = new World(ten, [old(3), older, young(8)]);
       expect(world.step().sort(), 'Rule 10').toEqual(['old gets size 0', 'older gets size 0']);
     });
@@ -53,7 +54,7 @@ export function testRolling(): void {
 
     it('takes no further step in a sync that changed a size', () => {
       const wish = { ...ten, revisionHistoryLimit: 0 };
-      const unused = set('unused', 0, { revision: 0 });
+      const unused = createReplicaSet('unused', 0, { revision: 0 });
       const shrinking = new World(wish, [unused, old(2, { running: 0, available: 0 }), young(10)]);
       expect(shrinking.step(), 'Rule 11: return true, or else `unused` is deleted').toEqual([
         'old gets size 0',
@@ -65,7 +66,7 @@ export function testRolling(): void {
     });
 
     it('lets sync continue to its last step if all sizes are correct', () => {
-      const unused = set('unused', 0, { revision: 0 });
+      const unused = createReplicaSet('unused', 0, { revision: 0 });
       const world = new World({ ...ten, revisionHistoryLimit: 0 }, [unused, young(10)]);
       expect(world.step(), 'Rule 11: return false, so that `unused` is deleted').toEqual([
         'unused is deleted',

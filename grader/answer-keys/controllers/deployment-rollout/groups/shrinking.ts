@@ -6,66 +6,102 @@ import { oldReplicaSetSizes } from '#exercise/controllers/deployment-rollout';
 import { attachCalls, copyBack } from '#suite';
 import { shrink } from '../arbitraries/model.ts';
 import { anyMoment, deploymentOf, describeMoment, setsOf } from '../arbitraries/moments.ts';
-import { askEach } from '../ask-each.ts';
-import { fillSizes, set, type Wish, web } from '../objects.ts';
-import { describeCall, describeDeployment, describeSet } from '../sentences.ts';
+import { callEach } from '../ask-each.ts';
+import {
+  applySizes,
+  createDeployment,
+  createReplicaSet,
+  type DeploymentOptions,
+} from '../objects.ts';
+import { describeCall, describeDeployment, describeReplicaSet } from '../sentences.ts';
 
 /** Asks for the sizes of the old ReplicaSets. Those that the answer leaves out keep theirs. */
-function askSizes(wish: Wish, young: ReplicaSet, ...olds: ReplicaSet[]): Record<string, number> {
-  const deployment = web(wish);
+function askSizes(
+  wish: DeploymentOptions,
+  young: ReplicaSet,
+  ...olds: ReplicaSet[]
+): Record<string, number> {
+  const deployment = createDeployment(wish);
   const names = olds.map(({ metadata }) => metadata?.name).join(', ');
-  const lines = [describeDeployment(deployment), describeSet(young), ...olds.map(describeOldSet)];
+  const lines = [
+    describeDeployment(deployment),
+    describeReplicaSet(young),
+    ...olds.map(describeOldSet),
+  ];
   attachCalls(() => [describeCall(`oldReplicaSetSizes(web, young, [${names}])`, lines)]);
-  return fillSizes(oldReplicaSetSizes(deployment, young, olds), olds);
+  return applySizes(oldReplicaSetSizes(deployment, young, olds), olds);
 }
 
 function describeOldSet(set: ReplicaSet): string {
-  return `${describeSet(set)}, created at ${set.metadata?.creationTimestamp}`;
+  return `${describeReplicaSet(set)}, created at ${set.metadata?.creationTimestamp}`;
 }
 
 /** Scaling down. */
 export function testShrinking(): void {
   describe('Scaling down', () => {
     /** At least 8 must be available. */
-    const ten: Wish = { replicas: 10, surge: 3, unavailable: 2 };
+    const ten: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 };
 
     it('scales down by as many Pods as may be unavailable', () => {
-      const sizes = askSizes(ten, set('young', 0), set('old', 10));
+      const sizes = askSizes(ten, createReplicaSet('young', 0), createReplicaSet('old', 10));
       expect(sizes, 'Rule 8: 10 are available, and 8 are required').toEqual({ old: 8 });
     });
 
     it('scales down further for each available new Pod', () => {
-      const sizes = askSizes(ten, set('young', 5, { available: 3 }), set('old', 8));
+      const sizes = askSizes(
+        ten,
+        createReplicaSet('young', 5, { available: 3 }),
+        createReplicaSet('old', 8),
+      );
       expect(sizes, 'Rule 8: 3 + 8 are available, and 8 are required').toEqual({ old: 5 });
     });
 
     it("doesn't scale down while the new Pods aren't coming up", () => {
-      const young = set('young', 5, { available: 0 });
+      const young = createReplicaSet('young', 5, { available: 0 });
       const why = 'Rule 6: the budget is 8 + 0 - 8';
-      expect(askSizes(ten, young, set('old', 8)), why).toEqual({ old: 8 });
-      const broken = set('old', 8, { available: 7 });
+      expect(askSizes(ten, young, createReplicaSet('old', 8)), why).toEqual({ old: 8 });
+      const broken = createReplicaSet('old', 8, { available: 7 });
       expect(askSizes(ten, young, broken), `${why}, even though one old Pod is broken`).toEqual({
         old: 8,
       });
     });
 
     it("doesn't count a Pod that is ready but not yet available", () => {
-      const young = set('young', 5, { ready: 5, available: 1 });
-      expect(askSizes(ten, young, set('old', 8)), 'Rule 6: the budget is 8 + 1 - 8').toEqual({
+      const young = createReplicaSet('young', 5, { ready: 5, available: 1 });
+      expect(
+        askSizes(ten, young, createReplicaSet('old', 8)),
+        'Rule 6: the budget is 8 + 1 - 8',
+      ).toEqual({
         old: 7,
       });
-      const olds = [set('a', 5, { at: 1 }), set('b', 5, { at: 2, ready: 5, available: 3 })];
-      expect(askSizes(ten, set('young', 0), ...olds), 'Rule 7: b loses 2').toEqual({ a: 5, b: 3 });
+      const olds = [
+        createReplicaSet('a', 5, { at: 1 }),
+        createReplicaSet('b', 5, { at: 2, ready: 5, available: 3 }),
+      ];
+      expect(askSizes(ten, createReplicaSet('young', 0), ...olds), 'Rule 7: b loses 2').toEqual({
+        a: 5,
+        b: 3,
+      });
     });
 
     it('never scales an old ReplicaSet up when the budget is negative', () => {
-      const sizes = askSizes(ten, set('young', 1), set('old', 5, { available: 3 }));
+      const sizes = askSizes(
+        ten,
+        createReplicaSet('young', 1),
+        createReplicaSet('old', 5, { available: 3 }),
+      );
       expect(sizes, 'Rule 6: the budget is 5 + 1 - 8').toEqual({ old: 5 });
     });
 
     it('derives the number of unavailable Pods from the size', () => {
-      const olds = [set('a', 5, { at: 1 }), set('b', 5, { at: 2, running: 8 })];
-      expect(askSizes(ten, set('young', 0), ...olds), 'Rule 7: none; rule 8: 10 - 8').toEqual({
+      const olds = [
+        createReplicaSet('a', 5, { at: 1 }),
+        createReplicaSet('b', 5, { at: 2, running: 8 }),
+      ];
+      expect(
+        askSizes(ten, createReplicaSet('young', 0), ...olds),
+        'Rule 7: none; rule 8: 10 - 8',
+      ).toEqual({
         a: 3,
         b: 5,
       });
@@ -73,100 +109,123 @@ export function testShrinking(): void {
 
     it('removes all old Pods at once if none have to be available', () => {
       for (const wish of [{ replicas: 0 }, { replicas: 3, unavailable: '120%' }]) {
-        const olds = [set('a', 0, { at: 1 }), set('b', 3, { at: 2, available: 2 })];
-        expect(askSizes(wish, set('young', 0), ...olds), 'Rules 7 and 8').toEqual({ a: 0, b: 0 });
+        const olds = [
+          createReplicaSet('a', 0, { at: 1 }),
+          createReplicaSet('b', 3, { at: 2, available: 2 }),
+        ];
+        expect(askSizes(wish, createReplicaSet('young', 0), ...olds), 'Rules 7 and 8').toEqual({
+          a: 0,
+          b: 0,
+        });
       }
     });
 
     it('gives rule 8 its own limit, which can exceed the budget', () => {
-      const olds = [set('a', 5, { at: 1, available: 7, running: 7 }), set('b', 4, { at: 2 })];
+      const olds = [
+        createReplicaSet('a', 5, { at: 1, available: 7, running: 7 }),
+        createReplicaSet('b', 4, { at: 2 }),
+      ];
       const why = 'Rule 6: the budget is 9 + 0 - 8; rule 8: 11 - 8';
-      expect(askSizes(ten, set('young', 0), ...olds), why).toEqual({ a: 2, b: 4 });
+      expect(askSizes(ten, createReplicaSet('young', 0), ...olds), why).toEqual({ a: 2, b: 4 });
     });
 
     it('bases the budget on sizes, not on Pods that are about to be removed', () => {
-      const leaving = set('old', 8, { available: 10, running: 10 });
-      const sizes = askSizes(ten, set('young', 0), leaving);
+      const leaving = createReplicaSet('old', 8, { available: 10, running: 10 });
+      const sizes = askSizes(ten, createReplicaSet('young', 0), leaving);
       expect(sizes, 'Rule 6: the budget is 8 + 0 - 8, even though 10 are available').toEqual({
         old: 8,
       });
     });
 
     it('counts all available Pods of a new ReplicaSet that is shrinking', () => {
-      const young = set('young', 3, { available: 5, running: 5 });
-      const sizes = askSizes(ten, young, set('old', 5));
+      const young = createReplicaSet('young', 3, { available: 5, running: 5 });
+      const sizes = askSizes(ten, young, createReplicaSet('old', 5));
       expect(sizes, 'Rule 6: the budget is 5 + 5 - 8; rule 8: 10 - 8').toEqual({ old: 3 });
     });
 
     it('removes unavailable Pods first, even though that frees no room for others', () => {
-      const broken = set('old', 10, { available: 8 });
-      const sizes = askSizes(ten, set('young', 0), broken);
+      const broken = createReplicaSet('old', 10, { available: 8 });
+      const sizes = askSizes(ten, createReplicaSet('young', 0), broken);
       expect(sizes, 'Rule 7: 2 are unavailable; rule 8: 8 - 8').toEqual({ old: 8 });
-      const worse = set('old', 10, { available: 5 });
-      const fewer = askSizes(ten, set('young', 0), worse);
+      const worse = createReplicaSet('old', 10, { available: 5 });
+      const fewer = askSizes(ten, createReplicaSet('young', 0), worse);
       expect(fewer, 'Rule 7: 5 are unavailable, but the budget is 10 - 8').toEqual({ old: 8 });
     });
 
     it('removes broken Pods from every old ReplicaSet before any healthy ones', () => {
-      const olds = [set('a', 4, { at: 1 }), set('b', 4, { at: 2, available: 1 })];
-      const sizes = askSizes(ten, set('young', 5), ...olds);
+      const olds = [
+        createReplicaSet('a', 4, { at: 1 }),
+        createReplicaSet('b', 4, { at: 2, available: 1 }),
+      ];
+      const sizes = askSizes(ten, createReplicaSet('young', 5), ...olds);
       expect(sizes, 'Rule 7: b loses 3; rule 8: a loses 10 - 8').toEqual({ a: 2, b: 1 });
     });
 
     it('spends the budget for broken Pods on the oldest ReplicaSet first', () => {
-      const old = set('old', 6, { at: 5, available: 3 });
-      const older = set('older', 4, { at: 1, available: 2 });
-      const sizes = askSizes(ten, set('young', 1), old, older);
+      const old = createReplicaSet('old', 6, { at: 5, available: 3 });
+      const older = createReplicaSet('older', 4, { at: 1, available: 2 });
+      const sizes = askSizes(ten, createReplicaSet('young', 1), old, older);
       expect(sizes, 'Rule 7: the budget is 10 + 1 - 8').toEqual({ old: 5, older: 2 });
     });
 
     it('empties the oldest ReplicaSet before the next, breaking ties by name', () => {
-      const olds = [set('c', 3, { at: 9 }), set('b', 3, { at: 1 }), set('a', 2, { at: 1 })];
-      const sizes = askSizes(ten, set('young', 4), ...olds);
+      const olds = [
+        createReplicaSet('c', 3, { at: 9 }),
+        createReplicaSet('b', 3, { at: 1 }),
+        createReplicaSet('a', 2, { at: 1 }),
+      ];
+      const sizes = askSizes(ten, createReplicaSet('young', 4), ...olds);
       expect(sizes, 'Rule 8: 12 are available, and 8 are required').toEqual({ a: 0, b: 1, c: 3 });
     });
 
     it('orders by age, even if a rollback gave the oldest a higher revision', () => {
-      const olds = [set('a', 4, { at: 1, revision: 3 }), set('b', 4, { at: 2, revision: 2 })];
-      const sizes = askSizes(ten, set('young', 2), ...olds);
+      const olds = [
+        createReplicaSet('a', 4, { at: 1, revision: 3 }),
+        createReplicaSet('b', 4, { at: 2, revision: 2 }),
+      ];
+      const sizes = askSizes(ten, createReplicaSet('young', 2), ...olds);
       expect(sizes, 'Rule 8: a is the oldest, and loses 10 - 8').toEqual({ a: 2, b: 4 });
     });
 
     it('takes available Pods only from what is left after removing the broken ones', () => {
-      const half = set('old', 6, { available: 2 });
-      const sizes = askSizes(ten, set('young', 10), half);
+      const half = createReplicaSet('old', 6, { available: 2 });
+      const sizes = askSizes(ten, createReplicaSet('young', 10), half);
       expect(sizes, 'Rule 7: 6 - 4; rule 8: up to 12 - 8 of the other 2').toEqual({ old: 0 });
     });
 
     it('finds no broken Pods in an old ReplicaSet with more available Pods than its size', () => {
-      const leaving = set('a', 2, { at: 1, available: 4, running: 4 });
-      const broken = set('b', 6, { at: 2, available: 3 });
-      const sizes = askSizes(ten, set('young', 3), leaving, broken);
+      const leaving = createReplicaSet('a', 2, { at: 1, available: 4, running: 4 });
+      const broken = createReplicaSet('b', 6, { at: 2, available: 3 });
+      const sizes = askSizes(ten, createReplicaSet('young', 3), leaving, broken);
       expect(sizes, 'Rule 7: a loses 0, b 3; rule 8: 10 - 8').toEqual({ a: 0, b: 3 });
     });
 
     it('removes only broken Pods if too few are available', () => {
-      const sizes = askSizes(ten, set('young', 3), set('old', 9, { available: 4 }));
+      const sizes = askSizes(
+        ten,
+        createReplicaSet('young', 3),
+        createReplicaSet('old', 9, { available: 4 }),
+      );
       expect(sizes, 'Rule 7: the budget is 9 + 3 - 8; rule 8: 7 of 8').toEqual({ old: 5 });
     });
 
     it('handles many old ReplicaSets', () => {
       const names = Array.from({ length: 12 }, (_, i) => `old-${i}`);
-      const olds = names.map((name, at) => set(name, 1, { at }));
-      const sizes = askSizes(ten, set('young', 10), ...olds);
+      const olds = names.map((name, at) => createReplicaSet(name, 1, { at }));
+      const sizes = askSizes(ten, createReplicaSet('young', 10), ...olds);
       const none = Object.fromEntries(names.map((name) => [name, 0]));
       expect(sizes, 'Rule 8: 22 are available, and 8 are required').toEqual(none);
     });
 
     it('defaults a missing size to 1, and a missing status to no available Pods', () => {
       const olds = ['a', 'b'].map((name) => ({ metadata: { name } }));
-      const sizes = oldReplicaSetSizes(web({ replicas: 1, surge: 1 }), {}, olds);
-      expect(fillSizes(sizes, olds), 'Rule 7: the budget is 2 + 0 - 1').toEqual({ a: 0, b: 1 });
+      const sizes = oldReplicaSetSizes(createDeployment({ replicas: 1, surge: 1 }), {}, olds);
+      expect(applySizes(sizes, olds), 'Rule 7: the budget is 2 + 0 - 1').toEqual({ a: 0, b: 1 });
     });
 
     it("doesn't modify its arguments", () => {
-      const olds = [set('b', 6, { at: 2 }), set('a', 3, { at: 1 })];
-      const given = [web(ten), set('young', 4), olds];
+      const olds = [createReplicaSet('b', 6, { at: 2 }), createReplicaSet('a', 3, { at: 1 })];
+      const given = [createDeployment(ten), createReplicaSet('young', 4), olds];
       const { args } = copyBack(oldReplicaSetSizes, ...given);
       const why =
         'Rule 7: your code modified its arguments. Use toSorted instead of sort to sort a copy';
@@ -178,10 +237,10 @@ export function testShrinking(): void {
     it('returns the right sizes for random inputs', () => {
       const property = fc.property(casesOf(anyMoment, 60), (moments) => {
         const questions = moments.map((moment) => [deploymentOf(moment), ...setsOf(moment)]);
-        for (const [i, sizes] of askEach(oldReplicaSetSizes, questions).entries()) {
+        for (const [i, sizes] of callEach(oldReplicaSetSizes, questions).entries()) {
           const { rolling, young, olds } = moments[i]!;
           const why = `Rules 6 to 8. ${describeMoment(moments[i]!)}`;
-          expect(fillSizes(sizes, setsOf(moments[i]!)[1]), why).toEqual(
+          expect(applySizes(sizes, setsOf(moments[i]!)[1]), why).toEqual(
             shrink(rolling, young, olds),
           );
         }

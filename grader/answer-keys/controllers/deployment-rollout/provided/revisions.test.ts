@@ -1,44 +1,54 @@
 import type { ReplicaSet } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { set, template, type Wish, web } from '../objects.ts';
+import {
+  createDeployment,
+  createReplicaSet,
+  createTemplate,
+  type DeploymentOptions,
+} from '../objects.ts';
 import { findNewReplicaSet, nextRevision, setsToDelete } from '../reference.ts';
 
 describe('Which is the new one', () => {
-  const found = (sets: ReplicaSet[], wish: Wish = {}) =>
-    findNewReplicaSet(web({ template: template('v2'), ...wish }), sets)?.metadata?.name;
+  const found = (sets: ReplicaSet[], wish: DeploymentOptions = {}) =>
+    findNewReplicaSet(createDeployment({ template: createTemplate('v2'), ...wish }), sets)?.metadata
+      ?.name;
   const v2 = { image: 'v2' };
 
   it('the one with the Deployment’s template, whatever the hash in its labels', () => {
-    const other = set('other', 1, v2);
+    const other = createReplicaSet('other', 1, v2);
     other.spec!.template!.metadata!.labels!['pod-template-hash'] = 'written-by-an-older-version';
-    expect(found([set('a', 1), other, set('b', 1)])).toBe('other');
-    const bare = set('bare', 1, v2);
+    expect(found([createReplicaSet('a', 1), other, createReplicaSet('b', 1)])).toBe('other');
+    const bare = createReplicaSet('bare', 1, v2);
     delete bare.spec!.template!.metadata!.labels!['pod-template-hash'];
     expect(found([bare]), 'no such label').toBe('bare');
-    const labelled = template('v2', { 'pod-template-hash': 'x' });
+    const labelled = createTemplate('v2', { 'pod-template-hash': 'x' });
     expect(found([other], { template: labelled }), 'the Deployment has one').toBe('other');
   });
 
   it('none has it: there is no new one yet', () => {
-    expect(found([set('a', 1), set('b', 1)])).toBeUndefined();
+    expect(found([createReplicaSet('a', 1), createReplicaSet('b', 1)])).toBeUndefined();
     expect(found([])).toBeUndefined();
   });
 
   it('any other difference counts, a label too', () => {
-    const wish = { template: template('v2', { tier: 'x' }) };
-    expect(found([set('a', 1, v2)], wish)).toBeUndefined();
-    const empty = { template: { ...template('v2'), spec: { containers: [] } } };
-    expect(found([set('a', 1, v2)], empty)).toBeUndefined();
+    const wish = { template: createTemplate('v2', { tier: 'x' }) };
+    expect(found([createReplicaSet('a', 1, v2)], wish)).toBeUndefined();
+    const empty = { template: { ...createTemplate('v2'), spec: { containers: [] } } };
+    expect(found([createReplicaSet('a', 1, v2)], empty)).toBeUndefined();
   });
 
   it('what means the same is the same', () => {
-    const { metadata, spec } = template('v2');
+    const { metadata, spec } = createTemplate('v2');
     const wish = { metadata: { ...metadata, annotations: {} }, spec: { ...spec!, volumes: [] } };
-    expect(found([set('a', 1, v2)], { template: wish }), 'deepEqual').toBe('a');
+    expect(found([createReplicaSet('a', 1, v2)], { template: wish }), 'deepEqual').toBe('a');
   });
 
   it('of several the oldest', () => {
-    const sets = [set('b', 1, { at: 3, ...v2 }), set('a', 0, { at: 2, ...v2 }), set('c', 1)];
+    const sets = [
+      createReplicaSet('b', 1, { at: 3, ...v2 }),
+      createReplicaSet('a', 0, { at: 2, ...v2 }),
+      createReplicaSet('c', 1),
+    ];
     expect(found(sets)).toBe('a');
     const timeless = { ...sets[0]!, metadata: { name: 'z' } };
     for (const both of [
@@ -51,36 +61,52 @@ describe('Which is the new one', () => {
       [named, {}],
       [{}, named],
     ])
-      expect(findNewReplicaSet(web(), both), 'no name comes first').toEqual({});
+      expect(findNewReplicaSet(createDeployment(), both), 'no name comes first').toEqual({});
   });
 
   it('its revision is one more than those of all others', () => {
-    const olds = [set('a', 0, { revision: 3 }), set('b', 0, { revision: 1 })];
+    const olds = [
+      createReplicaSet('a', 0, { revision: 3 }),
+      createReplicaSet('b', 0, { revision: 1 }),
+    ];
     expect(nextRevision(undefined, olds)).toBe(4);
-    expect(nextRevision(set('new', 0, { revision: 2 }), olds), 'after an undo').toBe(4);
+    expect(nextRevision(createReplicaSet('new', 0, { revision: 2 }), olds), 'after an undo').toBe(
+      4,
+    );
     expect(nextRevision(undefined, []), 'the first').toBe(1);
   });
 
   it('revisions are numbers: 10 is more than 9', () => {
-    const olds = [set('a', 0, { revision: 9 }), set('b', 0, { revision: 10 })];
+    const olds = [
+      createReplicaSet('a', 0, { revision: 9 }),
+      createReplicaSet('b', 0, { revision: 10 }),
+    ];
     expect(nextRevision(undefined, olds)).toBe(11);
-    expect(nextRevision(set('new', 0, { revision: 9 }), olds)).toBe(11);
+    expect(nextRevision(createReplicaSet('new', 0, { revision: 9 }), olds)).toBe(11);
   });
 
   it('a higher one that it has already is kept', () => {
-    expect(nextRevision(set('new', 0, { revision: 7 }), [set('a', 0, { revision: 3 })])).toBe(7);
-    expect(nextRevision(set('new', 0, { revision: 4 }), [set('a', 0, { revision: 3 })])).toBe(4);
+    expect(
+      nextRevision(createReplicaSet('new', 0, { revision: 7 }), [
+        createReplicaSet('a', 0, { revision: 3 }),
+      ]),
+    ).toBe(7);
+    expect(
+      nextRevision(createReplicaSet('new', 0, { revision: 4 }), [
+        createReplicaSet('a', 0, { revision: 3 }),
+      ]),
+    ).toBe(4);
   });
 
   it('no number is 0', () => {
-    const olds = [set('a', 0), set('b', 0, { revision: 'x' })];
-    expect(nextRevision(set('new', 0, { revision: 'y' }), olds)).toBe(1);
+    const olds = [createReplicaSet('a', 0), createReplicaSet('b', 0, { revision: 'x' })];
+    expect(nextRevision(createReplicaSet('new', 0, { revision: 'y' }), olds)).toBe(1);
   });
 
   it('no template is a template too', () => {
     const bare: ReplicaSet = { spec: { selector: {} } };
-    expect(findNewReplicaSet({}, [set('a', 1, v2), bare])).toEqual(bare);
-    expect(findNewReplicaSet(web(), [{}])).toEqual({});
+    expect(findNewReplicaSet({}, [createReplicaSet('a', 1, v2), bare])).toEqual(bare);
+    expect(findNewReplicaSet(createDeployment(), [{}])).toEqual({});
     const labels = { 'pod-template-hash': 'x' };
     const hashed: ReplicaSet = { spec: { selector: {}, template: { metadata: { labels } } } };
     expect(findNewReplicaSet({}, [hashed]), 'only the hash').toEqual(hashed);
@@ -92,10 +118,10 @@ describe('Which is the new one', () => {
 describe('History', () => {
   const gone = (limit: number | undefined, ...olds: ReplicaSet[]) => {
     const wish = limit === undefined ? {} : { revisionHistoryLimit: limit };
-    return [...setsToDelete(web(wish), olds)].sort();
+    return [...setsToDelete(createDeployment(wish), olds)].sort();
   };
   const old = (revision: number, wish: { size?: number; running?: number; at?: number } = {}) =>
-    set(`r${revision}`, wish.size ?? 0, { running: 0, ...wish, revision });
+    createReplicaSet(`r${revision}`, wish.size ?? 0, { running: 0, ...wish, revision });
 
   it('the lowest revisions beyond the limit, not the oldest ReplicaSets', () => {
     const olds = [old(4, { at: 1 }), old(1, { at: 9 }), old(10, { at: 2 }), old(3, { at: 3 })];
@@ -111,7 +137,7 @@ describe('History', () => {
   });
 
   it('of equal revision the older one goes', () => {
-    const [a, b] = [set('a', 0, { at: 5 }), set('b', 0, { at: 2 })];
+    const [a, b] = [createReplicaSet('a', 0, { at: 5 }), createReplicaSet('b', 0, { at: 2 })];
     expect(gone(1, a, b)).toEqual(['b']);
   });
 
@@ -148,6 +174,9 @@ describe('History', () => {
   it('what is missing does not count as empty', () => {
     expect(setsToDelete({}, [{}])).toEqual([]);
     const unnamed: ReplicaSet = { spec: { replicas: 0, selector: {} } };
-    expect(setsToDelete(web({ revisionHistoryLimit: 0 }), [{}, unnamed]), 'size 1').toEqual(['']);
+    expect(
+      setsToDelete(createDeployment({ revisionHistoryLimit: 0 }), [{}, unnamed]),
+      'size 1',
+    ).toEqual(['']);
   });
 });

@@ -1,12 +1,19 @@
 import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { askEach } from '../ask-each.ts';
-import { progressing, set, start, time, type Wish, web } from '../objects.ts';
+import { callEach } from '../ask-each.ts';
+import {
+  createDeployment,
+  createReplicaSet,
+  type DeploymentOptions,
+  progressing,
+  startMs,
+  timestampAt,
+} from '../objects.ts';
 import { deploymentStatus } from '../reference.ts';
 
 /** A moment, in seconds since the start, with all that a status depends on. */
 interface Moment {
-  readonly wish?: Wish;
+  readonly wish?: DeploymentOptions;
   readonly own?: ReplicaSet | undefined;
   readonly olds?: readonly ReplicaSet[];
   readonly before?: DeploymentStatus;
@@ -14,14 +21,16 @@ interface Moment {
   readonly created?: boolean;
 }
 
-const ten: Wish = { replicas: 10, surge: 3, unavailable: 2 };
+const ten: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 };
 
 function statuses(...moments: Moment[]): DeploymentStatus[] {
-  return askEach(
+  return callEach(
     deploymentStatus,
     moments.map(({ wish = ten, own, olds = [], before, at = 0, created }) => {
-      const deployment: Deployment = before ? { status: before, ...web(wish) } : web(wish);
-      const told = [deployment, own, olds, start + at * 1000];
+      const deployment: Deployment = before
+        ? { status: before, ...createDeployment(wish) }
+        : createDeployment(wish);
+      const told = [deployment, own, olds, startMs + at * 1000];
       return created === undefined ? told : [...told, created];
     }),
   );
@@ -35,7 +44,7 @@ function found(status: DeploymentStatus | undefined, type: string) {
 function told(condition: DeploymentCondition | undefined): unknown[] {
   if (!condition) return ['none'];
   const { status, reason, lastUpdateTime, lastTransitionTime } = condition;
-  const seconds = (text?: string) => (text ? (Date.parse(text) - start) / 1000 : undefined);
+  const seconds = (text?: string) => (text ? (Date.parse(text) - startMs) / 1000 : undefined);
   return [`${status} ${reason}`, seconds(lastUpdateTime), seconds(lastTransitionTime)];
 }
 
@@ -56,8 +65,11 @@ function halfway(
 
 describe('Status', () => {
   it('counts the Pods of all ReplicaSets, and those of the new one', () => {
-    const own = set('new', 5, { running: 4, ready: 3, available: 2 });
-    const olds = [set('a', 8, { available: 7 }), set('b', 0, { running: 1, available: 0 })];
+    const own = createReplicaSet('new', 5, { running: 4, ready: 3, available: 2 });
+    const olds = [
+      createReplicaSet('a', 8, { available: 7 }),
+      createReplicaSet('b', 0, { running: 1, available: 0 }),
+    ];
     const [status] = statuses({ own, olds });
     const expected = {
       replicas: 13,
@@ -72,9 +84,9 @@ describe('Status', () => {
 
   it('is available while no more are missing than may be', () => {
     const available = (...counts: number[]) =>
-      statuses(...counts.map((count) => ({ own: set('new', 10, { available: count }) }))).map(
-        (status) => told(found(status, 'Available')),
-      );
+      statuses(
+        ...counts.map((count) => ({ own: createReplicaSet('new', 10, { available: count }) })),
+      ).map((status) => told(found(status, 'Available')));
     expect(available(10, 8, 7), 'at least 10 - 2').toEqual([
       ['True MinimumReplicasAvailable', 0, 0],
       ['True MinimumReplicasAvailable', 0, 0],
@@ -82,18 +94,18 @@ describe('Status', () => {
     ]);
     const [recreate] = statuses({
       wish: { replicas: 3, recreate: true },
-      own: set('new', 3, { available: 2 }),
+      own: createReplicaSet('new', 3, { available: 2 }),
     });
     expect(found(recreate, 'Available')?.status, 'Recreate').toBe('False');
   });
 
   it('a condition that says the same keeps its times, one that turns has new ones', () => {
     const yes = { type: 'Available', status: 'True', reason: 'MinimumReplicasAvailable' };
-    const times = { lastUpdateTime: time(1), lastTransitionTime: time(1) };
+    const times = { lastUpdateTime: timestampAt(1), lastTransitionTime: timestampAt(1) };
     const before = { conditions: [{ ...yes, ...times }] };
     const [same, turned] = statuses(
-      { own: set('new', 10), before, at: 9 },
-      { own: set('new', 10, { available: 0 }), before, at: 9 },
+      { own: createReplicaSet('new', 10), before, at: 9 },
+      { own: createReplicaSet('new', 10, { available: 0 }), before, at: 9 },
     );
     expect(told(found(same, 'Available'))).toEqual(['True MinimumReplicasAvailable', 1, 1]);
     expect(told(found(turned, 'Available'))).toEqual(['False MinimumReplicasUnavailable', 9, 9]);
@@ -101,8 +113,8 @@ describe('Status', () => {
   });
 
   it('progress begins when the new ReplicaSet is created, or is found', () => {
-    const own = set('new', 3, { running: 0, available: 0 });
-    const olds = [set('old', 10)];
+    const own = createReplicaSet('new', 3, { running: 0, available: 0 });
+    const olds = [createReplicaSet('old', 10)];
     const over = halfway(10, 0, 10, progressing('True', 'NewReplicaSetAvailable', 0));
     expect(
       progress(
@@ -123,9 +135,9 @@ describe('Status', () => {
   it('each kind of progress starts the clock again', () => {
     const had = (updated: number, old: number, available: number) =>
       halfway(updated, old, available, progressing('True', 'ReplicaSetUpdated', 10, 5));
-    const own = set('new', 5, { available: 3 });
-    const olds = [set('old', 6)];
-    const ready = set('new', 5, { ready: 4, available: 3 });
+    const own = createReplicaSet('new', 5, { available: 3 });
+    const olds = [createReplicaSet('old', 6)];
+    const ready = createReplicaSet('new', 5, { ready: 4, available: 3 });
     const moments: Moment[] = [
       { before: had(4, 6, 9), own, olds },
       { before: had(5, 7, 9), own, olds },
@@ -142,8 +154,8 @@ describe('Status', () => {
   it('fewer new ones or fewer available ones are no progress, nor is standing still', () => {
     const had = (updated: number, old: number, available: number) =>
       halfway(updated, old, available, progressing('True', 'ReplicaSetUpdated', 10, 5));
-    const own = set('new', 5, { available: 3 });
-    const olds = [set('old', 6)];
+    const own = createReplicaSet('new', 5, { available: 3 });
+    const olds = [createReplicaSet('old', 6)];
     const stays = ['True ReplicaSetUpdated', 10, 5];
     expect(
       progress(
@@ -158,8 +170,8 @@ describe('Status', () => {
   it('it is complete when all are new and available', () => {
     const at = 70;
     const before = halfway(9, 1, 9, progressing('True', 'ReplicaSetUpdated', 10, 5));
-    const full = set('new', 10);
-    const gone = set('old', 0, { running: 0 });
+    const full = createReplicaSet('new', 10);
+    const gone = createReplicaSet('old', 0, { running: 0 });
     expect(progress({ own: full, olds: [gone], before, at })).toEqual([
       ['True NewReplicaSetAvailable', 70, 5],
     ]);
@@ -170,16 +182,20 @@ describe('Status', () => {
       at,
     });
     const reasons = progress(
-      missing(full, set('old', 0, { running: 1, available: 0 })),
-      missing(set('new', 10, { available: 9 })),
-      missing(set('new', 9), set('old', 1)),
+      missing(full, createReplicaSet('old', 0, { running: 1, available: 0 })),
+      missing(createReplicaSet('new', 10, { available: 9 })),
+      missing(createReplicaSet('new', 9), createReplicaSet('old', 1)),
     ).map(([reason]) => reason);
     expect(reasons, 'an old one runs; one is not available; one is old').toEqual([
       'True ReplicaSetUpdated',
       'True ReplicaSetUpdated',
       'True ReplicaSetUpdated',
     ]);
-    const [created] = progress({ wish: { replicas: 0 }, own: set('new', 0), created: true });
+    const [created] = progress({
+      wish: { replicas: 0 },
+      own: createReplicaSet('new', 0),
+      created: true,
+    });
     expect(created?.[0], '0 replicas').toBe('True NewReplicaSetAvailable');
   });
 
@@ -188,8 +204,8 @@ describe('Status', () => {
     const stays = ['True NewReplicaSetAvailable', 10, 5];
     expect(
       progress(
-        { own: set('new', 10, { available: 9 }), before, at: 5000 },
-        { own: set('new', 12), before, at: 5000 },
+        { own: createReplicaSet('new', 10, { available: 9 }), before, at: 5000 },
+        { own: createReplicaSet('new', 12), before, at: 5000 },
       ),
       'the first line',
     ).toEqual([stays, stays]);
@@ -197,25 +213,30 @@ describe('Status', () => {
 
   it('after a complete rollout the next one has no deadline until it is begun', () => {
     const before = halfway(10, 0, 10, progressing('True', 'NewReplicaSetAvailable', 10, 5));
-    const moment = { before, own: set('new', 0), olds: [set('old', 10)], at: 5000 };
+    const moment = {
+      before,
+      own: createReplicaSet('new', 0),
+      olds: [createReplicaSet('old', 10)],
+      at: 5000,
+    };
     expect(progress(moment), 'no deadline after NewReplicaSetAvailable').toEqual([
       ['True NewReplicaSetAvailable', 10, 5],
     ]);
-    const own = set('new', 2, { available: 0 });
+    const own = createReplicaSet('new', 2, { available: 0 });
     const fewer = {
       before: { ...before, updatedReplicas: 0 },
       own,
-      olds: [set('old', 10)],
+      olds: [createReplicaSet('old', 10)],
       at: 60,
     };
     expect(progress(fewer), 'progress after an undo').toEqual([['True ReplicaSetUpdated', 60, 5]]);
   });
 
   it('more than the deadline without progress: exceeded', () => {
-    const own = set('new', 5, { available: 3 });
-    const olds = [set('old', 6)];
+    const own = createReplicaSet('new', 5, { available: 3 });
+    const olds = [createReplicaSet('old', 6)];
     const since = (reason: string) => halfway(5, 6, 9, progressing('True', reason, 10, 5));
-    const at = (seconds: number, wish: Wish, reason = 'ReplicaSetUpdated') => ({
+    const at = (seconds: number, wish: DeploymentOptions, reason = 'ReplicaSetUpdated') => ({
       own,
       olds,
       before: since(reason),
@@ -242,13 +263,13 @@ describe('Status', () => {
 
   it('exceeded, it stays so until there is progress again', () => {
     const failed = progressing('False', 'ProgressDeadlineExceeded', 611);
-    const own = set('new', 5, { available: 3 });
-    const olds = [set('old', 6)];
+    const own = createReplicaSet('new', 5, { available: 3 });
+    const olds = [createReplicaSet('old', 6)];
     expect(
       progress(
         { before: halfway(5, 6, 9, failed), own, olds, at: 9999 },
         { before: halfway(5, 6, 8, failed), own, olds, at: 9999 },
-        { before: halfway(10, 0, 9, failed), own: set('new', 10), at: 9999 },
+        { before: halfway(10, 0, 9, failed), own: createReplicaSet('new', 10), at: 9999 },
       ),
       'no progress; progress; complete',
     ).toEqual([
@@ -259,8 +280,8 @@ describe('Status', () => {
   });
 
   it('paused, nobody counts', () => {
-    const own = set('new', 5);
-    const olds = [set('old', 6)];
+    const own = createReplicaSet('new', 5);
+    const olds = [createReplicaSet('old', 6)];
     const wish = { ...ten, paused: true };
     const paused = progressing('Unknown', 'DeploymentPaused', 20);
     const failed = progressing('False', 'ProgressDeadlineExceeded', 20);
@@ -270,7 +291,7 @@ describe('Status', () => {
         { wish, before: halfway(4, 6, 9, running), own, olds, at: 60 },
         { wish, before: halfway(4, 6, 9, paused), own, olds, at: 9999 },
         { wish, before: halfway(4, 6, 9, failed), own, olds, at: 60 },
-        { wish, own: set('new', 10), at: 60 },
+        { wish, own: createReplicaSet('new', 10), at: 60 },
         { wish, olds, at: 60 },
       ),
       'now paused; already paused; exceeded before; complete; without a new one',
@@ -284,8 +305,8 @@ describe('Status', () => {
   });
 
   it('resumed, the clock starts again', () => {
-    const own = set('new', 5);
-    const olds = [set('old', 6)];
+    const own = createReplicaSet('new', 5);
+    const olds = [createReplicaSet('old', 6)];
     const paused = progressing('Unknown', 'DeploymentPaused', 20);
     const resumed = progressing('Unknown', 'DeploymentResumed', 9999, 20);
     expect(
@@ -307,7 +328,7 @@ describe('Status', () => {
   it('tells in words what happens, and why Pods could not be created', () => {
     const message = 'pods "new-" is forbidden: exceeded quota';
     const problem = { type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message };
-    const own = set('new', 10, { available: 2 });
+    const own = createReplicaSet('new', 10, { available: 2 });
     const failing = { ...own, status: { ...own.status!, conditions: [problem] } };
     const [status, later] = statuses({ own: failing }, { own });
     expect(status?.conditions?.map(({ type, message }) => [type, message])).toEqual([
@@ -319,7 +340,7 @@ describe('Status', () => {
   });
 
   it('a Deployment and its ReplicaSets may be nothing but that', () => {
-    const status = deploymentStatus({}, {}, [{}], start);
+    const status = deploymentStatus({}, {}, [{}], startMs);
     expect(status).toMatchObject({
       observedGeneration: 0,
       unavailableReplicas: 2,
@@ -327,7 +348,11 @@ describe('Status', () => {
     expect(told(found(status, 'Available'))).toEqual(['False MinimumReplicasUnavailable', 0, 0]);
     expect(told(found(status, 'Progressing'))).toEqual(['True FoundNewReplicaSet', 0, 0]);
     const none = { observedGeneration: 9 };
-    const [again] = statuses({ before: none, own: set('new', 0), wish: { replicas: 1 } });
+    const [again] = statuses({
+      before: none,
+      own: createReplicaSet('new', 0),
+      wish: { replicas: 1 },
+    });
     expect(told(found(again, 'Progressing'))).toEqual(['True FoundNewReplicaSet', 0, 0]);
   });
 });

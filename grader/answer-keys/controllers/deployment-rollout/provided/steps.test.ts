@@ -1,25 +1,30 @@
 import { ApiError, apiResources, notFound, type ReplicaSet } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { progressing, set, type Wish } from '../objects.ts';
+import { createReplicaSet, type DeploymentOptions, progressing } from '../objects.ts';
 import { DeploymentController } from '../reference.ts';
 import { type Beginning, imageOf, nameOutcome, owned, podOf, World } from '../world.ts';
 
-const ten: Wish = { replicas: 10, surge: 3, unavailable: 2 };
-const three: Wish = { replicas: 3, recreate: true };
+const ten: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 };
+const three: DeploymentOptions = { replicas: 3, recreate: true };
 const refusal = new ApiError({ code: 500, reason: 'InternalError', message: 'not today' });
 
 /** ReplicaSets whose sizes were written for so many replicas. */
 function setsFor(desired: number, max: number) {
-  const old = (size: number, more = {}) => set('old', size, { desired, max, revision: 1, ...more });
+  const old = (size: number, more = {}) =>
+    createReplicaSet('old', size, { desired, max, revision: 1, ...more });
   const young = (size: number, more = {}) =>
-    set('young', size, { desired, max, image: 'v2', revision: 2, at: 9, ...more });
+    createReplicaSet('young', size, { desired, max, image: 'v2', revision: 2, at: 9, ...more });
   return { old, young };
 }
 
 const { old, young } = setsFor(10, 13);
 
 /** A cluster with the reference in it. */
-function openWorld(wish: Wish, sets: readonly ReplicaSet[] = [], beginning: Beginning = {}): World {
+function openWorld(
+  wish: DeploymentOptions,
+  sets: readonly ReplicaSet[] = [],
+  beginning: Beginning = {},
+): World {
   return new World(wish, sets, { Part: DeploymentController, revisions: true, ...beginning });
 }
 
@@ -99,10 +104,10 @@ describe('what a sync does besides the steps of a learner', () => {
   });
 
   it('after an undo an old ReplicaSet is the new one again, with the next revision', () => {
-    const back = set('first', 0, { image: 'v2', revision: 1, desired: 10, max: 13 });
+    const back = createReplicaSet('first', 0, { image: 'v2', revision: 1, desired: 10, max: 13 });
     const world = openWorld(ten, [
       back,
-      set('second', 10, { desired: 10, max: 13, revision: 2, at: 5 }),
+      createReplicaSet('second', 10, { desired: 10, max: 13, revision: 2, at: 5 }),
     ]);
     expect(world.step(), 'its revision').toEqual(['first gets size 0 revision 3']);
     expect(world.step(), 'its size').toEqual(['first gets size 3 revision 3']);
@@ -113,7 +118,7 @@ describe('what a sync does besides the steps of a learner', () => {
     const { server } = world.cluster;
     server.place('replicasets', owned(old(9), 'uid-of-another-web'));
     server.place('replicasets', young(4, { image: 'v2' }));
-    const elsewhere = owned(set('elsewhere', 5, { revision: 8 }));
+    const elsewhere = owned(createReplicaSet('elsewhere', 5, { revision: 8 }));
     Object.assign(elsewhere.metadata!, { namespace: 'other' });
     server.place('replicasets', elsewhere);
     expect(world.step(), 'another uid, no owner, another namespace').toEqual([
@@ -132,7 +137,7 @@ describe('what a sync does besides the steps of a learner', () => {
 
   it('a complete rollout deletes what the history need not keep', () => {
     const wish = { ...ten, revisionHistoryLimit: 1 };
-    const olds = [1, 2, 3].map((revision) => set(`r${revision}`, 0, { revision }));
+    const olds = [1, 2, 3].map((revision) => createReplicaSet(`r${revision}`, 0, { revision }));
     const world = openWorld(wish, [...olds, young(10, { revision: 4 })]);
     world.rest();
     expect(world.takeSteps().sort(), 'the last line').toEqual(['r1 is deleted', 'r2 is deleted']);
@@ -141,7 +146,7 @@ describe('what a sync does besides the steps of a learner', () => {
 
   it('nothing is deleted before it is complete', () => {
     const wish = { ...ten, revisionHistoryLimit: 0 };
-    const sets = [set('r1', 0, { revision: 1 }), young(10, { available: 9 })];
+    const sets = [createReplicaSet('r1', 0, { revision: 1 }), young(10, { available: 9 })];
     const world = openWorld(wish, sets);
     world.rest();
     expect(world.takeSteps()).toEqual([]);
@@ -149,8 +154,8 @@ describe('what a sync does besides the steps of a learner', () => {
 
   it('a ReplicaSet that is gone already is as good as deleted', () => {
     const world = openWorld({ ...ten, revisionHistoryLimit: 0 }, [
-      set('r1', 0, { revision: 1 }),
-      set('r2', 0, { revision: 2 }),
+      createReplicaSet('r1', 0, { revision: 1 }),
+      createReplicaSet('r2', 0, { revision: 2 }),
       young(10, { revision: 3 }),
     ]);
     const { cluster } = world;
@@ -167,7 +172,7 @@ describe('what a sync does besides the steps of a learner', () => {
       first?.startsWith('r1') ? 'r2 is deleted' : 'r1 is deleted',
     ]);
     cluster.fail({ verb: 'delete', resource: 'replicasets', error: refusal });
-    cluster.server.place('replicasets', owned(set('r0', 0, { revision: 0 })));
+    cluster.server.place('replicasets', owned(createReplicaSet('r0', 0, { revision: 0 })));
     expect(
       nameOutcome(() => world.sync()),
       'any other error comes out',
@@ -248,7 +253,7 @@ describe('what a sync does besides the steps of a learner', () => {
     server.delete('replicasets', 'default', 'young');
     world.cluster.informer('replicasets').relist();
     expect(world.woken(), 'another is, but nobody saw it go').toEqual(web);
-    server.place('replicasets', set('free', 1));
+    server.place('replicasets', createReplicaSet('free', 1));
     expect(world.woken(), 'one without an owner has come').toEqual([]);
   });
 
@@ -274,7 +279,7 @@ describe('what a sync does besides the steps of a learner', () => {
 
   it('whether it is complete is counted now, and not read from the status before', () => {
     const all = { replicas: 10, updatedReplicas: 10, readyReplicas: 10, availableReplicas: 10 };
-    const unused = set('r1', 0, { revision: 1 });
+    const unused = createReplicaSet('r1', 0, { revision: 1 });
     const wish = { ...ten, revisionHistoryLimit: 0 };
     const status = { ...all, conditions: [progressing('True', 'NewReplicaSetAvailable')] };
     const before = openWorld(wish, [unused, young(10, { available: 9 })], { status });
@@ -317,7 +322,7 @@ describe('what a sync does besides the steps of a learner', () => {
 
   it('a ReplicaSet can be called constructor', () => {
     const broken = young(5, { available: 0 });
-    const strange = set('constructor', 8, { desired: 10, max: 13, revision: 1 });
+    const strange = createReplicaSet('constructor', 8, { desired: 10, max: 13, revision: 1 });
     expect(openWorld(ten, [strange, broken]).step(), 'it keeps its size').toEqual([]);
   });
 });
@@ -340,7 +345,7 @@ describe('out of turn', () => {
     expect(openWorld(paused, both).step(), 'no step on').toEqual([]);
     const larger = openWorld({ ...paused, replicas: 6 }, [
       ...both,
-      set('empty', 0, { desired: 3, max: 3 }),
+      createReplicaSet('empty', 0, { desired: 3, max: 3 }),
     ]);
     expect(larger.step().sort(), 'both doubled').toEqual([
       'old gets size 4 revision 1',
@@ -427,12 +432,13 @@ describe('out of turn', () => {
 
   it('empty ReplicaSets and those without the annotation are no reason to resize', () => {
     const wish = { replicas: 3, surge: 1, unavailable: 0 };
-    const bare = set('old', 3);
+    const bare = createReplicaSet('old', 3);
     const world = openWorld(wish, [bare, young(0, { desired: 9, max: 9 })]);
     expect(world.step()).toEqual(['young gets size 1 revision 2']);
     for (const desired of ['some', 'x9', '9x'])
-      expect(openWorld(wish, [set('old', 3, { desired })]).step(), 'no number').toEqual([
-        'the new one is created with size 1 revision 1',
-      ]);
+      expect(
+        openWorld(wish, [createReplicaSet('old', 3, { desired })]).step(),
+        'no number',
+      ).toEqual(['the new one is created with size 1 revision 1']);
   });
 });
