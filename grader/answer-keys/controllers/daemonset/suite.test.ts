@@ -1,14 +1,14 @@
 // @seed 2043389496
 import { beforeEach, describe } from 'vitest';
-import { clearCallLog } from './ask.ts';
-import { testRandomPlans } from './groups/any-nodes.ts';
-import { testRandomUpdates } from './groups/any-update.ts';
 import { testSurplusPods } from './groups/find-surplus.ts';
-import { testNodeEligibility } from './groups/judge-nodes.ts';
+import { testNodeEligibility } from './groups/node-eligibility.ts';
 import { testNodePinning } from './groups/pin-pods.ts';
 import { testPlanPods } from './groups/plan-pods.ts';
+import { testRandomPlans } from './groups/random-plans.ts';
+import { testRandomUpdates } from './groups/random-updates.ts';
 import { testRollingUpdates } from './groups/replace-pods.ts';
-import { testScenarios } from './groups/stories.ts';
+import { testScenarios } from './groups/scenarios.ts';
+import { clearCallLog } from './logged-calls.ts';
 
 beforeEach(clearCallLog);
 

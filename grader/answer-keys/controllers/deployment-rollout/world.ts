@@ -24,6 +24,7 @@ import {
   type DeploymentControllerOptions,
 } from '#exercise/controllers/deployment-rollout';
 import { attachCalls, FakeCluster, type Write } from '#suite';
+import { describeCall, describeDeployment, describeReplicaSet } from './describe.ts';
 import {
   annotationPrefix,
   createDeployment,
@@ -31,7 +32,6 @@ import {
   type DeploymentOptions,
   startMs,
 } from './objects.ts';
-import { describeCall, describeDeployment, describeReplicaSet } from './sentences.ts';
 
 type Read = Stored<ReplicaSet>;
 

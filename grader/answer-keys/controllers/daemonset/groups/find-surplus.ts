@@ -2,8 +2,8 @@ import type { Pod, Stored } from 'course/kit';
 import { expect, it } from 'vitest';
 import { findSurplus } from '#exercise/controllers/daemonset';
 import { copyBack } from '#suite';
-import { callFindSurplus } from '../ask.ts';
 import { nameOf } from '../describe.ts';
+import { callFindSurplus } from '../logged-calls.ts';
 import { pod, podsOn, sortedNames } from '../objects.ts';
 
 /** Tests `findSurplus`, which picks the Pods to delete from a node. */

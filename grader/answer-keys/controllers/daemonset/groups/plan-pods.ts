@@ -2,7 +2,7 @@ import type { Pod, Stored } from 'course/kit';
 import { expect, it } from 'vitest';
 import { type DaemonNode, planPods } from '#exercise/controllers/daemonset';
 import { copyBack } from '#suite';
-import { callPlanPods } from '../ask.ts';
+import { callPlanPods } from '../logged-calls.ts';
 import { node, pod, podsOn, sortedNames, unselectedNode } from '../objects.ts';
 
 /**

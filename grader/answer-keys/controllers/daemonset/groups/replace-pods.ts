@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type DaemonPod, podsToReplace } from '#exercise/controllers/daemonset';
 import { copyBack } from '#suite';
-import { callPodsToReplace } from '../ask.ts';
+import { callPodsToReplace } from '../logged-calls.ts';
 import { pod, sortedNames } from '../objects.ts';
 
 /** Tests `podsToReplace`, which picks the old Pods to delete during a rolling update. */

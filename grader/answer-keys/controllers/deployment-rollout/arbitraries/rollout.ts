@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { newReplicaSetSize, oldReplicaSetSizes } from '#exercise/controllers/deployment-rollout';
-import { callEach } from '../ask-each.ts';
+import { callEach } from '../call-each.ts';
 import { createDeployment, createReplicaSet } from '../objects.ts';
 import { addSizes, findLimits, type Group, type Rolling } from './model.ts';
 import { canRoll, describeRolling } from './moments.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { fencePosts } from '#exercise/controllers/deployment-rollout';
 import { attachCalls, batch, callAll } from '#suite';
+import { describeCall, describeDeployment } from '../describe.ts';
 import { createDeployment, type DeploymentOptions } from '../objects.ts';
-import { describeCall, describeDeployment } from '../sentences.ts';
 
 /** Asks for the fence posts of Deployments, and expects `maxSurge` and `maxUnavailable` of each. */
 function expectPosts(

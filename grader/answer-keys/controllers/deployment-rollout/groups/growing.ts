@@ -6,14 +6,14 @@ import { newReplicaSetSize } from '#exercise/controllers/deployment-rollout';
 import { attachCalls } from '#suite';
 import { grow } from '../arbitraries/model.ts';
 import { anyMoment, deploymentOf, describeMoment, setsOf } from '../arbitraries/moments.ts';
-import { callEach } from '../ask-each.ts';
+import { callEach } from '../call-each.ts';
+import { describeCall, describeDeployment, describeReplicaSet } from '../describe.ts';
 import {
   createDeployment,
   createReplicaSet,
   type DeploymentOptions,
   timestampAt,
 } from '../objects.ts';
-import { describeCall, describeDeployment, describeReplicaSet } from '../sentences.ts';
 
 /** Asks for the size of the new ReplicaSet. */
 function askSize(

@@ -6,14 +6,14 @@ import { oldReplicaSetSizes } from '#exercise/controllers/deployment-rollout';
 import { attachCalls, copyBack } from '#suite';
 import { shrink } from '../arbitraries/model.ts';
 import { anyMoment, deploymentOf, describeMoment, setsOf } from '../arbitraries/moments.ts';
-import { callEach } from '../ask-each.ts';
+import { callEach } from '../call-each.ts';
+import { describeCall, describeDeployment, describeReplicaSet } from '../describe.ts';
 import {
   applySizes,
   createDeployment,
   createReplicaSet,
   type DeploymentOptions,
 } from '../objects.ts';
-import { describeCall, describeDeployment, describeReplicaSet } from '../sentences.ts';
 
 /** Asks for the sizes of the old ReplicaSets. Those that the answer leaves out keep theirs. */
 function askSizes(

@@ -1,6 +1,6 @@
 import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { callEach } from '../ask-each.ts';
+import { callEach } from '../call-each.ts';
 import {
   createDeployment,
   createReplicaSet,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { pinToNode } from '#exercise/controllers/daemonset';
-import { callPlanPods, callPodsToReplace } from '../ask.ts';
+import { callPlanPods, callPodsToReplace } from '../logged-calls.ts';
 import { node } from '../objects.ts';
 import { World } from '../world.ts';
 
