@@ -43,15 +43,15 @@ export const websiteLabel = 'course.example/website';
 /** The ConfigMap that lists the Websites in all namespaces. */
 export const websiteDirectory = { namespace: 'kube-public', name: 'websites' } as const;
 
-const text = { type: 'string' };
+const stringType = { type: 'string' };
 
 const specSchema = {
   type: 'object',
   required: ['html'],
   properties: {
-    html: { ...text, description: 'The page.' },
+    html: { ...stringType, description: 'The page.' },
     replicas: { type: 'integer', minimum: 0, default: 1, description: 'How many web servers run.' },
-    image: { ...text, default: 'nginx:1.27', description: 'The image of the web server.' },
+    image: { ...stringType, default: 'nginx:1.27', description: 'The image of the web server.' },
   },
 };
 
@@ -59,12 +59,12 @@ const conditionSchema = {
   type: 'object',
   required: ['type', 'status'],
   properties: {
-    type: text,
-    status: { ...text, enum: ['True', 'False', 'Unknown'] },
+    type: stringType,
+    status: { ...stringType, enum: ['True', 'False', 'Unknown'] },
     observedGeneration: { type: 'integer' },
-    lastTransitionTime: { ...text, format: 'date-time' },
-    reason: text,
-    message: text,
+    lastTransitionTime: { ...stringType, format: 'date-time' },
+    reason: stringType,
+    message: stringType,
   },
 };
 
@@ -73,15 +73,17 @@ const websiteSchema = {
   description: 'One page, and the web servers that show it.',
   required: ['spec'],
   properties: {
-    // Such a name is also a valid Service name, even with a few characters added.
+    // This keeps the name valid as a Service name, even with a few characters added.
     metadata: {
       type: 'object',
-      properties: { name: { ...text, maxLength: 40, pattern: '^[a-z]([-a-z0-9]*[a-z0-9])?$' } },
+      properties: {
+        name: { ...stringType, maxLength: 40, pattern: '^[a-z]([-a-z0-9]*[a-z0-9])?$' },
+      },
     },
     spec: specSchema,
     status: {
       type: 'object',
-      properties: { url: text, conditions: { type: 'array', items: conditionSchema } },
+      properties: { url: stringType, conditions: { type: 'array', items: conditionSchema } },
     },
   },
 };
@@ -105,8 +107,12 @@ export const websiteDefinition: Unstructured = {
         subresources: { status: {} },
         schema: { openAPIV3Schema: websiteSchema },
         additionalPrinterColumns: [
-          { name: 'Ready', ...text, jsonPath: '.status.conditions[?(@.type=="Ready")].status' },
-          { name: 'URL', ...text, jsonPath: '.status.url' },
+          {
+            name: 'Ready',
+            ...stringType,
+            jsonPath: '.status.conditions[?(@.type=="Ready")].status',
+          },
+          { name: 'URL', ...stringType, jsonPath: '.status.url' },
           { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
         ],
       },

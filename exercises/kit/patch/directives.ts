@@ -17,18 +17,21 @@ export interface Directives {
 }
 
 /** Separates a patch's directives from its values. Throws ApiError 400 if a directive is invalid. */
-export function readDirectives(patch: JsonObject, schema: PatchSchema): Directives {
+export function parseDirectives(patch: JsonObject, schema: PatchSchema): Directives {
   const entries = Object.entries(patch);
-  const plain = entries.filter(([name]) => !isDirective(name));
+  const fields = entries.filter(([name]) => !isDirective(name));
   const retained = patch.$retainKeys;
   if (retained !== undefined) {
-    const stays = (name: string) => Array.isArray(retained) && retained.includes(name);
-    if (!plain.every(([name, value]) => value === null || stays(name)))
+    const isRetained = (name: string) => Array.isArray(retained) && retained.includes(name);
+    if (!fields.every(([name, value]) => value === null || isRetained(name)))
       throw badRequest('invalid patch format of retainKeys');
   }
-  const values = plain.map(([name, value]) => [name, readValue(name, value, schema.get(name))]);
+  const values = fields.map(([name, value]) => [
+    name,
+    normalizeValue(name, value, schema.get(name)),
+  ]);
   return {
-    action: readAction(patch),
+    action: parseAction(patch),
     retained: retained as readonly unknown[] | undefined,
     orders: collectLists(
       entries,
@@ -51,27 +54,27 @@ export function newValue<T>(value: T): T {
 
 function dropDirectives(value: unknown): unknown {
   if (Array.isArray(value))
-    return value.filter((entry) => !isMarked(entry, 'delete', 'replace')).map(dropDirectives);
+    return value.filter((entry) => !hasPatchAction(entry, 'delete', 'replace')).map(dropDirectives);
   if (!isObject(value)) return value;
   const kept = Object.entries(value).filter(
-    ([name, each]) => !isDirective(name) && !isMarked(each, 'delete') && each !== null,
+    ([name, child]) => !isDirective(name) && !hasPatchAction(child, 'delete') && child !== null,
   );
-  return Object.fromEntries(kept.map(([name, each]) => [name, dropDirectives(each)]));
+  return Object.fromEntries(kept.map(([name, child]) => [name, dropDirectives(child)]));
 }
 
-function readAction({ $patch = 'merge' }: JsonObject): Directives['action'] {
+function parseAction({ $patch = 'merge' }: JsonObject): Directives['action'] {
   if ($patch === 'merge' || $patch === 'replace' || $patch === 'delete') return $patch;
   throw badRequest(`unknown patch type: ${JSON.stringify($patch)}`);
 }
 
 /** Adds `$patch: replace` to an object that the API replaces whole, and checks that merged list entries have their key. */
-function readValue(name: string, value: unknown, field: FieldSchema | undefined): unknown {
+function normalizeValue(name: string, value: unknown, field: FieldSchema | undefined): unknown {
   if (isObject(value) && field?.strategy === 'replace') return { ...value, $patch: 'replace' };
   if (!Array.isArray(value) || field?.mergeKey === undefined) return value;
   const { mergeKey } = field;
   return value.map((entry) => {
     const { $patch, ...values } = isObject(entry) ? entry : {};
-    const action = readAction({ $patch });
+    const action = parseAction({ $patch });
     if (action !== 'replace' && (values[mergeKey] ?? null) === null)
       throw badRequest(`an entry of ${name} does not contain declared merge key: ${mergeKey}`);
     return action === 'merge' ? values : entry;
@@ -82,16 +85,16 @@ function isDirective(name: string): boolean {
   return /^\$(patch$|retainKeys$|deleteFromPrimitiveList\b|setElementOrder\b)/.test(name);
 }
 
-function isMarked(value: unknown, ...actions: string[]): boolean {
+function hasPatchAction(value: unknown, ...actions: string[]): boolean {
   return isObject(value) && actions.some((action) => value.$patch === action);
 }
 
-function collectLists(entries: readonly [string, unknown][], prefix: string, problem: string) {
-  const found = entries.filter(([name]) => name.startsWith(prefix));
+function collectLists(entries: readonly [string, unknown][], prefix: string, errorMessage: string) {
+  const matching = entries.filter(([name]) => name.startsWith(prefix));
   return new Map(
-    found.map(([name, list]) => {
+    matching.map(([name, list]) => {
       const [, field] = name.split(/\/(.*)/s);
-      if (!field || !Array.isArray(list)) throw badRequest(problem);
+      if (!field || !Array.isArray(list)) throw badRequest(errorMessage);
       return [field, list as readonly unknown[]];
     }),
   );

@@ -2,7 +2,7 @@ import { badRequest } from '../api-error.ts';
 import { isObject } from './json-object.ts';
 
 /** The sources of a merged list's entries. */
-export interface Origin {
+export interface ListSources {
   /** The list before the patch. */
   readonly before: readonly unknown[];
   /** The list in the patch. */
@@ -20,23 +20,23 @@ export interface Origin {
  */
 export function orderEntries(
   list: readonly unknown[],
-  { before, patch, order, mergeKey }: Origin,
+  { before, patch, order, mergeKey }: ListSources,
 ): unknown[] {
   const idOf = (entry: unknown) =>
     mergeKey !== undefined && isObject(entry) ? entry[mergeKey] : entry;
-  const sent = patch.filter((entry) => !isObject(entry) || !entry.$patch).map(idOf);
+  const patchIds = patch.filter((entry) => !isObject(entry) || !entry.$patch).map(idOf);
   const ranks = new Map(
-    (order?.map(idOf) ?? sent).map((id, rank) => [id, rank] as const).reverse(),
+    (order?.map(idOf) ?? patchIds).map((id, rank) => [id, rank] as const).reverse(),
   );
-  if (order) checkOrder(sent, ranks);
-  const places = before.map(idOf);
+  if (order) validateOrder(patchIds, ranks);
+  const originalIds = before.map(idOf);
   const named = list
     .filter((entry) => ranks.has(idOf(entry)))
     .sort((a, b) => ranks.get(idOf(a))! - ranks.get(idOf(b))!);
   const others = list.filter((entry) => !ranks.has(idOf(entry)));
   const wasBefore = (a: unknown, b: unknown) => {
-    const place = places.indexOf(idOf(b));
-    return place >= 0 && places.indexOf(idOf(a)) < place;
+    const index = originalIds.indexOf(idOf(b));
+    return index >= 0 && originalIds.indexOf(idOf(a)) < index;
   };
   const result: unknown[] = [];
   for (const entry of named) {
@@ -47,8 +47,8 @@ export function orderEntries(
 }
 
 /** Checks that the patch's list is consistent with the order it specifies. */
-function checkOrder(ids: readonly unknown[], ranks: ReadonlyMap<unknown, number>): void {
-  const found = ids.map((id) => ranks.get(id) ?? Number.NaN);
-  if (!found.every((rank, i) => (i === 0 ? rank >= 0 : rank >= found[i - 1]!)))
+function validateOrder(ids: readonly unknown[], ranks: ReadonlyMap<unknown, number>): void {
+  const patchRanks = ids.map((id) => ranks.get(id) ?? Number.NaN);
+  if (!patchRanks.every((rank, i) => (i === 0 ? rank >= 0 : rank >= patchRanks[i - 1]!)))
     throw badRequest("the order in the patch list doesn't match the $setElementOrder list");
 }

@@ -1,4 +1,4 @@
-import { type Directives, newValue, readDirectives } from './directives.ts';
+import { type Directives, newValue, parseDirectives } from './directives.ts';
 import { orderEntries } from './element-order.ts';
 import { isObject, type JsonObject } from './json-object.ts';
 import type { PatchSchema } from './patch-schema.ts';
@@ -22,7 +22,7 @@ export function obeyDirectives(
   schema: PatchSchema,
   mergeFields: MergeFields,
 ): JsonObject {
-  const directives = readDirectives(patch, schema);
+  const directives = parseDirectives(patch, schema);
   const { action, retained, values } = directives;
   if (action === 'delete') return {};
   if (action === 'replace') return newValue(values);
@@ -50,13 +50,13 @@ function arrangeList(
   { name, before, directives, schema }: MergedList,
 ): readonly unknown[] {
   const { deleted, orders, values } = directives;
-  const left = list.filter((entry) => !deleted.get(name)?.includes(entry));
+  const remaining = list.filter((entry) => !deleted.get(name)?.includes(entry));
   const order = orders.get(name);
   const { strategy, mergeKey } = schema.get(name) ?? {};
   const isMerged = strategy === 'merge' && Object.hasOwn(values, name);
-  if (!order && !isMerged) return left;
-  const origin = { before: asList(before[name]), patch: asList(values[name]), order, mergeKey };
-  return orderEntries(left, origin);
+  if (!order && !isMerged) return remaining;
+  const sources = { before: asList(before[name]), patch: asList(values[name]), order, mergeKey };
+  return orderEntries(remaining, sources);
 }
 
 function asList(value: unknown): readonly unknown[] {

@@ -9,21 +9,21 @@ const service: Service = {
 };
 const [port] = servicePortInfos([service]);
 
-function slice(endpoints: Endpoint[], wishes: Partial<EndpointSlice> = {}): EndpointSlice {
+function slice(endpoints: Endpoint[], overrides: Partial<EndpointSlice> = {}): EndpointSlice {
   const labels = { 'kubernetes.io/service-name': 'web' };
   return {
     metadata: { namespace: 'ns1', name: 'web-1', labels },
     addressType: 'IPv4',
     ports: [{ name: 'http', port: 8080, protocol: 'TCP' }],
     endpoints,
-    ...wishes,
+    ...overrides,
   };
 }
 
 const infos = (...slices: EndpointSlice[]) => endpointInfos(port!, slices, 'n1');
 const addresses = (...slices: EndpointSlice[]) => infos(...slices).map(({ address }) => address);
 
-it('what no condition says counts as healthy', () => {
+it('defaults unset conditions to those of a healthy endpoint', () => {
   const healthy = { ready: true, serving: true, terminating: false };
   expect(infos(slice([{ addresses: ['10.0.0.1'], nodeName: 'n1' }]))).toEqual([
     { address: '10.0.0.1:8080', ...healthy, local: true },
@@ -34,8 +34,8 @@ it('what no condition says counts as healthy', () => {
   ]);
 });
 
-it('only slices of this Service, this port, this protocol and IPv4 count', () => {
-  const one = [{ addresses: ['10.0.0.1'] }];
+it('ignores slices of other Services, ports, protocols and address types', () => {
+  const oneEndpoint = [{ addresses: ['10.0.0.1'] }];
   const labels = { 'kubernetes.io/service-name': 'other' };
   const others: Partial<EndpointSlice>[] = [
     { metadata: { namespace: 'ns1', labels } },
@@ -45,10 +45,10 @@ it('only slices of this Service, this port, this protocol and IPv4 count', () =>
     { ports: [{ name: 'http', protocol: 'TCP' }] },
     { addressType: 'IPv6' },
   ];
-  expect(addresses(...others.map((wishes) => slice(one, wishes)))).toEqual([]);
+  expect(addresses(...others.map((overrides) => slice(oneEndpoint, overrides)))).toEqual([]);
 });
 
-it('one that two slices list counts once, and all are in the order of their addresses', () => {
+it('deduplicates endpoints across slices and sorts them by address', () => {
   const first = slice([{ addresses: ['10.0.0.2'] }, { addresses: ['10.0.0.1'] }]);
   const second = slice([{ addresses: ['10.0.0.2'], nodeName: 'n1' }]);
   expect(infos(first, second).map(({ address, local }) => [address, local])).toEqual([

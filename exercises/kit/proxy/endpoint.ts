@@ -24,28 +24,28 @@ export function endpointInfos(
   slices: readonly EndpointSlice[],
   nodeName: string,
 ): EndpointInfo[] {
-  const found = new Map<string, EndpointInfo>();
+  const byAddress = new Map<string, EndpointInfo>();
   for (const { metadata, addressType, ports, endpoints } of slices) {
     const service = metadata?.labels?.['kubernetes.io/service-name'];
     const key = `${metadata?.namespace ?? 'default'}/${service}`;
-    for (const { name, port: number, protocol = 'TCP' } of ports ?? []) {
-      const isAsked = port.name === (name ? `${key}:${name}` : key);
-      if (!isAsked || !number || protocol.toLowerCase() !== port.protocol) continue;
+    for (const { name, port: targetPort, protocol = 'TCP' } of ports ?? []) {
+      const nameMatches = port.name === (name ? `${key}:${name}` : key);
+      if (!nameMatches || !targetPort || protocol.toLowerCase() !== port.protocol) continue;
       if (addressType !== 'IPv4') continue;
       for (const endpoint of endpoints) {
-        const info = infoOf(endpoint, number, nodeName);
-        if (!found.has(info.address) || info.local) found.set(info.address, info);
+        const info = toEndpointInfo(endpoint, targetPort, nodeName);
+        if (!byAddress.has(info.address) || info.local) byAddress.set(info.address, info);
       }
     }
   }
-  return [...found.values()].sort((a, b) => (a.address < b.address ? -1 : 1));
+  return [...byAddress.values()].sort((a, b) => (a.address < b.address ? -1 : 1));
 }
 
 /** Unset conditions default to those of a healthy endpoint. */
-function infoOf(
+function toEndpointInfo(
   { addresses, conditions, nodeName }: Endpoint,
   port: number,
-  here: string,
+  localNodeName: string,
 ): EndpointInfo {
   const { ready = true, serving = true, terminating = false } = conditions ?? {};
   return {
@@ -53,6 +53,6 @@ function infoOf(
     ready,
     serving,
     terminating,
-    local: nodeName === here,
+    local: nodeName === localNodeName,
   };
 }

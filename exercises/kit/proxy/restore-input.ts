@@ -15,7 +15,7 @@ export function restoreInput(rules: ProxyRules): string {
   checkRules(rules);
   const { nat, filter } = rules;
   return [
-    ...table(
+    ...formatTable(
       'filter',
       ['KUBE-SERVICES', 'KUBE-EXTERNAL-SERVICES', 'KUBE-FORWARD'],
       [
@@ -30,7 +30,7 @@ export function restoreInput(rules: ProxyRules): string {
         '-A KUBE-FORWARD -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT',
       ],
     ),
-    ...table(
+    ...formatTable(
       'nat',
       ['KUBE-SERVICES', 'KUBE-NODEPORTS', 'KUBE-POSTROUTING', 'KUBE-MARK-MASQ'],
       [
@@ -57,8 +57,8 @@ const checkRules = signature('restoreInput', {
   }),
 });
 
-function table(name: string, chains: readonly string[], rules: readonly string[]): string[] {
-  const own = rules.flatMap((rule) => /^-A (KUBE-\S+)/.exec(rule)?.[1] ?? []);
-  const declared = [...new Set([...chains, ...own])].map((chain) => `:${chain} - [0:0]`);
+function formatTable(name: string, chains: readonly string[], rules: readonly string[]): string[] {
+  const usedChains = rules.flatMap((rule) => /^-A (KUBE-\S+)/.exec(rule)?.[1] ?? []);
+  const declared = [...new Set([...chains, ...usedChains])].map((chain) => `:${chain} - [0:0]`);
   return [`*${name}`, ...declared, ...rules, 'COMMIT'];
 }

@@ -9,10 +9,10 @@ function infos(spec: Spec, status?: Service['status']) {
   return servicePortInfos([{ metadata, spec, ...(status && { status }) }]);
 }
 
-const plain = { clusterIP: '10.96.0.1', ports: [{ port: 80 }] };
+const minimalSpec = { clusterIP: '10.96.0.1', ports: [{ port: 80 }] };
 
-it('a port has the defaults of a Service', () => {
-  expect(infos(plain)).toEqual([
+it('uses the Service defaults for unset fields', () => {
+  expect(infos(minimalSpec)).toEqual([
     {
       name: 'ns1/web',
       protocol: 'tcp',
@@ -25,10 +25,10 @@ it('a port has the defaults of a Service', () => {
   ]);
 });
 
-it('or what the Service says', () => {
+it('uses the values that the Service specifies', () => {
   const [info] = infos(
     {
-      ...plain,
+      ...minimalSpec,
       type: 'LoadBalancer',
       externalIPs: ['5.6.7.8'],
       sessionAffinity: 'ClientIP',
@@ -51,10 +51,10 @@ it('or what the Service says', () => {
   });
   const clientIP = { timeoutSeconds: 60 };
   const sticky = { sessionAffinity: 'ClientIP', sessionAffinityConfig: { clientIP } };
-  expect(infos({ ...plain, ...sticky })[0]?.affinitySeconds).toBe(60);
+  expect(infos({ ...minimalSpec, ...sticky })[0]?.affinitySeconds).toBe(60);
 });
 
-it('headless Services, and those that are only a name, have no ports for a proxy', () => {
+it('returns no ports for headless and ExternalName Services', () => {
   const skipped = [{ clusterIP: 'None' }, { clusterIP: '' }, { type: 'ExternalName' }];
-  expect(skipped.flatMap((wishes) => infos({ ...plain, ...wishes }))).toEqual([]);
+  expect(skipped.flatMap((overrides) => infos({ ...minimalSpec, ...overrides }))).toEqual([]);
 });

@@ -26,17 +26,23 @@ export interface ServicePortInfo {
 export function servicePortInfos(services: readonly Service[]): ServicePortInfo[] {
   return services
     .filter(isProxied)
-    .flatMap((service) => service.spec?.ports?.map((port) => infoOf(service, port)) ?? []);
+    .flatMap(
+      (service) => service.spec?.ports?.map((port) => toServicePortInfo(service, port)) ?? [],
+    );
 }
 
 function isProxied({ spec }: Service): boolean {
   return !!spec?.clusterIP && spec.clusterIP !== 'None' && spec.type !== 'ExternalName';
 }
 
-function infoOf({ metadata, spec, status }: Service, port: ServicePort): ServicePortInfo {
+function toServicePortInfo(
+  { metadata, spec, status }: Service,
+  port: ServicePort,
+): ServicePortInfo {
   const ingress = status?.loadBalancer?.ingress ?? [];
-  const balancers = spec?.type === 'LoadBalancer' ? ingress.flatMap(({ ip }) => ip ?? []) : [];
-  const seconds = spec?.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800;
+  const loadBalancerIPs =
+    spec?.type === 'LoadBalancer' ? ingress.flatMap(({ ip }) => ip ?? []) : [];
+  const timeoutSeconds = spec?.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800;
   const key = `${metadata?.namespace ?? 'default'}/${metadata?.name}`;
   return {
     name: port.name ? `${key}:${port.name}` : key,
@@ -44,9 +50,9 @@ function infoOf({ metadata, spec, status }: Service, port: ServicePort): Service
     clusterIP: spec?.clusterIP ?? '',
     port: port.port,
     ...(port.nodePort && { nodePort: port.nodePort }),
-    externalIPs: [...(spec?.externalIPs ?? []), ...balancers],
+    externalIPs: [...(spec?.externalIPs ?? []), ...loadBalancerIPs],
     internalPolicy: spec?.internalTrafficPolicy === 'Local' ? 'Local' : 'Cluster',
     externalPolicy: spec?.externalTrafficPolicy === 'Local' ? 'Local' : 'Cluster',
-    ...(spec?.sessionAffinity === 'ClientIP' && { affinitySeconds: seconds }),
+    ...(spec?.sessionAffinity === 'ClientIP' && { affinitySeconds: timeoutSeconds }),
   };
 }

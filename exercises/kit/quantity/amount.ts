@@ -9,7 +9,7 @@ export interface Amount {
 }
 
 /** The number of billionths in 1. */
-export const nanosInOne = 1_000_000_000n;
+export const nanosPerUnit = 1_000_000_000n;
 
 /** Divides, rounding away from zero. */
 export function divideUp(dividend: bigint, divisor: bigint): bigint {
@@ -18,7 +18,6 @@ export function divideUp(dividend: bigint, divisor: bigint): bigint {
   return dividend < 0n ? quotient - 1n : quotient + 1n;
 }
 
-/** Returns the absolute value. */
-export function magnitude(n: bigint): bigint {
+export function abs(n: bigint): bigint {
   return n < 0n ? -n : n;
 }

@@ -1,6 +1,6 @@
 import { shape, signature } from '../arguments/shape.ts';
 import type { Quantity } from '../kubernetes.ts';
-import { type Amount, divideUp, nanosInOne } from './amount.ts';
+import { type Amount, divideUp, nanosPerUnit } from './amount.ts';
 import { parseQuantity } from './parse.ts';
 
 /** A quantity, parsed or not. Functions that take one throw QuantityError for an invalid string. */
@@ -12,7 +12,7 @@ export type QuantityLike = Quantity | Amount;
  * Upstream: quantity.go, Value.
  */
 export function quantityValue(quantity: QuantityLike): number {
-  return Number(divideUp(amountOf('quantityValue', quantity).nano, nanosInOne));
+  return Number(divideUp(toAmount('quantityValue', quantity).nano, nanosPerUnit));
 }
 
 /**
@@ -20,37 +20,40 @@ export function quantityValue(quantity: QuantityLike): number {
  * Upstream: quantity.go, MilliValue.
  */
 export function quantityMilliValue(quantity: QuantityLike): number {
-  return Number(divideUp(amountOf('quantityMilliValue', quantity).nano, nanosInOne / 1000n));
+  return Number(divideUp(toAmount('quantityMilliValue', quantity).nano, nanosPerUnit / 1000n));
 }
 
 /** Returns -1 if `a` is less than `b`, 0 if they're equal regardless of notation, and 1 if `a` is greater. */
 export function compareQuantities(a: QuantityLike, b: QuantityLike): -1 | 0 | 1 {
-  const left = amountOf('compareQuantities', a).nano;
-  const right = amountOf('compareQuantities', b).nano;
+  const left = toAmount('compareQuantities', a).nano;
+  const right = toAmount('compareQuantities', b).nano;
   return left === right ? 0 : left < right ? -1 : 1;
 }
 
 /** Returns exactly a + b, in the format of `a`, or of `b` if `a` is 0. */
 export function addQuantities(a: QuantityLike, b: QuantityLike): Amount {
-  return combineAmounts(amountOf('addQuantities', a), amountOf('addQuantities', b), 1n);
+  return combineAmounts(toAmount('addQuantities', a), toAmount('addQuantities', b), 1n);
 }
 
 /** Returns exactly a - b, which may be negative, formatted as in addQuantities. */
 export function subtractQuantities(a: QuantityLike, b: QuantityLike): Amount {
-  return combineAmounts(amountOf('subtractQuantities', a), amountOf('subtractQuantities', b), -1n);
+  return combineAmounts(toAmount('subtractQuantities', a), toAmount('subtractQuantities', b), -1n);
 }
 
 function combineAmounts(a: Amount, b: Amount, sign: 1n | -1n): Amount {
   return { nano: a.nano + sign * b.nano, format: a.nano === 0n ? b.format : a.format };
 }
 
-function amountOf(call: string, quantity: QuantityLike): Amount {
+function toAmount(functionName: string, quantity: QuantityLike): Amount {
   if (typeof quantity === 'string') return parseQuantity(quantity);
-  if (!isAmount(quantity)) signature(call, { quantity: amount })(quantity);
+  if (!isAmount(quantity)) signature(functionName, { quantity: amountShape })(quantity);
   return quantity;
 }
 
-const amount = shape("a string such as '500m' or '2Gi', or a result of parseQuantity", isAmount);
+const amountShape = shape(
+  "a string such as '500m' or '2Gi', or a result of parseQuantity",
+  isAmount,
+);
 
 function isAmount(value: unknown): boolean {
   return typeof (value as Amount | undefined)?.nano === 'bigint';

@@ -4,7 +4,8 @@ import type { Amount, QuantityFormat } from './amount.ts';
 import { formatQuantity } from './format.ts';
 import { parseQuantity } from './parse.ts';
 
-// Rows: apimachinery v0.32 pkg/api/resource/quantity_test.go, TestQuantityString; value is mantissa x 10^exponent.
+// Each value is mantissa x 10^exponent.
+// Upstream: apimachinery v0.32 pkg/api/resource/quantity_test.go, TestQuantityString.
 const rows: [text: string, mantissa: number, exponent: number, format: QuantityFormat][] = [
   ['1Gi', 1024 ** 3, 0, 'BinarySI'],
   ['300Mi', 300 * 1024 ** 2, 0, 'BinarySI'],
@@ -44,14 +45,15 @@ const rows: [text: string, mantissa: number, exponent: number, format: QuantityF
   ['0', 0, 0, 'DecimalExponent'],
 ];
 
-describe('writing a quantity', () => {
-  it.each(rows)('%s is canonical for %d x 10^%d as %s', (text, mantissa, exponent, format) => {
+describe('formatQuantity', () => {
+  it.each(rows)('returns %s for %d x 10^%d in %s', (text, mantissa, exponent, format) => {
     const nano = BigInt(mantissa) * 10n ** BigInt(exponent + 9);
     expect(formatQuantity({ nano, format })).toBe(text);
     if (nano !== 0n) expect(formatQuantity({ nano: -nano, format })).toBe(`-${text}`);
   });
 
-  // Same file: the alternates of TestQuantityString, TestQuantityParseEmit, TestParseQuantity.
+  // Upstream: the same file, TestQuantityParseEmit, TestParseQuantity and the alternates in
+  // TestQuantityString.
   it.each([
     ['1024Mi', '1Gi'],
     ['307200Ki', '300Mi'],
@@ -75,14 +77,14 @@ describe('writing a quantity', () => {
     ['1.000000000000000001E', '1000000000000000001'],
     ['10000000000000000000', '10E'],
     ['9223372036854775808000m', '9223372036854775808'],
-  ])('%s is written as %s', (text, canonical) => {
+  ])('canonicalizes %s as %s', (text, canonical) => {
     expect(formatQuantity(parseQuantity(text))).toBe(canonical);
     expect(formatQuantity(parseQuantity(`-${text}`))).toBe(
       canonical === '0' ? '0' : `-${canonical}`,
     );
   });
 
-  it('what is written is read as the same value, whatever the value', () => {
+  it('round-trips any value through parseQuantity', () => {
     const amounts: fc.Arbitrary<Amount> = fc.record({
       nano: fc.bigInt({ min: -(10n ** 27n), max: 10n ** 27n }),
       format: fc.constantFrom<QuantityFormat>('DecimalSI', 'BinarySI', 'DecimalExponent'),

@@ -1,11 +1,11 @@
 import type { Quantity } from '../kubernetes.ts';
-import { type Amount, magnitude, nanosInOne } from './amount.ts';
+import { type Amount, abs, nanosPerUnit } from './amount.ts';
 import {
   binarySuffix,
   decimalSuffix,
   exponentSuffix,
-  largestBinaryPower,
-  largestDecimalExponent,
+  maxBinaryPower,
+  maxDecimalExponent,
 } from './suffix.ts';
 
 /**
@@ -16,26 +16,26 @@ import {
  */
 export function formatQuantity({ nano, format }: Amount): Quantity {
   if (nano === 0n) return '0';
-  if (format === 'BinarySI' && nano % nanosInOne === 0n && magnitude(nano) >= 1024n * nanosInOne)
-    return binaryText(nano / nanosInOne);
-  return decimalText(nano, format === 'DecimalExponent');
+  if (format === 'BinarySI' && nano % nanosPerUnit === 0n && abs(nano) >= 1024n * nanosPerUnit)
+    return formatBinary(nano / nanosPerUnit);
+  return formatDecimal(nano, format === 'DecimalExponent');
 }
 
-function binaryText(whole: bigint): string {
-  let mantissa = whole;
+function formatBinary(integer: bigint): string {
+  let mantissa = integer;
   let power = 0;
-  while (mantissa % 1024n === 0n && power < largestBinaryPower) {
+  while (mantissa % 1024n === 0n && power < maxBinaryPower) {
     mantissa /= 1024n;
     power += 1;
   }
   return `${mantissa}${binarySuffix(power)}`;
 }
 
-function decimalText(nano: bigint, withExponent: boolean): string {
-  const largest = withExponent ? Number.POSITIVE_INFINITY : largestDecimalExponent;
+function formatDecimal(nano: bigint, withExponent: boolean): string {
+  const maxExponent = withExponent ? Number.POSITIVE_INFINITY : maxDecimalExponent;
   let mantissa = nano;
   let exponent = -9;
-  while (mantissa % 1000n === 0n && exponent < largest) {
+  while (mantissa % 1000n === 0n && exponent < maxExponent) {
     mantissa /= 1000n;
     exponent += 3;
   }

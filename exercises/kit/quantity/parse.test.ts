@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import type { QuantityFormat } from './amount.ts';
 import { parseQuantity, QuantityError } from './parse.ts';
 
-// Inputs and values: apimachinery v0.32 pkg/api/resource/quantity_test.go, TestQuantityParse.
 // Each value is mantissa x 10^exponent.
+// Upstream: apimachinery v0.32 pkg/api/resource/quantity_test.go, TestQuantityParse.
 type Row = [text: string, mantissa: number | bigint, exponent: number];
 
 const KiB = 1024;
 const MiB = KiB ** 2;
 const GiB = KiB ** 3;
 const TiB = KiB ** 4;
-const largest = 2n ** 63n - 1n;
+const maxInt64 = 2n ** 63n - 1n;
 
 const decimal: Row[] = [
   ['0', 0, 0],
@@ -107,8 +107,8 @@ const binary: Row[] = [
   ['3Ei', 3n * 1024n ** 6n, 0],
   ['10Ti', 10 * TiB, 0],
   ['100Ti', 100 * TiB, 0],
-  ['9Ei', largest, 0],
-  ['9223372036854775807Ki', largest, 0],
+  ['9Ei', maxInt64, 0],
+  ['9223372036854775807Ki', maxInt64, 0],
   ['100.035Ki', 10243584, -2],
   ['0.5Mi', MiB / 2, 0],
   ['0.05Gi', 536870912, -1],
@@ -125,17 +125,17 @@ function parseRow([text, mantissa, power]: Row, format: QuantityFormat): (typeof
   return [text, BigInt(mantissa) * 10n ** BigInt(power + 9), format];
 }
 
-describe('reading a quantity', () => {
-  it.each(rows)('%s has the value and format that Kubernetes gives it', (text, nano, format) => {
+describe('parseQuantity', () => {
+  it.each(rows)('parses %s to the same value and format as Kubernetes', (text, nano, format) => {
     expect(parseQuantity(text)).toEqual({ nano, format });
   });
 
-  it.each(rows)('a sign before %s is understood', (text, nano, format) => {
+  it.each(rows)('accepts a sign before %s', (text, nano, format) => {
     expect(parseQuantity(`+${text}`)).toEqual({ nano, format });
     expect(parseQuantity(`-${text}`)).toEqual({ nano: -nano, format });
   });
 
-  // TestQuantityParse, `invalid`, and what follows from ErrFormatWrong and ErrSuffix.
+  // Upstream: `invalid` in TestQuantityParse, plus cases derived from ErrFormatWrong and ErrSuffix.
   it.each([
     ['', 'match'],
     ['1.1.M', 'match'],
@@ -152,10 +152,10 @@ describe('reading a quantity', () => {
     ['-3.01e-', 'suffix'],
     ['1K', 'suffix'],
     ['1e1000', 'suffix'],
-  ])('"%s" is refused', (text, why) => {
+  ])('rejects "%s"', (text, errorKind) => {
     expect(() => parseQuantity(text)).toThrow(QuantityError);
     expect(() => parseQuantity(text)).toThrow(
-      why === 'match'
+      errorKind === 'match'
         ? "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
         : "unable to parse quantity's suffix",
     );

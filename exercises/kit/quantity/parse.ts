@@ -1,6 +1,6 @@
 import type { Quantity } from '../kubernetes.ts';
-import { type Amount, divideUp, magnitude, nanosInOne } from './amount.ts';
-import { readSuffix } from './suffix.ts';
+import { type Amount, abs, divideUp, nanosPerUnit } from './amount.ts';
+import { parseSuffix } from './suffix.ts';
 
 /** Thrown for an invalid quantity, with the same message as in Kubernetes. */
 export class QuantityError extends Error {
@@ -14,12 +14,12 @@ export class QuantityError extends Error {
   }
 }
 
-const shape = /^([+-]?)(\d*)(?:\.(\d*))?((?:[eEinumkKMGTP]+[-+]?|[-+])\d*)?$/;
-const wrongFormat =
+const quantityPattern = /^([+-]?)(\d*)(?:\.(\d*))?((?:[eEinumkKMGTP]+[-+]?|[-+])\d*)?$/;
+const invalidFormatMessage =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
-const wrongSuffix = "unable to parse quantity's suffix";
+const invalidSuffixMessage = "unable to parse quantity's suffix";
 /** Binary quantities are capped at the largest 64-bit integer. */
-const largestBinary = (2n ** 63n - 1n) * nanosInOne;
+const maxBinaryNanos = (2n ** 63n - 1n) * nanosPerUnit;
 
 /**
  * Parses a quantity, such as `100m`, `0.5`, `2`, `1e3`, `2k` or `1Gi`. Rounds away from zero to a billionth, so a nonzero
@@ -27,20 +27,20 @@ const largestBinary = (2n ** 63n - 1n) * nanosInOne;
  * Upstream: apimachinery pkg/api/resource/quantity.go, ParseQuantity.
  */
 export function parseQuantity(text: Quantity): Amount {
-  const match = text === '' ? null : shape.exec(text);
-  if (!match) throw new QuantityError(text, wrongFormat);
+  const match = text === '' ? null : quantityPattern.exec(text);
+  if (!match) throw new QuantityError(text, invalidFormatMessage);
   const [, sign, whole = '', fraction = '', suffix = ''] = match;
-  const scale = readSuffix(suffix);
-  if (!scale) throw new QuantityError(text, wrongSuffix);
+  const scale = parseSuffix(suffix);
+  if (!scale) throw new QuantityError(text, invalidSuffixMessage);
 
-  const digits = BigInt(whole + fraction) * nanosInOne;
+  const digits = BigInt(whole + fraction) * nanosPerUnit;
   const nano = scaleNumber(digits, scale.base, scale.exponent, 10n ** BigInt(fraction.length));
-  const capped = scale.format === 'BinarySI' && nano > largestBinary ? largestBinary : nano;
+  const capped = scale.format === 'BinarySI' && nano > maxBinaryNanos ? maxBinaryNanos : nano;
   // A binary quantity below 1 couldn't be printed without rounding, so it becomes decimal.
-  const tiny = scale.format === 'BinarySI' && magnitude(nano) < nanosInOne && nano !== 0n;
+  const isBelowOne = scale.format === 'BinarySI' && abs(nano) < nanosPerUnit && nano !== 0n;
   return {
     nano: sign === '-' ? -capped : capped,
-    format: tiny ? 'DecimalSI' : scale.format,
+    format: isBelowOne ? 'DecimalSI' : scale.format,
   };
 }
 

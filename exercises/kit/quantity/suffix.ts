@@ -13,11 +13,11 @@ const decimal = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
 const binary = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 
 /** The largest exponents that have a suffix. Larger values use more digits instead. */
-export const largestDecimalExponent = 18;
-export const largestBinaryPower = 6;
+export const maxDecimalExponent = 18;
+export const maxBinaryPower = 6;
 
 /** Parses a suffix, or returns undefined if it's invalid. */
-export function readSuffix(suffix: string): Scale | undefined {
+export function parseSuffix(suffix: string): Scale | undefined {
   if (decimal.includes(suffix))
     return { base: 10n, exponent: (decimal.indexOf(suffix) - 3) * 3, format: 'DecimalSI' };
   if (binary.includes(suffix))

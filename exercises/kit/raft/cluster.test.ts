@@ -5,9 +5,12 @@ import { calm, disturb } from './faults.ts';
 import type { Message } from './message.ts';
 import { BlankTrace } from './trace.ts';
 
-/** Sends a heartbeat to its neighbor at each tick, answers each that it gets, and counts on its disk. */
-class Neighbor implements ClusterNode {
-  heard = 0;
+/**
+ * A fake node that sends its neighbor a heartbeat on every tick and responds to heartbeats. `ticks`
+ * survives a restart, like state on disk.
+ */
+class RingNode implements ClusterNode {
+  received = 0;
   constructor(
     readonly id: number,
     readonly size: number,
@@ -19,25 +22,25 @@ class Neighbor implements ClusterNode {
     return [{ type: 'MsgHeartbeat', from: this.id, to, term: this.ticks.count, commit: 0 }];
   }
   step({ type, from, term }: Message): Message[] {
-    this.heard += 1;
+    this.received += 1;
     if (type !== 'MsgHeartbeat') return [];
     return [{ type: 'MsgHeartbeatResp', from: this.id, to: from, term }];
   }
 }
 
-function ring(size: number, seed = 1, trace?: BlankTrace): Cluster<Neighbor> {
+function createRing(size: number, seed = 1, trace?: BlankTrace): Cluster<RingNode> {
   const ids = Array.from({ length: size }, (_, i) => i + 1);
   return new Cluster(
     ids,
     seededRandom(seed),
-    (id, before?: Neighbor) => new Neighbor(id, size, before?.ticks),
+    (id, before?: RingNode) => new RingNode(id, size, before?.ticks),
     trace,
   );
 }
 
-describe('a cluster', () => {
-  it('gives each node what arrives, then its tick, and sends what comes of it', () => {
-    const cluster = ring(2);
+describe('Cluster', () => {
+  it('delivers a node’s messages before its tick, and sends the results', () => {
+    const cluster = createRing(2);
     expect(cluster.due().map(({ id, method }) => [id, method])).toEqual([
       [1, 'tick'],
       [2, 'tick'],
@@ -50,8 +53,8 @@ describe('a cluster', () => {
     ]);
   });
 
-  it('what arrives at a stopped node is lost; started again it has its disk and not its memory', () => {
-    const cluster = ring(2);
+  it('drops messages to a stopped node, and restarts it with only its persisted state', () => {
+    const cluster = createRing(2);
     for (let i = 0; i < 3; i += 1) cluster.tick();
     expect(cluster.node(2)).toMatchObject({ heard: 3, ticks: { count: 3 } });
     cluster.stop(2);
@@ -69,44 +72,47 @@ describe('a cluster', () => {
     );
   });
 
-  it('runs just the same with a trace that stays empty', () => {
-    const traced = ring(2);
-    const blank = ring(2, 1, new BlankTrace());
+  it('behaves the same with a BlankTrace, which records nothing', () => {
+    const traced = createRing(2);
+    const blank = createRing(2, 1, new BlankTrace());
     for (const cluster of [traced, blank]) for (let i = 0; i < 5; i += 1) cluster.tick();
     expect(blank.node(1)).toEqual(traced.node(1));
     expect(blank.trace).toMatchObject({ tick: 5, events: [] });
   });
 
-  it('knows its nodes by their ids', () => {
-    expect(() => ring(3).node(4)).toThrow('this cluster has no node 4, only 1, 2, 3');
+  it('throws for an unknown node ID', () => {
+    expect(() => createRing(3).node(4)).toThrow('this cluster has no node 4, only 1, 2, 3');
   });
 });
 
-describe('clusters in lockstep', () => {
-  it('go on as each would by itself, with one crossing a tick for all of them', () => {
-    const alone = [ring(3, 1), ring(4, 2)];
-    for (const cluster of alone) for (let i = 0; i < 20; i += 1) cluster.tick();
-    const together = [ring(3, 1), ring(4, 2)];
-    let crossings = 0;
-    const perform = (calls: readonly NodeCall<Neighbor>[]) => {
-      crossings += 1;
+describe('lockstep', () => {
+  it('matches running each cluster separately, with one perform call per tick', () => {
+    const separate = [createRing(3, 1), createRing(4, 2)];
+    for (const cluster of separate) for (let i = 0; i < 20; i += 1) cluster.tick();
+    const together = [createRing(3, 1), createRing(4, 2)];
+    let performCalls = 0;
+    const perform = (calls: readonly NodeCall<RingNode>[]) => {
+      performCalls += 1;
       return performInPlace(calls);
     };
     lockstep(together, 20, { perform });
-    expect(crossings).toBe(20);
+    expect(performCalls).toBe(20);
     expect(together.map(({ trace }) => trace.sentences())).toEqual(
-      alone.map(({ trace }) => trace.sentences()),
+      separate.map(({ trace }) => trace.sentences()),
     );
   });
 
-  it('tell before each tick whose it is, and afterwards what the nodes were called with and gave', () => {
-    const told: string[] = [];
-    lockstep([ring(2), ring(3)], 2, {
-      before: (cluster, number) => told.push(`${number} before tick ${cluster.trace.tick + 1}`),
-      after: (_, number, calls, gave) =>
-        told.push(`${number}: ${calls.map(({ method }) => method)}: ${gave.flat().length} sent`),
+  it('calls before and after around each cluster’s tick, passing the calls and their results', () => {
+    const hookCalls: string[] = [];
+    lockstep([createRing(2), createRing(3)], 2, {
+      before: (cluster, number) =>
+        hookCalls.push(`${number} before tick ${cluster.trace.tick + 1}`),
+      after: (_, number, calls, results) =>
+        hookCalls.push(
+          `${number}: ${calls.map(({ method }) => method)}: ${results.flat().length} sent`,
+        ),
     });
-    expect(told).toEqual([
+    expect(hookCalls).toEqual([
       '0 before tick 1',
       '1 before tick 1',
       '0: tick,tick: 2 sent',
@@ -119,14 +125,14 @@ describe('clusters in lockstep', () => {
   });
 });
 
-describe('faults', () => {
-  const often = { stop: 0.2, start: 0.2, part: 0.2, mend: 0.2 };
+describe('fault injection', () => {
+  const highRates = { stop: 0.2, start: 0.2, part: 0.2, mend: 0.2 };
 
-  it('of all kinds come, the same for the same seed', () => {
+  it('disturb injects every kind of fault, deterministically for a given seed', () => {
     const run = (seed: number) => {
-      const cluster = ring(3);
+      const cluster = createRing(3);
       const random = seededRandom(seed);
-      lockstep([cluster], 40, { before: () => disturb(cluster, random, often) });
+      lockstep([cluster], 40, { before: () => disturb(cluster, random, highRates) });
       return cluster.trace;
     };
     const kinds = new Set(run(1).events.map(({ what }) => what));
@@ -136,8 +142,8 @@ describe('faults', () => {
     expect(run(1).sentences()).not.toEqual(run(2).sentences());
   });
 
-  it('end when it is calm: all run, all links work', () => {
-    const cluster = ring(3);
+  it('calm restarts all nodes and restores all links', () => {
+    const cluster = createRing(3);
     cluster.network.weather = { loss: 1, duplication: 1, delay: [2, 3] };
     cluster.network.part([1], [2, 3]);
     cluster.stop(2);
@@ -145,6 +151,6 @@ describe('faults', () => {
     expect(cluster.running).toEqual([1, 2, 3]);
     cluster.tick();
     cluster.tick();
-    expect(cluster.ids.map((id) => cluster.node(id).heard)).toEqual([1, 1, 1]);
+    expect(cluster.ids.map((id) => cluster.node(id).received)).toEqual([1, 1, 1]);
   });
 });

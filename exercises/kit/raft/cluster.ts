@@ -86,8 +86,8 @@ export class Cluster<Node extends ClusterNode> {
   }
 
   /** Sends the nodes' results, one array per call that was due. */
-  took(gave: readonly (readonly Message[])[]): void {
-    for (const messages of gave) for (const message of messages) this.network.send(message);
+  took(results: readonly (readonly Message[])[]): void {
+    for (const messages of results) for (const message of messages) this.network.send(message);
   }
 
   /** Advances one tick and makes all due calls. For several clusters, use `lockstep`. */
@@ -137,14 +137,14 @@ export function lockstep<Node extends ClusterNode>(
   for (let tick = 0; tick < ticks; tick += 1) {
     for (const [i, cluster] of clusters.entries()) before?.(cluster, i);
     const due = clusters.map((cluster) => cluster.due());
-    const gave = perform(due.flat());
-    let at = 0;
+    const results = perform(due.flat());
+    let offset = 0;
     for (const [i, cluster] of clusters.entries()) {
       const calls = due[i]!;
-      const mine = gave.slice(at, at + calls.length);
-      at += calls.length;
-      cluster.took(mine);
-      after?.(cluster, i, calls, mine);
+      const clusterResults = results.slice(offset, offset + calls.length);
+      offset += calls.length;
+      cluster.took(clusterResults);
+      after?.(cluster, i, calls, clusterResults);
     }
   }
 }

@@ -20,10 +20,10 @@ export function disturb<Node extends ClusterNode>(
   random: Random,
   rates: FaultRates,
 ): void {
-  const happens = (chance: number) => random.next() < chance;
-  if (happens(rates.stop)) withOneOf(cluster.running, random, (id) => cluster.stop(id));
-  if (happens(rates.start)) withOneOf(cluster.stopped, random, (id) => cluster.start(id));
-  if (happens(rates.part)) cluster.network.part(...twoParts(cluster.ids, random));
+  const happens = (probability: number) => random.next() < probability;
+  if (happens(rates.stop)) withRandomNode(cluster.running, random, (id) => cluster.stop(id));
+  if (happens(rates.start)) withRandomNode(cluster.stopped, random, (id) => cluster.start(id));
+  if (happens(rates.part)) cluster.network.part(...randomPartition(cluster.ids, random));
   if (happens(rates.mend)) cluster.network.mendAll();
 }
 
@@ -34,11 +34,15 @@ export function calm<Node extends ClusterNode>(cluster: Cluster<Node>): void {
   for (const id of cluster.stopped) cluster.start(id);
 }
 
-function withOneOf(ids: readonly number[], random: Random, act: (id: number) => void): void {
-  if (ids.length > 0) act(ids[random.intn(ids.length)]!);
+function withRandomNode(
+  ids: readonly number[],
+  random: Random,
+  action: (id: number) => void,
+): void {
+  if (ids.length > 0) action(ids[random.intn(ids.length)]!);
 }
 
-function twoParts(ids: readonly number[], random: Random): [number[], number[]] {
+function randomPartition(ids: readonly number[], random: Random): [number[], number[]] {
   const parts: [number[], number[]] = [[], []];
   for (const id of ids) parts[random.intn(2) as 0 | 1].push(id);
   return parts;

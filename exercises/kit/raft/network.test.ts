@@ -13,7 +13,7 @@ const vote = (from: number, to: number, term = 1): Message => ({
   logTerm: 0,
 });
 
-describe('the network of a cluster', () => {
+describe('Network', () => {
   let trace: Trace;
   let network: Network;
   beforeEach(() => {
@@ -26,7 +26,7 @@ describe('the network of a cluster', () => {
     return network.arrivals();
   };
 
-  it('in fair weather everything arrives once, at the next tick, in the order of sending', () => {
+  it('delivers each message once, in order, on the next tick by default', () => {
     network.send(vote(1, 2));
     network.send(vote(1, 3));
     expect(arrivingAt(0)).toEqual([]);
@@ -34,7 +34,7 @@ describe('the network of a cluster', () => {
     expect(arrivingAt(2)).toEqual([]);
   });
 
-  it('loses, doubles and delays as often as the weather says', () => {
+  it('drops, duplicates and delays messages at the configured rates', () => {
     network.weather = { loss: 0.2, duplication: 0.1, delay: [1, 4] };
     for (let term = 1; term <= 900; term += 1) network.send(vote(1, 2, term));
     const { flights } = network;
@@ -45,7 +45,7 @@ describe('the network of a cluster', () => {
     expect(terms, 'messages overtake each other').not.toEqual(terms.toSorted((a, b) => a - b));
   });
 
-  it('gives the same run for the same seed', () => {
+  it('is deterministic for a given seed', () => {
     const run = (seed: number) => {
       const network = new Network(seededRandom(seed), new Trace());
       network.weather = { loss: 0.3, duplication: 0.3, delay: [1, 9] };
@@ -56,7 +56,7 @@ describe('the network of a cluster', () => {
     expect(run(7)).not.toEqual(run(8));
   });
 
-  it('a cut link lets nothing arrive, either way, until it is mended', () => {
+  it('drops messages in both directions until a cut link is restored', () => {
     network.cut(2, 1);
     expect(network.isCut(1, 2)).toBe(true);
     network.send(vote(1, 2));
@@ -68,7 +68,7 @@ describe('the network of a cluster', () => {
     expect(arrivingAt(2)).toEqual([vote(1, 2)]);
   });
 
-  it('parted groups keep to themselves, and a new parting replaces the old one', () => {
+  it('isolates partitions from each other, and replaces the previous partitioning', () => {
     network.part([1, 2], [3]);
     expect([network.isCut(1, 2), network.isCut(1, 3), network.isCut(2, 3)]).toEqual([
       false,
@@ -81,7 +81,7 @@ describe('the network of a cluster', () => {
     expect(network.isCut(1, 3)).toBe(false);
   });
 
-  it('a single message can be delayed or lost', () => {
+  it('can delay or drop a single message', () => {
     network.send(vote(1, 2));
     network.send(vote(1, 3));
     network.delay(network.flights[0]!.id, 2);
@@ -90,7 +90,7 @@ describe('the network of a cluster', () => {
     expect(arrivingAt(3)).toEqual([vote(1, 2)]);
   });
 
-  it('a flood ends at its capacity', () => {
+  it('drops messages beyond the in-flight limit', () => {
     for (let i = 0; i < 1500; i += 1) network.send(vote(1, 2));
     expect(network.flights).toHaveLength(1000);
     expect(fairWeather.loss).toBe(0);

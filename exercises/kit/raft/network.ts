@@ -25,7 +25,7 @@ export interface Flight {
 }
 
 /** The maximum number of messages in flight. Any more are dropped. */
-const capacity = 1000;
+const maxInFlight = 1000;
 
 /**
  * A simulated network that drops, duplicates, delays and reorders messages according to its `weather`. Its links can be
@@ -34,7 +34,7 @@ const capacity = 1000;
 export class Network {
   weather = fairWeather;
   #flights: Flight[] = [];
-  #count = 0;
+  #lastId = 0;
   #cuts = new Set<string>();
 
   constructor(
@@ -51,34 +51,34 @@ export class Network {
     this.trace.note({ what: 'sent', message });
     const { loss, duplication } = this.weather;
     if (this.random.next() < loss) {
-      this.#lose(message, 'it was dropped');
+      this.#recordLoss(message, 'it was dropped');
       return;
     }
-    this.#launch(message);
+    this.#enqueue(message);
     if (this.random.next() >= duplication) return;
     this.trace.note({ what: 'doubled', message });
-    this.#launch(message);
+    this.#enqueue(message);
   }
 
   /** Takes the messages that arrive on the current tick, oldest first. Nothing arrives over a cut link. */
   arrivals(): Message[] {
     const due = this.#flights.filter(({ arrivesAt }) => arrivesAt <= this.trace.tick);
     this.#flights = this.#flights.filter(({ arrivesAt }) => arrivesAt > this.trace.tick);
-    return due.map(({ message }) => message).filter((message) => this.#passes(message));
+    return due.map(({ message }) => message).filter((message) => this.#tryDeliver(message));
   }
 
   isCut(a: number, b: number): boolean {
-    return this.#cuts.size > 0 && this.#cuts.has(link(a, b));
+    return this.#cuts.size > 0 && this.#cuts.has(linkKey(a, b));
   }
 
   /** Cuts the link between two nodes. Messages in flight are lost unless the link is restored before they arrive. */
   cut(a: number, b: number): void {
-    this.#cuts.add(link(a, b));
+    this.#cuts.add(linkKey(a, b));
     this.trace.note({ what: 'cut', link: [a, b] });
   }
 
   mend(a: number, b: number): void {
-    this.#cuts.delete(link(a, b));
+    this.#cuts.delete(linkKey(a, b));
     this.trace.note({ what: 'mended', link: [a, b] });
   }
 
@@ -86,7 +86,8 @@ export class Network {
   part(...groups: readonly (readonly number[])[]): void {
     this.#cuts.clear();
     for (const [i, group] of groups.entries())
-      for (const a of group) for (const b of groups.slice(i + 1).flat()) this.#cuts.add(link(a, b));
+      for (const a of group)
+        for (const b of groups.slice(i + 1).flat()) this.#cuts.add(linkKey(a, b));
     this.trace.note({ what: 'parted', groups });
   }
 
@@ -107,31 +108,31 @@ export class Network {
   lose(id: number): void {
     const lost = this.#flights.find((flight) => flight.id === id);
     this.#flights = this.#flights.filter((flight) => flight !== lost);
-    if (lost) this.#lose(lost.message, 'it was dropped');
+    if (lost) this.#recordLoss(lost.message, 'it was dropped');
   }
 
-  #launch(message: Message): void {
-    if (this.#flights.length >= capacity) {
-      this.#lose(message, `${capacity} messages are already in flight`);
+  #enqueue(message: Message): void {
+    if (this.#flights.length >= maxInFlight) {
+      this.#recordLoss(message, `${maxInFlight} messages are already in flight`);
       return;
     }
-    const [least, most] = this.weather.delay;
+    const [minDelay, maxDelay] = this.weather.delay;
     const sentAt = this.trace.tick;
-    const arrivesAt = sentAt + least + this.random.intn(most - least + 1);
-    this.#flights.push({ id: ++this.#count, message, sentAt, arrivesAt });
+    const arrivesAt = sentAt + minDelay + this.random.intn(maxDelay - minDelay + 1);
+    this.#flights.push({ id: ++this.#lastId, message, sentAt, arrivesAt });
   }
 
-  #passes(message: Message): boolean {
+  #tryDeliver(message: Message): boolean {
     if (!this.isCut(message.from, message.to)) return true;
-    this.#lose(message, 'the link is cut');
+    this.#recordLoss(message, 'the link is cut');
     return false;
   }
 
-  #lose(message: Message, why: string): void {
+  #recordLoss(message: Message, why: string): void {
     this.trace.note({ what: 'lost', message, why });
   }
 }
 
-function link(a: number, b: number): string {
+function linkKey(a: number, b: number): string {
   return a < b ? `${a}-${b}` : `${b}-${a}`;
 }

@@ -10,13 +10,13 @@ function logOf(...terms: number[]): RaftLog {
   return new RaftLog({ entries: entriesFrom(1, ...terms), commit: 0, applied: 0 });
 }
 
-it('a new log is empty', () => {
+it('starts out empty', () => {
   const log = new RaftLog();
   expect([log.lastIndex, log.commit, log.termAt(0), log.termAt(1)]).toEqual([0, 0, 0, undefined]);
   expect([log.entriesFrom(1), log.takeCommitted()]).toEqual([[], []]);
 });
 
-it('after a restart it gives the committed entries that were not applied, each once', () => {
+it('returns each committed but unapplied entry once after a restart', () => {
   const entries = entriesFrom(1, 1, 1, 2, 2);
   const log = new RaftLog({ entries, commit: 3, applied: 1 });
   expect(log.takeCommitted()).toEqual(entries.slice(1, 3));
@@ -25,7 +25,7 @@ it('after a restart it gives the committed entries that were not applied, each o
   expect([log.termAt(5), entries.length]).toEqual([3, 4]);
 });
 
-it('entries take the place of all that was there from the first of them on', () => {
+it('replaceFrom truncates the log at the first new entry', () => {
   const log = logOf(1, 2, 2, 2);
   log.replaceFrom(entriesFrom(2, 3));
   expect(log.entriesFrom(1)).toEqual([...entriesFrom(1, 1), ...entriesFrom(2, 3)]);
@@ -33,14 +33,14 @@ it('entries take the place of all that was there from the first of them on', () 
   expect(log.lastIndex).toBe(2);
 });
 
-it('the commit index never moves back', () => {
+it('never moves the commit index backward', () => {
   const log = logOf(1, 1);
   log.commitTo(2);
   log.commitTo(1);
   expect(log.commit).toBe(2);
 });
 
-it('finds the last entry that a log of another term can share', () => {
+it('lastUpTo finds the last entry that could match another log', () => {
   const log = logOf(1, 2, 2, 4, 4);
   expect([log.lastUpTo(9, 4), log.lastUpTo(5, 3), log.lastUpTo(2, 4)]).toEqual([5, 3, 2]);
   expect([log.lastUpTo(5, 0), new RaftLog().lastUpTo(4, 3)]).toEqual([0, 0]);

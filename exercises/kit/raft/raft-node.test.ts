@@ -17,14 +17,14 @@ const append: Message = {
 };
 const appended: Message = { ...append, from: 1, to: 2 };
 
-describe('a Raft node', () => {
+describe('RaftNode', () => {
   let election: { -readonly [K in keyof ElectionHalf]: ElectionHalf[K] };
   let replication: ReplicationHalf;
-  let told: string[];
+  let replicationCalls: string[];
   let node: RaftNode;
 
   beforeEach(() => {
-    told = [];
+    replicationCalls = [];
     election = {
       role: 'follower',
       term: 3,
@@ -38,16 +38,17 @@ describe('a Raft node', () => {
       lastIndex: 0,
       lastTerm: 0,
       becomeLeader(term) {
-        told.push(`leader of ${term}`);
+        replicationCalls.push(`leader of ${term}`);
         return [appended];
       },
-      becomeFollower: (term, leader) => void told.push(`follower of ${leader} in ${term}`),
+      becomeFollower: (term, leader) =>
+        void replicationCalls.push(`follower of ${leader} in ${term}`),
       propose(data) {
-        told.push(`propose ${data}`);
+        replicationCalls.push(`propose ${data}`);
         return [appended];
       },
       step(message) {
-        told.push(message.type);
+        replicationCalls.push(message.type);
         return [];
       },
       commitFor: (peer) => peer * 10,
@@ -57,41 +58,41 @@ describe('a Raft node', () => {
     node = new RaftNode(election, replication);
   });
 
-  it('has the log say something as soon as the election is won', () => {
+  it('calls becomeLeader and sends its messages as soon as the election is won', () => {
     election.tick = () => {
       Object.assign(election, { role: 'leader', term: 4, leader: 1 });
       return [];
     };
     expect(node.tick()).toEqual([appended]);
-    expect(told).toEqual(['leader of 4']);
+    expect(replicationCalls).toEqual(['leader of 4']);
   });
 
-  it('tells the log of a new leader before it sees the entries', () => {
+  it('calls becomeFollower before passing on a new leader’s entries', () => {
     election.step = () => {
       Object.assign(election, { leader: 2, term: 4 });
       return [];
     };
     node.step({ ...append, term: 4 });
-    expect(told).toEqual(['follower of 2 in 4', 'MsgApp']);
+    expect(replicationCalls).toEqual(['follower of 2 in 4', 'MsgApp']);
   });
 
-  it('tells the log nothing while nothing changes', () => {
+  it('doesn’t notify the replication half when nothing changes', () => {
     node.tick();
     node.step(vote);
-    expect(told).toEqual([]);
+    expect(replicationCalls).toEqual([]);
   });
 
-  it('keeps votes and messages of other terms from the log', () => {
+  it('doesn’t pass votes or messages from other terms to the replication half', () => {
     node.step(vote);
     node.step({ ...append, term: 2 });
     node.step({ ...append, term: 4 });
-    expect(told).toEqual([]);
+    expect(replicationCalls).toEqual([]);
     node.step(append);
     node.step(heartbeat);
-    expect(told).toEqual(['MsgApp', 'MsgHeartbeat']);
+    expect(replicationCalls).toEqual(['MsgApp', 'MsgHeartbeat']);
   });
 
-  it('puts into each heartbeat what the log says of the peer', () => {
+  it('sets each heartbeat’s commit index from commitFor', () => {
     election.tick = () => [2, 3].map((to) => ({ ...heartbeat, from: 1, to }) as Message);
     expect(node.tick()).toMatchObject([
       { to: 2, commit: 20 },
@@ -99,32 +100,32 @@ describe('a Raft node', () => {
     ]);
   });
 
-  it('asks for the commit index of its first heartbeats only when the log knows that it leads', () => {
+  it('calls becomeLeader before commitFor for the first heartbeats', () => {
     election.tick = () => {
       Object.assign(election, { role: 'leader', term: 4, leader: 1 });
       return [{ ...heartbeat, from: 1, to: 2, term: 4 } as Message];
     };
     replication.commitFor = (peer) => {
-      told.push(`commit for ${peer}`);
+      replicationCalls.push(`commit for ${peer}`);
       return 0;
     };
     node.tick();
-    expect(told).toEqual(['leader of 4', 'commit for 2']);
+    expect(replicationCalls).toEqual(['leader of 4', 'commit for 2']);
   });
 
-  it('takes proposals only when it leads', () => {
+  it('accepts proposals only as leader', () => {
     expect(() => node.propose('a')).toThrow(ProposalDropped);
     expect(() => node.propose('a')).toThrow('raft proposal dropped');
     election.role = 'leader';
     expect(node.propose('a')).toEqual([appended]);
-    expect(told).toEqual(['propose a']);
+    expect(replicationCalls).toEqual(['propose a']);
   });
 
-  it('says what must survive a restart', () => {
+  it('exposes the term, vote and commit index as its hard state', () => {
     expect(node.hardState).toEqual({ term: 3, vote: 2, commit: 5 });
   });
 
-  it('hands on what was committed', () => {
+  it('returns the replication half’s committed entries', () => {
     expect(node.takeCommitted()).toEqual([{ index: 1, term: 1, data: 'x' }]);
   });
 });

@@ -46,13 +46,13 @@ export class RaftNode {
   }
 
   tick(): Message[] {
-    return this.elect(() => this.election.tick());
+    return this.runElection(() => this.election.tick());
   }
 
   step(message: Message): Message[] {
-    const answers = this.elect(() => this.election.step(message));
-    if (!aboutLog(message) || message.term !== this.election.term) return answers;
-    return [...answers, ...this.replication.step(message)];
+    const responses = this.runElection(() => this.election.step(message));
+    if (!isReplicationMessage(message) || message.term !== this.election.term) return responses;
+    return [...responses, ...this.replication.step(message)];
   }
 
   /** Appends an entry to the leader's log. Throws ProposalDropped if this node isn't the leader. */
@@ -66,23 +66,26 @@ export class RaftNode {
     return this.replication.takeCommitted();
   }
 
-  /** Runs the election step, then notifies the log of any change. Only a leader's log can report what peers have. */
-  private elect(decide: () => Message[]): Message[] {
-    const before = this.standing();
+  /**
+   * Runs the election step, then notifies the replication half of any change. Heartbeats are filled
+   * in last, because only a leader knows what its peers have.
+   */
+  private runElection(decide: () => Message[]): Message[] {
+    const before = this.roleState();
     const messages = decide();
-    const told = this.tellLog(before);
-    return [...messages.map((message) => this.withCommit(message)), ...told];
+    const replicationMessages = this.notifyReplication(before);
+    return [...messages.map((message) => this.withCommit(message)), ...replicationMessages];
   }
 
-  private tellLog(before: Standing): Message[] {
-    const { role, term, leader } = this.standing();
+  private notifyReplication(before: RoleState): Message[] {
+    const { role, term, leader } = this.roleState();
     if (role === before.role && term === before.term && leader === before.leader) return [];
     if (role === 'leader') return this.replication.becomeLeader(term);
     this.replication.becomeFollower(term, leader);
     return [];
   }
 
-  private standing(): Standing {
+  private roleState(): RoleState {
     const { role, term, leader } = this.election;
     return { role, term, leader };
   }
@@ -93,8 +96,8 @@ export class RaftNode {
   }
 }
 
-type Standing = Pick<ElectionHalf, 'role' | 'term' | 'leader'>;
+type RoleState = Pick<ElectionHalf, 'role' | 'term' | 'leader'>;
 
-function aboutLog({ type }: Message): boolean {
+function isReplicationMessage({ type }: Message): boolean {
   return type !== 'MsgVote' && type !== 'MsgVoteResp';
 }

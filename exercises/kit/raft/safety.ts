@@ -33,7 +33,7 @@ export interface NodeView {
   readonly commit: number;
 }
 
-interface Led {
+interface LeaderRecord {
   readonly id: number;
   /** The leader's log when it was last inspected. Absent if it never was. */
   log?: readonly Entry[];
@@ -47,7 +47,7 @@ interface Led {
 export class Safety {
   readonly violations: Violation[] = [];
   readonly #votes = new Map<string, number>();
-  readonly #leaders = new Map<number, Led>();
+  readonly #leaders = new Map<number, LeaderRecord>();
   readonly #entries = new Map<string, { entry: Entry; previousTerm: number }>();
   readonly #committed = new Map<number, { entry: Entry; term: number }>();
   readonly #applied = new Map<number, { entry: Entry; by: number }>();
@@ -55,115 +55,118 @@ export class Safety {
   /** Checks a sent message, which reveals leaders and votes. */
   sent(message: Message): void {
     const { type, from, to, term } = message;
-    if (type === 'MsgVote') this.#votesFor(from, term, from);
-    if (type === 'MsgVoteResp' && !message.reject) this.#votesFor(from, term, to);
-    if (type === 'MsgHeartbeat' || type === 'MsgApp') this.#leads(from, term);
+    if (type === 'MsgVote') this.#checkOneVote(from, term, from);
+    if (type === 'MsgVoteResp' && !message.reject) this.#checkOneVote(from, term, to);
+    if (type === 'MsgHeartbeat' || type === 'MsgApp') this.#checkOneLeader(from, term);
   }
 
   /** Checks a node's state after a call. */
   looked({ id, role, term, log, commit }: NodeView): void {
-    this.#matches(id, log);
-    if (role === 'leader') this.#appendsOnly(id, term, log);
-    for (const entry of log.slice(0, commit)) this.#commits(entry, term);
-    if (role === 'leader') this.#isComplete(id, term, log);
+    this.#checkLogMatching(id, log);
+    if (role === 'leader') this.#checkAppendOnly(id, term, log);
+    for (const entry of log.slice(0, commit)) this.#recordCommit(entry, term);
+    if (role === 'leader') this.#checkCompleteness(id, term, log);
   }
 
   /** Checks an entry that a node applied. */
   applied(id: number, entry: Entry): void {
     const other = this.#applied.get(entry.index);
     if (!other) this.#applied.set(entry.index, { entry, by: id });
-    else if (!same(other.entry, entry))
-      this.#broken(
+    else if (!isSameEntry(other.entry, entry))
+      this.#reportViolation(
         'State machine safety',
         entry.term,
-        `node ${id} applies ${shown(entry)}, but node ${other.by} applied ${shown(other.entry)}`,
+        `node ${id} applies ${formatEntry(entry)}, but node ${other.by} applied ${formatEntry(other.entry)}`,
       );
   }
 
-  #votesFor(id: number, term: number, candidate: number): void {
+  #checkOneVote(id: number, term: number, candidate: number): void {
     const key = `${id} in ${term}`;
     const other = this.#votes.get(key) ?? candidate;
     this.#votes.set(key, other);
     if (other !== candidate)
-      this.#broken(
+      this.#reportViolation(
         'One vote',
         term,
         `node ${id} votes for node ${other} and then for node ${candidate} in term ${term}`,
       );
   }
 
-  #leads(id: number, term: number): Led | undefined {
-    const led = this.#leaders.get(term) ?? { id };
-    this.#leaders.set(term, led);
-    if (led.id === id) return led;
-    this.#broken(
+  #checkOneLeader(id: number, term: number): LeaderRecord | undefined {
+    const leader = this.#leaders.get(term) ?? { id };
+    this.#leaders.set(term, leader);
+    if (leader.id === id) return leader;
+    this.#reportViolation(
       'Election safety',
       term,
-      `node ${led.id} and node ${id} both lead in term ${term}`,
+      `node ${leader.id} and node ${id} both lead in term ${term}`,
     );
     return undefined;
   }
 
-  #appendsOnly(id: number, term: number, log: readonly Entry[]): void {
-    const led = this.#leads(id, term);
-    if (!led) return;
-    const changed = led.log?.find((entry, i) => !same(entry, log[i]));
-    led.log = log;
+  #checkAppendOnly(id: number, term: number, log: readonly Entry[]): void {
+    const leader = this.#checkOneLeader(id, term);
+    if (!leader) return;
+    const changed = leader.log?.find((entry, i) => !isSameEntry(entry, log[i]));
+    leader.log = log;
     if (changed)
-      this.#broken(
+      this.#reportViolation(
         'Leader append-only',
         term,
-        `node ${id}, leader of term ${term}, had ${shown(changed)} and now has ${shown(log[changed.index - 1])}`,
+        `node ${id}, leader of term ${term}, had ${formatEntry(changed)} and now has ${formatEntry(log[changed.index - 1])}`,
       );
   }
 
-  #matches(id: number, log: readonly Entry[]): void {
+  #checkLogMatching(id: number, log: readonly Entry[]): void {
     for (const [i, entry] of log.entries()) {
       const previousTerm = log[i - 1]?.term ?? 0;
       const key = `${entry.index} of ${entry.term}`;
-      const known = this.#entries.get(key) ?? { entry, previousTerm };
-      this.#entries.set(key, known);
-      if (known.entry.data === entry.data && known.previousTerm === previousTerm) continue;
-      this.#broken(
+      const existing = this.#entries.get(key) ?? { entry, previousTerm };
+      this.#entries.set(key, existing);
+      if (existing.entry.data === entry.data && existing.previousTerm === previousTerm) continue;
+      this.#reportViolation(
         'Log matching',
         entry.term,
-        `node ${id} has ${shown(entry)} after an entry of term ${previousTerm}, but ` +
-          `another log has ${shown(known.entry)} after an entry of term ${known.previousTerm}`,
+        `node ${id} has ${formatEntry(entry)} after an entry of term ${previousTerm}, but ` +
+          `another log has ${formatEntry(existing.entry)} after an entry of term ${existing.previousTerm}`,
       );
       return;
     }
   }
 
-  #commits(entry: Entry, term: number): void {
-    const known = this.#committed.get(entry.index);
-    if (known && known.term <= term) return;
+  #recordCommit(entry: Entry, term: number): void {
+    const existing = this.#committed.get(entry.index);
+    if (existing && existing.term <= term) return;
     this.#committed.set(entry.index, { entry, term });
-    for (const [later, { id, log }] of this.#leaders) if (log) this.#isComplete(id, later, log);
+    for (const [leaderTerm, { id, log }] of this.#leaders)
+      if (log) this.#checkCompleteness(id, leaderTerm, log);
   }
 
-  #isComplete(id: number, term: number, log: readonly Entry[]): void {
-    for (const { entry, term: since } of this.#committed.values()) {
-      if (since >= term || same(entry, log[entry.index - 1])) continue;
-      this.#broken(
+  #checkCompleteness(id: number, term: number, log: readonly Entry[]): void {
+    for (const { entry, term: commitTerm } of this.#committed.values()) {
+      if (commitTerm >= term || isSameEntry(entry, log[entry.index - 1])) continue;
+      this.#reportViolation(
         'Leader completeness',
         term,
-        `${shown(entry)} was committed in term ${since}, but node ${id}, leader of term ${term}, ` +
-          `has ${shown(log[entry.index - 1])}`,
+        `${formatEntry(entry)} was committed in term ${commitTerm}, but node ${id}, leader of term ${term}, ` +
+          `has ${formatEntry(log[entry.index - 1])}`,
       );
       return;
     }
   }
 
-  #broken(property: SafetyProperty, term: number, seen: string): void {
-    if (!this.violations.some((known) => known.property === property && known.seen === seen))
+  #reportViolation(property: SafetyProperty, term: number, seen: string): void {
+    if (
+      !this.violations.some((existing) => existing.property === property && existing.seen === seen)
+    )
       this.violations.push({ property, term, seen });
   }
 }
 
-function same(a: Entry, b: Entry | undefined): boolean {
+function isSameEntry(a: Entry, b: Entry | undefined): boolean {
   return b !== undefined && a.index === b.index && a.term === b.term && a.data === b.data;
 }
 
-function shown(entry: Entry | undefined): string {
+function formatEntry(entry: Entry | undefined): string {
   return entry ? `entry ${entry.index} (term ${entry.term}, "${entry.data}")` : 'no such entry';
 }
