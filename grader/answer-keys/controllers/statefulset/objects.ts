@@ -73,7 +73,7 @@ export function pod(
   {
     revision = revisions.new as string,
     readyForSeconds = defaultAgeSeconds,
-    isGoing: isTerminating = state === 'ending',
+    isTerminating = state === 'ending',
     isReady = state === 'ready' || state === 'ending',
   } = {},
 ): Stored<Pod> {

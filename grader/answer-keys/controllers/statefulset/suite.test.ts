@@ -3,12 +3,12 @@
 // @seed 828845233
 
 import { testCreating } from './groups/creating.ts';
-import { testNewTemplate } from './groups/new-template.ts';
-import { testOneOrdinal, testOrdinals } from './groups/ordinals.ts';
+import { testRollingUpdates } from './groups/new-template.ts';
+import { testNeedOf, testOrdinals } from './groups/ordinals.ts';
 import { testScalingDown } from './groups/scaling-down.ts';
 
 testOrdinals();
-testOneOrdinal();
+testNeedOf();
 testCreating();
 testScalingDown();
-testNewTemplate();
+testRollingUpdates();

@@ -1,17 +1,23 @@
 import type { DeleteRangeOptions } from 'course/kit';
-import { type Change, deletion, type StoreCall } from './calls.ts';
+import { type Change, formatDeletion, type StoreCall } from './calls.ts';
 
-/** The keys that there are, each with its lease: what the store and the lessor must both say. */
-export class Books {
+/**
+ * A model of which keys exist and which lease each is attached to. The store and the lessor must
+ * both agree with it.
+ */
+export class KeyLeaseModel {
   private readonly leases = new Set<number>();
   private readonly leaseOfKey = new Map<string, number>();
 
-  /** Each key with its lease, 0 for none, by key. */
+  /** Key and lease id pairs, sorted by key. 0 means no lease. */
   get entries(): [string, number][] {
     return [...this.leaseOfKey].sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
-  /** For each change, and for each call of the lessor, the code of its refusal, `done`, or what it deleted. */
+  /**
+   * Applies a call and returns one outcome per change or lessor call: an error code, `done`, or a
+   * summary of what was deleted.
+   */
   run(call: StoreCall): string[] {
     switch (call[0]) {
       case 'grant':
@@ -21,29 +27,29 @@ export class Books {
       case 'revoke':
         return [this.revoke(call[1])];
       case 'write':
-        return call[1].map((change) => this.change(change));
+        return call[1].map((change) => this.applyChange(change));
       default:
-        return [this.change(call)];
+        return [this.applyChange(call)];
     }
   }
 
-  private change(change: Change): string {
+  private applyChange(change: Change): string {
     if (change[0] === 'deleteRange') return this.delete(change[1], change[2]);
     const [, key, , { lease = 0, ignoreLease }] = change;
-    const before = this.leaseOfKey.get(key);
+    const previousLease = this.leaseOfKey.get(key);
     if (ignoreLease && lease > 0) return 'LeaseProvided';
     if (lease > 0 && !this.leases.has(lease)) return 'LeaseNotFound';
-    if (ignoreLease && before === undefined) return 'KeyNotFound';
-    this.leaseOfKey.set(key, ignoreLease ? (before as number) : lease);
+    if (ignoreLease && previousLease === undefined) return 'KeyNotFound';
+    this.leaseOfKey.set(key, ignoreLease ? (previousLease as number) : lease);
     return 'done';
   }
 
   private delete(key: string, { rangeEnd, prevKv }: DeleteRangeOptions): string {
-    const isMeant = (each: string) =>
-      rangeEnd === undefined ? each === key : each >= key && each < rangeEnd;
-    const gone = [...this.leaseOfKey.keys()].filter(isMeant);
-    for (const each of gone) this.leaseOfKey.delete(each);
-    return deletion(gone.length, prevKv ? gone : undefined);
+    const isInRange = (candidate: string) =>
+      rangeEnd === undefined ? candidate === key : candidate >= key && candidate < rangeEnd;
+    const deletedKeys = [...this.leaseOfKey.keys()].filter(isInRange);
+    for (const candidate of deletedKeys) this.leaseOfKey.delete(candidate);
+    return formatDeletion(deletedKeys.length, prevKv ? deletedKeys : undefined);
   }
 
   private revoke(id: number): string {

@@ -1,6 +1,6 @@
 import type { DeleteRangeOptions, PutOptions } from 'course/kit';
 
-/** One call of a lessor: the method and its arguments. */
+/** A call to a lessor: the method name followed by its arguments. */
 export type LessorCall =
   | readonly ['grant', id: number, ttl: number, now: number]
   | readonly ['keepAlive', id: number, now: number]
@@ -15,12 +15,15 @@ export type LessorCall =
   | readonly ['promote', now: number, extend: number]
   | readonly ['demote'];
 
-/** A change that a leased store takes as well as a write of it. */
+/** A change that can be applied to a leased store directly or inside a write transaction. */
 export type Change =
   | readonly ['put', key: string, value: string, options: PutOptions]
   | readonly ['deleteRange', key: string, options: DeleteRangeOptions];
 
-/** One step of a history of puts and revokes: on the leased store, on the lessor, or a whole write. */
+/**
+ * One step in a history of puts and revokes: a change to the leased store, a lessor call, or a
+ * write transaction.
+ */
 export type StoreCall =
   | Change
   | readonly ['revoke', id: number]
@@ -29,25 +32,28 @@ export type StoreCall =
 
 type Call = LessorCall | StoreCall;
 
-/** What a deletion gave, as text: `deleted 2`, and the keys of `prevKvs` if it has them. */
-export function deletion(deleted: number, prevKeys: readonly string[] | undefined): string {
+/**
+ * Formats the result of a delete, such as `deleted 2`, followed by the keys in `prevKvs` if there
+ * are any.
+ */
+export function formatDeletion(deleted: number, prevKeys: readonly string[] | undefined): string {
   const prevKvs = prevKeys && `, prevKvs of ${[...prevKeys].sort().join(', ') || 'none'}`;
   return `deleted ${deleted}${prevKvs ?? ''}`;
 }
 
-/** What was asked at `i` and what came before it, as a person would type them. */
+/** Describes call `i` and the calls before it, for a failure message. */
 export function describeCall(calls: readonly Call[], i: number): string {
-  const before = calls.slice(0, i).map(writeCall).join('; ');
-  return `${writeCall(calls[i] as Call)}${before && ` after these calls: ${before}`}`;
+  const before = calls.slice(0, i).map(formatCall).join('; ');
+  return `${formatCall(calls[i] as Call)}${before && ` after these calls: ${before}`}`;
 }
 
-/** Calls in a row, as a person would type them. */
-export function writeCalls(calls: readonly Call[]): string {
-  return calls.map(writeCall).join('; ');
+/** Formats calls as they would appear in source code. */
+export function formatCalls(calls: readonly Call[]): string {
+  return calls.map(formatCall).join('; ');
 }
 
-function writeCall(call: Call): string {
-  if (call[0] === 'write') return `write { ${call[1].map(writeCall).join('; ')} }`;
+function formatCall(call: Call): string {
+  if (call[0] === 'write') return `write { ${call[1].map(formatCall).join('; ')} }`;
   const [name, ...args] = call;
   return `${name}(${args.map((arg) => JSON.stringify(arg)).join(', ')})`;
 }

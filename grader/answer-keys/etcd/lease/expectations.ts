@@ -1,13 +1,23 @@
 import { EtcdError, type EtcdErrorCode, type KeyValueEvent } from 'course/kit';
 import { expect } from 'vitest';
 
-/** Expects a refusal and compares codes, because that is what the learner writes. */
-export function expectRefused(request: () => unknown, code: EtcdErrorCode, what: string): void {
-  expect(refusal(request), `${what} must throw EtcdError ${code}`).toBe(code);
+/**
+ * Expects `request` to throw an EtcdError. Compares only the code, because that's what the learner
+ * writes.
+ */
+export function expectEtcdError(
+  request: () => unknown,
+  code: EtcdErrorCode,
+  description: string,
+): void {
+  expect(catchErrorCode(request), `${description} must throw EtcdError ${code}`).toBe(code);
 }
 
-/** The code of the refusal, or `no error`. Other errors are the learner's to see. */
-function refusal(request: () => unknown): string {
+/**
+ * Returns the code of the EtcdError thrown, or `no error`. Other errors propagate so that the
+ * learner sees them.
+ */
+function catchErrorCode(request: () => unknown): string {
   try {
     request();
   } catch (error) {
@@ -17,14 +27,14 @@ function refusal(request: () => unknown): string {
   return 'no error';
 }
 
-/** Compares what a watcher of everything sees: `DELETE a at 4`. */
+/** Compares watch events in a short form, such as `DELETE a at 4`. */
 export function expectEvents(
   events: readonly KeyValueEvent[],
   expected: string[],
-  what: string,
+  description: string,
 ): void {
   expect(
     events.map(({ type, kv }) => `${type} ${kv.key} at ${kv.modRevision}`),
-    what,
+    description,
   ).toEqual(expected);
 }

@@ -1,21 +1,30 @@
+// fast-check generators for histories, which are random sequences of lessor and store calls.
 import type { DeleteRangeOptions, PutOptions } from 'course/kit';
 import fc from 'fast-check';
 import type { Change, LessorCall, StoreCall } from './calls.ts';
 
-/** The keys of random histories. */
 export const keys = ['a', 'ab', 'c', 'é'];
 const key = fc.constantFrom(...keys);
 
-/** The leases of random histories. Their ids can have 63 bits; cut to 32, the last one here is the first. */
+/**
+ * Lease ids can have 63 bits. The last id here collides with the first if it's truncated to 32
+ * bits.
+ */
 export const ids = [1, 2, 2 ** 32 + 1] as const;
 const longId = ids[2];
 const id = fc.constantFrom(...ids);
 
-/** Which calls make sense depends on the time so far and on whether the lessor leads. */
-type Draft = (now: number, leads: boolean) => LessorCall;
+/**
+ * Builds a call from the current time and the lessor's role, which determine the calls that are
+ * valid.
+ */
+type CallFactory = (now: number, isLeader: boolean) => LessorCall;
 
-/** Lease 4 is never granted, and the one with the long id often not. */
-const timeless: fc.Arbitrary<LessorCall> = fc.oneof(
+/**
+ * Calls that don't depend on the time. Lease 4 is never granted, and the one with the long id often
+ * isn't.
+ */
+const untimedCall: fc.Arbitrary<LessorCall> = fc.oneof(
   {
     weight: 4,
     arbitrary: fc
@@ -32,95 +41,98 @@ const timeless: fc.Arbitrary<LessorCall> = fc.oneof(
   fc.constant<LessorCall>(['leases']),
 );
 
-/** In seconds. A month is more than 32 bits of milliseconds. */
-const month = 30 * 24 * 3600;
+/** In milliseconds, a month overflows a signed 32-bit integer. */
+const monthSeconds = 30 * 24 * 3600;
 
 const grant = fc
   .record({
     id: fc.constantFrom(0, 1, 1, 2, 2, longId, longId),
-    ttl: fc.constantFrom(1, 2, 3, 5, 0, month),
+    ttl: fc.constantFrom(1, 2, 3, 5, 0, monthSeconds),
   })
   .map(
-    ({ id, ttl }): Draft =>
+    ({ id, ttl }): CallFactory =>
       (now) => ['grant', id, ttl, now],
   );
 
-const timed = fc.oneof(
+const timedCall = fc.oneof(
   { weight: 3, arbitrary: grant },
   {
     weight: 4,
     arbitrary: id.map(
-      (id): Draft =>
-        (now, leads) =>
-          leads ? ['keepAlive', id, now] : ['has', id],
+      (id): CallFactory =>
+        (now, isLeader) =>
+          isLeader ? ['keepAlive', id, now] : ['has', id],
     ),
   },
   {
     weight: 2,
     arbitrary: id.map(
-      (id): Draft =>
-        (now, leads) =>
-          leads ? ['timeToLive', id, now] : ['leases'],
+      (id): CallFactory =>
+        (now, isLeader) =>
+          isLeader ? ['timeToLive', id, now] : ['leases'],
     ),
   },
-  { weight: 3, arbitrary: fc.constant<Draft>((now) => ['expired', now]) },
+  { weight: 3, arbitrary: fc.constant<CallFactory>((now) => ['expired', now]) },
   {
     weight: 3,
     arbitrary: fc.constantFrom(0, 500, 1000).map(
-      (extend): Draft =>
+      (extend): CallFactory =>
         (now) => ['promote', now, extend],
     ),
   },
-  { weight: 1, arbitrary: fc.constant<Draft>(() => ['demote']) },
+  { weight: 1, arbitrary: fc.constant<CallFactory>(() => ['demote']) },
 );
 
 const draft = fc.oneof(
-  { weight: 2, arbitrary: timed },
+  { weight: 2, arbitrary: timedCall },
   {
     weight: 1,
-    arbitrary: timeless.map(
-      (call): Draft =>
+    arbitrary: untimedCall.map(
+      (call): CallFactory =>
         () =>
           call,
     ),
   },
 );
 
-/** What shows at once whether a change was made as it should be. Of seconds left only a leader is asked. */
-function questionsAfter(call: LessorCall, leads: boolean): LessorCall[] {
+/**
+ * Returns follow-up reads that expose an incorrect change right away. Only a leader is asked for
+ * the remaining TTL.
+ */
+function getFollowUpReads(call: LessorCall, isLeader: boolean): LessorCall[] {
   if (call[0] === 'attach') return [['leaseOf', call[1]]];
   if (call[0] === 'promote') return ids.map((id) => ['timeToLive', id, call[1]]);
   if (call[0] === 'keepAlive') return [['timeToLive', call[1], call[2]]];
-  return call[0] === 'grant' && leads ? [['timeToLive', call[1], call[3]]] : [];
+  return call[0] === 'grant' && isLeader ? [['timeToLive', call[1], call[3]]] : [];
 }
 
 const step = fc.record({
   draft,
   wait: fc.constantFrom(0, 0, 1, 499, 500, 999, 1000, 2000),
-  /** Whether a promotion is that of another machine, whose clock begins at 0 here. */
+  /** If true, a promotion happens on another machine, whose clock starts at 0. */
   elsewhere: fc.boolean(),
 });
 
 /**
- * A random history of a lessor that begins as a leader's, with two leases. Time goes by in steps at whose ends leases
- * run out.
+ * A random history for a lessor that starts as the leader with two leases. The time steps are
+ * chosen to land on lease expiry times.
  */
 export const lessorCalls = fc
   .array(step, { minLength: 5, maxLength: 25, size: 'max' })
   .map((steps) => {
     let now = 0;
-    let leads = true;
+    let isLeader = true;
     const calls: LessorCall[] = [
       ['promote', 0, 0],
       ['grant', 1, 5, 0],
       ['grant', 2, 3, 0],
     ];
     for (const { draft, wait, elsewhere } of steps) {
-      const isElsewhere = elsewhere && draft(now, leads)[0] === 'promote';
-      now = isElsewhere ? 0 : now + wait;
-      const call = draft(now, leads);
-      if (call[0] === 'promote' || call[0] === 'demote') leads = call[0] === 'promote';
-      calls.push(call, ...questionsAfter(call, leads));
+      const isOtherMachine = elsewhere && draft(now, isLeader)[0] === 'promote';
+      now = isOtherMachine ? 0 : now + wait;
+      const call = draft(now, isLeader);
+      if (call[0] === 'promote' || call[0] === 'demote') isLeader = call[0] === 'promote';
+      calls.push(call, ...getFollowUpReads(call, isLeader));
     }
     return calls;
   });
@@ -153,14 +165,18 @@ const change: fc.Arbitrary<Change> = fc.oneof(
   },
 );
 
-/** A write that changes a key and then puts it, often with ignoreLease: does it see what the write itself has done? */
+/**
+ * A write that changes a key and then puts it again, often with ignoreLease. Checks that a write
+ * sees its own changes.
+ */
 const writtenTwice = fc
   .record({ first: change, options: fc.oneof(putOptions, fc.constant({ ignoreLease: true })) })
   .map(({ first, options }): StoreCall => ['write', [first, ['put', first[1], 'y', options]]]);
 
 /**
- * A random history of puts, deletions, writes and revokes. Two leases are granted at its start, the one with the long id perhaps never.
- * It ends with a deletion, whose effect on the lessor nothing can hide.
+ * A random history of puts, deletes, writes and revokes. Two leases are granted up front, and the
+ * one with the long id may never be. It ends with a delete, so that no later call can mask its
+ * effect on the lessor.
  */
 export const storeCalls = fc
   .array(

@@ -1,37 +1,43 @@
 import { EtcdError, type EtcdErrorCode, type LeaseTimeToLiveResponse } from 'course/kit';
 import type { LessorCall } from './calls.ts';
 
-/** What a refused call gives, in the form of `readOutcome`. */
-export interface Refused {
+/** How `readOutcome` represents a call that threw an EtcdError. */
+export interface Rejection {
   readonly refused: EtcdErrorCode;
 }
 
-/** What a call gave, or which refusal it met. Other errors are the learner's to see. */
-export function readOutcome(given: { value: unknown } | { error: Error }): unknown {
-  if ('value' in given) return given.value;
-  if (given.error instanceof EtcdError) return { refused: given.error.code };
-  throw given.error;
+/**
+ * Returns a call's value, or its EtcdError code as a `Rejection`. Other errors are rethrown so that
+ * the learner sees them.
+ */
+export function readOutcome(outcome: { value: unknown } | { error: Error }): unknown {
+  if ('value' in outcome) return outcome.value;
+  if (outcome.error instanceof EtcdError) return { refused: outcome.error.code };
+  throw outcome.error;
 }
 
 interface Lease {
   readonly id: number;
   readonly ttl: number;
   /** Undefined on a follower. */
-  end: number | undefined;
+  expiresAt: number | undefined;
 }
 
-/** The lessor as one draws it on a blackboard: a list of leases, a list of who hangs where, and nothing clever. */
+/**
+ * A deliberately naive lessor that serves as the test oracle: a list of leases and a list of
+ * attached keys.
+ */
 export class LessorModel {
-  private list: Lease[] = [];
-  private on: { key: string; id: number }[] = [];
-  private leads = false;
+  private leases: Lease[] = [];
+  private attachments: { key: string; id: number }[] = [];
+  private isLeader = false;
   private revision = 1;
-  private readonly stored: Set<string>;
+  private readonly storedKeys: Set<string>;
 
-  /** `stored` are the keys that the store holds, each put once. */
-  constructor(stored: readonly string[]) {
-    this.stored = new Set(stored);
-    this.revision += stored.length;
+  /** `storedKeys` are the keys already in the store, each written by its own put. */
+  constructor(storedKeys: readonly string[]) {
+    this.storedKeys = new Set(storedKeys);
+    this.revision += storedKeys.length;
   }
 
   run(call: LessorCall): unknown {
@@ -49,61 +55,66 @@ export class LessorModel {
       case 'attach':
         return this.attach(call[1], call[2]);
       case 'detach':
-        this.on = this.on.filter(({ key }) => key !== call[1]);
+        this.attachments = this.attachments.filter(({ key }) => key !== call[1]);
         return undefined;
       case 'leaseOf':
-        return this.on.find(({ key }) => key === call[1])?.id ?? 0;
+        return this.attachments.find(({ key }) => key === call[1])?.id ?? 0;
       case 'leases':
-        return this.inOrder();
+        return this.idsByExpiry();
       case 'expired':
-        return this.inOrder().filter((id) => this.isOver(id, call[1]));
+        return this.idsByExpiry().filter((id) => this.isExpired(id, call[1]));
       case 'promote':
         return this.promote(call[1], call[2]);
       case 'demote':
-        this.leads = false;
-        for (const lease of this.list) lease.end = undefined;
+        this.isLeader = false;
+        for (const lease of this.leases) lease.expiresAt = undefined;
         return undefined;
     }
   }
 
   private find(id: number): Lease | undefined {
-    return this.list.find((lease) => lease.id === id);
+    return this.leases.find((lease) => lease.id === id);
   }
 
-  private isOver(id: number, now: number): boolean {
-    const end = this.find(id)?.end;
-    return end !== undefined && end <= now;
+  private isExpired(id: number, now: number): boolean {
+    const expiresAt = this.find(id)?.expiresAt;
+    return expiresAt !== undefined && expiresAt <= now;
   }
 
-  private inOrder(): number[] {
-    const byEnd = (a: Lease, b: Lease) => (a.end ?? 0) - (b.end ?? 0) || a.id - b.id;
-    return [...this.list].sort(byEnd).map(({ id }) => id);
+  private idsByExpiry(): number[] {
+    const byExpiry = (a: Lease, b: Lease) => (a.expiresAt ?? 0) - (b.expiresAt ?? 0) || a.id - b.id;
+    return [...this.leases].sort(byExpiry).map(({ id }) => id);
   }
 
-  private grant(id: number, asked: number, now: number): unknown {
+  private grant(id: number, requestedTtl: number, now: number): unknown {
     if (id === 0) return { refused: 'LeaseNotFound' };
     if (this.find(id)) return { refused: 'LeaseExist' };
-    const ttl = asked < 2 ? 2 : asked;
-    this.list.push({ id, ttl, end: this.leads ? now + ttl * 1000 : undefined });
+    const ttl = requestedTtl < 2 ? 2 : requestedTtl;
+    this.leases.push({ id, ttl, expiresAt: this.isLeader ? now + ttl * 1000 : undefined });
     return { id, ttl };
   }
 
   private keepAlive(id: number, now: number): unknown {
     const lease = this.find(id);
-    if (!lease || this.isOver(id, now)) return { refused: 'LeaseNotFound' };
-    lease.end = now + lease.ttl * 1000;
+    if (!lease || this.isExpired(id, now)) return { refused: 'LeaseNotFound' };
+    lease.expiresAt = now + lease.ttl * 1000;
     return { id, ttl: lease.ttl };
   }
 
   private timeToLive(id: number, now: number): unknown {
     const lease = this.find(id);
     if (!lease) return { id, ttl: -1, grantedTtl: 0, keys: [] };
-    const left = ((lease.end ?? 0) - now) / 1000;
-    return { id, ttl: left > 0 ? Math.floor(left) : 0, grantedTtl: lease.ttl, keys: this.keys(id) };
+    const secondsLeft = ((lease.expiresAt ?? 0) - now) / 1000;
+    return {
+      id,
+      ttl: secondsLeft > 0 ? Math.floor(secondsLeft) : 0,
+      grantedTtl: lease.ttl,
+      keys: this.keys(id),
+    };
   }
 
   private keys(id: number): string[] {
-    return this.on
+    return this.attachments
       .filter((each) => each.id === id)
       .map(({ key }) => key)
       .sort();
@@ -111,35 +122,38 @@ export class LessorModel {
 
   private attach(key: string, id: number): unknown {
     if (!this.find(id)) return { refused: 'LeaseNotFound' };
-    this.on = [...this.on.filter((each) => each.key !== key), { key, id }];
+    this.attachments = [...this.attachments.filter((each) => each.key !== key), { key, id }];
     return undefined;
   }
 
   private revoke(id: number): unknown {
     if (!this.find(id)) return { refused: 'LeaseNotFound' };
-    const gone = this.keys(id).filter((key) => this.stored.delete(key));
-    if (gone.length > 0) this.revision++;
-    this.on = this.on.filter((each) => each.id !== id);
-    this.list = this.list.filter((lease) => lease.id !== id);
+    const deletedKeys = this.keys(id).filter((key) => this.storedKeys.delete(key));
+    if (deletedKeys.length > 0) this.revision++;
+    this.attachments = this.attachments.filter((each) => each.id !== id);
+    this.leases = this.leases.filter((lease) => lease.id !== id);
     return { revision: this.revision };
   }
 
   private promote(now: number, extend: number): undefined {
-    this.leads = true;
-    for (const lease of this.list) lease.end = now + lease.ttl * 1000 + extend;
+    this.isLeader = true;
+    for (const lease of this.leases) lease.expiresAt = now + lease.ttl * 1000 + extend;
     return undefined;
   }
 }
 
-/** An answer without what is free: the order of keys, and how far below 0 an overdue lease's ttl is. */
-export function makeComparable(call: LessorCall, answer: unknown): unknown {
-  if (call[0] !== 'timeToLive' || !isTimeToLive(answer)) return answer;
-  const keys = [...answer.keys].sort();
-  return answer.grantedTtl === 0
-    ? { ...answer, keys }
-    : { ...answer, keys, ttl: Math.max(answer.ttl, 0) };
+/**
+ * Normalizes the unspecified parts of a `timeToLive` response: the key order, and how far below 0
+ * an expired lease's ttl is.
+ */
+export function normalizeResponse(call: LessorCall, response: unknown): unknown {
+  if (call[0] !== 'timeToLive' || !isTimeToLive(response)) return response;
+  const keys = [...response.keys].sort();
+  return response.grantedTtl === 0
+    ? { ...response, keys }
+    : { ...response, keys, ttl: Math.max(response.ttl, 0) };
 }
 
-function isTimeToLive(answer: unknown): answer is LeaseTimeToLiveResponse {
-  return Array.isArray((answer as { keys?: unknown } | null | undefined)?.keys);
+function isTimeToLive(response: unknown): response is LeaseTimeToLiveResponse {
+  return Array.isArray((response as { keys?: unknown } | null | undefined)?.keys);
 }

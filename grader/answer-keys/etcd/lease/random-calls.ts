@@ -1,7 +1,7 @@
 import { fromKey, type PutOptions, type Random, type RequestOp, seededRandom } from 'course/kit';
 import type { LeasedStore, Lessor } from './reference.ts';
 
-/** A call that both our lessor with its store and etcd's API can answer. */
+/** A call that both the reference solution and etcd's API support. */
 export type Call =
   | RequestOp
   | { readonly op: 'write'; readonly operations: readonly RequestOp[] }
@@ -11,18 +11,22 @@ export type Call =
   | { readonly op: 'changes'; readonly fromRevision: number };
 
 const keys = ['B', 'a', 'a/', 'a0', 'b', 'z', 'é', 'Ａ', '😀'];
-/** The last is never granted. */
+/** `unknownId` is never granted. */
 const ids = [1, 2, 3, 4, 5, 6];
-const unknown = 99;
-const maxTtl = 9_000_000_000;
+const unknownId = 99;
+const maxTtlSeconds = 9_000_000_000;
 
 /**
- * `count` random calls, made one by one while ours answer them: what a transaction may ask depends on what there is.
+ * Yields `count` random calls. The caller must apply each to `lessor` and `store` before taking the
+ * next, because the operations allowed in a transaction depend on the current state.
  *
- * Left out: the passing of time (all TTLs are hours, and no two leases that could stand in either order run out within
- * ten minutes of each other); id 0, for which etcd's server chooses an id; TTLs below the minimum, which would run out
- * meanwhile (another test lets one run out); in transactions, leases that do not exist and keys that do not exist with
- * ignoreLease, because etcd checks these for the whole transaction before it runs any of it, and two changes of one key.
+ * Not covered:
+ * - Expiry. All TTLs are hours long, and leases whose order could be ambiguous expire at least ten
+ *   minutes apart.
+ * - Id 0, for which the etcd server picks an id.
+ * - TTLs below the minimum, which would expire during the run. A separate test covers one.
+ * - Transactions that name a missing lease, use ignoreLease on a missing key, or change a key
+ *   twice. etcd checks for these before it runs any part of the transaction.
  */
 export function* randomCalls(
   seed: number,
@@ -30,75 +34,80 @@ export function* randomCalls(
   lessor: Lessor,
   store: LeasedStore,
 ): Generator<Call> {
-  const dice = new Dice(seededRandom(seed));
+  const random = new RandomPicker(seededRandom(seed));
   for (let i = 0; i < count; i++) {
-    const before = store.revision;
-    const call = oneCall(dice, lessor, store);
+    const previousRevision = store.revision;
+    const call = randomCall(random, lessor, store);
     yield call;
-    if (call.op === 'revoke' && store.revision > before)
+    if (call.op === 'revoke' && store.revision > previousRevision)
       yield { op: 'changes', fromRevision: store.revision };
   }
 }
 
-function oneCall(dice: Dice, lessor: Lessor, store: LeasedStore): Call {
-  const kind = dice.below(100);
-  const id = dice.pick([...ids, unknown]);
-  if (kind < 45) return put(dice, dice.pick(keys), [0, ...ids, unknown]);
-  if (kind < 55) return deleteRange(dice, dice.pick(keys));
-  if (kind < 60) return { op: 'range', key: 'B', rangeEnd: fromKey };
-  if (kind < 67) return { op: 'write', operations: operations(dice, lessor, store) };
-  if (kind < 76) return { op: 'grant', id: dice.pick(ids), ttl: ttlFor(dice) };
-  if (kind < 82) return { op: 'revoke', id };
-  if (kind < 88) return { op: 'keepAlive', id };
-  if (kind < 96) return { op: 'timeToLive', id };
-  if (kind < 98) return { op: 'leases' };
+function randomCall(random: RandomPicker, lessor: Lessor, store: LeasedStore): Call {
+  const roll = random.below(100);
+  const id = random.pick([...ids, unknownId]);
+  if (roll < 45) return randomPut(random, random.pick(keys), [0, ...ids, unknownId]);
+  if (roll < 55) return randomDeleteRange(random, random.pick(keys));
+  if (roll < 60) return { op: 'range', key: 'B', rangeEnd: fromKey };
+  if (roll < 67) return { op: 'write', operations: randomOperations(random, lessor, store) };
+  if (roll < 76) return { op: 'grant', id: random.pick(ids), ttl: randomTtl(random) };
+  if (roll < 82) return { op: 'revoke', id };
+  if (roll < 88) return { op: 'keepAlive', id };
+  if (roll < 96) return { op: 'timeToLive', id };
+  if (roll < 98) return { op: 'leases' };
   return { op: 'put', key: '', value: 'x', lease: id };
 }
 
-/** Hours, and never the same twice; rarely a second more than may be asked for. */
-function ttlFor(dice: Dice): number {
-  if (dice.one(15)) return maxTtl + 1;
-  return 3600 + 600 * dice.next();
+/** Returns a unique TTL of at least an hour, or occasionally one second more than the maximum. */
+function randomTtl(random: RandomPicker): number {
+  if (random.oneIn(15)) return maxTtlSeconds + 1;
+  return 3600 + 600 * random.nextUnique();
 }
 
-function put(dice: Dice, key: string, leases: readonly number[]): RequestOp {
-  return { op: 'put', key, value: dice.pick(['', 'x', 'y']), ...putOptions(dice, leases) };
+function randomPut(random: RandomPicker, key: string, leases: readonly number[]): RequestOp {
+  return {
+    op: 'put',
+    key,
+    value: random.pick(['', 'x', 'y']),
+    ...randomPutOptions(random, leases),
+  };
 }
 
-function putOptions(dice: Dice, leases: readonly number[]): PutOptions {
-  const prevKv = dice.one(4);
-  if (!dice.one(5)) return { lease: dice.pick(leases), prevKv };
-  return { ignoreLease: true, lease: dice.one(6) ? dice.pick(leases) : 0, prevKv };
+function randomPutOptions(random: RandomPicker, leases: readonly number[]): PutOptions {
+  const prevKv = random.oneIn(4);
+  if (!random.oneIn(5)) return { lease: random.pick(leases), prevKv };
+  return { ignoreLease: true, lease: random.oneIn(6) ? random.pick(leases) : 0, prevKv };
 }
 
-function deleteRange(dice: Dice, key: string): RequestOp {
-  const end = dice.one(4) ? { rangeEnd: dice.pick([...keys, fromKey]) } : {};
-  return { op: 'deleteRange', key, ...end, prevKv: dice.one(2) };
+function randomDeleteRange(random: RandomPicker, key: string): RequestOp {
+  const end = random.oneIn(4) ? { rangeEnd: random.pick([...keys, fromKey]) } : {};
+  return { op: 'deleteRange', key, ...end, prevKv: random.oneIn(2) };
 }
 
-function operations(dice: Dice, lessor: Lessor, store: LeasedStore): RequestOp[] {
-  const free = new Set(keys);
+function randomOperations(random: RandomPicker, lessor: Lessor, store: LeasedStore): RequestOp[] {
+  const unusedKeys = new Set(keys);
   const granted = [0, ...ids.filter((id) => lessor.has(id))];
-  return Array.from({ length: dice.below(6) }, (): RequestOp => {
-    const key = dice.pick(keys);
-    if (!free.delete(key)) return { op: 'range', key };
-    if (dice.one(4)) return { op: 'deleteRange', key, prevKv: dice.one(2) };
-    if (dice.one(3) && store.range(key).count > 0)
+  return Array.from({ length: random.below(6) }, (): RequestOp => {
+    const key = random.pick(keys);
+    if (!unusedKeys.delete(key)) return { op: 'range', key };
+    if (random.oneIn(4)) return { op: 'deleteRange', key, prevKv: random.oneIn(2) };
+    if (random.oneIn(3) && store.range(key).count > 0)
       return { op: 'put', key, value: 'z', ignoreLease: true };
-    return { op: 'put', key, value: 'z', lease: dice.pick(granted) };
+    return { op: 'put', key, value: 'z', lease: random.pick(granted) };
   });
 }
 
-class Dice {
-  private drawn = 0;
-  constructor(private readonly random: Random) {}
+class RandomPicker {
+  private uniqueCount = 0;
+  constructor(private readonly source: Random) {}
 
   below(limit: number): number {
-    return this.random.intn(limit);
+    return this.source.intn(limit);
   }
 
-  /** True once in `times`. */
-  one(times: number): boolean {
+  /** Returns true with a probability of 1 in `times`. */
+  oneIn(times: number): boolean {
     return this.below(times) === 0;
   }
 
@@ -106,8 +115,11 @@ class Dice {
     return items[this.below(items.length)] as T;
   }
 
-  /** Another number each time, in no order: 7,919 and 100,003 share no divisor. */
-  next(): number {
-    return (++this.drawn * 7919) % 100_003;
+  /**
+   * Returns a different number each time, in scrambled order. They don't repeat because 7,919 and
+   * 100,003 are coprime.
+   */
+  nextUnique(): number {
+    return (++this.uniqueCount * 7919) % 100_003;
   }
 }

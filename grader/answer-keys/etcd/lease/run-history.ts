@@ -6,42 +6,50 @@ import type {
 } from 'course/kit';
 import { expect } from 'vitest';
 import { batch, batchAll } from '#suite';
-import type { Books } from './books.ts';
-import { deletion, type LessorCall, type StoreCall } from './calls.ts';
+import type { KeyLeaseModel } from './books.ts';
+import { formatDeletion, type LessorCall, type StoreCall } from './calls.ts';
 import { ids, keys } from './histories.ts';
-import { type Refused, readOutcome } from './model.ts';
+import { type Rejection, readOutcome } from './model.ts';
 
 type BatchStep = Parameters<typeof batchAll>[0][number];
 
-/** Makes a lessor and runs all calls on it in one crossing. */
-export function runOnLessor(calls: readonly LessorCall[], made: BatchStep): unknown[] {
+/** Creates a lessor and runs all the calls on it, using a single round trip to the sandbox. */
+export function runOnLessor(calls: readonly LessorCall[], createLessor: BatchStep): unknown[] {
   const steps = calls.map(([method, ...args]) => ({ on: 0, method, args }));
-  return batchAll([made, ...steps])
+  return batchAll([createLessor, ...steps])
     .slice(1)
     .map(readOutcome);
 }
 
-/** Runs all calls in one crossing. For each: the codes of its refusals, `done`, or what it deleted. */
+/**
+ * Runs all the calls in a single round trip. For each call, returns the outcomes of its changes: an
+ * error code, `done`, or what was deleted.
+ */
 export function runCalls(
   calls: readonly StoreCall[],
   lessor: Leases,
   leased: KeyOperations,
 ): string[][] {
   const steps: BatchStep[] = [];
-  const asked = calls.map((call) => stepsOf(call, steps, lessor, leased));
+  const stepIndexes = calls.map((call) => appendSteps(call, steps, lessor, leased));
   const outcomes = batchAll(steps).map(readOutcome);
-  return asked.map((numbers) => numbers.map((i) => describeEnding(outcomes[i])));
+  return stepIndexes.map((indexes) => indexes.map((i) => formatOutcome(outcomes[i])));
 }
 
-function describeEnding(given: unknown): string {
-  const { refused, deleted, prevKvs } = (given ?? {}) as Partial<Refused & DeleteRangeResponse>;
+function formatOutcome(outcome: unknown): string {
+  const { refused, deleted, prevKvs } = (outcome ?? {}) as Partial<Rejection & DeleteRangeResponse>;
   if (refused !== undefined) return refused;
   if (deleted === undefined) return 'done';
-  return deletion(deleted, Array.isArray(prevKvs) ? prevKvs.map((kv) => `${kv?.key}`) : undefined);
+  return formatDeletion(
+    deleted,
+    Array.isArray(prevKvs) ? prevKvs.map((kv) => `${kv?.key}`) : undefined,
+  );
 }
 
-/** Adds the steps of one call and gives the numbers of those that can be refused. */
-function stepsOf(
+/**
+ * Appends a call's batch steps to `steps`, and returns the indexes of those that can be rejected.
+ */
+function appendSteps(
   call: StoreCall,
   steps: BatchStep[],
   lessor: Leases,
@@ -53,31 +61,36 @@ function stepsOf(
     return [steps.push({ on, method, args }) - 1];
   }
   const txn = steps.push({ on: leased, method: 'write' }) - 1;
-  const numbers = call[1].map(
+  const indexes = call[1].map(
     ([method, ...args]) => steps.push({ on: txn, method, args: [...args] }) - 1,
   );
   steps.push({ on: txn, method: 'end' });
-  return numbers;
+  return indexes;
 }
 
-/** Asks the lessor from both sides: the lease of each key, the keys of each lease. */
-export function expectBooks(lessor: Leases, { entries }: Books, what: string): void {
-  const found = batch(lessor, [
+/**
+ * Checks the lessor against the model in both directions: each key's lease, and each lease's keys.
+ */
+export function expectAttachments(
+  lessor: Leases,
+  { entries }: KeyLeaseModel,
+  context: string,
+): void {
+  const results = batch(lessor, [
     ...keys.map((key) => ['leaseOf', key]),
     ...ids.map((id) => ['timeToLive', id, 0]),
   ]).map(readOutcome);
   const leaseOf = new Map(entries);
-  expect(found.slice(0, keys.length), `leaseOf ${keys.join(', ')} ${what}`).toEqual(
+  expect(results.slice(0, keys.length), `leaseOf ${keys.join(', ')} ${context}`).toEqual(
     keys.map((key) => leaseOf.get(key) ?? 0),
   );
   for (const [i, id] of ids.entries())
     expect(
-      keysOf(found[keys.length + i] as LeaseTimeToLiveResponse),
-      `Keys on lease ${id} ${what}`,
+      getSortedKeys(results[keys.length + i] as LeaseTimeToLiveResponse),
+      `Keys on lease ${id} ${context}`,
     ).toEqual(entries.filter(([, lease]) => lease === id).map(([key]) => key));
 }
 
-/** The keys of an answer, in an order to compare. */
-export function keysOf({ keys }: LeaseTimeToLiveResponse): string[] {
+export function getSortedKeys({ keys }: LeaseTimeToLiveResponse): string[] {
   return [...keys].sort();
 }

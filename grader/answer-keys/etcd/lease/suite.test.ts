@@ -1,31 +1,31 @@
-// The groups of the suite, in the order of the brief.
+// The groups run in the order of the brief.
 // @seed 2138316544
 import { describe } from 'vitest';
-import { checkLessorCalls, checkStoreCalls } from './groups/follow-any-history.ts';
-import { checkGrant, checkTimeToLive } from './groups/grant-leases.ts';
-import { checkDelete, checkPut, checkWrite } from './groups/put-with-lease.ts';
-import { checkAttach, checkRevoke } from './groups/revoke-leases.ts';
-import { checkExpired, checkKeepAlive, checkPromote } from './groups/run-out.ts';
-import { checkStories } from './groups/tell-stories.ts';
+import { testRandomLessorCalls, testRandomStoreCalls } from './groups/follow-any-history.ts';
+import { testGrant, testTimeToLive } from './groups/grant-leases.ts';
+import { testDelete, testPut, testWrite } from './groups/put-with-lease.ts';
+import { testAttach, testRevoke } from './groups/revoke-leases.ts';
+import { testExpired, testKeepAlive, testPromote } from './groups/run-out.ts';
+import { testScenarios } from './groups/tell-stories.ts';
 
 describe('Granting', () => {
-  checkGrant();
-  checkTimeToLive();
+  testGrant();
+  testTimeToLive();
 });
 describe('Revoking', () => {
-  checkRevoke();
-  checkAttach();
+  testRevoke();
+  testAttach();
 });
 describe('Expiring', () => {
-  checkExpired();
-  checkKeepAlive();
-  checkPromote();
-  checkLessorCalls();
+  testExpired();
+  testKeepAlive();
+  testPromote();
+  testRandomLessorCalls();
 });
 describe('Putting with a lease', () => {
-  checkPut();
-  checkDelete();
-  checkWrite();
-  checkStoreCalls();
-  checkStories();
+  testPut();
+  testDelete();
+  testWrite();
+  testRandomStoreCalls();
+  testScenarios();
 });

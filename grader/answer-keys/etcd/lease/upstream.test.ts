@@ -4,25 +4,31 @@ import type { LessorCall } from './calls.ts';
 import { Lessor } from './reference.ts';
 import { type Expected, upstreamCases } from './upstream-cases.ts';
 
-it.each(upstreamCases)('the reference does as upstream: $origin', ({ minTtl, calls, deleted }) => {
-  const store = new FakeDeleter();
-  const lessor = new Lessor(store, minTtl);
-  for (const [call, expected] of calls)
-    expect(answerOf(lessor, call), JSON.stringify(call)).toEqual(expected);
-  expect(store.deleted).toEqual(deleted ?? []);
-});
+it.each(upstreamCases)(
+  'the reference solution passes the upstream test $origin',
+  ({ minTtl, calls, deleted }) => {
+    const store = new FakeDeleter();
+    const lessor = new Lessor(store, minTtl);
+    for (const [call, expected] of calls)
+      expect(runCall(lessor, call), JSON.stringify(call)).toEqual(expected);
+    expect(store.deleted).toEqual(deleted ?? []);
+  },
+);
 
-function answerOf(lessor: Lessor, [method, ...args]: LessorCall): Expected {
+function runCall(lessor: Lessor, [method, ...args]: LessorCall): Expected {
   try {
-    const ask = lessor[method] as (...args: unknown[]) => unknown;
-    return { gives: ask.apply(lessor, args) };
+    const fn = lessor[method] as (...args: unknown[]) => unknown;
+    return { returns: fn.apply(lessor, args) };
   } catch (error) {
-    if (error instanceof EtcdError) return { refused: error.code };
+    if (error instanceof EtcdError) return { errorCode: error.code };
     throw error;
   }
 }
 
-/** Like upstream's: it notes what is deleted. Each write with a deletion makes a revision. */
+/**
+ * Records deleted keys, like upstream's fake deleter. Each write that deletes a key creates a
+ * revision.
+ */
 class FakeDeleter {
   readonly deleted: string[] = [];
   private revision = 1;

@@ -19,7 +19,7 @@ export function testDeletionOrder(): void {
         [second, first],
       ];
       expectPodsToDelete(
-        orders.map((pods) => ({ pods, related, count: 1, gone: [nameOf(first)] })),
+        orders.map((pods) => ({ pods, related, count: 1, expectedNames: [nameOf(first)] })),
         message,
       );
     }
@@ -140,7 +140,7 @@ export function testDeletionOrder(): void {
     it('returns the requested number of Pods in order, or all of them if there are fewer (rule 12)', () => {
       const pods = [ready('d'), running('c'), pod('b', { phase: 'Pending', node: 'n1' }), pod('a')];
       const calls = [0, 2, 4, 9].map((count) => {
-        return { pods, related: [], count, gone: ['a', 'b', 'c', 'd'].slice(0, count) };
+        return { pods, related: [], count, expectedNames: ['a', 'b', 'c', 'd'].slice(0, count) };
       });
       expectPodsToDelete(calls, 'Rule 12: the Pods that podsToDelete returned');
     });

@@ -9,7 +9,7 @@ interface DeletionCase {
   readonly pods: readonly Pod[];
   readonly related: readonly Pod[];
   readonly count: number;
-  readonly gone: readonly string[];
+  readonly expectedNames: readonly string[];
 }
 
 /**
@@ -27,7 +27,7 @@ export function expectPodsToDelete(calls: readonly DeletionCase[], message: stri
     const result = results[i] as Pod[];
     const names = result.map(nameOf);
     try {
-      expect(names, message).toEqual(deletionCase.gone);
+      expect(names, message).toEqual(deletionCase.expectedNames);
     } catch (failure) {
       attachCalls(() => [formatCall(deletionCase, result)]);
       throw failure;

@@ -3,13 +3,13 @@ import { revisionFor } from '#exercise/controllers/statefulset';
 import { revisions, web } from '../objects.ts';
 import { callPlanPods, callRevisionFor, remove, wait } from './calls.ts';
 import { testRandomSets } from './random-sets.ts';
-import { testStories } from './stories.ts';
+import { testScenarios } from './stories.ts';
 
 const parallel = { podManagementPolicy: 'Parallel' } as const;
 const partition = (count: number) => ({ updateStrategy: { rollingUpdate: { partition: count } } });
 
-/** Pods of the old template are replaced. */
-export function testNewTemplate(): void {
+/** Tests how Pods are replaced after the template changes. */
+export function testRollingUpdates(): void {
   describe('Rolling updates', () => {
     it('deletes the old Pod with the highest ordinal (rules 11 and 12)', () => {
       const pods = { 0: 'old ready', 1: 'old ready', 2: 'old ready' } as const;
@@ -67,24 +67,24 @@ export function testNewTemplate(): void {
     it("doesn't let a lower ordinal hold up higher ones (rules 12 and 13)", () => {
       const pods = { 0: 'starting', 1: 'ready', 2: 'old ready' } as const;
       expect(callPlanPods({ replicas: 3, ...parallel }, pods)).toEqual(remove(2));
-      const going = { ...pods, 0: 'ready', 1: 'old ending' } as const;
-      expect(callPlanPods({ replicas: 3, ...parallel }, going)).toEqual(remove(2));
-      const kept = { replicas: 3, ...parallel, ...partition(1) };
+      const withTerminatingPod = { ...pods, 0: 'ready', 1: 'old ending' } as const;
+      expect(callPlanPods({ replicas: 3, ...parallel }, withTerminatingPod)).toEqual(remove(2));
+      const partitioned = { replicas: 3, ...parallel, ...partition(1) };
       expect(
-        callPlanPods(kept, { ...pods, 0: 'old starting' }),
+        callPlanPods(partitioned, { ...pods, 0: 'old starting' }),
         'web-0 keeps the old template',
       ).toEqual(remove(2));
     });
 
     it('treats every revision but the newest as old (rule 12)', () => {
       const pods = { 0: 'old ready', 1: 'older ready' } as const;
-      const about = 'web-1 has the first revision and web-0 the second, and now there is a third';
-      expect(callPlanPods({ replicas: 2 }, pods), about).toEqual(remove(1));
+      const message = 'web-1 has the first revision and web-0 the second, and now there is a third';
+      expect(callPlanPods({ replicas: 2 }, pods), message).toEqual(remove(1));
     });
 
     it('treats a Pod as old if its revision only shares a prefix or is missing (rule 12)', () => {
-      for (const age of ['longer', 'shorter', 'none'] as const)
-        expect(callPlanPods({ replicas: 1 }, { 0: `${age} ready` })).toEqual(remove(0));
+      for (const revisionKey of ['longer', 'shorter', 'none'] as const)
+        expect(callPlanPods({ replicas: 1 }, { 0: `${revisionKey} ready` })).toEqual(remove(0));
     });
 
     it('uses updateRevision rather than a stale status (rule 12)', () => {
@@ -99,8 +99,8 @@ export function testNewTemplate(): void {
     it('creates a Pod from updateRevision, even if the status is stale (rule 14)', () => {
       const set = web(1);
       set.status!.updateRevision = revisions.old;
-      const about = 'web.status.updateRevision is still the previous revision';
-      expect(revisionFor(set, 0, revisions.new), about).toBe(revisions.new);
+      const message = 'web.status.updateRevision is still the previous revision';
+      expect(revisionFor(set, 0, revisions.new), message).toBe(revisions.new);
     });
 
     it("doesn't wait for surplus Pods with Parallel (rules 10 and 12)", () => {
@@ -156,20 +156,25 @@ export function testNewTemplate(): void {
       expect(callRevisionFor(partition(2), 0, 1, 2, 3)).toEqual([old, old, newest, newest]);
       for (const count of [4, 5])
         expect(callRevisionFor(partition(count), 0, 1, 2, 3)).toEqual([old, old, old, old]);
-      const moved = { ...partition(2), ordinals: { start: 5 } };
-      expect(callRevisionFor(moved, 5, 6, 7), 'the first ordinal is 5').toEqual([old, old, newest]);
+      const shifted = { ...partition(2), ordinals: { start: 5 } };
+      expect(callRevisionFor(shifted, 5, 6, 7), 'the first ordinal is 5').toEqual([
+        old,
+        old,
+        newest,
+      ]);
     });
 
     it('uses the newest revision while there is no currentRevision (rule 14)', () => {
       const { status: _, ...set } = web(4, partition(2));
       expect(revisionFor(set, 0, revisions.new), 'web has no status yet').toBe(revisions.new);
-      const begun = { ...set, status: { replicas: 0 } };
-      expect(revisionFor(begun, 0, revisions.new), 'web.status has no currentRevision yet').toBe(
-        revisions.new,
-      );
+      const withEmptyStatus = { ...set, status: { replicas: 0 } };
+      expect(
+        revisionFor(withEmptyStatus, 0, revisions.new),
+        'web.status has no currentRevision yet',
+      ).toBe(revisions.new);
     });
 
     testRandomSets();
-    testStories();
+    testScenarios();
   });
 }

@@ -5,32 +5,32 @@ import { attachCalls, callAll } from '#suite';
 import { now, type PodState, pod, web } from '../objects.ts';
 import { callNeedOf } from './calls.ts';
 
-function ordinals(...names: string[]): unknown[] {
-  let found: unknown[] = [];
+function callOrdinalOf(...names: string[]): unknown[] {
+  let results: unknown[] = [];
   attachCalls(() =>
-    names.map((name, i) => `ordinalOf(pod) -> ${found[i]}\n  The Pod is named ${name}`),
+    names.map((name, i) => `ordinalOf(pod) -> ${results[i]}\n  The Pod is named ${name}`),
   );
-  found = callAll(names.map((name) => ({ on: ordinalOf, args: [pod(name)] })));
-  return found;
+  results = callAll(names.map((name) => ({ on: ordinalOf, args: [pod(name)] })));
+  return results;
 }
 
-/** Which ordinals there are, and which a name has. */
+/** Tests `ordinalOf` and `wantedOrdinals`. */
 export function testOrdinals(): void {
   describe('Ordinals', () => {
     it('reads the ordinal from the end of the name (rule 1)', () => {
-      expect(ordinals('web-0', 'web-7', 'web-10')).toEqual([0, 7, 10]);
-      expect(ordinals('web-4294967296'), 'A number that needs more than 32 bits').toEqual([
+      expect(callOrdinalOf('web-0', 'web-7', 'web-10')).toEqual([0, 7, 10]);
+      expect(callOrdinalOf('web-4294967296'), 'A number that needs more than 32 bits').toEqual([
         4_294_967_296,
       ]);
     });
 
     it('uses only the last part of the name (rule 1)', () => {
-      expect(ordinals('my-web-3', 'web-2-5', 'db.v2-4')).toEqual([3, 5, 4]);
+      expect(callOrdinalOf('my-web-3', 'web-2-5', 'db.v2-4')).toEqual([3, 5, 4]);
     });
 
     it("returns -1 for a name that doesn't end in a number (rule 1)", () => {
       const names = ['web', 'web-a', '1-bar', 'web-1a', 'web7', '12', 'web-1e3'];
-      expect(ordinals(...names)).toEqual(names.map(() => -1));
+      expect(callOrdinalOf(...names)).toEqual(names.map(() => -1));
     });
 
     it('returns as many ordinals as there are replicas (rule 2)', () => {
@@ -47,8 +47,8 @@ export function testOrdinals(): void {
   });
 }
 
-/** What one ordinal needs. */
-export function testOneOrdinal(): void {
+/** Tests `needOf`, which decides the next action for a single ordinal. */
+export function testNeedOf(): void {
   const needs = (...states: PodState[]) =>
     callNeedOf({}, ...states.map((state) => pod('web-1', state)));
 
@@ -76,8 +76,8 @@ export function testOneOrdinal(): void {
     });
 
     it('deletes a finished Pod only once (rules 4 and 5)', () => {
-      const going = pod('web-1', 'failed', { isGoing: true });
-      expect(callNeedOf({}, going)).toEqual(['wait']);
+      const terminating = pod('web-1', 'failed', { isTerminating: true });
+      expect(callNeedOf({}, terminating)).toEqual(['wait']);
     });
 
     it("waits for a Pod that isn't ready (rule 6)", () => {
@@ -93,15 +93,15 @@ export function testOneOrdinal(): void {
         callNeedOf({}, crashing),
         'Its containers keep crashing, but its phase is Running',
       ).toEqual(['wait']);
-      const { status: _, ...unseen } = pod('web-1');
-      expect(callNeedOf({}, unseen), 'It is so new that it has no status').toEqual(['wait']);
+      const { status: _, ...withoutStatus } = pod('web-1');
+      expect(callNeedOf({}, withoutStatus), 'It is so new that it has no status').toEqual(['wait']);
     });
 
     it('waits until a Pod has been ready for minReadySeconds (rule 6)', () => {
       const readyFor = (readyForSeconds: number) => pod('web-1', 'ready', { readyForSeconds });
-      const answers = callNeedOf({ minReadySeconds: 10 }, readyFor(9), readyFor(10));
+      const results = callNeedOf({ minReadySeconds: 10 }, readyFor(9), readyFor(10));
       expect(
-        answers,
+        results,
         'minReadySeconds is 10; the Pod has been ready for 9 s, then for 10 s',
       ).toEqual(['wait', 'nothing']);
     });

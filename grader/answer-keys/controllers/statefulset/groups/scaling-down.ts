@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { callPlanPods, create, remove, sortPlan, wait } from './calls.ts';
 import { readyPods } from './creating.ts';
 
-/** Pods whose ordinals are not wanted go. */
+/** Tests that Pods outside the wanted ordinals are deleted. */
 export function testScalingDown(): void {
   describe('Scaling down', () => {
     it('deletes the Pod with the highest ordinal (rule 9)', () => {
@@ -45,8 +45,8 @@ export function testScalingDown(): void {
     });
 
     it('treats ordinals below the first wanted one as surplus (rules 2 and 9)', () => {
-      const moved = { replicas: 2, ordinals: { start: 2 } };
-      expect(callPlanPods(moved, readyPods(4))).toEqual(remove(1));
+      const shifted = { replicas: 2, ordinals: { start: 2 } };
+      expect(callPlanPods(shifted, readyPods(4))).toEqual(remove(1));
     });
 
     it('handles surplus Pods on both sides, with gaps between them (rules 9 and 10)', () => {

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { planPods, revisionFor } from '#exercise/controllers/statefulset';
 import { World } from '../world.ts';
 
-/** The given controller with the learner's functions, in a small cluster. */
-export function testStories(): void {
+/** Runs end-to-end scenarios in which the provided controller calls the learner's functions. */
+export function testScenarios(): void {
   const start = (spec: Parameters<World['create']>[0]) => {
     const world = new World({ planPods, revisionFor });
     world.create(spec);

@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
 import { Lessor } from '#exercise/etcd/lease';
 import { MvccStore } from '#reference/etcd/mvcc-store';
-import { expectRefused } from '../expectations.ts';
-import { makeLeader } from './make-parts.ts';
+import { expectEtcdError } from '../expectations.ts';
+import { createLeader } from './make-parts.ts';
 
-export function checkGrant(): void {
+export function testGrant(): void {
   it('grants a lease with the requested id and TTL (rule 1)', () => {
-    const { lessor } = makeLeader();
+    const { lessor } = createLeader();
     expect(lessor.grant(7, 10, 0), 'rule 1').toEqual({ id: 7, ttl: 10 });
     expect(lessor.has(7), 'has(7) after grant(7, ...), rule 1').toBe(true);
     expect(lessor.has(8), 'has(8), which was never granted').toBe(false);
   });
 
   it('raises a TTL below the minimum to the minimum (rule 2)', () => {
-    const { lessor } = makeLeader();
+    const { lessor } = createLeader();
     expect(lessor.grant(1, 1, 0), 'The minimum is 2 s, rule 2').toEqual({ id: 1, ttl: 2 });
     expect(lessor.grant(2, 2, 0), 'rule 2').toEqual({ id: 2, ttl: 2 });
     expect(lessor.grant(3, 0, 0), 'Requested 0 s, rule 2').toEqual({ id: 3, ttl: 2 });
@@ -29,25 +29,25 @@ export function checkGrant(): void {
   });
 
   it('rejects id 0, which means "no lease" (rule 3)', () => {
-    const { lessor } = makeLeader();
-    expectRefused(() => lessor.grant(0, 10, 0), 'LeaseNotFound', 'A grant with id 0');
+    const { lessor } = createLeader();
+    expectEtcdError(() => lessor.grant(0, 10, 0), 'LeaseNotFound', 'A grant with id 0');
     expect(lessor.leases(), 'Leases after the rejected grant').toEqual([]);
   });
 
   it('grants a TTL of 9,000,000,000 seconds, but rejects one second more (rule 3)', () => {
-    const { lessor } = makeLeader();
-    const most = 9_000_000_000;
-    expect(lessor.grant(1, most, 0), 'rule 3').toEqual({ id: 1, ttl: most });
-    const grantMore = () => lessor.grant(2, most + 1, 0);
-    expectRefused(grantMore, 'LeaseTTLTooLarge', 'A grant for 9,000,000,001 seconds');
+    const { lessor } = createLeader();
+    const maxTtl = 9_000_000_000;
+    expect(lessor.grant(1, maxTtl, 0), 'rule 3').toEqual({ id: 1, ttl: maxTtl });
+    const grantTooLong = () => lessor.grant(2, maxTtl + 1, 0);
+    expectEtcdError(grantTooLong, 'LeaseTTLTooLarge', 'A grant for 9,000,000,001 seconds');
     expect(lessor.leases(), 'Leases after the rejected grant').toEqual([1]);
-    expect(lessor.timeToLive(1, 0).ttl, 'Seconds left on the granted lease').toBe(most);
+    expect(lessor.timeToLive(1, 0).ttl, 'Seconds left on the granted lease').toBe(maxTtl);
   });
 
   it('rejects an existing id, and leaves its lease unchanged (rule 3)', () => {
-    const { lessor } = makeLeader();
+    const { lessor } = createLeader();
     lessor.grant(7, 10, 0);
-    expectRefused(() => lessor.grant(7, 60, 3000), 'LeaseExist', 'A second grant with id 7');
+    expectEtcdError(() => lessor.grant(7, 60, 3000), 'LeaseExist', 'A second grant with id 7');
     expect(lessor.timeToLive(7, 3000), 'Lease 7 after the rejected grant').toMatchObject({
       ttl: 7,
       grantedTtl: 10,
@@ -55,46 +55,46 @@ export function checkGrant(): void {
   });
 
   it('throws the first error when a grant has two problems (rule 3)', () => {
-    const { lessor } = makeLeader();
+    const { lessor } = createLeader();
     lessor.grant(7, 10, 0);
     const tooLarge = 9_000_000_001;
-    const what = 'with a TTL that is too large';
-    expectRefused(
+    const description = 'with a TTL that is too large';
+    expectEtcdError(
       () => lessor.grant(0, tooLarge, 0),
       'LeaseNotFound',
-      `A grant with id 0, ${what},`,
+      `A grant with id 0, ${description},`,
     );
-    expectRefused(
+    expectEtcdError(
       () => lessor.grant(7, tooLarge, 0),
       'LeaseTTLTooLarge',
-      `A grant with an existing id, ${what},`,
+      `A grant with an existing id, ${description},`,
     );
   });
 }
 
-export function checkTimeToLive(): void {
+export function testTimeToLive(): void {
   it('returns the remaining seconds, rounded down, and the granted TTL (rule 4)', () => {
-    const { lessor } = makeLeader();
+    const { lessor } = createLeader();
     lessor.grant(7, 10, 500);
-    const leftAt = (now: number) => lessor.timeToLive(7, now).ttl;
+    const secondsLeftAt = (now: number) => lessor.timeToLive(7, now).ttl;
     expect(lessor.timeToLive(7, 500), 'rule 4').toEqual({
       id: 7,
       ttl: 10,
       grantedTtl: 10,
       keys: [],
     });
-    expect(leftAt(501), '9.999 seconds are left, rule 4').toBe(9);
-    expect(leftAt(1500), '9 seconds are left, rule 4').toBe(9);
-    expect(leftAt(10_499), '0.001 seconds are left, rule 4').toBe(0);
+    expect(secondsLeftAt(501), '9.999 seconds are left, rule 4').toBe(9);
+    expect(secondsLeftAt(1500), '9 seconds are left, rule 4').toBe(9);
+    expect(secondsLeftAt(10_499), '0.001 seconds are left, rule 4').toBe(0);
   });
 
   it('returns -1 from timeToLive for a nonexistent lease, without throwing (rule 5)', () => {
-    const { lessor } = makeLeader();
+    const { lessor } = createLeader();
     expect(lessor.timeToLive(7, 0), 'rule 5').toEqual({ id: 7, ttl: -1, grantedTtl: 0, keys: [] });
   });
 
   it('times each lease from its own grant (rules 1 and 4)', () => {
-    const { lessor } = makeLeader();
+    const { lessor } = createLeader();
     lessor.grant(1, 10, 0);
     lessor.grant(2 ** 32 + 1, 5, 3000);
     expect(lessor.timeToLive(1, 4000).ttl, 'Granted for 10 s at 0, rule 4').toBe(6);
@@ -102,7 +102,7 @@ export function checkTimeToLive(): void {
   });
 
   it("doesn't renew a lease on timeToLive (rule 4)", () => {
-    const { lessor } = makeLeader();
+    const { lessor } = createLeader();
     lessor.grant(7, 10, 0);
     lessor.timeToLive(7, 4000);
     expect(lessor.timeToLive(7, 8000).ttl, 'Granted for 10 s at 0, and queried twice').toBe(2);

@@ -3,39 +3,42 @@ import { LeasedStore, Lessor } from '#exercise/etcd/lease';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import { batch, callAll, shown } from '#suite';
 
-/** The lessor of a server that does not lead, and its store. A failure shows the calls of both. */
-export function makeFollower() {
-  const hidden = new MvccStore();
-  const lessor = new Lessor(hidden);
-  return { hidden, lessor, store: shown(hidden, 'store', lessor) };
+/**
+ * Creates the lessor and store of a follower. Calls to `store` appear in failure messages alongside
+ * the lessor's, while calls to `rawStore` don't.
+ */
+export function createFollower() {
+  const rawStore = new MvccStore();
+  const lessor = new Lessor(rawStore);
+  return { rawStore, lessor, store: shown(rawStore, 'store', lessor) };
 }
 
-/** The same, but this server leads from time 0 on. */
-export function makeLeader() {
-  const parts = makeFollower();
-  parts.lessor.promote(0);
-  return parts;
+/** Creates the lessor and store of a server that has been the leader since time 0. */
+export function createLeader() {
+  const server = createFollower();
+  server.lessor.promote(0);
+  return server;
 }
 
-/** A leader with lease 7 for 10 seconds, and the store whose puts can name it. */
-export function makeLeasedStore() {
-  const { hidden, lessor, store } = makeLeader();
+/** Creates a leader with a leased store, and grants lease 7 for 10 seconds. */
+export function createLeasedStore() {
+  const { rawStore, lessor, store } = createLeader();
   lessor.grant(7, 10, 0);
-  return { lessor, store, leased: new LeasedStore(hidden, lessor) };
+  return { lessor, store, leased: new LeasedStore(rawStore, lessor) };
 }
 
-/** Puts keys into the store and attaches them to the lease. */
+/** Puts the keys into the store and attaches them to lease `id`. */
 export function putAndAttach(
   { store, lessor }: { store: MultiVersionStore; lessor: Lessor },
   id: number,
   ...keys: string[]
 ): void {
   for (const key of keys) store.put(key, 'x', { lease: id });
-  for (const ended of batch(
+  for (const outcome of batch(
     lessor,
     keys.map((key) => ['attach', key, id]),
   ))
-    if ('error' in ended) throw ended.error;
+    if ('error' in outcome) throw outcome.error;
 }
 
 export function grantAll(lessor: Lessor, ...grants: [id: number, ttl: number][]): void {

@@ -1,12 +1,12 @@
 import { fromKey } from 'course/kit';
 import { expect, it } from 'vitest';
 import { batch, copyBack } from '#suite';
-import { expectRefused } from '../expectations.ts';
-import { makeLeasedStore } from './make-parts.ts';
+import { expectEtcdError } from '../expectations.ts';
+import { createLeasedStore } from './make-parts.ts';
 
-export function checkPut(): void {
+export function testPut(): void {
   it('attaches a key to the lease that its put specifies (rule 14)', () => {
-    const { leased, lessor, store } = makeLeasedStore();
+    const { leased, lessor, store } = createLeasedStore();
     expect(leased.put('a', 'x', { lease: 7 }), 'rule 14').toEqual({ revision: 2 });
     expect(lessor.leaseOf('a'), 'leaseOf("a") after a put with lease 7, rule 14').toBe(7);
     expect(store.range('a').kvs, "The store's contents, rule 14").toMatchObject([
@@ -15,7 +15,7 @@ export function checkPut(): void {
   });
 
   it('moves a key when a put specifies a different lease (rule 14)', () => {
-    const { leased, lessor, store } = makeLeasedStore();
+    const { leased, lessor, store } = createLeasedStore();
     lessor.grant(8, 10, 0);
     leased.put('a', 'x', { lease: 7 });
     leased.put('a', 'y', { lease: 8 });
@@ -25,7 +25,7 @@ export function checkPut(): void {
   });
 
   it('detaches a key when a put specifies no lease (rule 14)', () => {
-    const { leased, lessor, store } = makeLeasedStore();
+    const { leased, lessor, store } = createLeasedStore();
     for (const key of ['a', 'b']) leased.put(key, 'x', { lease: 7 });
     leased.put('a', 'y');
     leased.put('b', 'y', { lease: 0 });
@@ -36,7 +36,7 @@ export function checkPut(): void {
   });
 
   it("keeps a key's lease with ignoreLease (rule 15)", () => {
-    const { leased, lessor, store } = makeLeasedStore();
+    const { leased, lessor, store } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     leased.put('a', 'y', { ignoreLease: true });
     expect(lessor.leaseOf('a'), 'leaseOf("a") after a put with ignoreLease, rule 15').toBe(7);
@@ -46,46 +46,46 @@ export function checkPut(): void {
   });
 
   it('leaves a key without a lease unattached with ignoreLease (rule 15)', () => {
-    const { leased, lessor } = makeLeasedStore();
+    const { leased, lessor } = createLeasedStore();
     leased.put('a', 'x');
     leased.put('a', 'y', { ignoreLease: true, lease: 0 });
     expect(lessor.leaseOf('a'), 'leaseOf("a"), rule 15').toBe(0);
   });
 
   it('treats ignoreLease: false like no ignoreLease (rule 14)', () => {
-    const { leased, lessor } = makeLeasedStore();
+    const { leased, lessor } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     leased.put('a', 'y', { ignoreLease: false });
     expect(lessor.leaseOf('a'), 'leaseOf("a") after a put without a lease, rule 14').toBe(0);
   });
 
   it('treats a put of the same value and lease like any other put (rule 14)', () => {
-    const { leased } = makeLeasedStore();
+    const { leased } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const again = leased.put('a', 'x', { lease: 7 });
     expect(again, "The store's response to the second put").toEqual({ revision: 3 });
   });
 
   it('rejects a put with a nonexistent lease, and changes nothing (rule 16)', () => {
-    const { leased, lessor, store } = makeLeasedStore();
+    const { leased, lessor, store } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const put = () => leased.put('a', 'y', { lease: 9 });
-    expectRefused(put, 'LeaseNotFound', 'A put with lease 9, which was never granted,');
+    expectEtcdError(put, 'LeaseNotFound', 'A put with lease 9, which was never granted,');
     expect(lessor.leaseOf('a'), 'leaseOf("a") after the rejected put').toBe(7);
     expect(store.revision, "The store's revision after the rejected put").toBe(2);
   });
 
   it('rejects a put with a revoked lease, and changes nothing (rule 16)', () => {
-    const { leased, lessor, store } = makeLeasedStore();
+    const { leased, lessor, store } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     lessor.revoke(7);
     const put = () => leased.put('a', 'y', { lease: 7 });
-    expectRefused(put, 'LeaseNotFound', 'A put with lease 7, which was revoked,');
+    expectEtcdError(put, 'LeaseNotFound', 'A put with lease 7, which was revoked,');
     expect(store.revision, "The store's revision after the rejected put, rule 16").toBe(3);
   });
 
   it('handles an empty value and a long lease id (rules 14 and 15)', () => {
-    const { leased, lessor } = makeLeasedStore();
+    const { leased, lessor } = createLeasedStore();
     const id = 7_587_000_000_000_001;
     lessor.grant(id, 10, 0);
     leased.put('a', '', { lease: id });
@@ -94,12 +94,12 @@ export function checkPut(): void {
   });
 
   it("rejects ignoreLease for a key that doesn't exist (rule 16)", () => {
-    const { leased, store } = makeLeasedStore();
+    const { leased, store } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     leased.deleteRange('a');
     leased.put('a-2', 'x', { lease: 7 });
     for (const key of ['a', 'b'])
-      expectRefused(
+      expectEtcdError(
         () => leased.put(key, 'y', { ignoreLease: true }),
         'KeyNotFound',
         `A put of "${key}", which doesn't exist, with ignoreLease`,
@@ -108,9 +108,9 @@ export function checkPut(): void {
   });
 
   it('throws the first error when a put has two problems (rule 16)', () => {
-    const { leased, store } = makeLeasedStore();
+    const { leased, store } = createLeasedStore();
     const expectError = (code: 'EmptyKey' | 'LeaseProvided', key: string, options: object) =>
-      expectRefused(
+      expectEtcdError(
         () => leased.put(key, 'x', options),
         code,
         `A put of "${key}" with ${JSON.stringify(options)}`,
@@ -122,14 +122,14 @@ export function checkPut(): void {
   });
 
   it("rejects ignoreLease combined with a lease, even the key's current one (rule 16)", () => {
-    const { leased } = makeLeasedStore();
+    const { leased } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const put = () => leased.put('a', 'y', { lease: 7, ignoreLease: true });
-    expectRefused(put, 'LeaseProvided', 'A put with lease 7 and ignoreLease');
+    expectEtcdError(put, 'LeaseProvided', 'A put with lease 7 and ignoreLease');
   });
 
   it('returns prevKv from a put with ignoreLease only when asked', () => {
-    const { leased } = makeLeasedStore();
+    const { leased } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     expect(leased.put('a', 'y', { ignoreLease: true }), "prevKv wasn't requested").toEqual({
       revision: 3,
@@ -141,14 +141,14 @@ export function checkPut(): void {
   });
 
   it("attaches a key to an expired lease that hasn't been revoked yet (rules 10 and 14)", () => {
-    const { leased, lessor } = makeLeasedStore();
+    const { leased, lessor } = createLeasedStore();
     lessor.expired(10_000);
     leased.put('a', 'x', { lease: 7 });
     expect(lessor.leaseOf('a'), 'Lease 7 has expired, but still exists').toBe(7);
   });
 
   it('returns prevKv only when asked', () => {
-    const { leased } = makeLeasedStore();
+    const { leased } = createLeasedStore();
     expect(leased.put('a', 'x', { lease: 7, prevKv: true }), 'There was no "a"').toEqual({
       revision: 2,
     });
@@ -160,9 +160,9 @@ export function checkPut(): void {
   });
 }
 
-export function checkDelete(): void {
+export function testDelete(): void {
   it('detaches the keys that deleteRange deletes (rule 17)', () => {
-    const { leased, lessor, store } = makeLeasedStore();
+    const { leased, lessor, store } = createLeasedStore();
     for (const key of ['a', 'b', 'c']) leased.put(key, 'x', { lease: 7 });
     expect(leased.deleteRange('a', { rangeEnd: 'c' }), 'a and b are deleted').toEqual({
       revision: 5,
@@ -175,7 +175,7 @@ export function checkDelete(): void {
   });
 
   it('detaches only the deleted key from its lease (rule 17)', () => {
-    const { leased, lessor } = makeLeasedStore();
+    const { leased, lessor } = createLeasedStore();
     for (const key of ['a', 'ab']) leased.put(key, 'x', { lease: 7 });
     expect(leased.deleteRange('a', { prevKv: false }), "prevKvs wasn't requested").toEqual({
       revision: 4,
@@ -185,7 +185,7 @@ export function checkDelete(): void {
   });
 
   it('also detaches deleted keys when the caller asks for prevKvs (rule 17)', () => {
-    const { leased, lessor } = makeLeasedStore();
+    const { leased, lessor } = createLeasedStore();
     lessor.grant(8, 10, 0);
     leased.put('a', 'x', { lease: 7 });
     leased.put('b', 'x');
@@ -197,7 +197,7 @@ export function checkDelete(): void {
   });
 
   it('detaches every key in a large range (rule 17)', () => {
-    const { leased, lessor } = makeLeasedStore();
+    const { leased, lessor } = createLeasedStore();
     const keys = Array.from({ length: 300 }, (_, number) => `key ${number}`);
     batch(
       leased,
@@ -210,7 +210,7 @@ export function checkDelete(): void {
   });
 
   it('returns prevKvs only when asked', () => {
-    const { leased } = makeLeasedStore();
+    const { leased } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const all = { rangeEnd: fromKey, prevKv: true };
     expect(leased.deleteRange('a', all), 'prevKvs was requested').toMatchObject({
@@ -226,7 +226,7 @@ export function checkDelete(): void {
   });
 
   it("doesn't modify the caller's options", () => {
-    const { leased } = makeLeasedStore();
+    const { leased } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const put = copyBack([leased, 'put'], 'a', 'y', { ignoreLease: true });
     expect(put.args[2], 'The options passed to put, after the call').toEqual({ ignoreLease: true });
@@ -237,23 +237,23 @@ export function checkDelete(): void {
   });
 }
 
-export function checkWrite(): void {
+export function testWrite(): void {
   it('applies the same rules within a write of several changes (rules 14 and 17)', () => {
-    const { leased, lessor, store } = makeLeasedStore();
+    const { leased, lessor, store } = createLeasedStore();
     leased.put('a', 'x', { lease: 7 });
     const txn = leased.write();
     txn.put('b', 'x', { lease: 7 });
     txn.deleteRange('a');
     txn.put('c', 'x', { lease: 7 });
     txn.deleteRange('c');
-    expectRefused(() => txn.put('b', 'y', { lease: 9 }), 'LeaseNotFound', 'A put with lease 9');
+    expectEtcdError(() => txn.put('b', 'y', { lease: 9 }), 'LeaseNotFound', 'A put with lease 9');
     expect(txn.end(), 'The rest of the write still succeeds').toBe(3);
     expect(lessor.timeToLive(7, 0).keys, 'Keys on lease 7').toEqual(['b']);
     expect(store.range('b').kvs, "The store's contents").toMatchObject([{ value: 'x', lease: 7 }]);
   });
 
   it('lets ignoreLease find a key created earlier in the same write (rule 15)', () => {
-    const { leased, lessor } = makeLeasedStore();
+    const { leased, lessor } = createLeasedStore();
     const txn = leased.write();
     txn.put('a', 'x', { lease: 7 });
     txn.put('a', 'y', { ignoreLease: true });
@@ -262,14 +262,14 @@ export function checkWrite(): void {
   });
 
   it('lets ignoreLease see earlier changes in the same write (rule 15)', () => {
-    const { leased, lessor, store } = makeLeasedStore();
+    const { leased, lessor, store } = createLeasedStore();
     for (const key of ['a', 'b']) leased.put(key, 'x', { lease: 7 });
     const txn = leased.write();
     txn.put('a', 'y');
     txn.put('a', 'z', { ignoreLease: true });
     txn.deleteRange('b');
     const put = () => txn.put('b', 'y', { ignoreLease: true });
-    expectRefused(put, 'KeyNotFound', 'ignoreLease for a key that the write has deleted');
+    expectEtcdError(put, 'KeyNotFound', 'ignoreLease for a key that the write has deleted');
     txn.end();
     expect(lessor.timeToLive(7, 0).keys, 'Keys on lease 7, rule 15').toEqual([]);
     expect(store.range('a').kvs, "The store's contents").toMatchObject([{ value: 'z', lease: 0 }]);

@@ -3,82 +3,82 @@ import { expect, it } from 'vitest';
 import { Lessor } from '#exercise/etcd/lease';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import { batch, shown } from '#suite';
-import { expectEvents, expectRefused } from '../expectations.ts';
-import { grantAll, makeLeader, putAndAttach } from './make-parts.ts';
+import { expectEtcdError, expectEvents } from '../expectations.ts';
+import { createLeader, grantAll, putAndAttach } from './make-parts.ts';
 
 const longKey = `long ${'key/'.repeat(300)}`;
 
-/** A leader with the leases 7 and 8. */
-function makeTwoLeases() {
-  const parts = makeLeader();
-  grantAll(parts.lessor, [7, 10], [8, 10]);
-  return parts;
+/** Creates a leader and grants leases 7 and 8. */
+function createLeaderWithLeases() {
+  const server = createLeader();
+  grantAll(server.lessor, [7, 10], [8, 10]);
+  return server;
 }
 
-export function checkRevoke(): void {
+export function testRevoke(): void {
   it("deletes all of a revoked lease's keys in one revision (rule 7)", () => {
-    const parts = makeTwoLeases();
-    putAndAttach(parts, 7, 'b', 'a', 'c');
-    expect(parts.lessor.revoke(7), 'rule 7').toEqual({ revision: 5 });
+    const server = createLeaderWithLeases();
+    putAndAttach(server, 7, 'b', 'a', 'c');
+    expect(server.lessor.revoke(7), 'rule 7').toEqual({ revision: 5 });
     expectEvents(
-      parts.store.changes(5),
+      server.store.changes(5),
       ['DELETE a at 5', 'DELETE b at 5', 'DELETE c at 5'],
       'What a watcher sees of the revoke, rules 7 and 8',
     );
   });
 
   it('deletes the keys in byte order (rule 8)', () => {
-    const parts = makeTwoLeases();
-    putAndAttach(parts, 7, '😀', 'é', 'B', 'Ａ', 'ab', 'a');
-    parts.lessor.revoke(7);
+    const server = createLeaderWithLeases();
+    putAndAttach(server, 7, '😀', 'é', 'B', 'Ａ', 'ab', 'a');
+    server.lessor.revoke(7);
     expectEvents(
-      parts.store.changes(8),
+      server.store.changes(8),
       ['B', 'a', 'ab', 'é', 'Ａ', '😀'].map((key) => `DELETE ${key} at 8`),
       'What a watcher sees of the revoke, rule 8',
     );
   });
 
   it('deletes neither the keys in between nor those on other leases (rule 7)', () => {
-    const parts = makeTwoLeases();
-    putAndAttach(parts, 7, 'a', 'c');
-    putAndAttach(parts, 8, 'b');
-    parts.store.put('a/', 'x');
-    parts.lessor.revoke(7);
-    const { kvs } = parts.store.range('\0', { rangeEnd: fromKey });
+    const server = createLeaderWithLeases();
+    putAndAttach(server, 7, 'a', 'c');
+    putAndAttach(server, 8, 'b');
+    server.store.put('a/', 'x');
+    server.lessor.revoke(7);
+    const { kvs } = server.store.range('\0', { rangeEnd: fromKey });
     const keys = kvs.map(({ key }) => key);
     expect(keys, 'Keys in the store after revoke(7), rule 7').toEqual(['a/', 'b']);
-    expect(parts.lessor.timeToLive(8, 0).keys, 'Keys on lease 8').toEqual(['b']);
+    expect(server.lessor.timeToLive(8, 0).keys, 'Keys on lease 8').toEqual(['b']);
   });
 
   it('deletes all the keys, however many or long they are (rule 7)', () => {
-    const parts = makeTwoLeases();
+    const server = createLeaderWithLeases();
     const keys = Array.from({ length: 300 }, (_, number) => `key ${number}`);
-    const txn = parts.hidden.write();
+    const txn = server.rawStore.write();
     for (const key of [...keys, longKey]) txn.put(key, 'x');
     txn.end();
     batch(
-      parts.lessor,
+      server.lessor,
       [...keys, longKey].map((key) => ['attach', key, 7]),
     );
-    parts.lessor.revoke(7);
-    const left = parts.store.range('k', { rangeEnd: fromKey }).count;
+    server.lessor.revoke(7);
+    const left = server.store.range('k', { rangeEnd: fromKey }).count;
     expect(left, 'Keys remaining out of the 301 on lease 7, rule 7').toBe(0);
   });
 
   it('removes a revoked lease and detaches its keys (rule 9)', () => {
-    const parts = makeTwoLeases();
-    const { lessor } = parts;
-    putAndAttach(parts, 7, 'a');
+    const server = createLeaderWithLeases();
+    const { lessor } = server;
+    putAndAttach(server, 7, 'a');
     lessor.revoke(7);
     expect(lessor.leases(), 'Leases after revoke(7), rule 9').toEqual([8]);
     expect(lessor.leaseOf('a'), 'leaseOf("a") after revoke(7), rule 9').toBe(0);
-    expectRefused(() => lessor.revoke(7), 'LeaseNotFound', 'A second revoke(7)');
+    expectEtcdError(() => lessor.revoke(7), 'LeaseNotFound', 'A second revoke(7)');
   });
 
   it('grants a revoked id again, without the old keys (rule 9)', () => {
-    const parts = makeTwoLeases();
-    const { lessor, store } = parts;
-    putAndAttach(parts, 7, 'a');
+    const server = createLeaderWithLeases();
+    const { lessor, store } = server;
+    putAndAttach(server, 7, 'a');
     lessor.revoke(7);
     store.put('a', 'a new key');
     lessor.grant(7, 30, 5000);
@@ -96,7 +96,7 @@ export function checkRevoke(): void {
   });
 
   it('revokes a lease with no keys in the store without creating a revision (rules 8 and 9)', () => {
-    const { lessor, store } = makeTwoLeases();
+    const { lessor, store } = createLeaderWithLeases();
     store.put('a', 'x');
     expect(lessor.revoke(7), 'No key was attached to lease 7, rule 8').toEqual({ revision: 2 });
     lessor.attach('gone', 8);
@@ -105,14 +105,14 @@ export function checkRevoke(): void {
   });
 
   it('ends every write that revoke opens, exactly once (rules 7 and 8)', () => {
-    const hidden = new CountingStore();
-    const lessor = new Lessor(hidden);
-    const store = shown(hidden, 'store', lessor);
+    const rawStore = new CountingStore();
+    const lessor = new Lessor(rawStore);
+    const store = shown(rawStore, 'store', lessor);
     grantAll(lessor, [7, 10], [8, 10]);
     lessor.attach('a', 8);
     lessor.revoke(7);
     lessor.revoke(8);
-    expectRefused(() => lessor.revoke(8), 'LeaseNotFound', 'A second revoke(8)');
+    expectEtcdError(() => lessor.revoke(8), 'LeaseNotFound', 'A second revoke(8)');
     expect(store.count(), 'Two leases were revoked, and one call was rejected').toEqual({
       opened: 2,
       ended: 2,
@@ -120,9 +120,9 @@ export function checkRevoke(): void {
   });
 }
 
-export function checkAttach(): void {
+export function testAttach(): void {
   it('keeps a key only on the lease it was last attached to (rule 6)', () => {
-    const { lessor } = makeTwoLeases();
+    const { lessor } = createLeaderWithLeases();
     lessor.attach('a', 7);
     lessor.attach('a', 8);
     expect(lessor.leaseOf('a'), 'leaseOf("a") after attach("a", 8), rule 6').toBe(8);
@@ -131,14 +131,14 @@ export function checkAttach(): void {
   });
 
   it('lists a key once when it is attached to the same lease twice (rule 6)', () => {
-    const { lessor } = makeTwoLeases();
+    const { lessor } = createLeaderWithLeases();
     lessor.attach('a', 7);
     lessor.attach('a', 7);
     expect(lessor.timeToLive(7, 0).keys, 'Keys on lease 7, rule 6').toEqual(['a']);
   });
 
   it("leaves other leases' keys attached after a revoke (rule 9)", () => {
-    const { lessor } = makeTwoLeases();
+    const { lessor } = createLeaderWithLeases();
     lessor.attach('a', 7);
     lessor.attach('a', 8);
     lessor.revoke(7);
@@ -146,9 +146,9 @@ export function checkAttach(): void {
   });
 
   it("doesn't delete a key that has left the revoked lease (rules 6 and 7)", () => {
-    const parts = makeTwoLeases();
-    const { lessor, store } = parts;
-    putAndAttach(parts, 7, 'a', 'b');
+    const server = createLeaderWithLeases();
+    const { lessor, store } = server;
+    putAndAttach(server, 7, 'a', 'b');
     lessor.attach('a', 8);
     lessor.detach('b');
     lessor.revoke(7);
@@ -156,26 +156,26 @@ export function checkAttach(): void {
   });
 
   it('rejects attaching to a nonexistent lease, and leaves the key where it was (rule 6)', () => {
-    const { lessor } = makeTwoLeases();
+    const { lessor } = createLeaderWithLeases();
     lessor.attach('a', 7);
-    expectRefused(() => lessor.attach('a', 9), 'LeaseNotFound', 'attach("a", 9)');
+    expectEtcdError(() => lessor.attach('a', 9), 'LeaseNotFound', 'attach("a", 9)');
     expect(lessor.leaseOf('a'), 'leaseOf("a") after the rejected attach, rule 6').toBe(7);
   });
 
   it('handles keys whatever their names (rules 6 and 7)', () => {
-    const parts = makeTwoLeases();
-    putAndAttach(parts, 7, '__proto__', 'constructor');
-    expect(parts.lessor.leaseOf('toString'), 'leaseOf for a key that has no lease').toBe(0);
-    parts.lessor.revoke(7);
+    const server = createLeaderWithLeases();
+    putAndAttach(server, 7, '__proto__', 'constructor');
+    expect(server.lessor.leaseOf('toString'), 'leaseOf for a key that has no lease').toBe(0);
+    server.lessor.revoke(7);
     expectEvents(
-      parts.store.changes(4),
+      server.store.changes(4),
       ['DELETE __proto__ at 4', 'DELETE constructor at 4'],
       'What a watcher sees of the revoke, rule 7',
     );
   });
 }
 
-/** Counts the writes that are opened and ended. */
+/** A store that counts how many write transactions are opened and ended. */
 class CountingStore {
   #store = new MvccStore();
   #opened = 0;
