@@ -3,8 +3,8 @@
 // @seed 828845233
 
 import { testCreating } from './groups/creating.ts';
-import { testRollingUpdates } from './groups/new-template.ts';
 import { testNeedOf, testOrdinals } from './groups/ordinals.ts';
+import { testRollingUpdates } from './groups/rolling-updates.ts';
 import { testScalingDown } from './groups/scaling-down.ts';
 
 testOrdinals();

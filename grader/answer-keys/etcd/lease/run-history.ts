@@ -6,9 +6,9 @@ import type {
 } from 'course/kit';
 import { expect } from 'vitest';
 import { batch, batchAll } from '#suite';
-import type { KeyLeaseModel } from './books.ts';
 import { formatDeletion, type LessorCall, type StoreCall } from './calls.ts';
 import { ids, keys } from './histories.ts';
+import type { KeyLeaseModel } from './key-lease-model.ts';
 import { type Rejection, readOutcome } from './model.ts';
 
 type BatchStep = Parameters<typeof batchAll>[0][number];

@@ -1,12 +1,12 @@
 // The groups run in the order of the brief.
 // @seed 2138316544
 import { describe } from 'vitest';
-import { testRandomLessorCalls, testRandomStoreCalls } from './groups/follow-any-history.ts';
+import { testExpired, testKeepAlive, testPromote } from './groups/expiry.ts';
 import { testGrant, testTimeToLive } from './groups/grant-leases.ts';
 import { testDelete, testPut, testWrite } from './groups/put-with-lease.ts';
+import { testRandomLessorCalls, testRandomStoreCalls } from './groups/random-histories.ts';
 import { testAttach, testRevoke } from './groups/revoke-leases.ts';
-import { testExpired, testKeepAlive, testPromote } from './groups/run-out.ts';
-import { testScenarios } from './groups/tell-stories.ts';
+import { testScenarios } from './groups/scenarios.ts';
 
 describe('Granting', () => {
   testGrant();

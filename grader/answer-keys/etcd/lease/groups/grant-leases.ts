@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Lessor } from '#exercise/etcd/lease';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import { expectEtcdError } from '../expectations.ts';
-import { createLeader } from './make-parts.ts';
+import { createLeader } from './harness.ts';
 
 export function testGrant(): void {
   it('grants a lease with the requested id and TTL (rule 1)', () => {

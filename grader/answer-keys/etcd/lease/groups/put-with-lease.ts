@@ -2,7 +2,7 @@ import { fromKey } from 'course/kit';
 import { expect, it } from 'vitest';
 import { batch, copyBack } from '#suite';
 import { expectEtcdError } from '../expectations.ts';
-import { createLeasedStore } from './make-parts.ts';
+import { createLeasedStore } from './harness.ts';
 
 export function testPut(): void {
   it('attaches a key to the lease that its put specifies (rule 14)', () => {

@@ -4,7 +4,7 @@ import { Lessor } from '#exercise/etcd/lease';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import { batch, shown } from '#suite';
 import { expectEtcdError, expectEvents } from '../expectations.ts';
-import { createLeader, grantAll, putAndAttach } from './make-parts.ts';
+import { createLeader, grantAll, putAndAttach } from './harness.ts';
 
 const longKey = `long ${'key/'.repeat(300)}`;
 

@@ -3,7 +3,7 @@ import { revisionFor } from '#exercise/controllers/statefulset';
 import { revisions, web } from '../objects.ts';
 import { callPlanPods, callRevisionFor, remove, wait } from './calls.ts';
 import { testRandomSets } from './random-sets.ts';
-import { testScenarios } from './stories.ts';
+import { testScenarios } from './scenarios.ts';
 
 const parallel = { podManagementPolicy: 'Parallel' } as const;
 const partition = (count: number) => ({ updateStrategy: { rollingUpdate: { partition: count } } });

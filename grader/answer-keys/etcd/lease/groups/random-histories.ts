@@ -4,9 +4,9 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { LeasedStore, Lessor } from '#exercise/etcd/lease';
 import { MvccStore } from '#reference/etcd/mvcc-store';
-import { KeyLeaseModel } from '../books.ts';
 import { describeCall, formatCalls, type LessorCall, type StoreCall } from '../calls.ts';
 import { keys, lessorCalls, storeCalls } from '../histories.ts';
+import { KeyLeaseModel } from '../key-lease-model.ts';
 import { LessorModel, normalizeResponse } from '../model.ts';
 import { expectAttachments, runCalls, runOnLessor } from '../run-history.ts';
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { LeasedStore, Lessor } from '#exercise/etcd/lease';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import { expectEtcdError, expectEvents } from '../expectations.ts';
-import { createLeader, grantAll } from './make-parts.ts';
+import { createLeader, grantAll } from './harness.ts';
 
 /** Runs end-to-end scenarios that use the lessor and the leased store together. */
 export function testScenarios(): void {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { batch } from '#suite';
 import { expectEtcdError } from '../expectations.ts';
-import { createFollower, createLeader, grantAll, putAndAttach } from './make-parts.ts';
+import { createFollower, createLeader, grantAll, putAndAttach } from './harness.ts';
 
 export function testExpired(): void {
   it('expires a lease at exactly its expiry time, and not a millisecond earlier (rule 10)', () => {
