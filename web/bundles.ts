@@ -22,6 +22,7 @@ const shared = {
     '@vitest/utils/diff': './grader/engine/thread/expect/no-diff.ts',
     '@vitest/utils/error': './grader/engine/thread/expect/no-diff.ts',
     chokidar: './web/node/chokidar.ts',
+    execa: './web/node/absent.cjs',
     'react-devtools-core': './bin/tui/no-devtools.ts',
     'signal-exit': './web/node/signal-exit.cjs',
     'write-file-atomic': './web/node/write-file-atomic.ts',
@@ -51,7 +52,7 @@ function forWorker(name: string, script: string): BuildOptions {
     ...shared,
     entryPoints: { [name]: script },
     format: 'iife',
-    plugins: [workerPlugin, standIns],
+    plugins: [workerPlugin, gradingPlugin(), standIns],
   };
 }
 

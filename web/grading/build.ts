@@ -14,7 +14,7 @@ const standIns: Readonly<Record<string, string>> = {
   'grader/type-check.ts': 'type-check.ts',
 };
 
-/** For the page's bundle. It comes before the plugin that leaves out all that the grader's door loads late. */
+/** Swaps in the browser's versions of these files. It must come before the plugin that drops lazy imports. */
 export function gradingPlugin(): Plugin {
   const paths = new Map([
     [resolve('grader/engine/grader.ts'), resolve('grader/engine/grader.ts')],
@@ -27,7 +27,7 @@ export function gradingPlugin(): Plugin {
     setup({ onResolve }) {
       onResolve({ filter: /^\..*\.ts$/ }, ({ path, resolveDir }) => {
         const found = paths.get(resolve(resolveDir, path));
-        return found ? { path: found } : undefined;
+        return found ? { path: found, sideEffects: false } : undefined;
       });
     },
   };
