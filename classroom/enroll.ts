@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
-import { suiteCode } from '../grader/hosting.ts';
+import { loadSuiteCode } from '../grader/hosting.ts';
 import { courseVersion } from '../grader/index.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import type { Arrival, ReadAttempt } from './discovery/arrival.ts';
@@ -200,6 +200,6 @@ function importsOwnFiles(text: string): boolean {
 async function suiteHashes({ exercises }: Assignment): Promise<ReadonlyMap<string, string>> {
   const hashes = new Map<string, string>();
   for (const { exercise } of exercises)
-    hashes.set(exercise.id, (await suiteCode(exercise.id, exercise.answerKey)).hash);
+    hashes.set(exercise.id, (await loadSuiteCode(exercise.id, exercise.answerKey)).hash);
   return hashes;
 }

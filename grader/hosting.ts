@@ -15,7 +15,7 @@ export { Grader } from './engine/grader.ts';
 export { transformLearnerFile } from './engine/submission/learner-code.ts';
 export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';
-export { suiteCode } from './engine/suite/suite-code.ts';
+export { loadSuiteCode } from './engine/suite/suite-code.ts';
 export { requirePackage } from './require-package.ts';
 export type { Strength } from './sandbox/command.ts';
 export {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
-import { suiteCode } from '../../grader/hosting.ts';
+import { loadSuiteCode } from '../../grader/hosting.ts';
 import type { Assignment } from './assignment.ts';
 import { ClassInputError } from './class-input-error.ts';
 
@@ -11,7 +11,7 @@ export async function checkSuites(
 ): Promise<void> {
   for (const { exercise } of exercises)
     try {
-      await suiteCode(exercise.id, exercise.answerKey);
+      await loadSuiteCode(exercise.id, exercise.answerKey);
     } catch (error) {
       const ownKey = catalog.find(({ id }) => id === exercise.id)?.answerKey;
       // A suite of the course that does not load is our bug.

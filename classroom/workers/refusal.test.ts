@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { courseVersion } from '../../grader/course-version.ts';
-import { suiteCode } from '../../grader/engine/suite/suite-code.ts';
+import { loadSuiteCode } from '../../grader/engine/suite/suite-code.ts';
 import { examineDemand, examineJob } from './refusal.ts';
 
 const exercises = new Map(readCatalog(courseRoot).map((each) => [each.id, each]));
@@ -20,7 +20,7 @@ it('a class of another version, or one that needs a better box, is refused with 
 });
 
 it('a job whose tests are others here is refused', async () => {
-  const { hash } = await suiteCode(id, exercises.get(id)!.answerKey);
+  const { hash } = await loadSuiteCode(id, exercises.get(id)!.answerKey);
   await expect(examineJob({ ...job, suite: hash }, exercises)).resolves.toBeUndefined();
   await expect(examineJob({ ...job, suite: 'another' }, exercises)).rejects.toThrow(
     'the tests for start/warm-up are different here',

@@ -1,6 +1,6 @@
 import type { Exercise } from '../../exercises/index.ts';
 import type { Strength } from '../../grader/hosting.ts';
-import { suiteCode } from '../../grader/hosting.ts';
+import { loadSuiteCode } from '../../grader/hosting.ts';
 import { courseVersion } from '../../grader/index.ts';
 import type { Job } from '../store/job-queue.ts';
 
@@ -36,7 +36,7 @@ export async function examineJob(
   const exercise = exercises.get(id);
   if (!exercise)
     throw new ClassRefused(`it includes the exercise ${id}, which isn't in this course.`);
-  if ((await suiteCode(id, exercise.answerKey)).hash === suite) return;
+  if ((await loadSuiteCode(id, exercise.answerKey)).hash === suite) return;
   throw new ClassRefused(
     `the tests for ${id} are different here. Install the same course as on the computer that created the class. If the class has custom tests, pass its assignment: --assignment FILE`,
   );

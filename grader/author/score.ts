@@ -8,7 +8,7 @@ import {
   secretFiles,
 } from '../../exercises/index.ts';
 import { hashText } from '../bundle/hash.ts';
-import { suiteCode } from '../engine/suite/suite-code.ts';
+import { loadSuiteCode } from '../engine/suite/suite-code.ts';
 import { scoreThresholds } from './score-thresholds.ts';
 
 const scoreSchema = v.strictObject({
@@ -34,7 +34,7 @@ export async function hashScoreInputs({
   id,
   answerKey,
 }: Exercise): Promise<Pick<Score, 'suite' | 'reference'>> {
-  const { inputs } = await suiteCode(id, answerKey);
+  const { inputs } = await loadSuiteCode(id, answerKey);
   const suite = hashText(JSON.stringify(Object.values(inputs).sort()));
   return {
     suite,

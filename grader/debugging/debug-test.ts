@@ -4,9 +4,9 @@ import { declaredTypes } from '../engine/declared/declared-types.ts';
 import { readExerciseTexts } from '../engine/exercise-texts.ts';
 import { GradingRun, type RunOutcome } from '../engine/grading-run.ts';
 import { Submission } from '../engine/submission/submission.ts';
-import { suiteCode } from '../engine/suite/suite-code.ts';
+import { loadSuiteCode } from '../engine/suite/suite-code.ts';
 import { SuiteThread } from '../engine/suite-thread.ts';
-import type { GradeOrder } from '../engine/thread/protocol.ts';
+import type { GradeCommand } from '../engine/thread/protocol.ts';
 import type { RawTest } from '../engine/thread/raw-run.ts';
 import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
 import type { DebugPort } from './debug-port.ts';
@@ -63,8 +63,8 @@ async function runTest(
   submission: Submission,
   { timeLimitMs, replay = null }: Pick<Exercise, 'timeLimitMs'> & Pick<RawTest, 'replay'>,
 ): Promise<RawTest | undefined> {
-  const order: GradeOrder = {
-    suite: await suiteCode(exercise.id, exercise.answerKey),
+  const order: GradeCommand = {
+    suite: await loadSuiteCode(exercise.id, exercise.answerKey),
     entry: { ...(await submission.entry()), types: declaredTypes(exercise) },
     texts: readExerciseTexts(exercise),
     seed,

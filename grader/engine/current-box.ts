@@ -6,7 +6,7 @@ import { afterOwnTime } from '../sandbox/own-time.ts';
 import { findStartFault } from '../sandbox/start-fault.ts';
 import { lossOf } from './loss.ts';
 import type { Submission } from './submission/submission.ts';
-import type { BoxRefusal, ThreadAnswers, ThreadQuestion } from './thread/protocol.ts';
+import type { SandboxRejection, ThreadRequest, ThreadResponses } from './thread/protocol.ts';
 
 /** Nothing of the learner's runs while a box starts. */
 const startLimitMs = 20_000;
@@ -46,7 +46,7 @@ export class CurrentBox {
   }
 
   /** Takes another box in the place of this one; `previousFailed` says that this one did not even start. */
-  next(previousFailed: boolean): Ends | BoxRefusal {
+  next(previousFailed: boolean): Ends | SandboxRejection {
     if (this.box && !previousFailed) this.noteLoss();
     this.close();
     if (this.spoiled) return { refused: 'over', message: 'grading is restarting' };
@@ -64,10 +64,10 @@ export class CurrentBox {
 
   /** Answers what the thread asks that runs the learner's code; `next` takes a box for it, where it may have another. */
   async answer(
-    question: ThreadQuestion,
+    question: ThreadRequest,
     files: Pick<Submission, 'module'>,
-    next: (previousFailed: boolean) => ThreadAnswers['box'],
-  ): Promise<ThreadAnswers[ThreadQuestion['ask']]> {
+    next: (previousFailed: boolean) => ThreadResponses['box'],
+  ): Promise<ThreadResponses[ThreadRequest['ask']]> {
     switch (question.ask) {
       case 'box':
         return next(question.previousFailed);
@@ -132,6 +132,6 @@ async function askPlace(box: BoxProcess, reason: Loss): Promise<Loss> {
 const doctorKnows =
   'the sandbox failed to start on this machine; run "npx course doctor" for details';
 
-function noBox(message: string): BoxRefusal {
+function noBox(message: string): SandboxRejection {
   return { refused: 'no-box', message };
 }

@@ -9,9 +9,9 @@ import type { RunOptions } from './grading-run.ts';
 import { readGivenLines } from './submission/given-lines.ts';
 import { Submission } from './submission/submission.ts';
 import { SubmissionProblem } from './submission/submission-problem.ts';
-import { suiteCode } from './suite/suite-code.ts';
+import { loadSuiteCode } from './suite/suite-code.ts';
 import { SuiteRunner } from './suite-runner.ts';
-import type { GradeOrder, SuiteCode } from './thread/protocol.ts';
+import type { GradeCommand, SuiteCode } from './thread/protocol.ts';
 import type { RawRun } from './thread/raw-run.ts';
 
 /** What to grade. */
@@ -117,7 +117,7 @@ export class Grader {
     const { exercise, signal } = request;
     const inRow = started - this.lastVerdict < rowGapMs;
     this.warmUp();
-    const suite = await suiteCode(exercise.id, exercise.answerKey);
+    const suite = await loadSuiteCode(exercise.id, exercise.answerKey);
     const seed = request.seed ?? suite.seed ?? defaultSeed(suite.hash);
     const file = request.file ?? exercise.file;
     const makeRecord = (outcome: GradingOutcome) => {
@@ -144,7 +144,7 @@ export class Grader {
   ): Promise<GradingOutcome | 'cancelled'> {
     const { root, exercise, trace = false, untilFailed, pointsOnly, owner, signal } = request;
     try {
-      const submission = new Submission(root, file, { given: readGivenLines(exercise) });
+      const submission = new Submission(root, file, { providedLines: readGivenLines(exercise) });
       const entry = { ...(await submission.entry()), types: declaredTypes(exercise) };
       if (signal.aborted) return 'cancelled';
       const texts = readExerciseTexts(exercise);
@@ -178,7 +178,7 @@ export class Grader {
 
   /** However such a run ends, the verdict stays. The learner's code never shares a box with another file. */
   private runnerAgain(
-    order: GradeOrder,
+    order: GradeCommand,
     graded: Submission,
     options: RunOptions,
     signal: AbortSignal,

@@ -4,7 +4,12 @@ import { keepOnProcessor } from '../sandbox/processors.ts';
 import { CurrentBox } from './current-box.ts';
 import type { Submission } from './submission/submission.ts';
 import type { SuiteThread, ThreadHost } from './suite-thread.ts';
-import type { GradeOrder, Notice, ThreadAnswers, ThreadQuestion } from './thread/protocol.ts';
+import type {
+  GradeCommand,
+  ThreadEvent,
+  ThreadRequest,
+  ThreadResponses,
+} from './thread/protocol.ts';
 import type { RawRun } from './thread/raw-run.ts';
 import { type TimeVerdict, totalLimitFactor } from './time/time-account.ts';
 import { TimeWatch } from './time/time-watch.ts';
@@ -57,7 +62,7 @@ export class GradingRun implements ThreadHost {
   }
 
   /** Runs the suite and resolves when the thread is done with it; `signal` cancels. */
-  async start(order: GradeOrder, signal: AbortSignal): Promise<RunOutcome> {
+  async start(order: GradeCommand, signal: AbortSignal): Promise<RunOutcome> {
     if (signal.aborted) return 'cancelled';
     let grace: NodeJS.Timeout | undefined;
     const cancel = () => {
@@ -89,7 +94,7 @@ export class GradingRun implements ThreadHost {
     this.box.close(this.boxLeft);
   }
 
-  notice(notice: Notice): void {
+  notice(notice: ThreadEvent): void {
     switch (notice.say) {
       case 'box-ready':
         this.box.noteReady();
@@ -100,8 +105,8 @@ export class GradingRun implements ThreadHost {
         this.options.onEarly?.(notice.run);
         break;
       case 'done':
-        this.boxLeft = notice.boxLeft;
-        if (notice.run.boxesLost > 0) this.box.noteLoss();
+        this.boxLeft = notice.sandboxReusable;
+        if (notice.run.sandboxesLost > 0) this.box.noteLoss();
         this.finish({ run: notice.run });
         break;
       case 'broke':
@@ -110,7 +115,7 @@ export class GradingRun implements ThreadHost {
     }
   }
 
-  answer(question: ThreadQuestion): Promise<ThreadAnswers[ThreadQuestion['ask']]> {
+  answer(question: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]> {
     return this.box.answer(question, this.submission, (failed) => this.nextBox(failed));
   }
 
@@ -122,7 +127,7 @@ export class GradingRun implements ThreadHost {
     keepOnProcessor(descendantsOf(box.pid).at(-1) ?? box.pid, processor);
   }
 
-  private nextBox(previousFailed: boolean): ThreadAnswers['box'] {
+  private nextBox(previousFailed: boolean): ThreadResponses['box'] {
     this.watch?.follow(null);
     if (this.over) {
       this.close();

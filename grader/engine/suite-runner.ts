@@ -3,7 +3,7 @@ import type { ResultRecord } from '../verdict/record.ts';
 import { GradingRun, type RunOptions, type RunOutcome } from './grading-run.ts';
 import type { Submission } from './submission/submission.ts';
 import { SuiteThread } from './suite-thread.ts';
-import type { GradeOrder } from './thread/protocol.ts';
+import type { GradeCommand } from './thread/protocol.ts';
 
 /** After so many gradings the suite thread is replaced: what piles up in one does not grow with their number. Costs 0.1 s. */
 const gradingsOfAThread = 500;
@@ -49,7 +49,7 @@ export class SuiteRunner {
   }
 
   async run(
-    order: GradeOrder,
+    order: GradeCommand,
     submission: Submission,
     options: RunOptions,
     signal: AbortSignal,

@@ -1,19 +1,19 @@
 import { Worker } from 'node:worker_threads';
 import { builtFile } from '../bundle/built-file.ts';
 import type {
-  GradeOrder,
-  ListOrder,
-  Notice,
-  ThreadAnswers,
-  ThreadQuestion,
-  ThreadStart,
+  GradeCommand,
+  ListCommand,
+  ThreadData,
+  ThreadEvent,
+  ThreadRequest,
+  ThreadResponses,
 } from './thread/protocol.ts';
-import { Pulse } from './thread/pulse.ts';
+import { ThreadStatus } from './thread/pulse.ts';
 
 /** Who serves the suite thread during one piece of work. */
 export interface ThreadHost {
-  answer(question: ThreadQuestion): Promise<ThreadAnswers[ThreadQuestion['ask']]>;
-  notice(notice: Notice): void;
+  answer(question: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]>;
+  notice(notice: ThreadEvent): void;
 }
 
 /** From this limit on, V8 calls its own functions by a shorter way. A thread uses some 60 MB. */
@@ -25,18 +25,18 @@ export class SuiteThread {
 
   private constructor(
     private readonly worker: Worker,
-    readonly pulse: Pulse,
+    readonly pulse: ThreadStatus,
   ) {
-    worker.on('message', (message: Notice | ThreadQuestion) => void this.receive(message));
+    worker.on('message', (message: ThreadEvent | ThreadRequest) => void this.receive(message));
     worker.on('error', (error) => this.reportBroken(error.stack ?? String(error)));
     worker.on('exit', () => this.reportBroken('the suite thread exited'));
     worker.unref();
   }
 
   static start(): SuiteThread {
-    const pulse = new Pulse();
+    const pulse = new ThreadStatus();
     const worker = new Worker(builtFile('suite-thread.js'), {
-      workerData: { pulse: pulse.memory } satisfies ThreadStart,
+      workerData: { statusMemory: pulse.memory } satisfies ThreadData,
       env: {},
       resourceLimits: { maxOldGenerationSizeMb: heapMegabytes },
     });
@@ -44,7 +44,7 @@ export class SuiteThread {
   }
 
   /** Begins a piece of work; from now on `host` serves the thread. */
-  begin(order: GradeOrder | ListOrder, host: ThreadHost): void {
+  begin(order: GradeCommand | ListCommand, host: ThreadHost): void {
     this.host = host;
     this.worker.ref();
     this.worker.postMessage(order);
@@ -64,9 +64,9 @@ export class SuiteThread {
     this.host?.notice({ say: 'broke', message });
   }
 
-  private async receive(message: Notice | ThreadQuestion): Promise<void> {
+  private async receive(message: ThreadEvent | ThreadRequest): Promise<void> {
     if ('say' in message) return this.host?.notice(message);
     this.worker.postMessage(await this.host?.answer(message));
-    this.pulse.ring();
+    this.pulse.wake();
   }
 }

@@ -1,7 +1,7 @@
 import type { EntryFile } from '../boundary/session.ts';
 import { CurrentBox } from '../engine/current-box.ts';
-import type { ThreadAnswers, ThreadQuestion } from '../engine/thread/protocol.ts';
-import { Pulse } from '../engine/thread/pulse.ts';
+import type { ThreadRequest, ThreadResponses } from '../engine/thread/protocol.ts';
+import { ThreadStatus } from '../engine/thread/pulse.ts';
 import type { TimeVerdict } from '../engine/time/time-account.ts';
 import { TimeWatch } from '../engine/time/time-watch.ts';
 import type { BoxSupply } from '../sandbox/box-supply.ts';
@@ -9,7 +9,7 @@ import type { BoxFiles } from './one-box.ts';
 
 /** A learner's part as the main thread sees it: gives its boxes, watches its time, kills what runs over it. */
 export class OwnPart {
-  readonly pulse = new Pulse();
+  readonly pulse = new ThreadStatus();
   private readonly box: CurrentBox;
   private watch: TimeWatch | undefined;
 
@@ -46,7 +46,7 @@ export class OwnPart {
     this.watch?.follow(this.box.process);
   }
 
-  answer(question: ThreadQuestion): Promise<ThreadAnswers[ThreadQuestion['ask']]> {
+  answer(question: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]> {
     return this.box.answer(question, this.files, (failed) => this.nextBox(failed));
   }
 
@@ -67,7 +67,7 @@ export class OwnPart {
   }
 
   /** One box a run: what its file remembers is lost with it, so nothing goes on in another. */
-  private nextBox(previousFailed: boolean): ThreadAnswers['box'] {
+  private nextBox(previousFailed: boolean): ThreadResponses['box'] {
     if (this.box.process && !previousFailed)
       return { refused: 'over', message: 'the process has exited' };
     return this.box.next(previousFailed);

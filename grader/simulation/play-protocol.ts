@@ -1,5 +1,5 @@
 import type { EntryFile } from '../boundary/session.ts';
-import type { ThreadQuestion } from '../engine/thread/protocol.ts';
+import type { ThreadRequest } from '../engine/thread/protocol.ts';
 import type { Input, Moment } from './moment.ts';
 
 /** A part that a simulation is played with: the course's own code, or the learner's, which stays in a box. */
@@ -37,4 +37,4 @@ export type PlayNotice =
   | { readonly say: 'box-ready'; readonly part: string };
 
 /** Play thread -> main thread; the play thread sleeps until the answer is there. */
-export type PlayQuestion = ThreadQuestion & { readonly part: string };
+export type PlayQuestion = ThreadRequest & { readonly part: string };

@@ -154,7 +154,7 @@ export class Simulator {
     if ('ask' in message) {
       const part = this.cast.own.find(({ id }) => id === message.part)!;
       this.worker?.post(await part.answer(message));
-      part.pulse.ring();
+      part.pulse.wake();
     } else if (message.say === 'box-ready')
       this.cast.own.find(({ id }) => id === message.part)?.boxReady();
     else this.finish?.(message);

@@ -31,7 +31,7 @@ function test(
 
 const all = [test('Put > a'), test('Put > b'), test('Get > c')];
 const makeRecord = (tests: RawTest[], problem: RawProblem | null = null) =>
-  recordOf(facts, { run: { tests, problem, boxesEnded: 0, boxesLost: 0 }, submission });
+  recordOf(facts, { run: { tests, problem, boxesEnded: 0, sandboxesLost: 0 }, submission });
 
 describe('the verdict', () => {
   it('is a pass with all points when every test of the list passed', () => {

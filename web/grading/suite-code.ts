@@ -15,7 +15,7 @@ const needs: Readonly<Record<string, string>> = {
 };
 
 /** The suite of an exercise, as the build compiled it. */
-export async function suiteCode(id: string): Promise<SiteSuite> {
+export async function loadSuiteCode(id: string): Promise<SiteSuite> {
   const suite = await fetchBuilt<SuiteCode>(`suites/${id}.json`);
   if (!needs[id]) return suite;
   const refusal = `The tests of this exercise use ${needs[id]}, which need the installed course. Download your workspace and continue there.`;

@@ -1,6 +1,6 @@
 // Stands for grader/engine/suite-runner.ts.
 import type {
-  GradeOrder,
+  GradeCommand,
   SuiteRunner as InProcesses,
   RawRun,
   RunOptions,
@@ -30,7 +30,7 @@ export class SuiteRunner implements Pick<InProcesses, keyof InProcesses> {
 
   /** A test from which a worker does not come back counts as timed out in the next one, so that later tests can earn points. */
   async run(
-    grade: GradeOrder,
+    grade: GradeCommand,
     submission: Submission,
     { timeLimitMs, onEarly }: RunOptions,
     signal: AbortSignal,
@@ -85,5 +85,10 @@ function refuse(ids: readonly string[], message: string): RawRun {
       ...nothing,
     } as const;
   });
-  return { tests, problem: { kind: 'no-box', message, stack: null }, boxesEnded: 0, boxesLost: 0 };
+  return {
+    tests,
+    problem: { kind: 'no-box', message, stack: null },
+    boxesEnded: 0,
+    sandboxesLost: 0,
+  };
 }

@@ -5,7 +5,7 @@ import type { MappedCode } from '../../grader/browser.ts';
 import { guardLoops } from './guard-loops.ts';
 
 /** Never thrown here. */
-export class NeverEnds extends Error {}
+export class ParseTimeoutError extends Error {}
 
 /** Gives CommonJS with guarded loops. For a text that is not TypeScript, it throws what esbuild would. */
 export async function stripTypes(text: string, options: TransformOptions): Promise<MappedCode> {

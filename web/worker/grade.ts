@@ -1,5 +1,5 @@
 import type { RawRun } from '../../grader/browser.ts';
-import { gradeOrder, totalLimitFactor } from '../../grader/browser.ts';
+import { runGrading, totalLimitFactor } from '../../grader/browser.ts';
 import { makeDirectKeeper } from './direct-box.ts';
 import { LearnerTime } from './learner-time.ts';
 import type { Grading, Result } from './protocol.ts';
@@ -11,14 +11,14 @@ export async function grade(order: Grading): Promise<Result> {
   const { imports, timeLimitMs, endless } = order;
   const time = new LearnerTime({ test: timeLimitMs, total: timeLimitMs * totalLimitFactor });
   let test = 0;
-  const { run } = await gradeOrder(order.grade, makeDirectKeeper(imports, time), {
-    testStarts() {
+  const { run } = await runGrading(order.grade, makeDirectKeeper(imports, time), {
+    onTestStart() {
       test += 1;
       say({ say: 'test', test });
       time.startTest();
       time.loss = endless.includes(test) ? { reason: 'timed-out', detail: '' } : undefined;
     },
-    tellEarly: (early) => say({ say: 'early', run: tidy(early) }),
+    onEarlyResult: (early) => say({ say: 'early', run: tidy(early) }),
   });
   return { say: 'done', run: tidy(run) };
 }

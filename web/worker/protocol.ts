@@ -1,6 +1,6 @@
 import type {
   EntryFile,
-  GradeOrder,
+  GradeCommand,
   ModuleAnswer,
   ModuleFile,
   PlayNotice,
@@ -22,7 +22,7 @@ export interface BoxOrder {
 
 /** One run of a suite. */
 export interface Grading extends BoxOrder {
-  readonly grade: GradeOrder;
+  readonly grade: GradeCommand;
   /** The numbers of the tests from which earlier workers did not come back. Loading the file is the first. */
   readonly endless: readonly number[];
 }

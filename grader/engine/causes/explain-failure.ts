@@ -8,7 +8,7 @@ import { readExerciseTexts } from '../exercise-texts.ts';
 import { readGivenLines } from '../submission/given-lines.ts';
 import { Submission } from '../submission/submission.ts';
 import { SubmissionProblem } from '../submission/submission-problem.ts';
-import type { GradeOrder } from '../thread/protocol.ts';
+import type { GradeCommand } from '../thread/protocol.ts';
 import type { RawRun, RawTest } from '../thread/raw-run.ts';
 import { findCause } from './find-cause.ts';
 import { findVariables } from './find-variables.ts';
@@ -16,7 +16,7 @@ import { tellCause } from './tell-cause.ts';
 
 /** Runs a test again: with the graded file, or with another one, which gets a box of its own. */
 export type RunAgain = (
-  order: Pick<GradeOrder, 'only' | 'watching'>,
+  order: Pick<GradeCommand, 'only' | 'watching'>,
   other?: Submission,
 ) => Promise<RawRun | undefined>;
 
@@ -32,7 +32,7 @@ export async function explainFailure(
 ): Promise<RawRun> {
   const failed = run.tests.find(isFailure);
   // What ends a box would end the next one, too.
-  if (failed?.status !== 'failed' || run.problem || run.boxesLost > 0) return run;
+  if (failed?.status !== 'failed' || run.problem || run.sandboxesLost > 0) return run;
   const only = { id: failed.id, replay: failed.replay ?? null };
   const again = async (watching: Watching, other?: Submission): Promise<RawTest | undefined> =>
     (await runAgain({ only, watching }, other))?.tests.find(({ id }) => id === failed.id);

@@ -17,7 +17,7 @@ beforeEach(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const write = (file: string, text: string | Buffer) => writeFileSync(join(root, file), text);
-const problemOf = async (file: string) => {
+const getReadError = async (file: string) => {
   try {
     await new Submission(root, file).entry();
   } catch (error) {
@@ -27,7 +27,7 @@ const problemOf = async (file: string) => {
 };
 
 describe('the graded file', () => {
-  it('is read and turned into JavaScript', async () => {
+  it('is read and compiled to JavaScript', async () => {
     const submission = new Submission(root, 'etcd/store.ts');
     const { file, code } = await submission.entry();
     expect(file).toBe('etcd/store.ts');
@@ -35,7 +35,7 @@ describe('the graded file', () => {
     expect(submission.hash).toMatch(/^[0-9a-f]{16}$/);
   });
 
-  it('may be saved as UTF-16', async () => {
+  it('can be encoded as UTF-16', async () => {
     const text = Buffer.from("\ufeffexport const name = 'Zoë';", 'utf16le');
     for (const bytes of [text, Buffer.from(text).swap16()]) {
       write('etcd/store.ts', bytes);
@@ -46,16 +46,19 @@ describe('the graded file', () => {
   it.each([
     ['\nawait 1;', 2, '`await` only works inside an async function'],
     ['const a = 1;\nexport = a;', 2, 'put `export` before each function or class'],
-  ])('that an editor accepts and the tests cannot use says so: %j', async (text, line, said) => {
-    write('etcd/store.ts', text);
-    expect(await problemOf('etcd/store.ts')).toMatchObject({
-      kind: 'syntax',
-      at: { line },
-      message: expect.stringContaining(said),
-    });
-  });
+  ])(
+    "gets an explanation for valid TypeScript that the tests can't load: %j",
+    async (text, line, message) => {
+      write('etcd/store.ts', text);
+      expect(await getReadError('etcd/store.ts')).toMatchObject({
+        kind: 'syntax',
+        at: { line },
+        message: expect.stringContaining(message),
+      });
+    },
+  );
 
-  it('can import a folder with an index.ts, and says why it cannot import JSON', async () => {
+  it('can import a directory with an index.ts, and gets an explanation for importing JSON', async () => {
     const submission = new Submission(root, 'etcd/store.ts');
     await submission.entry();
     mkdirSync(join(root, 'etcd/parts'));
@@ -69,39 +72,39 @@ describe('the graded file', () => {
     });
   });
 
-  it('may be empty', async () => {
+  it('can be empty', async () => {
     write('etcd/store.ts', '');
-    expect(await problemOf('etcd/store.ts')).toBeUndefined();
+    expect(await getReadError('etcd/store.ts')).toBeUndefined();
   });
 
-  it('that is missing, a folder, a link, a named pipe or a device is not there', async () => {
+  it('counts as missing unless it is a regular file', async () => {
     execFileSync('mkfifo', [join(root, 'pipe.ts')]);
     symlinkSync(join(folder, 'secret.ts'), join(root, 'link.ts'));
     symlinkSync('/dev/zero', join(root, 'zero.ts'));
     mkdirSync(join(root, 'folder.ts'));
     const files = ['none.ts', 'folder.ts', 'link.ts', 'pipe.ts', 'zero.ts', 'a\u0000b.ts'];
     for (const file of files)
-      expect(await problemOf(file), file).toMatchObject({ kind: 'missing' });
+      expect(await getReadError(file), file).toMatchObject({ kind: 'missing' });
   });
 
-  it('must lie below the folder, whatever its name says', async () => {
+  it('must be inside the workspace, however its path is written', async () => {
     symlinkSync(folder, join(root, 'out'));
     for (const file of ['../secret.ts', 'etcd/../../secret.ts', 'out/secret.ts'])
-      expect(await problemOf(file), file).toMatchObject({ kind: 'unreadable' });
-    expect(await problemOf(join(folder, 'secret.ts'))).toMatchObject({ kind: 'missing' });
+      expect(await getReadError(file), file).toMatchObject({ kind: 'unreadable' });
+    expect(await getReadError(join(folder, 'secret.ts'))).toMatchObject({ kind: 'missing' });
   });
 
-  it('must not be huge', async () => {
+  it('is rejected if it exceeds the size limit', async () => {
     write('etcd/store.ts', Buffer.alloc(70_000, 0x20));
-    expect(await problemOf('etcd/store.ts')).toMatchObject({
+    expect(await getReadError('etcd/store.ts')).toMatchObject({
       kind: 'unreadable',
       message: 'etcd/store.ts is 70000 bytes; the limit is 65536',
     });
   });
 
-  it('that is not TypeScript says where', async () => {
+  it('has its syntax error reported with a location', async () => {
     write('etcd/store.ts', 'const a = 1;\nfunction (');
-    expect(await problemOf('etcd/store.ts')).toMatchObject({
+    expect(await getReadError('etcd/store.ts')).toMatchObject({
       kind: 'syntax',
       message: expect.stringMatching(
         /^etcd\/store.ts:2:10: .*\n {2}2 │ function \(\n {4}│ {10}\^$/,
@@ -110,38 +113,38 @@ describe('the graded file', () => {
     });
   });
 
-  it('counts letters, not bytes', async () => {
+  it('has its columns counted in characters, not bytes', async () => {
     write('etcd/store.ts', "const a = 'é集'; function (");
-    expect(await problemOf('etcd/store.ts')).toMatchObject({ at: { column: 26 } });
+    expect(await getReadError('etcd/store.ts')).toMatchObject({ at: { column: 26 } });
   });
 
-  it('that is binary is a syntax error', async () => {
+  it('causes a syntax error if it is binary', async () => {
     write('etcd/store.ts', Buffer.from([0, 1, 2, 255, 254]));
-    expect(await problemOf('etcd/store.ts')).toMatchObject({ kind: 'syntax' });
+    expect(await getReadError('etcd/store.ts')).toMatchObject({ kind: 'syntax' });
   });
 
-  it('that keeps the parser busy for ever is refused, and the next one is read as always', async () => {
+  it('is rejected if it hangs the parser, without affecting the next file', async () => {
     write('etcd/store.ts', `${'x=>'.repeat(20_000)}1`);
-    expect(await problemOf('etcd/store.ts')).toMatchObject({ kind: 'unreadable' });
+    expect(await getReadError('etcd/store.ts')).toMatchObject({ kind: 'unreadable' });
     write('etcd/store.ts', 'export const a = 1;');
-    expect(await problemOf('etcd/store.ts')).toBeUndefined();
+    expect(await getReadError('etcd/store.ts')).toBeUndefined();
   });
 
-  it('is needed together with its folder', () => {
+  it('must be in a directory that exists', () => {
     expect(() => new Submission(join(root, 'none'), 'a.ts')).toThrow(
       /the directory .* doesn't exist/,
     );
   });
 });
 
-describe('what the graded code imports', () => {
+describe('imports in the graded code', () => {
   const importModule = async (specifier: string, from = 'etcd/store.ts') => {
     const submission = new Submission(root, 'etcd/store.ts');
     await submission.entry();
     return submission.module(from, specifier);
   };
 
-  it('are files of the workspace, with or without their ending', async () => {
+  it('resolve to workspace files, with or without an extension', async () => {
     write('etcd/keys.ts', 'export const k = 1;');
     write('shared.ts', 'export const s = 1;');
     for (const name of ['./keys', './keys.ts', './keys.js', '../shared.ts', './../etcd/keys'])
@@ -166,48 +169,49 @@ describe('what the graded code imports', () => {
     [''],
     ['./a\u0000.ts'],
     [`./${'x'.repeat(100_000)}`],
-  ])('are not %s', async (specifier) => {
-    const answer = await importModule(specifier);
-    expect(answer).toHaveProperty('refused');
-    expect(JSON.stringify(answer).length).toBeLessThan(1000);
+  ])('are rejected for %s', async (specifier) => {
+    const response = await importModule(specifier);
+    expect(response).toHaveProperty('refused');
+    expect(JSON.stringify(response).length).toBeLessThan(1000);
   });
 
-  it('are not files of other kinds', async () => {
+  it("are rejected for files that aren't .ts", async () => {
     for (const name of ['data.json', 'code.js', 'code.node', '.env', 'view.tsx'])
       write(`etcd/${name}`, '1');
     for (const name of ['data.json', 'code.node', '.env', 'view.tsx', 'code.js'])
       expect(await importModule(`./${name}`), name).toHaveProperty('refused');
   });
 
-  it('are not behind links, even where these lead back inside', async () => {
+  it('are rejected if they go through a symlink', async () => {
     symlinkSync(folder, join(root, 'out'));
     symlinkSync(join(folder, 'secret.ts'), join(root, 'etcd/link.ts'));
     for (const name of ['../out/secret.ts', './link.ts'])
       expect(await importModule(name), name).toHaveProperty('refused');
   });
 
-  it('are asked for only by files that were read', async () => {
+  it('are rejected if the importing file was never read', async () => {
     write('etcd/keys.ts', '');
     expect(await importModule('./keys.ts', '../../secret.ts')).toHaveProperty('refused');
     expect(await importModule('./etcd/keys.ts', 'never-read.ts')).toHaveProperty('refused');
   });
 
-  it('may be hard links: what they name lies in the workspace', async () => {
+  it('can be hard links, because those are files in the workspace', async () => {
     linkSync(join(root, 'etcd/store.ts'), join(root, 'etcd/again.ts'));
     expect(await importModule('./again')).toHaveProperty('code');
   });
 
-  it('are at most 64', async () => {
+  it('are limited to 64 files', async () => {
     const submission = new Submission(root, 'etcd/store.ts');
     await submission.entry();
     for (let i = 0; i < 70; i++) write(`etcd/m${i}.ts`, '');
-    const answers = [];
-    for (let i = 0; i < 70; i++) answers.push(await submission.module('etcd/store.ts', `./m${i}`));
-    expect(answers.filter((answer) => 'refused' in answer)).toHaveLength(7);
+    const responses = [];
+    for (let i = 0; i < 70; i++)
+      responses.push(await submission.module('etcd/store.ts', `./m${i}`));
+    expect(responses.filter((response) => 'refused' in response)).toHaveLength(7);
     expect(await submission.module('etcd/store.ts', './m0')).toHaveProperty('code');
   });
 
-  it('may come with attributes, which change nothing', async () => {
+  it('ignore import attributes', async () => {
     write('etcd/store.ts', "import x from '../data.json' with { type: 'text' }; export { x };");
     write('etcd/data.json', '{}');
     const submission = new Submission(root, 'etcd/store.ts');
@@ -216,7 +220,7 @@ describe('what the graded code imports', () => {
   });
 });
 
-describe('a place in the learner’s file', () => {
+describe("an error's location in the learner's file", () => {
   const text = [
     'enum Color { Red, Green }',
     'type Boxed<T extends object> = { value: T };',
@@ -230,10 +234,12 @@ describe('a place in the learner’s file', () => {
     'export const g = () => [f({})];',
   ].join('\n');
 
-  /** Where an error arises when the file's JavaScript really runs. */
-  async function findThrow(run: string, given: readonly string[] = []) {
+  /** Runs the compiled file and returns the location of the error that it throws. */
+  async function locateError(script: string, providedLines: readonly string[] = []) {
     write('etcd/store.ts', text);
-    const submission = new Submission(root, 'etcd/store.ts', { given: new Set(given) });
+    const submission = new Submission(root, 'etcd/store.ts', {
+      providedLines: new Set(providedLines),
+    });
     const { file, code } = await submission.entry();
     const { compileFunction } = await import('node:vm');
     const module = { exports: {} as Record<string, never> };
@@ -243,38 +249,38 @@ describe('a place in the learner’s file', () => {
       module,
     );
     try {
-      new Function('m', run)(module.exports);
+      new Function('m', script)(module.exports);
     } catch (error) {
       return submission.place((error as Error).stack!);
     }
     throw new Error('nothing was thrown');
   }
 
-  it('is exact behind enums, generics and parameter properties', async () => {
-    expect(await findThrow('new m.Store(new Map()).get(1)')).toEqual({
+  it('is exact after enums, generics and parameter properties', async () => {
+    expect(await locateError('new m.Store(new Map()).get(1)')).toEqual({
       file: 'etcd/store.ts',
       line: 6,
       column: 43,
     });
-    expect(await findThrow('m.f({})')).toEqual({ file: 'etcd/store.ts', line: 9, column: 67 });
+    expect(await locateError('m.f({})')).toEqual({ file: 'etcd/store.ts', line: 9, column: 67 });
   });
 
-  it('is rather in a line of the learner’s own than in a given one', async () => {
-    const [given, own] = text.split('\n').slice(-2) as [string, string];
-    expect(await findThrow('m.g()')).toMatchObject({ line: 9 });
-    expect(await findThrow('m.g()', [given])).toMatchObject({ line: 10 });
-    expect(await findThrow('m.g()', [given, own])).toMatchObject({ line: 9 });
+  it('prefers a line that the learner wrote to a provided one', async () => {
+    const [providedLine, learnerLine] = text.split('\n').slice(-2) as [string, string];
+    expect(await locateError('m.g()')).toMatchObject({ line: 9 });
+    expect(await locateError('m.g()', [providedLine])).toMatchObject({ line: 10 });
+    expect(await locateError('m.g()', [providedLine, learnerLine])).toMatchObject({ line: 9 });
   });
 
   it.each([
-    ['nothing', null],
+    ['no content', null],
     ['another file', 'Error\n    at x (/etc/passwd.ts:1:1)'],
     ['line 0', 'Error\n    at x (etcd/store.ts:0:0)'],
-    ['an endless number', `Error\n    at x (etcd/store.ts:${'9'.repeat(400)}:1)`],
+    ['a huge line number', `Error\n    at x (etcd/store.ts:${'9'.repeat(400)}:1)`],
     ['no position', 'Error\n    at etcd/store.ts'],
-    ['a flood', 'x'.repeat(65_536)],
-    ['a flood of almost places', 'a.ts:1:'.repeat(9_000)],
-  ])('is none where the stack names %s', async (_, stack) => {
+    ['a huge amount of text', 'x'.repeat(65_536)],
+    ['thousands of incomplete locations', 'a.ts:1:'.repeat(9_000)],
+  ])('is null for a stack with %s', async (_, stack) => {
     const submission = new Submission(root, 'etcd/store.ts');
     await submission.entry();
     expect(submission.place(stack)).toBeNull();

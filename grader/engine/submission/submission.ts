@@ -14,27 +14,30 @@ import {
 import { quoteCall } from './quote-call.ts';
 import { SubmissionFolder } from './submission-folder.ts';
 import { SubmissionProblem } from './submission-problem.ts';
-import { NeverEnds } from './type-stripper.ts';
+import { ParseTimeoutError } from './type-stripper.ts';
 
-const filesCap = 64;
+const maxFiles = 64;
 
-/** How a submission is read. */
 export interface SubmissionOptions {
-  /** Makes code for a box that lets debuggers in. */
+  /** Compiles the code for a sandbox that a debugger can attach to. */
   readonly forDebuggers?: boolean;
-  /** Lines that the learner was given. The place of an error is rather in another one. */
-  readonly given?: ReadonlySet<string>;
+  /** Lines that came with the stub. Errors are attributed to other lines where possible. */
+  readonly providedLines?: ReadonlySet<string>;
 }
 
-/** A learner's folder and the file in it that is graded. Only files below the folder are ever read. */
+/**
+ * A learner's directory and the file in it that is graded. Files outside the directory are never
+ * read.
+ */
 export class Submission {
   private readonly modules = new Map<string, LearnerCode>();
   private readonly folder: SubmissionFolder;
-  /** Of the graded file's text; empty until it is read. */
+  /** Hash of the graded file's source. Empty until the file has been read. */
   hash = '';
 
   /**
-   * `file` is relative to `root`, with `/`. Throws SubmissionProblem when the folder is not there.
+   * `file` is relative to `root` and uses `/`. Throws SubmissionProblem if the directory doesn't
+   * exist.
    */
   constructor(
     private readonly root: string,
@@ -44,26 +47,29 @@ export class Submission {
     this.folder = new SubmissionFolder(root);
   }
 
-  /** Reads and transforms the graded file. Throws SubmissionProblem. */
+  /** Reads and compiles the graded file. Throws SubmissionProblem. */
   async entry(): Promise<{ file: string; code: string }> {
     const text = this.folder.read(this.file);
     this.hash = hashText(text);
-    return { file: this.file, code: (await this.transformText(this.file, text)).code };
+    return { file: this.file, code: (await this.compile(this.file, text)).code };
   }
 
-  /** The same for another file of the folder, which plays a part beside the graded one. */
+  /**
+   * Reads and compiles another exercise's file that runs alongside the graded one. Throws
+   * SubmissionProblem.
+   */
   async part(file: string): Promise<{ file: string; code: string }> {
-    return { file, code: (await this.transformText(file, this.folder.read(file))).code };
+    return { file, code: (await this.compile(file, this.folder.read(file))).code };
   }
 
-  /** Another file that the graded code imports: `specifier` as written in the file `from`. Never throws. */
+  /** Resolves and compiles the import `specifier` in the file `from`. Never throws. */
   async module(from: string, specifier: string): Promise<ModuleAnswer> {
     try {
       const file = this.resolve(from, specifier);
-      const known = this.modules.get(file);
-      if (!known && this.modules.size >= filesCap)
-        throw new SubmissionProblem('unreadable', `your code imports more than ${filesCap} files`);
-      const { code } = known ?? (await this.transformText(file, this.folder.read(file)));
+      const cached = this.modules.get(file);
+      if (!cached && this.modules.size >= maxFiles)
+        throw new SubmissionProblem('unreadable', `your code imports more than ${maxFiles} files`);
+      const { code } = cached ?? (await this.compile(file, this.folder.read(file)));
       return { file, code };
     } catch (error) {
       return { refused: (error as Error).message };
@@ -71,78 +77,84 @@ export class Submission {
   }
 
   /**
-   * The first place in the learner's own files that a stack names, as they wrote them; if it can be, in a line that they were not
-   * given. The stack is what the box says.
+   * Maps a stack trace from the sandbox to its first location in the learner's source files,
+   * preferring lines that the learner wrote over provided ones.
    */
   place(stack: string | null): Place | null {
-    const places = this.listPlaces(stack);
-    return places.find((place) => !this.isGiven(place)) ?? places[0] ?? null;
+    const locations = this.listLocations(stack);
+    return locations.find((location) => !this.isProvidedLine(location)) ?? locations[0] ?? null;
   }
 
-  /** Up to three other lines of the same file whose calls led to that place, the nearest first. */
+  /**
+   * Returns up to three other lines in the same file whose calls led to the error's location,
+   * nearest first.
+   */
   listCallers(stack: string | null): number[] {
-    const at = this.place(stack);
-    const callers = this.listPlaces(stack).filter(
-      (place) => place.file === at?.file && place.line !== at.line && !this.isGiven(place),
+    const errorLocation = this.place(stack);
+    const callers = this.listLocations(stack).filter(
+      (location) =>
+        location.file === errorLocation?.file &&
+        location.line !== errorLocation.line &&
+        !this.isProvidedLine(location),
     );
     return [...new Set(callers.map(({ line }) => line))].slice(0, 3);
   }
 
-  private listPlaces(stack: string | null): Place[] {
-    const ownUrl = `${pathToFileURL(this.root).href}/`;
-    const lines = (stack ?? '').slice(0, stackChars).split('\n');
+  private listLocations(stack: string | null): Place[] {
+    const rootUrl = `${pathToFileURL(this.root).href}/`;
+    const lines = (stack ?? '').slice(0, maxStackChars).split('\n');
     return lines.flatMap((line) => {
-      const said = this.options.forDebuggers ? line.replace(ownUrl, '') : line;
-      const [, file, row, column] = frame.exec(said.slice(-frameChars)) ?? [];
-      const place = file && this.modules.get(file)?.original(Number(row), Number(column));
-      return place ? [{ file, ...place }] : [];
+      const frame = this.options.forDebuggers ? line.replace(rootUrl, '') : line;
+      const [, file, row, column] = framePattern.exec(frame.slice(-maxFrameChars)) ?? [];
+      const location = file && this.modules.get(file)?.original(Number(row), Number(column));
+      return location ? [{ file, ...location }] : [];
     });
   }
 
-  private isGiven({ file, line }: Place): boolean {
+  private isProvidedLine({ file, line }: Place): boolean {
     const text = this.modules.get(file)?.text.split('\n')[line - 1] ?? '';
-    return this.options.given?.has(text.trim()) ?? false;
+    return this.options.providedLines?.has(text.trim()) ?? false;
   }
 
-  /** The JavaScript of all files that were read. */
+  /** Returns the compiled JavaScript of every file read so far. */
   listCode(): string[] {
     return Array.from(this.modules.values(), ({ code }) => code);
   }
 
-  /** All files that were read, as the learner wrote them. */
+  /** Returns the original source of every file read so far. */
   listTexts(): [file: string, text: string][] {
     return Array.from(this.modules, ([file, { text }]) => [file, text]);
   }
 
-  /** What the learner wrote at a place that `place` gave: the whole call that begins there. */
+  /** Returns the source of the whole call that starts at a location returned by `locate`. */
   quote({ file, line, column }: Place): string {
     return quoteCall(this.modules.get(file)?.text ?? '', line, column);
   }
 
   private resolve(from: string, specifier: string): string {
-    const shown = JSON.stringify(specifier.slice(0, 200));
+    const quoted = JSON.stringify(specifier.slice(0, 200));
     if (!/^\.{1,2}\//.test(specifier) || !this.modules.has(from))
       throw new SubmissionProblem(
         'missing',
-        `${from.slice(0, 200)} imports ${shown}, but you can only import course/kit and your own files (./...)`,
+        `${from.slice(0, 200)} imports ${quoted}, but you can only import course/kit and your own files (./...)`,
       );
-    const wanted = posix.join(posix.dirname(from), specifier);
-    const found = listModulePaths(wanted).find(
+    const target = posix.join(posix.dirname(from), specifier);
+    const resolved = listModulePaths(target).find(
       (path) => !path.startsWith('../') && this.folder.holds(path),
     );
-    if (found) return found;
-    if (wanted.endsWith('.json'))
+    if (resolved) return resolved;
+    if (target.endsWith('.json'))
       throw new SubmissionProblem(
         'missing',
-        `${from} imports ${shown}, but you can only import .ts files: put the data in one, as \`export const data = ...\``,
+        `${from} imports ${quoted}, but you can only import .ts files: put the data in one, as \`export const data = ...\``,
       );
     throw new SubmissionProblem(
       'missing',
-      `${from} imports ${shown}, but there is no such .ts file in the workspace`,
+      `${from} imports ${quoted}, but there is no such .ts file in the workspace`,
     );
   }
 
-  private async transformText(file: string, text: string): Promise<LearnerCode> {
+  private async compile(file: string, text: string): Promise<LearnerCode> {
     try {
       const code = this.options.forDebuggers
         ? await transformForDebugger(file, text, join(this.root, file))
@@ -150,18 +162,18 @@ export class Submission {
       this.modules.set(file, code);
       return code;
     } catch (error) {
-      if (error instanceof NeverEnds)
+      if (error instanceof ParseTimeoutError)
         throw new SubmissionProblem('unreadable', `${file}: ${error.message}`);
       if (!(error instanceof LearnerSyntaxError)) throw error;
       const { line, column } = error;
-      const said = `${file}:${line}:${column}: ${error.message}`;
-      const message = [said, codeFrame(text, line, column)].filter(Boolean).join('\n');
+      const summary = `${file}:${line}:${column}: ${error.message}`;
+      const message = [summary, codeFrame(text, line, column)].filter(Boolean).join('\n');
       throw new SubmissionProblem('syntax', message, { file, line, column });
     }
   }
 }
 
-const stackChars = 16_384;
-const frameChars = 400;
-/** The end of a line of a stack: `at put (etcd/mvcc-store.ts:1:234)`. */
-const frame = /(?:^|[\s(])([^\s():]+\.ts):(\d{1,9}):(\d{1,9})\)?$/;
+const maxStackChars = 16_384;
+const maxFrameChars = 400;
+/** Matches the end of a stack frame, such as `at put (etcd/mvcc-store.ts:1:234)`. */
+const framePattern = /(?:^|[\s(])([^\s():]+\.ts):(\d{1,9}):(\d{1,9})\)?$/;

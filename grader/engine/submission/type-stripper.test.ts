@@ -2,36 +2,37 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { stop, transformSync } from 'esbuild';
 import { afterEach, describe, expect, it } from 'vitest';
 import { childrenNamed } from '../../sandbox/process-tree.ts';
-import { NeverEnds, stripTypes } from './type-stripper.ts';
+import { ParseTimeoutError, stripTypes } from './type-stripper.ts';
 
 const options = { loader: 'ts', logLevel: 'silent' } as const;
-const good = 'export const one: number = 1;';
+const validSource = 'export const one: number = 1;';
 const listServices = () => childrenNamed(process.pid, 'esbuild');
 
-describe.runIf(process.platform === 'linux')('a good text is read', () => {
+describe.runIf(process.platform === 'linux')('valid source is compiled', () => {
   let stopped: number[] = [];
   const signal = (name: NodeJS.Signals) => {
     for (const pid of stopped) process.kill(pid, name);
   };
   afterEach(() => signal('SIGCONT'));
 
-  it('however long the machine stands still meanwhile', async () => {
-    await stripTypes(good, options);
+  it('even if esbuild is suspended for a long time', async () => {
+    await stripTypes(validSource, options);
     stopped = listServices();
     signal('SIGSTOP');
-    const reading = stripTypes(good, options);
+    const pending = stripTypes(validSource, options);
     await delay(4000);
     signal('SIGCONT');
-    expect((await reading).code).toContain('const one = 1');
+    expect((await pending).code).toContain('const one = 1');
     expect(listServices()).toEqual(stopped);
   });
 });
 
-it('a text that keeps the reader busy for ever is refused, also beside an idle reader', {
+it('rejects source that hangs esbuild, even when a second, idle service is running', {
   timeout: 55_000,
 }, async () => {
   await stop();
-  // Starts a service of its own, which stays. Who watches that one gives up after a minute.
-  transformSync(good, options);
-  await expect(stripTypes(`${'x=>'.repeat(20_000)}1`, options)).rejects.toThrow(NeverEnds);
+  // Starts a second service, which stays idle. Monitoring the wrong one would take a minute to time
+  // out.
+  transformSync(validSource, options);
+  await expect(stripTypes(`${'x=>'.repeat(20_000)}1`, options)).rejects.toThrow(ParseTimeoutError);
 });

@@ -4,26 +4,30 @@ import { isAboutTheText, loadEsbuild, proveEsbuild } from '../../bundle/esbuild.
 import { Pacer } from '../../sandbox/pacer.ts';
 import { childrenNamed, ProcessTree } from '../../sandbox/process-tree.ts';
 
-/** esbuild did not come back with this text: chained or nested so that it takes forever. */
-export class NeverEnds extends Error {
+/** Thrown when source is so deeply nested or chained that esbuild never finishes parsing it. */
+export class ParseTimeoutError extends Error {
   override readonly name = 'NeverEnds';
 }
 
-/** A text that is read by then is not looked at any closer. Usual ones take 2 to 50 ms. */
-const limitMs = 3000;
-/** One that is not read is to blame when the service has worked on for so long. */
-const workMs = 1000;
-/** How long that may take where the service gets no CPU. */
-const mostMs = 60_000;
-const lookMs = 100;
-const attempts = 3;
+/** How long a transform may take before we start monitoring it. A typical one takes 2 to 50 ms. */
+const graceMs = 3000;
+/**
+ * After the grace period, the source is to blame once esbuild has spent this much more CPU time on
+ * it.
+ */
+const maxCpuMs = 1000;
+/** How long to wait for that if esbuild gets no CPU. */
+const maxWaitMs = 60_000;
+const pollIntervalMs = 100;
+const maxAttempts = 3;
 
 /**
- * esbuild's transform, bounded. A hostile text keeps its service busy for ever or brings it down, and that service is shared:
- * it is stopped then, started afresh, and whoever was cut off by that tries again.
- * A machine that stands still, or is busy with other things, makes no text hostile: only the service's own work counts.
- * Throws esbuild's TransformFailure for text that is not TypeScript, NeverEnds for text that is never done,
- * MachineFault where esbuild does not run at all.
+ * Runs esbuild's transform with a time limit. Hostile source can hang or crash the shared esbuild
+ * service. In that case the service is restarted, and the other transforms that were interrupted
+ * retry. Only the service's own CPU time counts, so a suspended or busy machine doesn't make the
+ * source look hostile.
+ * Throws esbuild's TransformFailure for invalid TypeScript, ParseTimeoutError if parsing never
+ * finishes, and MachineFault if esbuild can't run at all.
  */
 export async function stripTypes(
   text: string,
@@ -31,43 +35,48 @@ export async function stripTypes(
 ): Promise<TransformResult> {
   const { transform, stop } = loadEsbuild();
   for (let attempt = 1; ; attempt++) {
-    // An esbuild for another platform throws before there is a promise.
+    // An esbuild binary for the wrong platform throws synchronously.
     const outcome = await settleTransform((async () => transform(text, options))());
     if (typeof outcome === 'object' && 'code' in outcome) return outcome;
     if (outcome instanceof Error && isAboutTheText(outcome)) throw outcome;
     await stop();
     if (outcome instanceof Error) await proveEsbuild();
-    if (outcome === 'hostile' || attempt === attempts)
-      throw new NeverEnds(
+    if (outcome === 'hostile' || attempt === maxAttempts)
+      throw new ParseTimeoutError(
         'the file takes too long to parse: its code is nested too deeply or chained too long',
       );
   }
 }
 
-type Settled = TransformResult | Error | 'hostile' | 'silent';
+type TransformOutcome = TransformResult | Error | 'hostile' | 'silent';
 
-async function settleTransform(work: Promise<TransformResult>): Promise<Settled> {
-  const over = new AbortController();
+async function settleTransform(transform: Promise<TransformResult>): Promise<TransformOutcome> {
+  const controller = new AbortController();
   try {
-    return await Promise.race([work.catch((error: Error) => error), judgeSilence(over.signal)]);
+    return await Promise.race([
+      transform.catch((error: Error) => error),
+      diagnoseHang(controller.signal),
+    ]);
   } finally {
-    over.abort();
+    controller.abort();
   }
 }
 
-/** What to think of a text that is still not read; rejects when the signal says that it no longer matters. */
-async function judgeSilence(signal: AbortSignal): Promise<'hostile' | 'silent'> {
-  await delay(limitMs, undefined, { signal });
-  // A process that has loaded esbuild twice has two services, and nothing tells them apart.
+/**
+ * Resolves with the reason why a transform still hasn't finished. Rejects when the signal aborts.
+ */
+async function diagnoseHang(signal: AbortSignal): Promise<'hostile' | 'silent'> {
+  await delay(graceMs, undefined, { signal });
+  // If the process has loaded esbuild twice, there are two services and we can't tell them apart.
   const services = childrenNamed(process.pid, 'esbuild').map((pid) => new ProcessTree(pid));
   const pacer = new Pacer();
   if (services.length === 0) pacer.run();
   try {
-    for (let passed = 0, worked = 0; passed < mostMs; passed += lookMs) {
-      await delay(lookMs, undefined, { signal });
+    for (let elapsedMs = 0, cpuMs = 0; elapsedMs < maxWaitMs; elapsedMs += pollIntervalMs) {
+      await delay(pollIntervalMs, undefined, { signal });
       const times = services.flatMap((service) => service.look()?.cpuMs ?? []);
-      worked += times.length > 0 ? Math.max(...times) : pacer.look();
-      if (worked >= workMs) return 'hostile';
+      cpuMs += times.length > 0 ? Math.max(...times) : pacer.look();
+      if (cpuMs >= maxCpuMs) return 'hostile';
     }
     return 'silent';
   } finally {

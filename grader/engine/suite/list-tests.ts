@@ -4,25 +4,26 @@ import type { SuiteCode } from '../thread/protocol.ts';
 
 type Suite = Pick<SuiteCode, 'code' | 'externals'>;
 
-const spare = new Spare<SuiteThread>();
+const idleThread = new Spare<SuiteThread>();
 let queue: Promise<unknown> = Promise.resolve();
 
 /**
- * The ids of a suite's tests, in order, without running any: the list that every verdict is held against.
- * Suites are collected one after the other in a thread of their own. Throws an Error when one cannot be collected.
+ * Returns the ids of a suite's tests in order, without running them. Every verdict is checked
+ * against this list. Suites are collected one at a time in a dedicated thread. Throws if the suite
+ * can't be collected.
  */
 export function listTests(suite: Suite): Promise<string[]> {
-  const turn = queue.then(() => listInThread(suite));
-  queue = turn.catch(() => {});
-  return turn;
+  const result = queue.then(() => listInThread(suite));
+  queue = result.catch(() => {});
+  return result;
 }
 
 async function listInThread(suite: Suite): Promise<string[]> {
-  const thread = spare.take() ?? SuiteThread.start();
+  const thread = idleThread.take() ?? SuiteThread.start();
   try {
     const tests = await collectTests(thread, suite);
     thread.rest();
-    spare.keep(thread);
+    idleThread.keep(thread);
     return tests;
   } catch (error) {
     await thread.stop();
@@ -36,9 +37,9 @@ function collectTests(thread: SuiteThread, suite: Suite): Promise<string[]> {
       { list: suite },
       {
         answer: () => Promise.reject(new Error('unexpected request while collecting a suite')),
-        notice: (notice) => {
-          if (notice.say === 'listed') resolve(notice.tests);
-          if (notice.say === 'broke') reject(new Error(notice.message));
+        notice: (event) => {
+          if (event.say === 'listed') resolve(event.tests);
+          if (event.say === 'broke') reject(new Error(event.message));
         },
       },
     );

@@ -4,31 +4,31 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../course-root.ts';
-import { suiteCode } from './suite-code.ts';
+import { loadSuiteCode } from './suite-code.ts';
 
-it("a school's own suite is taken, also where the course's own was built", async () => {
+it("prefers a school's custom suite to the prebuilt one", async () => {
   const exercise = readCatalog(courseRoot).find(({ id }) => id === 'scheduler/node-affinity')!;
-  const shipped = await suiteCode(exercise.id, exercise.answerKey);
-  const own = mkdtempSync(join(tmpdir(), 'own-answer-key-'));
-  cpSync(exercise.answerKey, own, { recursive: true });
-  const suite = join(own, 'suite.test.ts');
+  const shipped = await loadSuiteCode(exercise.id, exercise.answerKey);
+  const customDir = mkdtempSync(join(tmpdir(), 'own-answer-key-'));
+  cpSync(exercise.answerKey, customDir, { recursive: true });
+  const suite = join(customDir, 'suite.test.ts');
   writeFileSync(
     suite,
     `${readFileSync(suite, 'utf8')}\nimport { it } from 'vitest';\ndescribe('Ours', () => { it('is ours', () => {}); });\n`,
   );
-  const ours = await suiteCode(exercise.id, own);
-  rmSync(own, { recursive: true });
-  expect(ours.tests).toEqual([...shipped.tests, 'Ours > is ours']);
-  expect(ours.hash).not.toBe(shipped.hash);
+  const custom = await loadSuiteCode(exercise.id, customDir);
+  rmSync(customDir, { recursive: true });
+  expect(custom.tests).toEqual([...shipped.tests, 'Ours > is ours']);
+  expect(custom.hash).not.toBe(shipped.hash);
 });
 
-it('an answer key gives the same suite wherever it lies, so that its random tests draw the same', async () => {
+it('compiles an answer key to the same hash in any directory, so random tests get the same input', async () => {
   const { id, answerKey } = readCatalog(courseRoot).find(
     (exercise) => exercise.id === 'scheduler/node-affinity',
   )!;
   const copy = mkdtempSync(join(tmpdir(), 'own-answer-key-'));
   cpSync(answerKey, copy, { recursive: true });
-  const [here, there] = [await suiteCode(id, answerKey), await suiteCode(id, copy)];
+  const [original, copied] = [await loadSuiteCode(id, answerKey), await loadSuiteCode(id, copy)];
   rmSync(copy, { recursive: true });
-  expect(there.hash).toBe(here.hash);
+  expect(copied.hash).toBe(original.hash);
 });

@@ -9,40 +9,41 @@ import { courseRoot } from '../../course-root.ts';
 import type { SuiteCode } from '../thread/protocol.ts';
 import { listTests } from './list-tests.ts';
 
-/** Where the build puts the compiled suite of an exercise, relative to the course. */
+/** Returns the path of an exercise's prebuilt suite, relative to the course root. */
 export function compiledSuitePath(id: string): string {
   return join('dist', 'answer-keys', `${id}.suite.json.gz`);
 }
 
-/** By answer key. */
-const known = new Map<string, SuiteCode>();
+/** Keyed by the answer key's directory. */
+const cache = new Map<string, SuiteCode>();
 
 /**
- * The suite of an exercise: as the build compiled it or, where its sources lie here and differ, compiled afresh.
- * Throws an Error that names the folder when there is neither.
+ * Returns an exercise's compiled suite: the prebuilt one, or a fresh build if the sources are
+ * present and differ. Throws an error naming the directory if there is neither.
  */
-export async function suiteCode(id: string, answerKey: string): Promise<SuiteCode> {
-  const built = known.get(answerKey) ?? readBuiltSuite(id);
+export async function loadSuiteCode(id: string, answerKey: string): Promise<SuiteCode> {
+  const built = cache.get(answerKey) ?? readBuiltSuite(id);
   const source = join(answerKey, secretFiles.suite);
   if (!existsSync(source)) {
     if (!built)
       throw new Error(
         `no suite for ${id}: ${answerKey} has no ${secretFiles.suite}, and none was built`,
       );
-    return remember(answerKey, built);
+    return cacheSuite(answerKey, built);
   }
   const isCurrent = built && isBuiltFrom(built, source) && isUpToDate(built);
-  return remember(answerKey, isCurrent ? built : await compileSuite(source, id));
+  return cacheSuite(answerKey, isCurrent ? built : await compileSuite(source, id));
 }
 
 /**
- * Compiles a suite and collects its tests. Where the files lie leaves no trace in the text:
- * the text gives the hash, the hash the seed, and an answer key must give the same verdicts wherever a school keeps it.
+ * Compiles a suite and collects its tests. The output must not depend on where the files are: the
+ * code determines the hash, the hash determines the seed, and an answer key has to produce the same
+ * verdicts wherever a school stores it.
  */
 export async function compileSuite(source: string, id: string): Promise<SuiteCode> {
   const external = ['vitest', 'fast-check', 'course/kit', '#suite', '#exercise/*'];
-  const { code: placed, externals, inputs } = await bundleSource(source, external);
-  const code = removePlace(placed, dirname(source), id);
+  const { code: bundled, externals, inputs } = await bundleSource(source, external);
+  const code = normalizeLocation(bundled, dirname(source), id);
   const tests = await listTests({ code, externals });
   const [, seed] = /^\/\/ @seed (\d+)\s*$/m.exec(readFileSync(source, 'utf8')) ?? [];
   return {
@@ -56,23 +57,24 @@ export async function compileSuite(source: string, id: string): Promise<SuiteCod
 }
 
 /**
- * Two things in the compiler's text tell where a file lay: its path in a comment, and whether a package.json above it says
- * that it is a module. The answer key's folder is named as in the course, and every suite is a module.
+ * Removes the two things in esbuild's output that depend on a file's location: its path in a
+ * comment, and whether an enclosing package.json marks it as an ES module. Paths are rewritten to
+ * the course's own layout, and every suite is treated as a module.
  */
-function removePlace(code: string, folder: string, id: string): string {
-  const here = relative(courseRoot, folder).split(sep).join('/');
+function normalizeLocation(code: string, folder: string, id: string): string {
+  const relativeFolder = relative(courseRoot, folder).split(sep).join('/');
   return code
-    .replaceAll(`\n// ${here}/`, `\n// grader/answer-keys/${id}/`)
+    .replaceAll(`\n// ${relativeFolder}/`, `\n// grader/answer-keys/${id}/`)
     .replace(/__toESM\(require\(("[^"]*")\)\)/g, '__toESM(require($1), 1)');
 }
 
-/** An older build has no list of tests. */
+/** Ignores a suite from an older build, which has no list of tests. */
 function readBuiltSuite(id: string): SuiteCode | undefined {
   const built = readBuilt<SuiteCode>(compiledSuitePath(id));
   return built?.tests && built;
 }
 
-function remember(answerKey: string, suite: SuiteCode): SuiteCode {
-  known.set(answerKey, suite);
+function cacheSuite(answerKey: string, suite: SuiteCode): SuiteCode {
+  cache.set(answerKey, suite);
   return suite;
 }

@@ -1,45 +1,51 @@
 import { type Require, runCode } from '../../bundle/run-code.ts';
 import type { SuiteCode } from './protocol.ts';
 import { collectTests } from './runner/collect-tests.ts';
-import { type Group, testsOf } from './runner/group.ts';
-import { refuseUnknown } from './runner/refusal.ts';
-import { takeSteps } from './runner/steps.ts';
-import { suiteModules, vitest } from './suite-modules.ts';
+import { flattenTests, type Group } from './runner/group.ts';
+import { rejectUnsupportedFeatures } from './runner/refusal.ts';
+import { runCoroutine } from './runner/steps.ts';
+import { createSuiteRequire, vitest } from './suite-modules.ts';
 
-/** Gives the ids of a suite's tests, in order; none is run. Throws an Error that says what is wrong with the suite. */
-export async function nameTests({
+/**
+ * Returns the ids of a suite's tests in order, without running them. Throws if the suite is
+ * invalid.
+ */
+export async function collectTestIds({
   code,
   externals,
 }: Pick<SuiteCode, 'code' | 'externals'>): Promise<string[]> {
-  const require = await suiteModules(untouchable, { externals }, 1);
+  const require = await createSuiteRequire(placeholderModule, { externals }, 1);
   const suite = await collectSuite(() => {
-    refuseUnknown(code, vitest);
+    rejectUnsupportedFeatures(code, vitest);
     runSuiteCode(code, require);
   });
-  return testsOf(suite).map(({ id }) => id);
+  return flattenTests(suite).map(({ id }) => id);
 }
 
-/** Collects the tests of a suite, whose text `load` runs. Throws an Error that says what is wrong with the suite. */
+/**
+ * Collects the tests that `load` defines by running the suite's code. Throws if the suite is
+ * invalid.
+ */
 export async function collectSuite(load: () => void): Promise<Group> {
   try {
-    return await takeSteps(collectTests(load));
+    return await runCoroutine(collectTests(load));
   } catch (error) {
     throw new Error(`the suite failed to load: ${(error as Error).message}`);
   }
 }
 
-/** Runs the compiled text of a suite. */
+/** Evaluates a suite's compiled code. */
 export function runSuiteCode(code: string, require: Require): void {
   runCode(code, 'suite.test.js', require);
 }
 
-/** Stands for the graded file: a suite may take it apart while it is collected, but not use it. */
-const untouchable: object = new Proxy(function graded() {}, {
-  get: (_, key) => (typeof key === 'symbol' ? undefined : untouchable),
-  apply: refuse,
-  construct: refuse,
+/** Replaces the graded module during collection. A suite may destructure it, but not call it. */
+const placeholderModule: object = new Proxy(function graded() {}, {
+  get: (_, key) => (typeof key === 'symbol' ? undefined : placeholderModule),
+  apply: throwUsedTooEarly,
+  construct: throwUsedTooEarly,
 });
 
-function refuse(): never {
+function throwUsedTooEarly(): never {
   throw new Error('the graded file may only be used inside tests and hooks');
 }

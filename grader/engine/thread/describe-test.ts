@@ -1,30 +1,38 @@
 import { PropertyFailure, remarkOn } from '../../verdict/remark.ts';
 import { takeAttached, takeSeedAsked } from '../tools/suite-tools.ts';
-import { failingOf } from './failing.ts';
+import { getFailureFocus } from './failing.ts';
 import type { RawTest } from './raw-run.ts';
-import { takeReplay } from './replay.ts';
+import { getLastReplay } from './replay.ts';
 import type { Test } from './runner/group.ts';
-import type { SuiteOrder } from './suite-order.ts';
+import type { SuiteRunOptions } from './suite-order.ts';
 
-/** What is told of a failure, whichever tests it is the failure of. */
-type ToldFailure = Omit<RawTest, 'id' | 'group' | 'name'>;
+/**
+ * The details of a failure, without the test's identity. A failing hook shares them among several
+ * tests.
+ */
+type FailureDetails = Omit<RawTest, 'id' | 'group' | 'name'>;
 
 export function describeNotRun({ id, group, name }: Test): RawTest {
-  const nothing = { did: [], expected: null, received: null, message: '', stack: null };
-  return { id, group, name, status: 'not-run', ...nothing, output: '', random: false };
+  const emptyDetails = { did: [], expected: null, received: null, message: '', stack: null };
+  return { id, group, name, status: 'not-run', ...emptyDetails, output: '', random: false };
 }
 
-/** `printed` is what the learner's code printed in it. */
+/**
+ * Builds the result of a passed test. `printed` is the learner's console output during the test.
+ */
 export function describePass(test: Test, printed: string): RawTest {
   const { advice } = takeAttached();
   return { ...describeNotRun(test), status: 'passed', output: printed, ...(advice && { advice }) };
 }
 
-/** Tells of a failure right after it happened: with what the session saw since the test began, and what the test attached. */
+/**
+ * Describes a failure, using what the session logged since the test started and what the test
+ * attached. Call it right after the failure.
+ */
 export function describeFailure(
   error: unknown,
-  { session, suite, trace }: Pick<SuiteOrder, 'session' | 'suite' | 'trace'>,
-): ToldFailure {
+  { session, suite, trace }: Pick<SuiteRunOptions, 'session' | 'suite' | 'trace'>,
+): FailureDetails {
   const cause = error instanceof PropertyFailure ? error.cause : error;
   const stack = session.stackOf(cause) ?? null;
   const attached = takeAttached();
@@ -36,13 +44,14 @@ export function describeFailure(
     suite: suite.code,
     sawPromise: session.sawPromise,
   });
-  const story = storyOf(error);
+  const counterexample = getCounterexampleText(error);
   return {
     status: remark.timedOut ? 'timed-out' : 'failed',
     did:
-      story === null
-        ? (askAttached(attached.calls) ?? session.log.read(failingOf(cause, remark.differences)))
-        : story.split('\n'),
+      counterexample === null
+        ? (readAttachment(attached.calls) ??
+          session.log.read(getFailureFocus(cause, remark.differences)))
+        : counterexample.split('\n'),
     expected: remark.expected,
     received: remark.received,
     ...(remark.differences && { differences: remark.differences }),
@@ -50,15 +59,15 @@ export function describeFailure(
     stack: stack ?? session.stackOf((cause as Error | undefined)?.cause) ?? null,
     output: session.printed,
     random: takeSeedAsked() || error instanceof PropertyFailure,
-    replay: error instanceof PropertyFailure ? takeReplay() : null,
+    replay: error instanceof PropertyFailure ? getLastReplay() : null,
     ...(trace && {
-      trace: askAttached(attached.trace) ?? story?.split('\n') ?? session.log.readAll(),
+      trace: readAttachment(attached.trace) ?? counterexample?.split('\n') ?? session.log.readAll(),
     }),
   };
 }
 
-/** What a test has attached, if it can be told: it may ask a part that is gone. */
-function askAttached(
+/** Evaluates a test's attachment. It can throw, because it may call into a sandbox that is gone. */
+function readAttachment(
   attached: (() => readonly string[]) | undefined,
 ): readonly string[] | undefined {
   try {
@@ -68,7 +77,10 @@ function askAttached(
   }
 }
 
-/** Where the smallest input that breaks a property has words of its own, they are told in place of its calls. */
-function storyOf(error: unknown): string | null {
+/**
+ * Returns the custom description of a property's minimal counterexample, if any. It is shown
+ * instead of the calls.
+ */
+function getCounterexampleText(error: unknown): string | null {
   return error instanceof PropertyFailure ? error.story : null;
 }

@@ -6,54 +6,59 @@ import { printValue } from '../../verdict/print-value.ts';
 import { Glossary } from '../../verdict/short-form/glossary.ts';
 import { layOutCall } from '../../verdict/short-form/lay-out-call.ts';
 import { keepAttached } from '../tools/suite-tools.ts';
-import type { GradeOrder } from './protocol.ts';
+import type { GradeCommand } from './protocol.ts';
 import type { RawRun } from './raw-run.ts';
 import { runSuite } from './run-suite.ts';
-import type { Telling } from './smallest-input.ts';
-import { suiteModules } from './suite-modules.ts';
-import type { SuiteOrder } from './suite-order.ts';
+import type { TestLog } from './smallest-input.ts';
+import { createSuiteRequire } from './suite-modules.ts';
+import type { SuiteRunOptions } from './suite-order.ts';
 
-/** Runs the suite of an order against the code in the keeper's boxes. Throws when the suite itself is at fault. */
-export async function gradeOrder(
-  order: GradeOrder,
-  keeper: BoxKeeper,
-  listener: Pick<SuiteOrder, 'testStarts' | 'tellEarly'>,
-): Promise<{ run: RawRun; boxLeft: boolean }> {
-  const { suite, entry, seed, trace, untilFailed, pointsOnly, only, watching } = order;
-  const glossary = new Glossary(order.texts, entry.code);
+/**
+ * Runs a suite against the learner's code, in sandboxes from `provider`. Throws if the suite itself
+ * is broken.
+ */
+export async function runGrading(
+  command: GradeCommand,
+  provider: BoxKeeper,
+  listener: Pick<SuiteRunOptions, 'onTestStart' | 'onEarlyResult'>,
+): Promise<{ run: RawRun; sandboxReusable: boolean }> {
+  const { suite, entry, seed, trace, untilFailed, pointsOnly, only, watching } = command;
+  const glossary = new Glossary(command.texts, entry.code);
   const session = new Session(
-    keeper,
+    provider,
     { ...entry, ...(watching && { watching }) },
     trace ? printInTrace : printBriefly,
     (call, within) => layOutCall(call, within, glossary),
   );
   if (trace) session.log.keepMany();
-  const telling = tellingOf(session);
+  const testLog = createTestLog(session);
   const replay = only?.replay ?? undefined;
-  const require = await suiteModules(remoteModule(session), suite, seed, telling, replay);
-  const ran = await runSuite({
+  const require = await createSuiteRequire(remoteModule(session), suite, seed, testLog, replay);
+  const suiteRun = await runSuite({
     suite,
     session,
     require,
     trace,
     untilFailed,
     pointsOnly,
-    slow: order.slow,
+    slow: command.slow,
     only: only?.id,
     ...listener,
   });
   const watched = watching && readWatched(session.askWatched());
-  const run = watched ? { ...ran, tests: ran.tests.map((test) => ({ ...test, watched })) } : ran;
-  return { run, boxLeft: order.leaveBox && session.leaveBox() };
+  const run = watched
+    ? { ...suiteRun, tests: suiteRun.tests.map((test) => ({ ...test, watched })) }
+    : suiteRun;
+  return { run, sandboxReusable: command.leaveBox && session.leaveBox() };
 }
 
-/** What a test tells of itself: its calls, and what its suite attached. */
-function tellingOf(session: Session): Telling {
+/** Exposes what the current test has recorded: its calls and the suite's attachments. */
+function createTestLog(session: Session): TestLog {
   return {
-    keep: () => {
-      const parts = [session.log.keep(), keepAttached()];
+    snapshot: () => {
+      const restorers = [session.log.keep(), keepAttached()];
       return () => {
-        for (const putBack of parts) putBack();
+        for (const restore of restorers) restore();
       };
     },
     get ended() {
@@ -62,7 +67,7 @@ function tellingOf(session: Session): Telling {
   };
 }
 
-/** A trace is read for its values. */
+/** Prints with a high limit, because people read a trace to see the values. */
 function printInTrace(value: unknown): string {
   return printValue(value, { limit: 3000 });
 }

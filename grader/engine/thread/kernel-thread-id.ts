@@ -1,7 +1,10 @@
 import { readlinkSync } from 'node:fs';
 
-/** This thread's id where the kernel tells it (`/proc/thread-self` points to `<process>/task/<thread>`); else 0. */
-export function kernelThreadId(): number {
+/**
+ * Returns this thread's kernel id, or 0 if it isn't available. `/proc/thread-self` links to
+ * `<process>/task/<thread>`.
+ */
+export function getKernelThreadId(): number {
   try {
     return Number(readlinkSync('/proc/thread-self').split('/').at(-1));
   } catch {

@@ -1,37 +1,39 @@
-// The suite's own thread: it blocks on the learner's code, so the main thread stays free to watch the time.
+// Entry point of the worker thread that runs suites. It blocks on the learner's code, which leaves
+// the main thread free to enforce time limits.
 import { parentPort, workerData } from 'node:worker_threads';
-import { nameTests } from './collect-suite.ts';
-import { gradeOrder } from './grade-order.ts';
-import { kernelThreadId } from './kernel-thread-id.ts';
-import type { GradeOrder, ListOrder, Notice, ThreadStart } from './protocol.ts';
-import { Pulse } from './pulse.ts';
-import { makeThreadKeeper } from './thread-keeper.ts';
+import { collectTestIds } from './collect-suite.ts';
+import { runGrading } from './grade-order.ts';
+import { getKernelThreadId } from './kernel-thread-id.ts';
+import type { GradeCommand, ListCommand, ThreadData, ThreadEvent } from './protocol.ts';
+import { ThreadStatus } from './pulse.ts';
+import { createThreadSandboxProvider } from './thread-keeper.ts';
 
-// Nearly every suite draws random input; loading this takes as long as a box takes to start.
+// Preloaded because nearly every suite uses random input, and loading takes as long as starting a
+// sandbox.
 void import('fast-check');
 
-const pulse = new Pulse((workerData as ThreadStart).pulse);
+const threadStatus = new ThreadStatus((workerData as ThreadData).statusMemory);
 const port = parentPort!;
-pulse.threadId = kernelThreadId();
+threadStatus.threadId = getKernelThreadId();
 
-const keeper = makeThreadKeeper(port, pulse);
-const say = (notice: Notice) => port.postMessage(notice);
+const provider = createThreadSandboxProvider(port, threadStatus);
+const emit = (event: ThreadEvent) => port.postMessage(event);
 
-async function grade(order: GradeOrder): Promise<Notice> {
-  const done = await gradeOrder(order, keeper, {
-    testStarts: () => pulse.nextTest(),
-    tellEarly: (run) => say({ say: 'early', run }),
+async function grade(command: GradeCommand): Promise<ThreadEvent> {
+  const result = await runGrading(command, provider, {
+    onTestStart: () => threadStatus.nextTest(),
+    onEarlyResult: (run) => emit({ say: 'early', run }),
   });
-  return { say: 'done', ...done };
+  return { say: 'done', ...result };
 }
 
-async function list({ list: suite }: ListOrder): Promise<Notice> {
-  return { say: 'listed', tests: await nameTests(suite) };
+async function list({ list: suite }: ListCommand): Promise<ThreadEvent> {
+  return { say: 'listed', tests: await collectTestIds(suite) };
 }
 
-port.on('message', (order: GradeOrder | ListOrder) => {
-  const work = 'list' in order ? list(order) : grade(order);
-  work
-    .catch((error: Error): Notice => ({ say: 'broke', message: error.stack ?? error.message }))
-    .then(say);
+port.on('message', (command: GradeCommand | ListCommand) => {
+  const pending = 'list' in command ? list(command) : grade(command);
+  pending
+    .catch((error: Error): ThreadEvent => ({ say: 'broke', message: error.stack ?? error.message }))
+    .then(emit);
 });

@@ -7,71 +7,77 @@ import type { ExerciseTexts } from '../../verdict/short-form/glossary.ts';
 import type { RawRun } from './raw-run.ts';
 import type { Replay } from './replay.ts';
 
-/** A compiled suite: its text asks the engine for `vitest`, `#exercise/...` and the like. */
+/**
+ * A compiled suite. Its code gets `vitest`, `#exercise/...` and other externals from the engine.
+ */
 export interface SuiteCode extends Bundle {
-  /** Hash of the compiled text: everything that decides the verdict but the engine. */
+  /**
+   * Hash of the compiled code, which covers everything that affects the verdict except the engine.
+   */
   readonly hash: string;
   /** The default seed, if the suite pins one with a line `// @seed 123`. */
   readonly seed?: number;
-  /** Ids of its tests in order: the exact list that a verdict needs. */
+  /** The test ids in order. A verdict needs exactly these tests. */
   readonly tests: readonly string[];
 }
 
-/** Main thread -> suite thread: one grading. */
-export interface GradeOrder {
+/** Main thread -> suite thread: run one grading. */
+export interface GradeCommand {
   readonly suite: SuiteCode;
   readonly entry: EntryFile;
   readonly texts: ExerciseTexts;
   readonly seed: number;
-  /** Tell of each failed test how it went, step by step. */
+  /** Record a step-by-step trace for each failed test. */
   readonly trace: boolean;
   /** See GradeRequest. */
   readonly untilFailed: readonly string[] | undefined;
   /** See GradeRequest. */
   readonly pointsOnly?: boolean | undefined;
-  /** Tell the first failure early, and not only the first test that runs out of time. */
+  /** Report early on the first failure, not just on the first timeout. */
   readonly slow?: boolean | undefined;
-  /** Run this test alone, and of its random inputs only the one that `replay` names. */
+  /** Run only this test, and only the random input that `replay` identifies. */
   readonly only?: { readonly id: string; readonly replay: Replay | null };
-  /** What the box is to watch in that test. */
+  /** What the sandbox should watch during that test. */
   readonly watching?: Watching;
-  /** Leave the box ready for another file. */
+  /** Leave the sandbox ready to be reused for another file. */
   readonly leaveBox: boolean;
 }
 
-/** Main thread -> suite thread: only say which tests a suite holds. */
-export interface ListOrder {
+/** Main thread -> suite thread: list a suite's tests without running them. */
+export interface ListCommand {
   readonly list: Pick<SuiteCode, 'code' | 'externals'>;
 }
 
-/** Suite thread -> main thread, without an answer. */
-export type Notice =
+/** Suite thread -> main thread. No response is expected. */
+export type ThreadEvent =
   | { readonly say: 'listed'; readonly tests: string[] }
   | { readonly say: 'box-ready' }
   | { readonly say: 'early'; readonly run: RawRun }
-  | { readonly say: 'done'; readonly run: RawRun; readonly boxLeft: boolean }
+  | { readonly say: 'done'; readonly run: RawRun; readonly sandboxReusable: boolean }
   | { readonly say: 'broke'; readonly message: string };
 
-/** Suite thread -> main thread; the suite thread sleeps until the answer is there. */
-export type ThreadQuestion =
+/** Suite thread -> main thread. The suite thread blocks until the response arrives. */
+export type ThreadRequest =
   | { readonly ask: 'box'; readonly previousFailed: boolean }
   | { readonly ask: 'why-lost' }
   | { readonly ask: 'module'; readonly from: string; readonly specifier: string };
 
-/** Why there is no further box: the grading is over, or this machine cannot give one. */
-export interface BoxRefusal {
+/**
+ * The reason why no new sandbox is available: the grading is over, or this machine can't start one.
+ */
+export interface SandboxRejection {
   readonly refused: 'over' | 'no-box';
   readonly message: string;
 }
 
-/** The main thread's answer to each question. */
-export interface ThreadAnswers {
-  readonly box: Ends | BoxRefusal;
+/** The main thread's response to each kind of request. */
+export interface ThreadResponses {
+  readonly box: Ends | SandboxRejection;
   readonly 'why-lost': Loss;
   readonly module: ModuleAnswer;
 }
 
-/** What the suite thread is started with: the memory of its Pulse. */
-export interface ThreadStart {
-  readonly pulse: SharedArrayBuffer;
+/** The suite thread's `workerData`: the shared memory behind its ThreadStatus. */
+export interface ThreadData {
+  readonly statusMemory: SharedArrayBuffer;
 }

@@ -1,15 +1,15 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { Pulse } from './pulse.ts';
+import { ThreadStatus } from './pulse.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
-it('a thread that is woken without a ring sleeps on until the ring', () => {
-  const pulse = new Pulse();
+it('keeps sleeping after a spurious wakeup until wake is called', () => {
+  const status = new ThreadStatus();
   const wait = vi.spyOn(Atomics, 'wait').mockImplementation(() => {
-    // The first time it is woken by the end of an earlier ring.
-    if (wait.mock.calls.length === 2) pulse.ring();
+    // The first wakeup is the late notify of an earlier `wake`.
+    if (wait.mock.calls.length === 2) status.wake();
     return 'ok';
   });
-  pulse.sleep();
+  status.sleep();
   expect(wait).toHaveBeenCalledTimes(2);
 });

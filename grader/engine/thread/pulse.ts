@@ -1,55 +1,62 @@
-/** What the suite thread shows of itself at every moment, in memory that both threads see: no message is needed to look. */
-export class Pulse {
-  private readonly cells: Int32Array<SharedArrayBuffer>;
+/**
+ * A worker thread's current status. It lives in shared memory, so the main thread can poll it
+ * without sending messages.
+ */
+export class ThreadStatus {
+  private readonly slots: Int32Array<SharedArrayBuffer>;
 
-  constructor(readonly memory: SharedArrayBuffer = new SharedArrayBuffer(4 * cellCount)) {
-    this.cells = new Int32Array(memory);
+  constructor(readonly memory: SharedArrayBuffer = new SharedArrayBuffer(4 * slotCount)) {
+    this.slots = new Int32Array(memory);
   }
 
-  /** Counts the tests begun, from one grading to the next. */
-  get test(): number {
-    return Atomics.load(this.cells, cell.test);
+  /** The number of tests started so far, across all gradings. */
+  get testCount(): number {
+    return Atomics.load(this.slots, slot.test);
   }
 
   nextTest(): void {
-    Atomics.add(this.cells, cell.test, 1);
+    Atomics.add(this.slots, slot.test, 1);
   }
 
-  /** True while the suite waits for the learner's code. */
+  /** True while the suite is waiting for the learner's code. */
   get waiting(): boolean {
-    return Atomics.load(this.cells, cell.waiting) === 1;
+    return Atomics.load(this.slots, slot.waiting) === 1;
   }
 
-  set waiting(forBox: boolean) {
-    if (forBox) Atomics.add(this.cells, cell.waits, 1);
-    Atomics.store(this.cells, cell.waiting, forBox ? 1 : 0);
+  set waiting(isWaiting: boolean) {
+    if (isWaiting) Atomics.add(this.slots, slot.waits, 1);
+    Atomics.store(this.slots, slot.waiting, isWaiting ? 1 : 0);
   }
 
-  /** Counts how often the suite has begun to wait. */
-  get waits(): number {
-    return Atomics.load(this.cells, cell.waits);
+  /** The number of times the suite has started waiting. */
+  get waitCount(): number {
+    return Atomics.load(this.slots, slot.waits);
   }
 
-  /** The suite thread's id in the kernel; 0 where it is not known. */
+  /** The suite thread's kernel id, or 0 if unknown. */
   get threadId(): number {
-    return Atomics.load(this.cells, cell.threadId);
+    return Atomics.load(this.slots, slot.threadId);
   }
 
   set threadId(id: number) {
-    Atomics.store(this.cells, cell.threadId, id);
+    Atomics.store(this.slots, slot.threadId, id);
   }
 
-  /** Sleeps until the other thread rings. The end of an earlier ring can come late and wake this thread; then it sleeps on. */
+  /**
+   * Blocks until the other thread calls `wake`. It loops because the notify of an earlier `wake`
+   * can arrive late.
+   */
   sleep(): void {
-    while (Atomics.load(this.cells, cell.bell) === 0) Atomics.wait(this.cells, cell.bell, 0);
-    Atomics.store(this.cells, cell.bell, 0);
+    while (Atomics.load(this.slots, slot.wakeFlag) === 0)
+      Atomics.wait(this.slots, slot.wakeFlag, 0);
+    Atomics.store(this.slots, slot.wakeFlag, 0);
   }
 
-  ring(): void {
-    Atomics.store(this.cells, cell.bell, 1);
-    Atomics.notify(this.cells, cell.bell);
+  wake(): void {
+    Atomics.store(this.slots, slot.wakeFlag, 1);
+    Atomics.notify(this.slots, slot.wakeFlag);
   }
 }
 
-const cell = { bell: 0, test: 1, waiting: 2, threadId: 3, waits: 4 } as const;
-const cellCount = Object.keys(cell).length;
+const slot = { wakeFlag: 0, test: 1, waiting: 2, threadId: 3, waits: 4 } as const;
+const slotCount = Object.keys(slot).length;

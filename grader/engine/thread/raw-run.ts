@@ -2,7 +2,9 @@ import type { Watched } from '../../boundary/protocol.ts';
 import type { Difference } from '../../verdict/record.ts';
 import type { Replay } from './replay.ts';
 
-/** What the suite thread saw of one test; places are still those of the transformed code. */
+/**
+ * One test's result as the suite thread saw it. Stack locations still refer to the compiled code.
+ */
 export interface RawTest {
   readonly id: string;
   readonly group: string;
@@ -13,36 +15,38 @@ export interface RawTest {
   readonly received: string | null;
   readonly differences?: readonly Difference[];
   readonly message: string;
-  /** Stack of an error of the learner's code, as the box reported it. */
+  /** The stack of an error in the learner's code, as reported by the sandbox. */
   readonly stack: string | null;
   readonly output: string;
-  /** True when the test drew random input or asked for the seed. */
+  /** True if the test used random input or read the seed. */
   readonly random: boolean;
-  /** How to play the smallest random input again that fails. */
+  /** Identifies the minimal failing random input, so that it can be replayed. */
   readonly replay?: Replay | null;
-  /** How a failed test went, step by step; only where that was asked for. */
+  /** A failed test's step-by-step trace. Only set on request. */
   readonly trace?: readonly string[];
-  /** What a passed test advises. */
+  /** Advice that a passed test left for the learner. */
   readonly advice?: string;
-  /** What the box has watched; only where that was asked for. */
+  /** The values that the sandbox watched. Only set on request. */
   readonly watched?: Watched | undefined;
 }
 
-/** What stopped the run: a file that does not load, time, or trouble of ours. */
+/**
+ * The reason why a run stopped: the file didn't load, time ran out, or the grader had a problem.
+ */
 export interface RawProblem {
   readonly kind: 'load' | 'timed-out' | 'no-box' | 'overloaded';
   readonly message: string;
   readonly stack: string | null;
-  /** What the learner's code printed before. */
+  /** What the learner's code printed before that. */
   readonly output?: string;
 }
 
-/** One run of a suite. */
+/** The results of one run of a suite. */
 export interface RawRun {
   readonly tests: readonly RawTest[];
   readonly problem: RawProblem | null;
-  /** Boxes that ended or crashed in the course of it, by whomever's doing. */
+  /** The number of sandboxes that exited or crashed during the run, whatever the cause. */
   readonly boxesEnded: number;
-  /** All that were lost, also those that were killed because of the time. */
-  readonly boxesLost: number;
+  /** The number of sandboxes lost in total, including those killed after a timeout. */
+  readonly sandboxesLost: number;
 }

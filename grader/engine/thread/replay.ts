@@ -1,47 +1,51 @@
 import type fastCheck from 'fast-check';
 
-/** Which random input of a test is played again: that of its nth property, from 0, by fast-check's path to it. */
+/**
+ * Identifies one random input of a test: the zero-based index of the property, and fast-check's
+ * path to the input.
+ */
 export interface Replay {
   readonly property: number;
   readonly path: string;
 }
 
-let wanted: Replay | undefined;
-let checked = 0;
-let failing: Replay | null = null;
+let target: Replay | undefined;
+let propertyIndex = 0;
+let lastFailure: Replay | null = null;
 
-/** From now on, tests play this input and no other; undefined: all of them. */
+/** Restricts tests to this one input from now on. Pass undefined to run all inputs again. */
 export function replayOnly(fc: typeof fastCheck, replay: Replay | undefined): void {
-  wanted = replay;
-  checked = 0;
-  aim(fc);
+  target = replay;
+  propertyIndex = 0;
+  configureReplayPath(fc);
 }
 
-/** Before each test: its properties are counted anew. */
-export function countAnew(): void {
-  checked = 0;
+/** Call before each test, because properties are numbered per test. */
+export function resetPropertyIndex(): void {
+  propertyIndex = 0;
 }
 
-/** Whether the present property comes before the one that is played again. */
-export function isPassedOver(): boolean {
-  return wanted !== undefined && checked < wanted.property;
+/** Returns whether the current property comes before the one being replayed. */
+export function shouldSkipProperty(): boolean {
+  return target !== undefined && propertyIndex < target.property;
 }
 
-/** After each property; `path` leads to its smallest failing input. */
-export function noteProperty(fc: typeof fastCheck, path: string | null): void {
-  failing = path === null ? null : { property: checked, path };
-  checked += 1;
-  aim(fc);
+/** Call after each property, with the path to its minimal counterexample, if any. */
+export function recordProperty(fc: typeof fastCheck, path: string | null): void {
+  lastFailure = path === null ? null : { property: propertyIndex, path };
+  propertyIndex += 1;
+  configureReplayPath(fc);
 }
 
-/** How to play the smallest failing input of the last property again. */
-export function takeReplay(): Replay | null {
-  return failing;
+/** Returns the replay for the last property's minimal counterexample, or null if it passed. */
+export function getLastReplay(): Replay | null {
+  return lastFailure;
 }
 
-function aim(fc: typeof fastCheck): void {
-  const isNext = wanted !== undefined && checked === wanted.property;
-  // Its types allow a path only in a property's own parameters, but it is read from these, too.
-  const path = { path: isNext ? wanted!.path : undefined, endOnFailure: isNext };
-  fc.configureGlobal({ ...fc.readConfigureGlobal(), ...path });
+function configureReplayPath(fc: typeof fastCheck): void {
+  const isNext = target !== undefined && propertyIndex === target.property;
+  // fast-check's types only allow `path` in a property's own parameters, but it honors the global
+  // one too.
+  const parameters = { path: isNext ? target!.path : undefined, endOnFailure: isNext };
+  fc.configureGlobal({ ...fc.readConfigureGlobal(), ...parameters });
 }

@@ -2,123 +2,126 @@ import { isFailure } from '../../verdict/rules/judge-tests.ts';
 import { takeAttached, takeSeedAsked } from '../tools/suite-tools.ts';
 import { collectSuite, runSuiteCode } from './collect-suite.ts';
 import { describeFailure, describeNotRun, describePass } from './describe-test.ts';
-import { endIn, problemOf } from './raw-problem.ts';
+import { getAbortReason, toLoadProblem } from './raw-problem.ts';
 import type { RawProblem, RawRun, RawTest } from './raw-run.ts';
-import { countAnew } from './replay.ts';
-import { type Group, keepOnly, type Test, testsOf } from './runner/group.ts';
-import { type Failure, type Listener, runTests } from './runner/run-tests.ts';
-import { takeSteps } from './runner/steps.ts';
-import type { SuiteOrder } from './suite-order.ts';
+import { resetPropertyIndex } from './replay.ts';
+import { flattenTests, type Group, skipAllExcept, type Test } from './runner/group.ts';
+import { type Failure, type RunListener, runTests } from './runner/run-tests.ts';
+import { runCoroutine } from './runner/steps.ts';
+import type { SuiteRunOptions } from './suite-order.ts';
 
-/** After so many lost boxes the rest of the tests is not run. */
-const lossesAllowed = 3;
+/** The remaining tests are skipped once this many sandboxes have been lost. */
+const maxLostSandboxes = 3;
 
-/** Runs a compiled suite against the session's code. Throws when the suite itself is at fault. */
-export async function runSuite(order: SuiteOrder): Promise<RawRun> {
-  const run = new SuiteRun(order);
-  run.open();
-  await takeSteps(runTests(await run.collect(), run));
-  return run.tell();
+/** Runs a compiled suite against the session's code. Throws if the suite itself is broken. */
+export async function runSuite(options: SuiteRunOptions): Promise<RawRun> {
+  const run = new SuiteRun(options);
+  run.loadLearnerFile();
+  await runCoroutine(runTests(await run.collect(), run));
+  return run.snapshot();
 }
 
-class SuiteRun implements Listener {
+class SuiteRun implements RunListener {
   private problem: RawProblem | null = null;
   private tests: readonly Test[] = [];
-  private hasToldEarly = false;
-  private over = false;
-  private readonly told = new Map<Test, RawTest>();
-  private readonly awaited: Set<string> | undefined;
+  private hasReportedEarly = false;
+  private finished = false;
+  private readonly results = new Map<Test, RawTest>();
+  private readonly awaitedFailures: Set<string> | undefined;
 
-  constructor(private readonly order: SuiteOrder) {
-    this.awaited = order.untilFailed && new Set(order.untilFailed);
+  constructor(private readonly options: SuiteRunOptions) {
+    this.awaitedFailures = options.untilFailed && new Set(options.untilFailed);
   }
 
   get stopped(): boolean {
-    return this.over || this.order.session.losses >= lossesAllowed;
+    return this.finished || this.options.session.losses >= maxLostSandboxes;
   }
 
-  /** Loads the learner's file once before any test; a file that does not load runs no test. */
-  open(): void {
-    this.order.testStarts();
+  /** Loads the learner's file once, before any test. If it fails to load, no test runs. */
+  loadLearnerFile(): void {
+    this.options.onTestStart();
     try {
-      this.order.session.open();
+      this.options.session.open();
     } catch (error) {
-      const { session } = this.order;
-      const problem = problemOf(error as Error, session.stackOf(error) ?? null);
+      const { session } = this.options;
+      const problem = toLoadProblem(error as Error, session.stackOf(error) ?? null);
       this.stopWith(problem && { ...problem, output: session.printed });
     }
   }
 
   async collect(): Promise<Group> {
-    const { session, suite, require, only } = this.order;
+    const { session, suite, require, only } = this.options;
     session.mayCall = false;
     try {
       const all = await collectSuite(() => runSuiteCode(suite.code, require));
-      const kept = only === undefined ? all : keepOnly(all, only);
-      this.tests = testsOf(kept);
-      return kept;
+      const selected = only === undefined ? all : skipAllExcept(all, only);
+      this.tests = flattenTests(selected);
+      return selected;
     } finally {
       session.mayCall = true;
     }
   }
 
-  isNeedless(test: Test): boolean {
-    if (!this.order.pointsOnly) return false;
-    const first = [...this.told.values()].find(({ group }) => group === test.group);
+  shouldSkip(test: Test): boolean {
+    if (!this.options.pointsOnly) return false;
+    const first = [...this.results.values()].find(({ group }) => group === test.group);
     return first !== undefined && first.status !== 'passed';
   }
 
-  begin(): void {
+  onTestStart(): void {
     takeAttached();
     takeSeedAsked();
-    countAnew();
-    this.order.session.startTest();
-    this.order.testStarts();
+    resetPropertyIndex();
+    this.options.session.startTest();
+    this.options.onTestStart();
   }
 
-  end(test: Test, failure: Failure | null): void {
-    const { lost, printed } = this.order.session;
-    // A box lost in the test's course counts even where the test took it for the error that it expects.
-    const counted = lost ? { error: lost } : failure;
-    if (counted) this.fail([test], counted);
-    else this.told.set(test, describePass(test, printed));
+  onTestEnd(test: Test, failure: Failure | null): void {
+    const { lost, printed } = this.options.session;
+    // Losing the sandbox fails the test, even if the test mistook that for the error it expected.
+    const effectiveFailure = lost ? { error: lost } : failure;
+    if (effectiveFailure) this.fail([test], effectiveFailure);
+    else this.results.set(test, describePass(test, printed));
   }
 
-  /** The tests that the hooks kept from running fail with them; where all have run, the last one does. */
-  failGroup(group: Group, failure: Failure): void {
+  /**
+   * Fails the tests that the group's hooks prevented from running, or the last test if they all
+   * ran.
+   */
+  onGroupFailure(group: Group, failure: Failure): void {
     if (this.stopped) return;
-    const tests = testsOf(group).filter(({ run }) => run);
-    const kept = tests.filter((test) => !this.told.has(test));
-    this.fail(kept.length > 0 ? kept : tests.slice(-1), failure);
+    const tests = flattenTests(group).filter(({ run }) => run);
+    const notRun = tests.filter((test) => !this.results.has(test));
+    this.fail(notRun.length > 0 ? notRun : tests.slice(-1), failure);
   }
 
-  /** How the run stands. */
-  tell(): RawRun {
-    const { boxesEnded, losses: boxesLost } = this.order.session;
-    const tests = this.tests.map((test) => this.told.get(test) ?? describeNotRun(test));
-    return { tests, problem: this.problem, boxesEnded, boxesLost };
+  /** Returns the results so far. */
+  snapshot(): RawRun {
+    const { boxesEnded, losses: sandboxesLost } = this.options.session;
+    const tests = this.tests.map((test) => this.results.get(test) ?? describeNotRun(test));
+    return { tests, problem: this.problem, boxesEnded, sandboxesLost };
   }
 
   private fail(tests: readonly Test[], { error }: Failure): void {
-    const end = endIn(error);
-    if (end) {
-      this.stopWith(end.problem);
+    const abort = getAbortReason(error);
+    if (abort) {
+      this.stopWith(abort.problem);
       return;
     }
-    const failure = describeFailure(error, this.order);
+    const failure = describeFailure(error, this.options);
     for (const test of tests) {
-      this.told.set(test, { ...describeNotRun(test), ...failure });
-      this.awaited?.delete(test.id);
+      this.results.set(test, { ...describeNotRun(test), ...failure });
+      this.awaitedFailures?.delete(test.id);
     }
-    this.over ||= this.awaited?.size === 0;
-    const isUrgent = this.order.slow ? isFailure(failure) : failure.status === 'timed-out';
-    if (!isUrgent || this.hasToldEarly) return;
-    this.hasToldEarly = true;
-    this.order.tellEarly?.(this.tell());
+    this.finished ||= this.awaitedFailures?.size === 0;
+    const isUrgent = this.options.slow ? isFailure(failure) : failure.status === 'timed-out';
+    if (!isUrgent || this.hasReportedEarly) return;
+    this.hasReportedEarly = true;
+    this.options.onEarlyResult?.(this.snapshot());
   }
 
   private stopWith(problem: RawProblem | null): void {
-    this.over = true;
+    this.finished = true;
     this.problem ??= problem;
   }
 }

@@ -1,37 +1,43 @@
 import type fastCheck from 'fast-check';
-import { isPassedOver } from './replay.ts';
+import { shouldSkipProperty } from './replay.ts';
 
-/** What a test has told of itself until now; a learner reads it if the test fails. */
-export interface Telling {
-  /** Keeps it as it is; what this gives puts it back. */
-  keep(): () => void;
-  /** The test can try nothing more: its box is lost. */
+/** What the current test has recorded so far. The learner sees it if the test fails. */
+export interface TestLog {
+  /** Takes a snapshot and returns a function that restores it. */
+  snapshot(): () => void;
+  /** True once the sandbox is lost, so the test can't try any more inputs. */
   readonly ended: boolean;
 }
 
-let telling: Telling;
+let testLog: TestLog;
 let installed = false;
 
-/** From now on a property that does not hold is told by its smallest input, not by those that fast-check tries after it. */
-export function tellBySmallestInput(fc: typeof fastCheck, by: Telling): void {
-  telling = by;
-  // What is installed in fast-check stays there for all gradings of this thread.
-  if (!installed) fc.installGlobalPlugin(smallestInput);
+/**
+ * Makes a failing property report the log of its minimal counterexample, not of the inputs that
+ * fast-check tries after it while shrinking.
+ */
+export function reportSmallestInput(fc: typeof fastCheck, log: TestLog): void {
+  testLog = log;
+  // A fast-check plugin stays installed for all gradings in this thread.
+  if (!installed) fc.installGlobalPlugin(smallestInputPlugin);
   installed = true;
 }
 
-/** Each input that fails is smaller than the one before, so the last of them is told. */
-const smallestInput: fastCheck.Plugin<unknown> = () => {
-  const before = telling.keep();
-  let told = before;
+/**
+ * Each failing input is smaller than the previous one, so the last one's log is restored at the
+ * end.
+ */
+const smallestInputPlugin: fastCheck.Plugin<unknown> = () => {
+  const restoreInitial = testLog.snapshot();
+  let restoreReported = restoreInitial;
   return {
     decorateRun: (run) => (input) => {
-      if (telling.ended || isPassedOver()) return null;
-      before();
+      if (testLog.ended || shouldSkipProperty()) return null;
+      restoreInitial();
       const outcome = run(input);
-      if (telling.ended || (outcome && 'error' in outcome)) told = telling.keep();
+      if (testLog.ended || (outcome && 'error' in outcome)) restoreReported = testLog.snapshot();
       return outcome;
     },
-    afterAll: () => told(),
+    afterAll: () => restoreReported(),
   };
 };

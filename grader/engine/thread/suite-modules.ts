@@ -3,34 +3,37 @@ import type fastCheck from 'fast-check';
 import type { Require } from '../../bundle/run-code.ts';
 import { PropertyFailure } from '../../verdict/remark.ts';
 import * as suiteTools from '../tools/suite-tools.ts';
-import { suiteExpect } from './expect/suite-expect.ts';
+import { createSuiteExpect } from './expect/suite-expect.ts';
 import type { SuiteCode } from './protocol.ts';
-import { noteProperty, type Replay, replayOnly } from './replay.ts';
+import { type Replay, recordProperty, replayOnly } from './replay.ts';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, it } from './runner/define-tests.ts';
-import { type Telling, tellBySmallestInput } from './smallest-input.ts';
+import { reportSmallestInput, type TestLog } from './smallest-input.ts';
 
-/** The part of vitest that suites may use. */
+/** The subset of vitest that suites may use. */
 export const vitest = {
   describe,
   it,
   test: it,
-  expect: suiteExpect(),
+  expect: createSuiteExpect(),
   beforeAll,
   beforeEach,
   afterEach,
   afterAll,
 };
 
-// A module gives each of its parts by a getter; an object is quicker.
+// Copied because a module exposes its exports through getters, and a plain object is faster.
 const plainKit = Object.freeze({ ...kit });
 const plainTools = Object.freeze({ ...suiteTools });
 
-/** What `require` gives a suite: vitest's functions, the kit, fast-check with the grading's seed, and the graded file as `exercise`. Who only collects the tests gives no `telling`. */
-export async function suiteModules(
+/**
+ * Creates a suite's `require`, which provides vitest's functions, the kit, fast-check seeded for
+ * this grading, and the graded module `exercise`. Omit `testLog` when only collecting tests.
+ */
+export async function createSuiteRequire(
   exercise: object,
   suite: Pick<SuiteCode, 'externals'>,
   seed: number,
-  telling?: Telling,
+  testLog?: TestLog,
   replay?: Replay,
 ): Promise<Require> {
   const fc = suite.externals.includes('fast-check')
@@ -38,11 +41,11 @@ export async function suiteModules(
     : undefined;
   if (fc) configureFastCheck(fc, seed);
   if (fc) replayOnly(fc, replay);
-  if (fc && telling) tellBySmallestInput(fc, telling);
+  if (fc && testLog) reportSmallestInput(fc, testLog);
   suiteTools.setSeed(seed);
   return (name) => {
     if (name === 'vitest') return vitest;
-    if (name === 'fast-check' && fc) return asModule(fc);
+    if (name === 'fast-check' && fc) return toEsModule(fc);
     if (name === 'course/kit') return plainKit;
     if (name === '#suite') return plainTools;
     if (name.startsWith('#exercise/')) return exercise;
@@ -55,10 +58,11 @@ export async function suiteModules(
 let fastCheckModule: object | undefined;
 
 /**
- * fast-check as a compiled suite imports it. Its parts are inherited, because such a text copies what a module has of its
- * own, for each file that imports it: a hundred and fifty parts, a few times a grading.
+ * Wraps fast-check for a compiled suite. The exports go on the prototype, because esbuild's interop
+ * copies a module's own properties for every file that imports it: 150 properties, several times
+ * per grading.
  */
-function asModule(fc: typeof fastCheck): object {
+function toEsModule(fc: typeof fastCheck): object {
   fastCheckModule ??= Object.create(
     { ...fc },
     { __esModule: { value: true }, default: { value: fc } },
@@ -66,12 +70,12 @@ function asModule(fc: typeof fastCheck): object {
   return fastCheckModule;
 }
 
-/** Seeds fast-check and makes it report a broken property as a PropertyFailure. */
+/** Seeds fast-check and makes it throw a PropertyFailure when a property fails. */
 function configureFastCheck(fc: typeof fastCheck, seed: number): void {
   fc.configureGlobal({
     seed,
     reporter: (run) => {
-      noteProperty(fc, run.counterexamplePath);
+      recordProperty(fc, run.counterexamplePath);
       if (!run.failed) return;
       const inputs = run.counterexample as unknown[] | null | undefined;
       if (!inputs)

@@ -3,24 +3,27 @@ import type { Require } from '../../bundle/run-code.ts';
 import type { SuiteCode } from './protocol.ts';
 import type { RawRun } from './raw-run.ts';
 
-/** One run of a suite against a session's code. */
-export interface SuiteOrder {
+/** The options for one run of a suite against a session's code. */
+export interface SuiteRunOptions {
   readonly suite: SuiteCode;
   readonly session: Session;
-  /** Gives the suite what it imports. */
+  /** Resolves the suite's imports. */
   readonly require: Require;
-  /** Tell of each failed test how it went, step by step. */
+  /** Record a step-by-step trace for each failed test. */
   readonly trace: boolean;
-  /** Once a test has failed, and those with these ids have, no other is run. */
+  /** Stop once at least one test has failed, including all tests with these ids. */
   readonly untilFailed: readonly string[] | undefined;
-  /** No other test of a group is run when its first one has failed. */
+  /** Skip the rest of a group if its first test fails. */
   readonly pointsOnly?: boolean | undefined;
-  /** No other test is run than the one with this id. */
+  /** Run only the test with this id. */
   readonly only?: string | undefined;
-  /** See GradeOrder. */
+  /** See GradeCommand. */
   readonly slow?: boolean | undefined;
-  /** Told before each test. */
-  testStarts(): void;
-  /** Told how the run stands when the first test has run out of time, or has failed in a slow suite. It goes on, because later tests can earn points. */
-  tellEarly?(run: RawRun): void;
+  /** Called before each test. */
+  onTestStart(): void;
+  /**
+   * Called with the results so far at the first timeout, or at the first failure in a slow suite.
+   * The run continues, because later tests can still earn points.
+   */
+  onEarlyResult?(run: RawRun): void;
 }

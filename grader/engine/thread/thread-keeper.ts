@@ -1,30 +1,35 @@
 import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import { BoxRefused } from '../../boundary/lost.ts';
 import type { BoxKeeper } from '../../boundary/session.ts';
-import type { ThreadAnswers, ThreadQuestion } from './protocol.ts';
-import type { Pulse } from './pulse.ts';
+import type { ThreadRequest, ThreadResponses } from './protocol.ts';
+import type { ThreadStatus } from './pulse.ts';
 
 /**
- * Gives a session in a thread its boxes: each question goes to the main thread, and this thread sleeps until the answer is there.
- * `sender` goes with each message, for a thread in which several sessions ask.
+ * Provides sandboxes to a session in a worker thread. Each request goes to the main thread, and
+ * this thread blocks until the response arrives. `sender` is merged into every message, to tell
+ * apart sessions that share a thread.
  */
-export function makeThreadKeeper(port: MessagePort, pulse: Pulse, sender: object = {}): BoxKeeper {
-  function ask<Q extends ThreadQuestion>(question: Q): ThreadAnswers[Q['ask']] {
-    port.postMessage({ ...question, ...sender });
-    pulse.sleep();
-    return receiveMessageOnPort(port)!.message as ThreadAnswers[Q['ask']];
+export function createThreadSandboxProvider(
+  port: MessagePort,
+  status: ThreadStatus,
+  sender: object = {},
+): BoxKeeper {
+  function send<Q extends ThreadRequest>(request: Q): ThreadResponses[Q['ask']] {
+    port.postMessage({ ...request, ...sender });
+    status.sleep();
+    return receiveMessageOnPort(port)!.message as ThreadResponses[Q['ask']];
   }
   return {
     take: (previousFailed) => {
-      const box = ask({ ask: 'box', previousFailed });
-      if ('refused' in box) throw new BoxRefused(box.message, box.refused);
-      return box;
+      const sandbox = send({ ask: 'box', previousFailed });
+      if ('refused' in sandbox) throw new BoxRefused(sandbox.message, sandbox.refused);
+      return sandbox;
     },
     ready: () => port.postMessage({ say: 'box-ready', ...sender }),
-    waiting: (forBox) => {
-      pulse.waiting = forBox;
+    waiting: (isWaiting) => {
+      status.waiting = isWaiting;
     },
-    whyLost: () => ask({ ask: 'why-lost' }),
-    module: (from, specifier) => ask({ ask: 'module', from, specifier }),
+    whyLost: () => send({ ask: 'why-lost' }),
+    module: (from, specifier) => send({ ask: 'module', from, specifier }),
   };
 }

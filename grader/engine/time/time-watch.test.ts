@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { BoxProcess } from '../../sandbox/box-process.ts';
-import { Pulse } from '../thread/pulse.ts';
+import { ThreadStatus } from '../thread/pulse.ts';
 import type { TimeVerdict } from './time-account.ts';
 import { TimeWatch } from './time-watch.ts';
 
@@ -19,7 +19,7 @@ function watchEndlessCall(share: number): [seconds: number, verdict: TimeVerdict
   let usedMs = 0;
   vi.spyOn(process, 'cpuUsage').mockImplementation(() => ({ user: usedMs * 1000, system: 0 }));
   const spins = vi.spyOn(globalThis, 'setImmediate');
-  const pulse = new Pulse();
+  const pulse = new ThreadStatus();
   let verdict: TimeVerdict | undefined;
   const watch = new TimeWatch(pulse, { test: 3000, total: 15_000 }, (passed) => {
     verdict = passed;

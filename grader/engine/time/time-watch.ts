@@ -1,7 +1,7 @@
 import type { BoxProcess } from '../../sandbox/box-process.ts';
 import { Pacer } from '../../sandbox/pacer.ts';
 import { isThreadAsleep, ProcessTree } from '../../sandbox/process-tree.ts';
-import type { Pulse } from '../thread/pulse.ts';
+import type { ThreadStatus } from '../thread/pulse.ts';
 import { lookEveryMs, TimeAccount, type TimeLimits, type TimeVerdict } from './time-account.ts';
 
 /** Looks at a running grading from the main thread, which never waits for the learner's code. */
@@ -14,7 +14,7 @@ export class TimeWatch {
   private waits = -1;
 
   constructor(
-    private readonly pulse: Pulse,
+    private readonly pulse: ThreadStatus,
     limits: TimeLimits,
     private readonly passed: (verdict: TimeVerdict) => void,
   ) {
@@ -41,7 +41,7 @@ export class TimeWatch {
     const estimatedMs = this.estimate(waiting && times === null);
     const verdict = this.account.enter({
       passedMs,
-      test: this.pulse.test,
+      test: this.pulse.testCount,
       waiting,
       cpuMs: times?.cpuMs ?? Math.min(estimatedMs, passedMs),
       asleep: times?.asleep === true && isThreadAsleep(this.pulse.threadId),
@@ -54,10 +54,10 @@ export class TimeWatch {
    * the box, which gets as few turns on a busy computer. During one long call, the pacer runs beside it.
    */
   private estimate(isNeeded: boolean): number {
-    const { waits } = this.pulse;
-    if (isNeeded && waits === this.waits) this.pacer.run();
+    const { waitCount } = this.pulse;
+    if (isNeeded && waitCount === this.waits) this.pacer.run();
     else this.pacer.rest();
-    this.waits = waits;
+    this.waits = waitCount;
     const usedMs = this.pacer.look();
     return isNeeded ? usedMs : 0;
   }

@@ -1,8 +1,8 @@
-// Stands for `@vitest/utils/diff` and `@vitest/utils/error` in the build. The engine shows what was expected and what came;
-// it reads no diff, and loading what makes them would cost each first grading two milliseconds.
+// Replaces `@vitest/utils/diff` and `@vitest/utils/error` in the build. The engine prints both values itself and
+// never uses vitest's diffs, and loading them would add 2 ms to every first grading.
 import { printBriefly } from '../../../verdict/print-briefly.ts';
 
-/** What a matcher of a suite's own gets when it asks for a diff: both values. */
+/** Prints both values instead of a diff, for custom matchers that ask for one. */
 export function diff(expected: unknown, received: unknown): string {
   return `expected ${printBriefly(expected)}, received ${printBriefly(received)}`;
 }
@@ -11,7 +11,7 @@ export function printDiffOrStringify(received: unknown, expected: unknown): stri
   return diff(expected, received);
 }
 
-/** vitest makes errors ready for another process. Here they stay as they are. */
+/** vitest serializes errors for another process here. We don't need that. */
 export function processError<Thrown>(error: Thrown): Thrown {
   return error;
 }

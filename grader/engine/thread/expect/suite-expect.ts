@@ -13,8 +13,8 @@ import {
 
 type Globals = Record<symbol, unknown>;
 
-/** Makes vitest's `expect` outside vitest: chai with the matchers of @vitest/expect. */
-export function suiteExpect(): ExpectStatic {
+/** Creates vitest's `expect` outside vitest, from chai and the matchers of @vitest/expect. */
+export function createSuiteExpect(): ExpectStatic {
   for (const plugin of [JestExtend, JestChaiExpect, JestAsymmetricMatchers]) chai.use(plugin);
   const expect = ((value: unknown, message?: string) =>
     chai.expect(value, message)) as unknown as ExpectStatic;

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { collectTests } from './collect-tests.ts';
 import * as suite from './define-tests.ts';
-import { testsOf } from './group.ts';
-import { takeSteps } from './steps.ts';
+import { flattenTests } from './group.ts';
+import { runCoroutine } from './steps.ts';
 
-const collect = async (define: () => void) => testsOf(await takeSteps(collectTests(define)));
+const collect = async (define: () => void) =>
+  flattenTests(await runCoroutine(collectTests(define)));
 
-it('a test is known by its titles', async () => {
+it("derives a test's id from its titles", async () => {
   const [first, second] = await collect(() => {
     suite.describe('a', () => {
       suite.describe('b', () => suite.it('c', () => {}));
@@ -20,7 +21,7 @@ it('a test is known by its titles', async () => {
   expect(second).toMatchObject({ id: 'named', group: 'named', name: 'named' });
 });
 
-it('a group may be defined by an async function', async () => {
+it('supports an async describe callback', async () => {
   const tests = await collect(() => {
     suite.describe('a', async () => {
       await null;
@@ -30,8 +31,8 @@ it('a group may be defined by an async function', async () => {
   expect(tests.map(({ id }) => id)).toEqual(['a > late']);
 });
 
-describe('a suite is refused', () => {
-  const refused: readonly (readonly [string, () => void, string])[] = [
+describe('rejects a suite', () => {
+  const invalidSuites: readonly (readonly [string, () => void, string])[] = [
     ['without a test', () => {}, 'there are no tests in it'],
     [
       'with an empty group',
@@ -39,17 +40,17 @@ describe('a suite is refused', () => {
       'there are no tests in a > b',
     ],
     [
-      'that asks for a test context or fixtures',
+      'that uses the test context or fixtures',
       () => suite.it('a', (context) => context),
       'a suite may not use the test context: set up fixtures in beforeEach or in a helper function',
     ],
     [
-      'whose hook asks for a test context',
+      'whose hook uses the test context',
       () => suite.beforeEach((context) => context),
       'a suite may not use the test context',
     ],
     [
-      'that asks for a test context beside a case',
+      'that uses the test context in it.for',
       () => suite.it.for([1])('%i', (_, context) => context),
       'a suite may not use the test context',
     ],
@@ -59,16 +60,16 @@ describe('a suite is refused', () => {
       'a suite may not use retry: a test runs once, so make it pass reliably',
     ],
     [
-      'with options behind the function, as vitest refuses it',
+      'with options after the function, as vitest does',
       () => suite.it('a', () => {}, { skip: true } as never),
       'options go before the function, not after it',
     ],
   ];
-  it.each(refused)('%s', async (_, define, message) => {
+  it.each(invalidSuites)('%s', async (_, define, message) => {
     await expect(collect(define)).rejects.toThrow(message);
   });
 });
 
-it('a test defined inside a test is refused where it stands', () => {
+it('throws immediately when a test is defined inside a test', () => {
   expect(() => suite.it('a', () => {})).toThrow("it can't be called inside a test or a hook");
 });

@@ -1,76 +1,81 @@
 import { addGroup, addHook, addTest } from './collect-tests.ts';
-import { type Body, type Rest, readDefinition, refuseContext } from './definition.ts';
+import {
+  type Body,
+  type DefinitionArgs,
+  parseDefinition,
+  rejectTestContext,
+} from './definition.ts';
 import type { HookName } from './group.ts';
-import { readTable, type Table } from './table.ts';
+import { parseTable, type Table } from './table.ts';
 import { formatTitle, type Title, titleText } from './title.ts';
 
-type Add = (title: string, body: (() => unknown) | null, skipped: boolean) => void;
-type Define = (title: Title, ...rest: Rest) => void;
+type Register = (title: string, body: (() => unknown) | null, skipped: boolean) => void;
+type Define = (title: Title, ...rest: DefinitionArgs) => void;
 type DefineTable = (table: Table, ...values: unknown[]) => Define;
 
-/** vitest's `it` or `describe`, as far as suites may use it. */
-interface Definer extends Define {
-  /** Gives the items of a case one by one where all cases are lists. */
+/** The subset of vitest's `it` and `describe` that suites may use. */
+interface TestApi extends Define {
+  /** Spreads each case into arguments if all cases are arrays. */
   readonly each: DefineTable;
-  /** Gives each case as it is. */
+  /** Passes each case as a single argument. */
   readonly for: DefineTable;
-  readonly skip: Definer;
-  readonly todo: Definer;
-  skipIf(condition: unknown): Definer;
-  runIf(condition: unknown): Definer;
+  readonly skip: TestApi;
+  readonly todo: TestApi;
+  skipIf(condition: unknown): TestApi;
+  runIf(condition: unknown): TestApi;
 }
 
-export const it = makeDefiner(addTest);
-export const describe = makeDefiner(addGroup);
-export const beforeAll = makeHook('beforeAll');
-export const beforeEach = makeHook('beforeEach');
-export const afterEach = makeHook('afterEach');
-export const afterAll = makeHook('afterAll');
+export const it = createTestApi(addTest);
+export const describe = createTestApi(addGroup);
+export const beforeAll = createHook('beforeAll');
+export const beforeEach = createHook('beforeEach');
+export const afterEach = createHook('afterEach');
+export const afterAll = createHook('afterAll');
 
-function makeHook(name: HookName): (hook: Body) => void {
+function createHook(name: HookName): (hook: Body) => void {
   return (hook) => {
-    refuseContext(hook, 0);
+    rejectTestContext(hook, 0);
     addHook(name, hook);
   };
 }
 
-function makeDefiner(add: Add): Definer {
-  const run = withTables(add) as Definer;
-  const skip = withTables((title, body) => add(title, body, true)) as Definer;
-  for (const definer of [run, skip])
-    Object.assign(definer, {
+function createTestApi(register: Register): TestApi {
+  const run = withTables(register) as TestApi;
+  const skip = withTables((title, body) => register(title, body, true)) as TestApi;
+  for (const api of [run, skip])
+    Object.assign(api, {
       skip,
       todo: skip,
-      skipIf: (condition: unknown) => (condition ? skip : definer),
-      runIf: (condition: unknown) => (condition ? definer : skip),
+      skipIf: (condition: unknown) => (condition ? skip : api),
+      runIf: (condition: unknown) => (condition ? api : skip),
     });
   return run;
 }
 
-function withTables(add: Add): Define {
+function withTables(register: Register): Define {
   const defineOne: Define = (title, ...rest) => {
-    const { body, skipped } = readDefinition(rest);
-    refuseContext(body, 0);
-    add(titleText(title), body, skipped);
+    const { body, skipped } = parseDefinition(rest);
+    rejectTestContext(body, 0);
+    register(titleText(title), body, skipped);
   };
   return Object.assign(defineOne, {
-    each: defineTable(add, 'each'),
-    for: defineTable(add, 'for'),
+    each: defineTable(register, 'each'),
+    for: defineTable(register, 'for'),
   });
 }
 
-/** Makes `it.each` and the like, which define one for each case. */
-function defineTable(add: Add, kind: 'each' | 'for'): DefineTable {
+/** Creates `it.each` and its variants, which define one test or group per case. */
+function defineTable(register: Register, kind: 'each' | 'for'): DefineTable {
   return (table, ...values) => {
-    const cases = readTable(table, values);
+    const cases = parseTable(table, values);
     const spread = kind === 'each' && cases.every(Array.isArray);
     return (title, ...rest) => {
-      const { body, skipped } = readDefinition(rest);
-      if (kind === 'for') refuseContext(body, 1);
-      for (const [i, each] of cases.entries()) {
-        const items: unknown[] = Array.isArray(each) ? each : [each];
-        const run = body && (() => body(...(spread ? items : [each])));
-        add(formatTitle(titleText(title), items, i), run, skipped);
+      const { body, skipped } = parseDefinition(rest);
+      if (kind === 'for') rejectTestContext(body, 1);
+      for (const [i, testCase] of cases.entries()) {
+        const items: unknown[] = Array.isArray(testCase) ? testCase : [testCase];
+        const run = body && (() => body(...(spread ? items : [testCase])));
+        register(formatTitle(titleText(title), items, i), run, skipped);
       }
     };
   };

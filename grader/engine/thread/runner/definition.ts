@@ -1,30 +1,39 @@
-import { refusal } from './refusal.ts';
+import { unsupportedFeatureError } from './refusal.ts';
 
-/** The function of a test, a group or a hook; those of a table get its cases. */
-export type Body = (...given: unknown[]) => unknown;
+/** The callback of a test, group or hook. In a table, it receives the case as arguments. */
+export type Body = (...args: unknown[]) => unknown;
 
-/** What stands after a title: `(body, timeout)`, `(options, body)`, or nothing for what is still to be written. */
-export type Rest = readonly [
+/** The arguments after a title: `(body, timeout)`, `(options, body)`, or none for a todo. */
+export type DefinitionArgs = readonly [
   bodyOrOptions?: Body | Options | undefined,
   bodyOrTimeout?: Body | number,
 ];
 
 type Options = Readonly<Record<string, unknown>>;
 
-/** Their timeouts are read over: the exercise's time limit counts, and a watchdog outside this thread keeps it. */
-const options = new Set(['timeout', 'skip', 'todo']);
+/**
+ * `timeout` is accepted but ignored. The exercise's time limit applies instead, enforced by a
+ * watchdog outside this thread.
+ */
+const supportedOptions = new Set(['timeout', 'skip', 'todo']);
 
-/** Reads what stands after a title. */
-export function readDefinition([second, third]: Rest): { body: Body | null; skipped: boolean } {
+/** Parses the arguments that follow the title of a test or group. */
+export function parseDefinition([second, third]: DefinitionArgs): {
+  body: Body | null;
+  skipped: boolean;
+} {
   if (typeof third === 'object') throw new Error('options go before the function, not after it');
   const body = [second, third].find((each) => typeof each === 'function') ?? null;
-  const given = typeof second === 'object' ? second : {};
-  for (const [name, value] of Object.entries(given))
-    if (value && !options.has(name)) throw refusal(name);
-  return { body, skipped: Boolean(given.skip || given.todo) };
+  const options = typeof second === 'object' ? second : {};
+  for (const [name, value] of Object.entries(options))
+    if (value && !supportedOptions.has(name)) throw unsupportedFeatureError(name);
+  return { body, skipped: Boolean(options.skip || options.todo) };
 }
 
-/** Refuses a function that wants more than it is given: a test context, fixtures or `done`. */
-export function refuseContext(body: Body | null, given: number): void {
-  if (body && body.length > given) throw refusal('the test context');
+/**
+ * Throws if the callback declares more parameters than it will receive, which means it wants a test
+ * context, fixtures or `done`.
+ */
+export function rejectTestContext(body: Body | null, argCount: number): void {
+  if (body && body.length > argCount) throw unsupportedFeatureError('the test context');
 }

@@ -1,22 +1,22 @@
-/** A test as its suite defines it. */
+/** A collected test. */
 export interface Test {
-  /** Its titles from the outermost group on, joined; they stay the same from run to run. */
+  /** The titles of its groups and its own, joined. Stable across runs. */
   readonly id: string;
   /** The outermost title. */
   readonly group: string;
   readonly name: string;
-  /** Null for one that is skipped or still to be written. */
+  /** Null for a skipped or todo test. */
   readonly run: (() => unknown) | null;
 }
 
-/** A `describe`, or the whole file: tests and groups in the order of the text. */
+/** A `describe` block or the whole file, with its tests and groups in source order. */
 export interface Group {
-  /** Its own title after those of the groups around it; none for the file. */
+  /** The titles of the enclosing groups, followed by its own. Empty for the file. */
   readonly titles: readonly string[];
   readonly skipped: boolean;
   readonly members: (Test | Group)[];
   readonly hooks: Readonly<Record<HookName, Hook[]>>;
-  /** Defines what is in it. */
+  /** The `describe` callback. */
   readonly define: () => unknown;
 }
 
@@ -27,15 +27,15 @@ export function isGroup(member: Test | Group): member is Group {
   return 'members' in member;
 }
 
-/** All tests of a group, in the order of the text. */
-export function testsOf({ members }: Group): Test[] {
-  return members.flatMap((member) => (isGroup(member) ? testsOf(member) : [member]));
+/** Returns all tests in a group and its nested groups, in source order. */
+export function flattenTests({ members }: Group): Test[] {
+  return members.flatMap((member) => (isGroup(member) ? flattenTests(member) : [member]));
 }
 
-/** The same group, of whose tests only the one with this id runs. */
-export function keepOnly(group: Group, id: string): Group {
+/** Returns a copy of the group in which every test except `id` is skipped. */
+export function skipAllExcept(group: Group, id: string): Group {
   const members = group.members.map((member) => {
-    if (isGroup(member)) return keepOnly(member, id);
+    if (isGroup(member)) return skipAllExcept(member, id);
     return member.id === id ? member : { ...member, run: null };
   });
   return { ...group, members };

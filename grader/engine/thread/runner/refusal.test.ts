@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { vitest } from '../suite-modules.ts';
-import { refuseUnknown } from './refusal.ts';
+import { rejectUnsupportedFeatures } from './refusal.ts';
 
 it.each([
   ['it.only', 'a suite may not use it.only: every test counts, so remove it'],
@@ -10,12 +10,14 @@ it.each([
   ['vi.fn', 'a suite may not use vi: write a plain function or object'],
   ['expect.soft', 'a suite may not use expect.soft: a test stops at its first failure'],
   ['bench', 'a suite may not use bench: write it with describe, it, hooks and expect'],
-])('what is not there is refused by name: %s', (used, message) => {
-  expect(() => refuseUnknown(`(0, import_vitest2.${used})("a")`, vitest)).toThrow(message);
+])('rejects the unsupported %s by name', (feature, message) => {
+  expect(() => rejectUnsupportedFeatures(`(0, import_vitest2.${feature})("a")`, vitest)).toThrow(
+    message,
+  );
 });
 
-it('what is there is not refused', () => {
+it('accepts supported features', () => {
   const code =
     'import_vitest.it.skip.each; import_vitest.expect.objectContaining; import_vitest.test';
-  expect(() => refuseUnknown(code, vitest)).not.toThrow();
+  expect(() => rejectUnsupportedFeatures(code, vitest)).not.toThrow();
 });

@@ -1,5 +1,5 @@
-/** What vitest has and suites may not use, and what to do instead. */
-const instead: Readonly<Record<string, string>> = {
+/** The vitest features that suites may not use, each with advice on what to do instead. */
+const alternatives: Readonly<Record<string, string>> = {
   only: 'every test counts, so remove it',
   fails: 'use toThrow on the call that should throw',
   concurrent: 'tests run one at a time, so remove it',
@@ -13,20 +13,23 @@ const instead: Readonly<Record<string, string>> = {
   'the test context': 'set up fixtures in beforeEach or in a helper function',
 };
 
-/** The error for something of vitest that a suite may not use. */
-export function refusal(what: string): Error {
-  const word = what.split('.').at(-1)!;
-  const hint = instead[word] ?? 'write it with describe, it, hooks and expect';
-  return new Error(`a suite may not use ${what}: ${hint}`);
+/** Creates the error for a vitest feature that suites may not use. */
+export function unsupportedFeatureError(feature: string): Error {
+  const name = feature.split('.').at(-1)!;
+  const hint = alternatives[name] ?? 'write it with describe, it, hooks and expect';
+  return new Error(`a suite may not use ${feature}: ${hint}`);
 }
 
-/** Refuses a compiled suite that uses what `vitest` does not have here, be it inside a test that is not run now. */
-export function refuseUnknown(code: string, vitest: object): void {
+/**
+ * Throws if a compiled suite uses anything that `vitest` lacks. It scans the code, so it also
+ * covers tests that don't run.
+ */
+export function rejectUnsupportedFeatures(code: string, vitest: object): void {
   for (const [, path] of code.matchAll(/\bimport_vitest\d*\.(\w+(?:\.\w+)*)/g)) {
-    let found: unknown = vitest;
-    for (const [i, word] of path!.split('.').entries()) {
-      found = (found as Record<string, unknown>)[word];
-      if (found === undefined) throw refusal(path!.split('.', i + 1).join('.'));
+    let member: unknown = vitest;
+    for (const [i, name] of path!.split('.').entries()) {
+      member = (member as Record<string, unknown>)[name];
+      if (member === undefined) throw unsupportedFeatureError(path!.split('.', i + 1).join('.'));
     }
   }
 }

@@ -1,28 +1,29 @@
 import { describe, expect, it } from 'vitest';
 import { collectTests } from './collect-tests.ts';
 import * as suite from './define-tests.ts';
-import { type Failure, type Listener, runTests } from './run-tests.ts';
-import { takeSteps } from './steps.ts';
+import { type Failure, type RunListener, runTests } from './run-tests.ts';
+import { runCoroutine } from './steps.ts';
 
-/** Runs a suite; gives what was told of it, in order. It must need no promise. */
-function play(define: (tell: (event: string) => void) => void, most = 99): string[] {
+/** Runs a suite and returns its events in order. The suite must be synchronous. */
+function runAndLog(define: (log: (event: string) => void) => void, maxTests = 99): string[] {
   const events: string[] = [];
-  const tell = (event: string) => void events.push(event);
-  const say = (failure: Failure | null) => (failure ? `failed with ${failure.error}` : 'passed');
-  let begun = 0;
-  const listener: Listener = {
+  const log = (event: string) => void events.push(event);
+  const formatOutcome = (failure: Failure | null) =>
+    failure ? `failed with ${failure.error}` : 'passed';
+  let started = 0;
+  const listener: RunListener = {
     get stopped() {
-      return begun >= most;
+      return started >= maxTests;
     },
-    begin: () => {
-      begun += 1;
+    onTestStart: () => {
+      started += 1;
     },
-    end: ({ name }, failure) => tell(`${name} ${say(failure)}`),
-    failGroup: ({ titles }, failure) => tell(`group ${titles} ${say(failure)}`),
+    onTestEnd: ({ name }, failure) => log(`${name} ${formatOutcome(failure)}`),
+    onGroupFailure: ({ titles }, failure) => log(`group ${titles} ${formatOutcome(failure)}`),
   };
-  const file = takeSteps(collectTests(() => define(tell)));
-  if (file instanceof Promise) throw new Error('collecting made a pause');
-  expect(takeSteps(runTests(file, listener))).toBeUndefined();
+  const file = runCoroutine(collectTests(() => define(log)));
+  if (file instanceof Promise) throw new Error('collection was not synchronous');
+  expect(runCoroutine(runTests(file, listener))).toBeUndefined();
   return events;
 }
 
@@ -31,22 +32,22 @@ const fail = (error: unknown) => () => {
 };
 
 describe('a test fails', () => {
-  it('with what it throws, be it nothing', () => {
-    expect(play(() => suite.it('a', fail(undefined)))).toEqual(['a failed with undefined']);
+  it('with whatever it throws, even undefined', () => {
+    expect(runAndLog(() => suite.it('a', fail(undefined)))).toEqual(['a failed with undefined']);
   });
 
-  it('without being run when a hook before it fails; those after it run nevertheless', () => {
-    const events = play((tell) => {
+  it('without running if beforeEach throws, but afterEach still runs', () => {
+    const events = runAndLog((log) => {
       suite.beforeEach(fail('before'));
-      suite.beforeEach(() => tell('never'));
-      suite.afterEach(() => tell('after each'));
-      suite.it('a', () => tell('never'));
+      suite.beforeEach(() => log('never'));
+      suite.afterEach(() => log('after each'));
+      suite.it('a', () => log('never'));
     });
     expect(events).toEqual(['after each', 'a failed with before']);
   });
 
-  it('when a hook after it fails, but its own failure counts first', () => {
-    const events = play(() => {
+  it('if afterEach throws, but its own failure takes precedence', () => {
+    const events = runAndLog(() => {
       suite.afterEach(fail('after'));
       suite.it('a', () => {});
       suite.it('b', fail('b itself'));
@@ -56,20 +57,20 @@ describe('a test fails', () => {
 });
 
 describe('a group', () => {
-  it('runs none of its tests when beforeAll fails, but afterAll', () => {
-    const events = play((tell) => {
+  it('skips its tests if beforeAll throws, but still runs afterAll', () => {
+    const events = runAndLog((log) => {
       suite.describe('g', () => {
         suite.beforeAll(fail('before'));
-        suite.afterAll(() => tell('after all'));
-        suite.it('a', () => tell('never'));
+        suite.afterAll(() => log('after all'));
+        suite.it('a', () => log('never'));
       });
       suite.it('b', () => {});
     });
     expect(events).toEqual(['after all', 'group g failed with before', 'b passed']);
   });
 
-  it('tells when afterAll fails', () => {
-    const events = play(() => {
+  it('fails if afterAll throws', () => {
+    const events = runAndLog(() => {
       suite.describe('g', () => {
         suite.afterAll(fail('after'));
         suite.it('a', () => {});
@@ -79,13 +80,13 @@ describe('a group', () => {
   });
 });
 
-it('once stopped, no test and no group is begun, but what was begun is cleaned up', () => {
-  const events = play((tell) => {
-    suite.afterAll(() => tell('after all'));
+it('starts no further test or group once stopped, but still cleans up', () => {
+  const events = runAndLog((log) => {
+    suite.afterAll(() => log('after all'));
     suite.it('a', () => {});
     suite.it('b', () => {});
     suite.describe('g', () => {
-      suite.beforeAll(() => tell('never'));
+      suite.beforeAll(() => log('never'));
       suite.it('c', () => {});
     });
   }, 1);

@@ -1,93 +1,103 @@
-import { type Group, type Hook, isGroup, type Test, testsOf } from './group.ts';
-import type { Steps } from './steps.ts';
+import { flattenTests, type Group, type Hook, isGroup, type Test } from './group.ts';
+import type { Coroutine } from './steps.ts';
 
-/** What made a test or the hooks of a group fail; it may be anything, also undefined. */
+/** Wraps what a test or hook threw, which can be any value, even undefined. */
 export interface Failure {
   readonly error: unknown;
 }
 
-/** Told of a run. */
-export interface Listener {
-  /** From now on no other test or group is begun. */
+/** Observes a run and can stop it. */
+export interface RunListener {
+  /** Once this is true, no further test or group starts. */
   readonly stopped: boolean;
-  /** True for a test that need not run. */
-  isNeedless?(test: Test): boolean;
-  /** Before each test with its hooks, and before the beforeAll hooks of a group. */
-  begin(): void;
-  /** After a test and its hooks; their first failure counts. */
-  end(test: Test, failure: Failure | null): void;
-  /** beforeAll or afterAll has failed. After the former none of the group's tests is run. */
-  failGroup(group: Group, failure: Failure): void;
+  /** Returns true if the test doesn't need to run. */
+  shouldSkip?(test: Test): boolean;
+  /** Called before each test and its hooks, and before a group's beforeAll hooks. */
+  onTestStart(): void;
+  /** Called after a test and its hooks, with their first failure. */
+  onTestEnd(test: Test, failure: Failure | null): void;
+  /** Called when beforeAll or afterAll fails. If beforeAll fails, none of the group's tests run. */
+  onGroupFailure(group: Group, failure: Failure): void;
 }
 
-/** What the groups around a test do before and after each, in the order in which it is done. */
-interface Around {
+/** The beforeEach and afterEach hooks of a test's enclosing groups, in execution order. */
+interface EachHooks {
   readonly before: readonly Hook[];
   readonly after: readonly Hook[];
 }
 
-/** Runs the tests of a group in the order of the text, with hooks in vitest's order: the last one set up is the first one taken down. */
+/**
+ * Runs a group's tests in source order. Hooks run in vitest's order: teardown is the reverse of
+ * setup.
+ */
 export function* runTests(
   group: Group,
-  listener: Listener,
-  around: Around = { before: [], after: [] },
-): Steps<void> {
+  listener: RunListener,
+  inherited: EachHooks = { before: [], after: [] },
+): Coroutine<void> {
   const { beforeAll, beforeEach, afterEach, afterAll } = group.hooks;
-  if (listener.stopped || !testsOf(group).some(({ run }) => run)) return;
-  if (beforeAll.length > 0) listener.begin();
-  const each = {
-    before: [...around.before, ...beforeEach],
-    after: [...afterEach.toReversed(), ...around.after],
+  if (listener.stopped || !flattenTests(group).some(({ run }) => run)) return;
+  if (beforeAll.length > 0) listener.onTestStart();
+  const eachHooks = {
+    before: [...inherited.before, ...beforeEach],
+    after: [...afterEach.toReversed(), ...inherited.after],
   };
-  const failure = yield* runBetween(beforeAll, afterAll.toReversed(), function* () {
+  const failure = yield* runWithHooks(beforeAll, afterAll.toReversed(), function* () {
     for (const member of group.members)
-      if (isGroup(member)) yield* runTests(member, listener, each);
-      else yield* runTest(member, listener, each);
+      if (isGroup(member)) yield* runTests(member, listener, eachHooks);
+      else yield* runTest(member, listener, eachHooks);
   });
-  if (failure) listener.failGroup(group, failure);
+  if (failure) listener.onGroupFailure(group, failure);
 }
 
-function* runTest(test: Test, listener: Listener, { before, after }: Around): Steps<void> {
+function* runTest(
+  test: Test,
+  listener: RunListener,
+  { before, after }: EachHooks,
+): Coroutine<void> {
   const { run } = test;
-  if (!run || listener.stopped || listener.isNeedless?.(test)) return;
-  listener.begin();
-  listener.end(
+  if (!run || listener.stopped || listener.shouldSkip?.(test)) return;
+  listener.onTestStart();
+  listener.onTestEnd(
     test,
-    yield* runBetween(before, after, function* () {
+    yield* runWithHooks(before, after, function* () {
       yield run();
     }),
   );
 }
 
-/** Does some work between hooks. Where those before it fail it is left out, those after it run nevertheless. Gives the first failure. */
-function* runBetween(
+/**
+ * Runs `work` between hooks and returns the first failure. If a `before` hook fails, the work is
+ * skipped, but the `after` hooks still run.
+ */
+function* runWithHooks(
   before: readonly Hook[],
   after: readonly Hook[],
-  work: () => Steps<void>,
-): Steps<Failure | null> {
-  let cleanUps: Hook[] = [];
+  work: () => Coroutine<void>,
+): Coroutine<Failure | null> {
+  let cleanups: Hook[] = [];
   const failure = yield* catchFailure(function* () {
-    cleanUps = yield* runHooks(before);
+    cleanups = yield* runHooks(before);
     yield* work();
   });
-  const later = yield* catchFailure(function* () {
+  const teardownFailure = yield* catchFailure(function* () {
     yield* runHooks(after);
-    yield* runHooks(cleanUps.reverse());
+    yield* runHooks(cleanups.reverse());
   });
-  return failure ?? later;
+  return failure ?? teardownFailure;
 }
 
-/** Runs hooks up to the first that throws; gives the functions that they return, which clean up. */
-function* runHooks(hooks: readonly Hook[]): Steps<Hook[]> {
-  const cleanUps: Hook[] = [];
+/** Runs hooks until one throws, and returns the cleanup functions that they returned. */
+function* runHooks(hooks: readonly Hook[]): Coroutine<Hook[]> {
+  const cleanups: Hook[] = [];
   for (const hook of hooks) {
     const result = yield hook();
-    if (typeof result === 'function') cleanUps.push(result as Hook);
+    if (typeof result === 'function') cleanups.push(result as Hook);
   }
-  return cleanUps;
+  return cleanups;
 }
 
-function* catchFailure(work: () => Steps<void>): Steps<Failure | null> {
+function* catchFailure(work: () => Coroutine<void>): Coroutine<Failure | null> {
   try {
     yield* work();
     return null;

@@ -1,26 +1,26 @@
 import { expect, it } from 'vitest';
-import { type Steps, takeSteps } from './steps.ts';
+import { type Coroutine, runCoroutine } from './steps.ts';
 
-function* add(one: unknown, other: unknown): Steps<number> {
-  return Number(yield one) + Number(yield other);
+function* add(a: unknown, b: unknown): Coroutine<number> {
+  return Number(yield a) + Number(yield b);
 }
 
-it('work that yields no promise is done at once', () => {
-  expect(takeSteps(add(1, 2))).toBe(3);
+it('returns synchronously if no promise is yielded', () => {
+  expect(runCoroutine(add(1, 2))).toBe(3);
 });
 
-it('work that yields a promise goes on with what it comes to', async () => {
-  expect(await takeSteps(add(Promise.resolve(1), 2))).toBe(3);
-  expect(await takeSteps(add(1, Promise.resolve(2)))).toBe(3);
+it('resumes with the value of a yielded promise', async () => {
+  expect(await runCoroutine(add(Promise.resolve(1), 2))).toBe(3);
+  expect(await runCoroutine(add(1, Promise.resolve(2)))).toBe(3);
 });
 
-it('a promise that fails throws where it was yielded', async () => {
-  function* catchIt(): Steps<unknown> {
+it('throws a rejection at the point where the promise was yielded', async () => {
+  function* catchRejection(): Coroutine<unknown> {
     try {
       return yield Promise.reject('refused');
     } catch (error) {
       return `caught ${error}`;
     }
   }
-  expect(await takeSteps(catchIt())).toBe('caught refused');
+  expect(await runCoroutine(catchRejection())).toBe('caught refused');
 });

@@ -1,37 +1,45 @@
-/** Work that may have to wait: it yields what can be a promise, as one would `await` it, and goes on with the value. */
-export type Steps<Result> = Generator<unknown, Result, unknown>;
+/**
+ * A generator that works like an async function: it yields a value or a promise where it would
+ * `await`, and resumes with the result.
+ */
+export type Coroutine<Result> = Generator<unknown, Result, unknown>;
 
-/** Does such work. Only a real promise makes it pause, so most suites run from end to end without one. */
-export function takeSteps<Result>(steps: Steps<Result>): Result | Promise<Result> {
-  let step = steps.next();
+/**
+ * Runs a coroutine. It stays synchronous until a promise is yielded, so most suites never wait for
+ * one.
+ */
+export function runCoroutine<Result>(coroutine: Coroutine<Result>): Result | Promise<Result> {
+  let step = coroutine.next();
   while (!step.done) {
-    if (isPromise(step.value)) return takeSlowly(steps, step.value);
-    step = steps.next(step.value);
+    if (isPromise(step.value)) return continueAsync(coroutine, step.value);
+    step = coroutine.next(step.value);
   }
   return step.value;
 }
 
-async function takeSlowly<Result>(
-  steps: Steps<Result>,
+async function continueAsync<Result>(
+  coroutine: Coroutine<Result>,
   first: PromiseLike<unknown>,
 ): Promise<Result> {
-  let step = await goOnAfter(steps, first);
+  let step = await resumeAfter(coroutine, first);
   while (!step.done)
-    step = isPromise(step.value) ? await goOnAfter(steps, step.value) : steps.next(step.value);
+    step = isPromise(step.value)
+      ? await resumeAfter(coroutine, step.value)
+      : coroutine.next(step.value);
   return step.value;
 }
 
-async function goOnAfter<Result>(
-  steps: Steps<Result>,
+async function resumeAfter<Result>(
+  coroutine: Coroutine<Result>,
   promise: PromiseLike<unknown>,
 ): Promise<IteratorResult<unknown, Result>> {
   let value: unknown;
   try {
     value = await promise;
   } catch (error) {
-    return steps.throw(error);
+    return coroutine.throw(error);
   }
-  return steps.next(value);
+  return coroutine.next(value);
 }
 
 function isPromise(value: unknown): value is PromiseLike<unknown> {
