@@ -8,7 +8,7 @@ import type {
   ThreadRequest,
   ThreadResponses,
 } from './thread/protocol.ts';
-import { ThreadStatus } from './thread/pulse.ts';
+import { ThreadStatus } from './thread/thread-status.ts';
 
 /** Who serves the suite thread during one piece of work. */
 export interface ThreadHost {

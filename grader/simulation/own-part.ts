@@ -1,7 +1,7 @@
 import type { EntryFile } from '../boundary/session.ts';
 import { CurrentBox } from '../engine/current-box.ts';
 import type { ThreadRequest, ThreadResponses } from '../engine/thread/protocol.ts';
-import { ThreadStatus } from '../engine/thread/pulse.ts';
+import { ThreadStatus } from '../engine/thread/thread-status.ts';
 import type { TimeVerdict } from '../engine/time/time-account.ts';
 import { TimeWatch } from '../engine/time/time-watch.ts';
 import type { BoxSupply } from '../sandbox/box-supply.ts';

@@ -1,8 +1,8 @@
 import type { MessagePort } from 'node:worker_threads';
 import { remoteModule } from '../boundary/remote-module.ts';
 import { Session } from '../boundary/session.ts';
-import { ThreadStatus } from '../engine/thread/pulse.ts';
-import { createThreadSandboxProvider } from '../engine/thread/thread-keeper.ts';
+import { createThreadSandboxProvider } from '../engine/thread/thread-sandbox-provider.ts';
+import { ThreadStatus } from '../engine/thread/thread-status.ts';
 import { printBriefly } from '../verdict/print-briefly.ts';
 import { loadTrusted } from './load-simulation.ts';
 import type { PartOrder } from './play-protocol.ts';

@@ -1,10 +1,10 @@
 import { type Require, runCode } from '../../bundle/run-code.ts';
 import type { SuiteCode } from './protocol.ts';
 import { collectTests } from './runner/collect-tests.ts';
+import { runCoroutine } from './runner/coroutine.ts';
 import { flattenTests, type Group } from './runner/group.ts';
-import { rejectUnsupportedFeatures } from './runner/refusal.ts';
-import { runCoroutine } from './runner/steps.ts';
-import { createSuiteRequire, vitest } from './suite-modules.ts';
+import { rejectUnsupportedFeatures } from './runner/unsupported-features.ts';
+import { createSuiteRequire, vitest } from './suite-require.ts';
 
 /**
  * Returns the ids of a suite's tests in order, without running them. Throws if the suite is

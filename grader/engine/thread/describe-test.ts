@@ -1,10 +1,10 @@
 import { PropertyFailure, remarkOn } from '../../verdict/remark.ts';
 import { takeAttached, takeSeedAsked } from '../tools/suite-tools.ts';
-import { getFailureFocus } from './failing.ts';
+import { getFailureFocus } from './failure-focus.ts';
 import type { RawTest } from './raw-run.ts';
 import { getLastReplay } from './replay.ts';
 import type { Test } from './runner/group.ts';
-import type { SuiteRunOptions } from './suite-order.ts';
+import type { SuiteRunOptions } from './suite-run-options.ts';
 
 /**
  * The details of a failure, without the test's identity. A failing hook shares them among several

@@ -2,11 +2,11 @@
 // the main thread free to enforce time limits.
 import { parentPort, workerData } from 'node:worker_threads';
 import { collectTestIds } from './collect-suite.ts';
-import { runGrading } from './grade-order.ts';
 import { getKernelThreadId } from './kernel-thread-id.ts';
 import type { GradeCommand, ListCommand, ThreadData, ThreadEvent } from './protocol.ts';
-import { ThreadStatus } from './pulse.ts';
-import { createThreadSandboxProvider } from './thread-keeper.ts';
+import { runGrading } from './run-grading.ts';
+import { createThreadSandboxProvider } from './thread-sandbox-provider.ts';
+import { ThreadStatus } from './thread-status.ts';
 
 // Preloaded because nearly every suite uses random input, and loading takes as long as starting a
 // sandbox.

@@ -3,7 +3,7 @@ import { BoxRefused } from '../../boundary/lost.ts';
 import type { Session } from '../../boundary/session.ts';
 import { hashText } from '../../bundle/hash.ts';
 import { runSuite } from './run-suite.ts';
-import { createSuiteRequire } from './suite-modules.ts';
+import { createSuiteRequire } from './suite-require.ts';
 
 /** Creates a fake session that does nothing. */
 function createFakeSession(): Session {

@@ -5,10 +5,10 @@ import { describeFailure, describeNotRun, describePass } from './describe-test.t
 import { getAbortReason, toLoadProblem } from './raw-problem.ts';
 import type { RawProblem, RawRun, RawTest } from './raw-run.ts';
 import { resetPropertyIndex } from './replay.ts';
+import { runCoroutine } from './runner/coroutine.ts';
 import { flattenTests, type Group, skipAllExcept, type Test } from './runner/group.ts';
 import { type Failure, type RunListener, runTests } from './runner/run-tests.ts';
-import { runCoroutine } from './runner/steps.ts';
-import type { SuiteRunOptions } from './suite-order.ts';
+import type { SuiteRunOptions } from './suite-run-options.ts';
 
 /** The remaining tests are skipped once this many sandboxes have been lost. */
 const maxLostSandboxes = 3;

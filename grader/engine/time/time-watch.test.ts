@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { BoxProcess } from '../../sandbox/box-process.ts';
-import { ThreadStatus } from '../thread/pulse.ts';
+import { ThreadStatus } from '../thread/thread-status.ts';
 import type { TimeVerdict } from './time-account.ts';
 import { TimeWatch } from './time-watch.ts';
 

@@ -1,7 +1,7 @@
 import type { BoxProcess } from '../../sandbox/box-process.ts';
 import { Pacer } from '../../sandbox/pacer.ts';
 import { isThreadAsleep, ProcessTree } from '../../sandbox/process-tree.ts';
-import type { ThreadStatus } from '../thread/pulse.ts';
+import type { ThreadStatus } from '../thread/thread-status.ts';
 import { lookEveryMs, TimeAccount, type TimeLimits, type TimeVerdict } from './time-account.ts';
 
 /** Looks at a running grading from the main thread, which never waits for the learner's code. */

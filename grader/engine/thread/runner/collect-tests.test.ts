@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { collectTests } from './collect-tests.ts';
+import { runCoroutine } from './coroutine.ts';
 import * as suite from './define-tests.ts';
 import { flattenTests } from './group.ts';
-import { runCoroutine } from './steps.ts';
 
 const collect = async (define: () => void) =>
   flattenTests(await runCoroutine(collectTests(define)));

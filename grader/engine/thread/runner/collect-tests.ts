@@ -1,5 +1,5 @@
+import type { Coroutine } from './coroutine.ts';
 import { type Group, type Hook, type HookName, isGroup } from './group.ts';
-import type { Coroutine } from './steps.ts';
 
 /** The group whose callback is currently running. */
 let currentGroup: Group | undefined;

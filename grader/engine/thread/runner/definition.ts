@@ -1,4 +1,4 @@
-import { unsupportedFeatureError } from './refusal.ts';
+import { unsupportedFeatureError } from './unsupported-features.ts';
 
 /** The callback of a test, group or hook. In a table, it receives the case as arguments. */
 export type Body = (...args: unknown[]) => unknown;

@@ -1,9 +1,9 @@
 import * as vitest from 'vitest';
 import { expect } from 'vitest';
 import { collectTests } from './collect-tests.ts';
+import { runCoroutine } from './coroutine.ts';
 import * as ours from './define-tests.ts';
 import { runTests } from './run-tests.ts';
-import { runCoroutine } from './steps.ts';
 
 type TestFunctions = Pick<
   typeof vitest,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { collectTests } from './collect-tests.ts';
+import { runCoroutine } from './coroutine.ts';
 import * as suite from './define-tests.ts';
 import { type Failure, type RunListener, runTests } from './run-tests.ts';
-import { runCoroutine } from './steps.ts';
 
 /** Runs a suite and returns its events in order. The suite must be synchronous. */
 function runAndLog(define: (log: (event: string) => void) => void, maxTests = 99): string[] {

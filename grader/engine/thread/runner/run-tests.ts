@@ -1,5 +1,5 @@
+import type { Coroutine } from './coroutine.ts';
 import { flattenTests, type Group, type Hook, isGroup, type Test } from './group.ts';
-import type { Coroutine } from './steps.ts';
 
 /** Wraps what a test or hook threw, which can be any value, even undefined. */
 export interface Failure {

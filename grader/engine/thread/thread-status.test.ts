@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { ThreadStatus } from './pulse.ts';
+import { ThreadStatus } from './thread-status.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 

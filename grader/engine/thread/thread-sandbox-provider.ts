@@ -2,7 +2,7 @@ import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import { BoxRefused } from '../../boundary/lost.ts';
 import type { BoxKeeper } from '../../boundary/session.ts';
 import type { ThreadRequest, ThreadResponses } from './protocol.ts';
-import type { ThreadStatus } from './pulse.ts';
+import type { ThreadStatus } from './thread-status.ts';
 
 /**
  * Provides sandboxes to a session in a worker thread. Each request goes to the main thread, and

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Coroutine, runCoroutine } from './steps.ts';
+import { type Coroutine, runCoroutine } from './coroutine.ts';
 
 function* add(a: unknown, b: unknown): Coroutine<number> {
   return Number(yield a) + Number(yield b);

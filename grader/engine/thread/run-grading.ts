@@ -10,8 +10,8 @@ import type { GradeCommand } from './protocol.ts';
 import type { RawRun } from './raw-run.ts';
 import { runSuite } from './run-suite.ts';
 import type { TestLog } from './smallest-input.ts';
-import { createSuiteRequire } from './suite-modules.ts';
-import type { SuiteRunOptions } from './suite-order.ts';
+import { createSuiteRequire } from './suite-require.ts';
+import type { SuiteRunOptions } from './suite-run-options.ts';
 
 /**
  * Runs a suite against the learner's code, in sandboxes from `provider`. Throws if the suite itself

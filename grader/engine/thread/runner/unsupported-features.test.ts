@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { vitest } from '../suite-modules.ts';
-import { rejectUnsupportedFeatures } from './refusal.ts';
+import { vitest } from '../suite-require.ts';
+import { rejectUnsupportedFeatures } from './unsupported-features.ts';
 
 it.each([
   ['it.only', 'a suite may not use it.only: every test counts, so remove it'],
