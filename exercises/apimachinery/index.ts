@@ -27,7 +27,7 @@ export {
   findWireType,
   listFields,
 } from './schema/schema.ts';
-export { typeTable } from './schema/type-table.ts';
+export { getTypeTable } from './schema/type-table.ts';
 export { parseFieldSelector } from './selectors/field-selector.ts';
 export { plainLabelSelectors } from './selectors/plain-label-selectors.ts';
 export { selectObjects } from './selectors/select-objects.ts';

@@ -13,7 +13,10 @@ beforeAll(async () => {
 const merge = (resource: ResourceName, object: JsonObject, patch: JsonObject) =>
   merges.strategicMergePatch(object, patch, getPatchSchema(findResourceType(resource)));
 
-/** What a patch makes of a Pod's containers; `a` is the container `{ name: 'a' }`. */
+/**
+ * Returns a Pod's containers after a patch. In `before`, `'a'` is short for the container
+ * `{ name: 'a' }`.
+ */
 function containers(before: readonly (string | JsonObject)[], patch: JsonObject): unknown {
   const list = before.map((each) => (typeof each === 'string' ? { name: each } : each));
   const { spec } = merge('pods', { spec: { containers: list } }, { spec: patch });
@@ -49,7 +52,7 @@ describe('a strategic merge patch of a list', () => {
       { spec: { ports: [{ port: 80, nodePort: 30080, targetPort: 'http' }, { port: 443 }] } },
     ],
     [
-      'environment variables by name, below the template of a Deployment',
+      'environment variables by name in the Pod template of a Deployment',
       'deployments',
       { spec: { template: { spec: { containers: [{ name: 'a', env: [{ name: 'X' }] }] } } } },
       {
@@ -112,19 +115,19 @@ describe('a strategic merge patch of a list', () => {
     expect(merge(resource, { spec }, { spec: patch })).toEqual({ spec: patch });
   });
 
-  it('adds new entries before those that the patch does not name, without their nulls', () => {
+  it("adds new elements before the ones that the patch doesn't mention, and drops their nulls", () => {
     expect(containers(['a'], { containers: [{ name: 'b', image: null }] })).toEqual(
       named('b', 'a'),
     );
   });
 
-  it('takes an entry out with $patch: delete, all of that name', () => {
+  it('removes all elements with the given name for $patch: delete', () => {
     const patch = { containers: [{ name: 'a', $patch: 'delete' }] };
     expect(containers(['a', 'b', 'a'], patch)).toEqual(named('b'));
     expect(containers(['b'], patch)).toEqual(named('b'));
   });
 
-  it('deletes and adds the same entry, which makes a new one', () => {
+  it('recreates an element that the same patch deletes and adds', () => {
     const patch = {
       containers: [
         { name: 'a', $patch: 'delete' },
@@ -134,26 +137,26 @@ describe('a strategic merge patch of a list', () => {
     expect(containers([{ name: 'a', tty: true }], patch)).toEqual([{ name: 'a', image: '2' }]);
   });
 
-  it('replaces the list if an entry says $patch: replace', () => {
+  it('replaces the list if an element has $patch: replace', () => {
     expect(containers(['a', 'b'], { containers: [{ $patch: 'replace' }, { name: 'c' }] })).toEqual(
       named('c'),
     );
     expect(containers(['a', 'b'], { containers: [{ $patch: 'replace' }] })).toEqual([]);
   });
 
-  it('merges an entry that says $patch: merge', () => {
+  it('merges an element that has $patch: merge', () => {
     const patch = { containers: [{ name: 'a', image: '1', $patch: 'merge' }] };
     expect(containers(['a'], patch)).toEqual([{ name: 'a', image: '1' }]);
   });
 
-  it('takes plain values out with $deleteFromPrimitiveList, and adds no list for it', () => {
+  it('removes primitive values with $deleteFromPrimitiveList, without creating a missing list', () => {
     const patch = { metadata: { '$deleteFromPrimitiveList/finalizers': ['a', 'x'] } };
     const before = { metadata: { finalizers: ['a', 'b'] } };
     expect(merge('pods', before, patch)).toEqual({ metadata: { finalizers: ['b'] } });
     expect(merge('pods', { metadata: {} }, patch)).toEqual({ metadata: {} });
   });
 
-  it('adds and deletes plain values in one patch, in the given order', () => {
+  it('adds and deletes primitive values in one patch, in the requested order', () => {
     const patch = {
       '$setElementOrder/finalizers': ['a', 'c', 'e'],
       '$deleteFromPrimitiveList/finalizers': ['b'],
@@ -168,27 +171,27 @@ describe('a strategic merge patch of a list', () => {
 
 describe('$setElementOrder', () => {
   it.each<[string, string[], string[], string[]]>([
-    ['puts a list into that order', ['a', 'b', 'c'], ['c', 'a', 'b'], ['c', 'a', 'b']],
-    ['may name what is not there', ['a', 'c'], ['c', 'b', 'a'], ['c', 'a']],
+    ['reorders a list', ['a', 'b', 'c'], ['c', 'a', 'b'], ['c', 'a', 'b']],
+    ['ignores names that are not in the list', ['a', 'c'], ['c', 'b', 'a'], ['c', 'a']],
     [
-      'leaves what only the server knows at the end',
+      'leaves server-only elements at the end',
       ['a', 'c', 'd', 'b', 'server'],
       ['d', 'b', 'c', 'a'],
       ['d', 'b', 'c', 'a', 'server'],
     ],
     [
-      'leaves what only the server knows between its neighbours',
+      'leaves server-only elements between their neighbors',
       ['a', 'b', 's3', 's1', 's2', 'c', 'd'],
       ['b', 'a', 'd', 'c'],
       ['b', 'a', 's3', 's1', 's2', 'd', 'c'],
     ],
-    ['keeps doubles together', ['a', 'b', 'c', 'b'], ['b', 'a', 'c', 'b'], ['b', 'b', 'a', 'c']],
+    ['keeps duplicates together', ['a', 'b', 'c', 'b'], ['b', 'a', 'c', 'b'], ['b', 'b', 'a', 'c']],
   ])('%s', (_, before, order, after) => {
     const patch = { '$setElementOrder/containers': named(...order) };
     expect(containers(before, patch)).toEqual(named(...after));
   });
 
-  it('says where new entries go', () => {
+  it('positions new elements', () => {
     const patch = {
       '$setElementOrder/containers': named('a', 'new', 'b'),
       containers: [{ name: 'new' }],
@@ -196,7 +199,7 @@ describe('$setElementOrder', () => {
     expect(containers(['a', 'b', 'sidecar'], patch)).toEqual(named('a', 'new', 'b', 'sidecar'));
   });
 
-  it('orders the rest after a deletion', () => {
+  it('orders the remaining elements after a deletion', () => {
     const patch = {
       '$setElementOrder/containers': named('c', 'b'),
       containers: [{ name: 'a', $patch: 'delete' }],
@@ -204,7 +207,7 @@ describe('$setElementOrder', () => {
     expect(containers(['a', 'b', 'c'], patch)).toEqual(named('c', 'b'));
   });
 
-  it('refuses a patch whose list has another order, or more entries', () => {
+  it('rejects a patch whose list has a different order or extra elements', () => {
     for (const order of [named('b', 'a'), named('a')]) {
       const patch = { '$setElementOrder/containers': order, containers: named('a', 'b') };
       expect(() => containers(['a', 'b'], patch)).toThrow("doesn't match");
@@ -214,12 +217,17 @@ describe('$setElementOrder', () => {
 
 describe('a strategic merge patch of an object', () => {
   it.each<[string, JsonObject, JsonObject, JsonObject]>([
-    ['merges it', { a: '1', b: '2' }, { b: null, c: '3' }, { a: '1', c: '3' }],
-    ['replaces it with $patch: replace', { a: '1' }, { $patch: 'replace', b: '2' }, { b: '2' }],
-    ['empties it with $patch: delete', { a: '1' }, { $patch: 'delete' }, {}],
-    ['merges it with $patch: merge', { a: '1' }, { $patch: 'merge', b: '2' }, { a: '1', b: '2' }],
+    ['merges keys by default', { a: '1', b: '2' }, { b: null, c: '3' }, { a: '1', c: '3' }],
     [
-      'keeps only $retainKeys',
+      'replaces the object with $patch: replace',
+      { a: '1' },
+      { $patch: 'replace', b: '2' },
+      { b: '2' },
+    ],
+    ['empties the object with $patch: delete', { a: '1' }, { $patch: 'delete' }, {}],
+    ['merges keys with $patch: merge', { a: '1' }, { $patch: 'merge', b: '2' }, { a: '1', b: '2' }],
+    [
+      'keeps only the keys in $retainKeys',
       { a: '1', b: '2' },
       { $retainKeys: ['a', 'c'], c: '3' },
       { a: '1', c: '3' },
@@ -239,7 +247,7 @@ describe('a strategic merge patch of an object', () => {
     });
   });
 
-  it('exchanges the source of a volume', () => {
+  it('replaces the source of a volume', () => {
     const before = { spec: { volumes: [{ name: 'v', emptyDir: {} }] } };
     const volume = { name: 'v', $retainKeys: ['name', 'hostPath'], hostPath: { path: '/x' } };
     expect(merge('pods', before, { spec: { volumes: [volume] } })).toEqual({
@@ -267,7 +275,7 @@ describe('a strategic merge patch of an object', () => {
   });
 });
 
-describe('what kubectl sends', () => {
+describe('patches sent by kubectl', () => {
   const web = {
     metadata: { name: 'web', annotations: { a: '1' } },
     spec: {
@@ -282,26 +290,26 @@ describe('what kubectl sends', () => {
       },
     },
   };
-  /** The containers of the Deployment after a patch of its Pods. */
-  function containersOf(spec: JsonObject): unknown {
+  /** Returns the Deployment's containers after a patch to its Pod template. */
+  function patchTemplateContainers(spec: JsonObject): unknown {
     const { template } = merge('deployments', web, { spec: { template: { spec } } }).spec as {
       template: { spec: JsonObject };
     };
     return template.spec.containers;
   }
 
-  it('set image', () => {
+  it('applies the patch from `kubectl set image`', () => {
     const patch = {
       '$setElementOrder/containers': named('web', 'log'),
       containers: [{ image: 'nginx:2', name: 'web' }],
     };
-    expect(containersOf(patch)).toEqual([
+    expect(patchTemplateContainers(patch)).toEqual([
       { name: 'web', image: 'nginx:2', env: [{ name: 'A', value: '1' }] },
       { name: 'log', image: 'busybox' },
     ]);
   });
 
-  it('apply, with a variable more and a container less', () => {
+  it('applies a `kubectl apply` patch that adds an environment variable and removes a container', () => {
     const patch = {
       '$setElementOrder/containers': named('web'),
       containers: [
@@ -317,10 +325,10 @@ describe('what kubectl sends', () => {
       { name: 'B', value: '2' },
       { name: 'A', value: '1' },
     ];
-    expect(containersOf(patch)).toEqual([{ name: 'web', image: 'nginx:1', env }]);
+    expect(patchTemplateContainers(patch)).toEqual([{ name: 'web', image: 'nginx:1', env }]);
   });
 
-  it('taint, when the last taint goes', () => {
+  it('applies a `kubectl taint` patch that removes the last taint', () => {
     const node = { spec: { podCIDR: '10.0.0.0/24', taints: [{ key: 'a' }] } };
     expect(merge('nodes', node, { spec: { taints: null } })).toEqual({
       spec: { podCIDR: '10.0.0.0/24' },
@@ -329,14 +337,14 @@ describe('what kubectl sends', () => {
 });
 
 it.each<[string, JsonObject]>([
-  ['an entry without its merge key', { spec: { containers: [{ image: 'a' }] } }],
-  ['an entry that is no object', { spec: { containers: ['a'] } }],
+  ['an element without its merge key', { spec: { containers: [{ image: 'a' }] } }],
+  ['an element that is not an object', { spec: { containers: ['a'] } }],
   ['an unknown $patch', { spec: { $patch: 'erase' } }],
-  ['$retainKeys without what it changes', { spec: { $retainKeys: ['a'], b: 1 } }],
-  ['$retainKeys that is no list', { spec: { $retainKeys: 'a', a: 1 } }],
+  ['$retainKeys that omits a patched key', { spec: { $retainKeys: ['a'], b: 1 } }],
+  ['$retainKeys that is not a list', { spec: { $retainKeys: 'a', a: 1 } }],
   ['$deleteFromPrimitiveList without a field', { spec: { $deleteFromPrimitiveList: ['a'] } }],
-  ['$setElementOrder that is no list', { spec: { '$setElementOrder/containers': 'a' } }],
-])('refuses %s with 400', (_, patch) => {
+  ['$setElementOrder that is not a list', { spec: { '$setElementOrder/containers': 'a' } }],
+])('rejects %s with 400', (_, patch) => {
   const pod = { spec: { containers: named('a') } };
   expect(() => merge('pods', pod, patch)).toThrow(expect.objectContaining({ code: 400 }));
 });

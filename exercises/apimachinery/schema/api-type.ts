@@ -1,52 +1,71 @@
-/** How what is new meets what is there: it goes in between, or takes its place. */
+/** Whether a new value is merged into the existing one or replaces it. */
 export interface MergeRule {
   readonly strategy: 'merge' | 'replace';
-  /** By which fields the entries of a merged list are told apart. Empty: the entries are plain values, or it is no list. */
+  /**
+   * The fields that identify an element of a merged list. Empty for lists of primitives and for
+   * fields that aren't lists.
+   */
   readonly keys: readonly string[];
 }
 
 /** A field of an API type. */
 export interface ApiField {
-  /** As in JSON. Empty: in JSON the fields of this field's type stand here themselves (a Volume's sources). */
+  /**
+   * The JSON name. Empty for an inlined field, whose own fields appear directly in the parent (like
+   * a Volume's sources).
+   */
   readonly name: string;
-  /** The field's number in protobuf; 0 for `apiVersion` and `kind`, which protobuf sends outside of the object. */
+  /**
+   * The protobuf field number. 0 for `apiVersion` and `kind`, which protobuf sends outside the
+   * object.
+   */
   readonly number: number;
-  /** One of `scalars`, or the name of an ApiType: `v1.PodSpec`. In a list or map: that of each entry. */
+  /**
+   * One of `scalars`, or the name of an ApiType such as `v1.PodSpec`. For a list or map, this is
+   * the element type.
+   */
   readonly type: string;
-  /** A map has texts as keys. */
+  /** Map keys are always strings. */
   readonly shape: 'one' | 'list' | 'map';
-  /** For a strategic merge patch, which knows at most one key. */
+  /** The rule for strategic merge patches, which use at most one key. */
   readonly patch: MergeRule;
-  /** Whether a strategic merge patch names all fields that shall stay (`$retainKeys`). */
+  /** Whether a strategic merge patch lists all the fields to keep (`$retainKeys`). */
   readonly retainKeys: boolean;
-  /** For server-side apply, which can know several keys. */
+  /** The rule for server-side apply, which can use several keys. */
   readonly apply: MergeRule;
-  /** Whether true or false can stand in place of the object. */
+  /** Whether a boolean is allowed instead of the object. */
   readonly orBool?: boolean;
-  /** Whether '', 0 or false is another thing than no value: the field is a pointer in Go. */
+  /** Whether the field is a pointer in Go, so that '', 0 and false differ from unset. */
   readonly isPointer?: boolean;
-  /** Whether JSON has the field even when it is empty. */
+  /** Whether the field appears in JSON even when it's empty. */
   readonly isAlwaysWritten?: boolean;
-  /** Whether `kubectl explain` says that it must be there. */
+  /** Whether `kubectl explain` marks the field as required. */
   readonly isRequired?: boolean;
-  /** What Go calls a text that has a type of its own: `v1.Protocol`. */
-  readonly textType?: string;
+  /** The Go type of a string field that has a named type: `v1.Protocol`. */
+  readonly goStringType?: string;
 }
 
-/** A type of the API that has fields. */
+/** An API type that has fields. */
 export interface ApiType {
-  /** With group and version: `v1.Pod`, `apps/v1.DeploymentSpec`, `meta/v1.ObjectMeta`. */
+  /**
+   * The name, qualified by group and version: `v1.Pod`, `apps/v1.DeploymentSpec`,
+   * `meta/v1.ObjectMeta`.
+   */
   readonly name: string;
   readonly fields: readonly ApiField[];
-  /** Whether server-side apply replaces an entry of a list as a whole. For other fields, see their `apply`. */
+  /**
+   * Whether server-side apply replaces list elements of this type as a whole. For other fields, see
+   * `ApiField.apply`.
+   */
   readonly atomic?: boolean;
-  /** Whether it can be read from JSON only. */
+  /** Whether the type can only be decoded from JSON. */
   readonly onlyJson?: boolean;
 }
 
 /**
- * Types without fields in JSON, and how protobuf begins them: 0 a number of variable length, 2 a length and so many bytes.
- * Those with a capital letter are messages in protobuf but a text, number, list or free object in JSON.
+ * Maps the types that have no fixed fields in JSON to their protobuf wire types: 0 is a varint, 2
+ * is length-delimited. The capitalized ones are messages in protobuf but a string, number, array or
+ * free-form object in JSON.
  */
 export const scalars = {
   string: 2,
@@ -60,9 +79,9 @@ export const scalars = {
   MicroTime: 2,
   Duration: 2,
   Quantity: 2,
-  /** A number or a text. */
+  /** A number or a string. */
   IntOrString: 2,
-  /** A list of texts. */
+  /** An array of strings. */
   ExtraValue: 2,
   /** Any object. */
   FieldsV1: 2,

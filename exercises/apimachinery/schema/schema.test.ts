@@ -10,20 +10,20 @@ import {
   findWireType,
   listFields,
 } from './schema.ts';
-import { typeTable } from './type-table.ts';
+import { getTypeTable } from './type-table.ts';
 
 const pod = findResourceType('pods');
-const within = (...path: string[]) =>
+const podTypeAt = (...path: string[]) =>
   path.reduce((type, name) => findFieldType(findField(type, name)!)!, pod);
 
 describe('the schema', () => {
-  it.each(Object.keys(apiResources) as ResourceName[])('has the type of %s', (resource) => {
+  it.each(Object.keys(apiResources) as ResourceName[])('has a type for %s', (resource) => {
     const { apiVersion, kind } = apiResources[resource];
     expect(findResourceType(resource).name).toBe(`${apiVersion}.${kind}`);
     expect(findKindType(apiVersion, kind)).toBe(findResourceType(resource));
   });
 
-  it('knows what clients send besides objects of resources, in every group', () => {
+  it("includes the kinds that clients send but that aren't resources, in every group", () => {
     for (const [apiVersion, kind] of [
       ['authorization.k8s.io/v1', 'SelfSubjectAccessReview'],
       ['authentication.k8s.io/v1', 'TokenRequest'],
@@ -35,48 +35,48 @@ describe('the schema', () => {
       expect(findKindType(apiVersion, kind), kind).toBeDefined();
   });
 
-  it('knows no custom resource, and takes no part of an object for a kind', () => {
+  it("doesn't treat custom resources or nested types as kinds", () => {
     expect(findKindType('example.com/v1', 'Database')).toBeUndefined();
     expect(findKindType('v1', 'PodSpec')).toBeUndefined();
     expect(findKindType('v1', 'constructor')).toBeUndefined();
   });
 
-  it('tells known fields from unknown ones', () => {
+  it('returns undefined for unknown fields', () => {
     expect(findField(pod, 'apiVersion')).toMatchObject({ type: 'string', number: 0 });
-    expect(findField(within('spec'), 'replicaz')).toBeUndefined();
+    expect(findField(podTypeAt('spec'), 'replicaz')).toBeUndefined();
     expect(findField(pod, '__proto__')).toBeUndefined();
   });
 
-  it('a volume has the fields of its source in JSON, and a message of its own in protobuf', () => {
-    const volume = within('spec', 'volumes');
+  it("inlines a volume's source in JSON but not in protobuf", () => {
+    const volume = podTypeAt('spec', 'volumes');
     expect(findField(volume, 'hostPath')?.type).toBe('v1.HostPathVolumeSource');
     expect(findFieldByNumber(volume, 2)).toMatchObject({ name: '', type: 'v1.VolumeSource' });
   });
 
-  it('says by which field the entries of a list are told apart', () => {
-    const containers = findField(within('spec'), 'containers')!;
+  it('records the merge keys of lists', () => {
+    const containers = findField(podTypeAt('spec'), 'containers')!;
     expect(containers.patch).toEqual({ strategy: 'merge', keys: ['name'] });
-    const ports = findField(within('spec', 'containers'), 'ports')!;
+    const ports = findField(podTypeAt('spec', 'containers'), 'ports')!;
     expect([ports.patch.keys, ports.apply.keys]).toEqual([
       ['containerPort'],
       ['containerPort', 'protocol'],
     ]);
-    const finalizers = findField(within('metadata'), 'finalizers')!;
+    const finalizers = findField(podTypeAt('metadata'), 'finalizers')!;
     expect(finalizers.patch).toEqual({ strategy: 'merge', keys: [] });
-    const tolerations = findField(within('spec'), 'tolerations')!;
+    const tolerations = findField(podTypeAt('spec'), 'tolerations')!;
     expect(tolerations.patch.strategy).toBe('replace');
   });
 
-  it('says how protobuf writes a field', () => {
-    const spec = within('spec');
+  it('records protobuf field numbers and wire types', () => {
+    const spec = podTypeAt('spec');
     expect(findFieldByNumber(spec, 20)?.name).toBe('initContainers');
     expect(findWireType(findField(spec, 'hostNetwork')!)).toBe(0);
     expect(findWireType(findField(spec, 'nodeName')!)).toBe(2);
     expect(findWireType(findField(spec, 'volumes')!)).toBe(2);
   });
 
-  it('has a key for each list of objects that a patch merges', () => {
-    const merged = [...typeTable().values()]
+  it('has a merge key for every list of objects that patches merge', () => {
+    const merged = [...getTypeTable().values()]
       .flatMap(({ fields }) => fields)
       .filter(({ shape, patch }) => shape === 'list' && patch.strategy === 'merge');
     for (const field of merged) {
@@ -87,8 +87,8 @@ describe('the schema', () => {
     }
   });
 
-  it('gives no number and no name twice', () => {
-    for (const type of typeTable().values()) {
+  it('has no duplicate field numbers or names within a type', () => {
+    for (const type of getTypeTable().values()) {
       const numbers = type.fields.map(({ number }) => number).filter(Boolean);
       expect(new Set(numbers).size, type.name).toBe(numbers.length);
       const names = type.fields.map(({ name }) => name).filter(Boolean);
@@ -97,18 +97,20 @@ describe('the schema', () => {
   });
 });
 
-describe('the schema and the package kubernetes-types', () => {
-  const shared = [...typeTable().values()].flatMap((type) => {
-    const names = namesInPackage(type.name);
+describe('the schema compared with the kubernetes-types package', () => {
+  const shared = [...getTypeTable().values()].flatMap((type) => {
+    const names = readPackageFieldNames(type.name);
     return names ? [{ type, names }] : [];
   });
 
-  it('name the same fields, but for what is newer than the package or missing in it', () => {
+  it('has the same fields, except those that are newer than the package or missing from it', () => {
     const differences = shared.flatMap(({ type, names }) => {
-      const here = [...listFields(type).keys()];
-      const more = here.filter((name) => !names.includes(name)).map((name) => `+${name}`);
-      const less = names.filter((name) => !here.includes(name)).map((name) => `-${name}`);
-      return more.length + less.length > 0 ? [[type.name, [...more, ...less].join(' ')]] : [];
+      const schemaNames = [...listFields(type).keys()];
+      const extra = schemaNames.filter((name) => !names.includes(name)).map((name) => `+${name}`);
+      const missing = names.filter((name) => !schemaNames.includes(name)).map((name) => `-${name}`);
+      return extra.length + missing.length > 0
+        ? [[type.name, [...extra, ...missing].join(' ')]]
+        : [];
     });
     expect(shared.length).toBeGreaterThan(300);
     expect(Object.fromEntries(differences)).toEqual({
@@ -126,7 +128,7 @@ describe('the schema and the package kubernetes-types', () => {
       'admissionregistration.k8s.io/v1.NamedRuleWithOperations': '+resources +scope',
       'authorization.k8s.io/v1.ResourceAttributes': '+fieldSelector +labelSelector',
       'coordination.k8s.io/v1.LeaseSpec': '+strategy +preferredHolder',
-      // Missing in the package.
+      // Missing from the package.
       'apiextensions.k8s.io/v1.JSONSchemaProps': [
         '+x-kubernetes-preserve-unknown-fields +x-kubernetes-embedded-resource +x-kubernetes-int-or-string',
         '+x-kubernetes-list-map-keys +x-kubernetes-list-type +x-kubernetes-map-type +x-kubernetes-validations',
@@ -136,8 +138,11 @@ describe('the schema and the package kubernetes-types', () => {
   });
 });
 
-/** The fields of an interface of the package; undefined when it has none of that name. */
-function namesInPackage(type: string): string[] | undefined {
+/**
+ * Returns the field names of an interface in kubernetes-types, or undefined if there is no such
+ * interface.
+ */
+function readPackageFieldNames(type: string): string[] | undefined {
   const [version = '', name] = type.split(/\.(?=\w+$)/);
   const file = version === 'v1' ? 'core/v1' : version.replace(/\.[^/]*/, '');
   const path = `node_modules/kubernetes-types/${file}.d.ts`;

@@ -1,51 +1,51 @@
 import { apiResources, type ResourceName } from 'course/kit';
 import { type ApiField, type ApiType, scalars } from './api-type.ts';
-import { typeTable } from './type-table.ts';
+import { getTypeTable } from './type-table.ts';
 
-/** The type of a resource's objects: `v1.Pod` for `pods`. */
+/** Returns the type of a resource's objects: `v1.Pod` for `pods`. */
 export function findResourceType(resource: ResourceName): ApiType {
   const { apiVersion, kind } = apiResources[resource];
-  return typeTable().get(`${apiVersion}.${kind}`)!;
+  return getTypeTable().get(`${apiVersion}.${kind}`)!;
 }
 
-/** The type of an object by its `apiVersion` and `kind`; undefined for a custom resource. */
+/** Returns the type for an `apiVersion` and `kind`, or undefined for a custom resource. */
 export function findKindType(apiVersion: string, kind: string): ApiType | undefined {
-  // Every group version has Status, DeleteOptions and the like.
-  const type = typeTable().get(`${apiVersion}.${kind}`) ?? typeTable().get(`meta/v1.${kind}`);
+  // Status, DeleteOptions and similar kinds exist in every group version.
+  const type = getTypeTable().get(`${apiVersion}.${kind}`) ?? getTypeTable().get(`meta/v1.${kind}`);
   return type?.fields[0]?.name === 'apiVersion' ? type : undefined;
 }
 
-/** The type of a field's value, or of each entry; undefined for a scalar. */
+/** Returns the type of a field's value or elements, or undefined for a scalar. */
 export function findFieldType(field: ApiField): ApiType | undefined {
-  return typeTable().get(field.type);
+  return getTypeTable().get(field.type);
 }
 
-/** A type's field by its name in JSON, inlined ones too; undefined when there is none. */
+/** Finds a field by its JSON name, including the fields of inlined types. */
 export function findField(type: ApiType, name: string): ApiField | undefined {
   return listFields(type).get(name);
 }
 
-/** A type's field by its number in protobuf. An inlined one is a message of its own there. */
+/** Finds a field by its protobuf number. In protobuf, an inlined type is a separate message. */
 export function findFieldByNumber(type: ApiType, number: number): ApiField | undefined {
   return type.fields.find((field) => field.number === number);
 }
 
-/** How protobuf begins the values of a field: 0 a number of variable length, 2 a length and so many bytes. */
+/** Returns a field's protobuf wire type: 0 for a varint, 2 for length-delimited. */
 export function findWireType({ type, shape }: ApiField): 0 | 2 {
   const isScalar = shape !== 'map' && Object.hasOwn(scalars, type);
   return isScalar ? scalars[type as keyof typeof scalars] : 2;
 }
 
-const known = new Map<ApiType, ReadonlyMap<string, ApiField>>();
+const fieldCache = new Map<ApiType, ReadonlyMap<string, ApiField>>();
 
-/** The fields that a type has in JSON, by their names. */
+/** Returns a type's JSON fields by name, with inlined types flattened. */
 export function listFields(type: ApiType): ReadonlyMap<string, ApiField> {
-  const before = known.get(type);
-  if (before) return before;
+  const cached = fieldCache.get(type);
+  if (cached) return cached;
   const fields = type.fields.flatMap((field) =>
     field.name === '' ? [...listFields(findFieldType(field)!).values()] : [field],
   );
   const byName = new Map(fields.map((field) => [field.name, field]));
-  known.set(type, byName);
+  fieldCache.set(type, byName);
   return byName;
 }

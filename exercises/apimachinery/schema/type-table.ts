@@ -1,47 +1,55 @@
 import type { ApiType } from './api-type.ts';
-import { readTypes } from './read-types.ts';
+import { parseTypes } from './read-types.ts';
 import { accessTypes } from './types/access.ts';
 import { coreTypes } from './types/core.ts';
-import { definitionTypes } from './types/definitions.ts';
+import { crdTypes } from './types/definitions.ts';
 import { metaTypes } from './types/meta.ts';
 import { networkTypes } from './types/network.ts';
 import { nodeTypes } from './types/nodes.ts';
 import { workloadTypes } from './types/workloads.ts';
 
 /**
- * Every type of the API that the course uses, by its name (`v1.Pod`), as in Kubernetes 1.32.
+ * Returns every API type that the course uses, by name (`v1.Pod`), as of Kubernetes 1.32.
  *
- * The facts are those of the Kubernetes API (github.com/kubernetes/api, apimachinery and metrics, Copyright The Kubernetes
- * Authors, Apache License 2.0). `node scripts/compare-types.mjs FOLDER` compares them with the .proto files in a folder.
+ * The data comes from the Kubernetes API (github.com/kubernetes/api, apimachinery and metrics,
+ * Copyright The Kubernetes Authors, Apache License 2.0). `node scripts/compare-types.mjs FOLDER`
+ * compares it with the .proto files in a directory.
  *
- * In `types/`, a type is its name and its fields, in the order of their protobuf numbers:
+ * In `types/`, each type is written as its name followed by its fields, in protobuf field order:
  *
- * - `name`, `port:int32`, `spec:PodSpec`: a field and its type, which is a text if none is given. A type is looked for in its
- *   own group, then in the core group, then in `meta/v1`.
- * - `protocol:~Protocol`: a text whose type has a name in Go, in the package `v1` if none is given.
- * - `replicas*`: a pointer in Go, so '', 0 and false are values. `spec+`: JSON has the field even when it is empty.
- * - `name^`: the OpenAPI document lists the field as required.
- * - `17=managedFields`: the field has this number. Others have the number after that of the field before.
+ * - `name`, `port:int32`, `spec:PodSpec`: a field and its type, string by default. Type names
+ *   resolve in the
+ *   same group first, then in the core group, then in `meta/v1`.
+ * - `protocol:~Protocol`: a string with a named Go type, in the package `v1` by default.
+ * - `replicas*`: a pointer in Go, so '', 0 and false count as set. `spec+`: appears in JSON even
+ *   when empty.
+ * - `name^`: required in the OpenAPI document.
+ * - `17=managedFields`: an explicit field number. The default is the previous field's number plus
+ *   1.
  * - `labels{}`, `limits:Quantity{}`: a map.
- * - `args[]`: a list. A new list replaces the old one.
- * - `env:EnvVar[name]`: a list whose entries are merged by that field; `finalizers[set]`: plain values are merged.
- *   `ports:ServicePort[port/port,protocol]`: a patch merges by the first, server-side apply by what is after the slash.
- * - `...VolumeSource`: in JSON, the fields of that type stand here themselves.
- * - `!retainKeys`, `!replace`: what a strategic merge patch does. `!atomic`, `!granular`: what server-side apply does.
- * - `!orBool`: true or false can stand in place of the object.
- * - `kind Pod`: the type has `apiVersion` and `kind` as well. `atomic LabelSelector`: server-side apply replaces it as a whole.
- *   `json JSONSchemaProps`: protobuf writes it in a way that nobody reads here.
+ * - `args[]`: a list that is replaced as a whole.
+ * - `env:EnvVar[name]`: a list merged by that key. `finalizers[set]`: a list of primitives merged
+ *   as a set.
+ *   `ports:ServicePort[port/port,protocol]`: the key for patches, then the keys for server-side
+ * apply.
+ * - `...VolumeSource`: that type's fields are inlined in JSON.
+ * - `!retainKeys`, `!replace`: the strategic merge patch strategy. `!atomic`, `!granular`: the
+ *   server-side apply strategy.
+ * - `!orBool`: a boolean is allowed instead of the object.
+ * - `kind Pod`: also has `apiVersion` and `kind`. `atomic LabelSelector`: server-side apply
+ *   replaces it as a whole.
+ *   `json JSONSchemaProps`: we can't decode its protobuf encoding.
  */
-export function typeTable(): ReadonlyMap<string, ApiType> {
-  // Read when it is first asked for: whoever grades loads this file, and few suites need it.
-  table ??= readTypes({
+export function getTypeTable(): ReadonlyMap<string, ApiType> {
+  // Parsed lazily, because every grading run loads this file and few suites need it.
+  table ??= parseTypes({
     ...metaTypes,
     ...coreTypes,
     ...workloadTypes,
     ...networkTypes,
     ...accessTypes,
     ...nodeTypes,
-    ...definitionTypes,
+    ...crdTypes,
   });
   return table;
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseFieldSelector } from './field-selector.ts';
 
-/** What upstream's tests of field selectors hold, with texts of ours. */
+/** The cases from upstream's field selector tests, with our own strings. */
 it.each<[string, string[]]>([
   ['', []],
   [',', []],
@@ -15,9 +15,9 @@ it.each<[string, string[]]>([
   [String.raw`a\,b=c`, [String.raw`a\,b is c`]],
   ['a = b', ['a  is  b']],
   ['=x', [' is x']],
-])('reads the field selector "%s"', (text, requirements) => {
-  const read = parseFieldSelector(text);
-  expect(read.map((one) => `${one.field} is ${one.equals ? '' : 'not '}${one.value}`)).toEqual(
+])('parses the field selector "%s"', (text, requirements) => {
+  const parsed = parseFieldSelector(text);
+  expect(parsed.map((one) => `${one.field} is ${one.equals ? '' : 'not '}${one.value}`)).toEqual(
     requirements,
   );
 });
@@ -30,6 +30,6 @@ it.each([
   ['a===b', 'invalid field selector: unescaped character in value: 61'],
   [String.raw`a=b\c`, String.raw`invalid field selector: invalid escape sequence: \c`],
   ['a=b\\', 'invalid field selector: invalid escape sequence: \\'],
-])('refuses the field selector "%s"', (text, message) => {
+])('rejects the field selector "%s"', (text, message) => {
   expect(() => parseFieldSelector(text)).toThrow(expect.objectContaining({ code: 400, message }));
 });

@@ -1,16 +1,17 @@
 import { badRequest } from 'course/kit';
 
-/** One condition on a field, `status.phase!=Running`. */
+/** One term of a field selector, such as `status.phase!=Running`. */
 export interface FieldRequirement {
   readonly field: string;
   readonly value: string;
-  /** Whether the field must have the value, or must not. */
+  /** True for `=` and `==`, false for `!=`. */
   readonly equals: boolean;
 }
 
 /**
- * Reads a field selector: `=`, `==` and `!=`, commas between them, and a backslash before a comma, an equals sign or a backslash
- * that belongs to a value. Blanks count. Throws ApiError 400.
+ * Parses a field selector: comma-separated terms with `=`, `==` or `!=`. In a value, a backslash
+ * escapes a comma, an equals sign or another backslash. Whitespace is significant. Throws ApiError
+ * 400.
  * Upstream: apimachinery pkg/fields/selector.go, ParseSelector.
  */
 export function parseFieldSelector(text: string): FieldRequirement[] {
@@ -24,10 +25,10 @@ export function parseFieldSelector(text: string): FieldRequirement[] {
 }
 
 function unescapeValue(value: string): string {
-  return value.replace(/\\(.?)|=/gs, (found, escaped) => {
-    if (found === '=') throw badRequest('invalid field selector: unescaped character in value: 61');
+  return value.replace(/\\(.?)|=/gs, (match, escaped) => {
+    if (match === '=') throw badRequest('invalid field selector: unescaped character in value: 61');
     if (!['\\', ',', '='].includes(escaped))
-      throw badRequest(`invalid field selector: invalid escape sequence: ${found}`);
+      throw badRequest(`invalid field selector: invalid escape sequence: ${match}`);
     return escaped;
   });
 }

@@ -72,12 +72,13 @@ function readSingle(value: unknown, field: ApiField, place: Place, reading: Read
   return readFields(value, type, place, reading);
 }
 
-function readAt(value: unknown, { type, shape, textType }: ApiField, place: Place): unknown {
+function readAt(value: unknown, { type, shape, goStringType }: ApiField, place: Place): unknown {
   try {
     const read = readScalar(value, type);
     return type === 'Quantity' && shape === 'map' ? roundUp(read as string) : read;
   } catch (error) {
-    if (error instanceof TypeMismatch) throw refuse(error.found, textType ?? error.wanted, place);
+    if (error instanceof TypeMismatch)
+      throw refuse(error.found, goStringType ?? error.wanted, place);
     throw error;
   }
 }

@@ -29,10 +29,10 @@ export function versionOf(apiVersion: string): string {
 }
 
 /** `[]v1.Container`, `map[string]string`, `int32`. */
-export function nameFieldType({ type, shape, textType }: ApiField): string {
+export function nameFieldType({ type, shape, goStringType }: ApiField): string {
   if (shape === 'map' && type === 'Quantity') return 'v1.ResourceList';
   const prefix = { one: '', list: '[]', map: 'map[string]' }[shape];
-  return prefix + (textType ?? nameType(type));
+  return prefix + (goStringType ?? nameType(type));
 }
 
 /** `v1.Container`, `int32`. */

@@ -2,7 +2,7 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { apiResources } from 'course/kit';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { listFields, typeTable } from '#apimachinery';
+import { getTypeTable, listFields } from '#apimachinery';
 import { findClients, newest } from '../../../../test/support/clients/find-clients.ts';
 import { loadReferences } from '../../../client/load-references.ts';
 import { definitions } from '../../apiserver/catalog/built-in.ts';
@@ -44,13 +44,13 @@ describe('the texts of explain', () => {
     'networking.k8s.io/v1.NetworkPolicyPeer',
     'networking.k8s.io/v1.IngressTLS',
   ])('cover each field of %s', (name) => {
-    const fields = [...listFields(typeTable().get(name)!).keys()];
+    const fields = [...listFields(getTypeTable().get(name)!).keys()];
     expect(Object.keys(explanations[name] ?? {}).sort()).toEqual(['', ...fields].sort());
   });
 
   it('are about types and fields that there are', () => {
     for (const [name, texts] of Object.entries(explanations)) {
-      const type = typeTable().get(name);
+      const type = getTypeTable().get(name);
       expect(type, name).toBeDefined();
       for (const field of Object.keys(texts))
         expect(field === '' || listFields(type!).has(field), `${name}.${field}`).toBe(true);

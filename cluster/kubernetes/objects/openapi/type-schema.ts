@@ -29,7 +29,7 @@ function describe(description: string) {
 function makeFieldSchema(field: ApiField): object {
   if (field.orBool) return { description: 'A schema, or true or false.' };
   const type = findFieldType(field);
-  const words = (enums as Record<string, readonly string[]>)[field.textType ?? ''];
+  const words = (enums as Record<string, readonly string[]>)[field.goStringType ?? ''];
   const entry = type
     ? refer(nameSchema(type))
     : { ...scalarSchemas[field.type], ...(words && { enum: words }) };

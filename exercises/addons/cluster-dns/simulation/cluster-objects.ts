@@ -53,7 +53,7 @@ export class ClusterObjects {
 
 /** A lister that fetches the current objects on every call. */
 class LiveLister<T extends KubernetesObject> implements Lister<T> {
-  constructor(private readonly all: () => readonly T[]) {}
+  constructor(private readonly getAll: () => readonly T[]) {}
 
   get(inNamespace: string, name: string): Stored<T> | undefined {
     return this.list(inNamespace).find(({ metadata }) => metadata.name === name);
@@ -62,6 +62,6 @@ class LiveLister<T extends KubernetesObject> implements Lister<T> {
   list(inNamespace?: string): Stored<T>[] {
     const matchesNamespace = ({ metadata }: T) =>
       !inNamespace || metadata?.namespace === inNamespace;
-    return this.all().filter(matchesNamespace) as Stored<T>[];
+    return this.getAll().filter(matchesNamespace) as Stored<T>[];
   }
 }

@@ -1,4 +1,7 @@
-/** Who may do what, and how much at once: authentication, authorization, rbac, certificates, flow control. `../type-table.ts` says how to read this. */
+/**
+ * Types for admission, aggregation, authentication, authorization, RBAC, certificates and flow
+ * control. See `../type-table.ts` for the notation.
+ */
 export const accessTypes = {
   'admissionregistration.k8s.io/v1': `
 kind MutatingWebhookConfiguration: metadata+:ObjectMeta webhooks:MutatingWebhook[name]

@@ -1,4 +1,4 @@
-/** The core group. `../type-table.ts` says how to read this. */
+/** Types in the core group. See `../type-table.ts` for the notation. */
 export const coreTypes = {
   v1: `
 kind Binding: metadata+:ObjectMeta target+^:ObjectReference

@@ -1,5 +1,5 @@
-/** How people define resources. `../type-table.ts` says how to read this. */
-export const definitionTypes = {
+/** Types for CustomResourceDefinitions. See `../type-table.ts` for the notation. */
+export const crdTypes = {
   'apiextensions.k8s.io/v1': `
 kind CustomResourceDefinition: metadata+:ObjectMeta spec+^:CustomResourceDefinitionSpec
   status+:CustomResourceDefinitionStatus

@@ -1,4 +1,4 @@
-/** The types that all groups share. `../type-table.ts` says how to read this. */
+/** Types that all groups share. See `../type-table.ts` for the notation. */
 export const metaTypes = {
   'meta/v1': `
 ObjectMeta: name generateName namespace selfLink uid:~types.UID resourceVersion generation:int64 creationTimestamp:Time

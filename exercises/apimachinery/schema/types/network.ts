@@ -1,4 +1,4 @@
-/** How packets find their way: networking and discovery. `../type-table.ts` says how to read this. */
+/** Types in the networking and discovery groups. See `../type-table.ts` for the notation. */
 export const networkTypes = {
   'networking.k8s.io/v1': `
 kind Ingress: metadata+:ObjectMeta spec+:IngressSpec status+:IngressStatus

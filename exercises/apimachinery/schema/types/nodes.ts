@@ -1,4 +1,7 @@
-/** What nodes offer and report: storage, coordination, metrics. `../type-table.ts` says how to read this. */
+/**
+ * Types in the storage, node, coordination, events and metrics groups. See `../type-table.ts` for
+ * the notation.
+ */
 export const nodeTypes = {
   'storage.k8s.io/v1': `
 kind CSIDriver: metadata+:ObjectMeta spec+^:CSIDriverSpec

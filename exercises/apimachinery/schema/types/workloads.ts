@@ -1,4 +1,7 @@
-/** What keeps Pods running: apps, batch, autoscaling, policy, scheduling. `../type-table.ts` says how to read this. */
+/**
+ * Types in the apps, batch, autoscaling, policy and scheduling groups. See `../type-table.ts` for
+ * the notation.
+ */
 export const workloadTypes = {
   'apps/v1': `
 kind ControllerRevision: metadata+:ObjectMeta data+:RawExtension revision+^:int64

@@ -1,5 +1,5 @@
 import type { ApiField, ApiType } from '#apimachinery';
-import { findField, findFieldType, typeTable } from '#apimachinery';
+import { findField, findFieldType, getTypeTable } from '#apimachinery';
 
 /** What server-side apply has to know of a value because of where it stands. */
 export interface Place {
@@ -31,7 +31,7 @@ function makeUnknown(depth: number): Place {
 const customObject: Place = {
   ...unknown,
   find: (name) =>
-    name === 'metadata' ? placeOfType(typeTable().get('meta/v1.ObjectMeta')!) : unknown,
+    name === 'metadata' ? placeOfType(getTypeTable().get('meta/v1.ObjectMeta')!) : unknown,
 };
 
 /** The place of an object of this type; of a custom resource without one. */
