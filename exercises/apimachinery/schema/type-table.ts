@@ -1,8 +1,8 @@
 import type { ApiType } from './api-type.ts';
-import { parseTypes } from './read-types.ts';
+import { parseTypes } from './parse-types.ts';
 import { accessTypes } from './types/access.ts';
 import { coreTypes } from './types/core.ts';
-import { crdTypes } from './types/definitions.ts';
+import { crdTypes } from './types/crds.ts';
 import { metaTypes } from './types/meta.ts';
 import { networkTypes } from './types/network.ts';
 import { nodeTypes } from './types/nodes.ts';
