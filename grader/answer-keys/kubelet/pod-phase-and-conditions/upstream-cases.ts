@@ -33,7 +33,11 @@ function casesFromTable(
 ): PhaseCase[] {
   return rows.map(([description, phase, main, init = null, ended]) => ({
     ...{ origin: [file, test, description], phase, ended: ended !== undefined },
-    scene: { ...(policy && { policy }), main, ...(kind !== 'none' && { init: { [kind]: init } }) },
+    scenario: {
+      ...(policy && { policy }),
+      main,
+      ...(kind !== 'none' && { init: { [kind]: init } }),
+    },
   }));
 }
 

@@ -40,15 +40,21 @@ export interface PodOptions {
   /** The Pod's start time, which can be long before the container's. */
   readonly startTime?: string;
   /** Extra container status fields. */
-  readonly more?: Partial<ContainerStatus>;
+  readonly statusOverrides?: Partial<ContainerStatus>;
 }
 
 /** Creates a Pod with one container, `app`, which is running and started by default. */
 export function podWith(options: PodOptions = {}): Pod {
   const { id = 'a', state = running, started = true, phase, restartPolicy, deleted } = options;
-  const { startTime, more } = options;
+  const { startTime, statusOverrides } = options;
   // Include only what a worker reads, so that the relevant fields stand out in a failure message.
-  const entry = { name: 'app', containerID: id, started, state, ...more } as ContainerStatus;
+  const entry = {
+    name: 'app',
+    containerID: id,
+    started,
+    state,
+    ...statusOverrides,
+  } as ContainerStatus;
   return {
     ...(deleted && { metadata: { deletionTimestamp: gracePeriodEnd } }),
     ...(restartPolicy && { spec: { restartPolicy, containers: [] } }),

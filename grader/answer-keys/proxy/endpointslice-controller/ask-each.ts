@@ -1,11 +1,14 @@
 import { batch } from '#suite';
 
-/** What a function gives for several inputs; what it throws comes out. */
-export function askEach<T>(
-  what: (...args: never[]) => T,
+/**
+ * Calls `fn` with each argument list in one sandbox round trip. Returns the results, or rethrows
+ * the first error.
+ */
+export function callEach<T>(
+  fn: (...args: never[]) => T,
   inputs: readonly (readonly unknown[])[],
 ): T[] {
-  return batch(what, inputs).map((outcome) => {
+  return batch(fn, inputs).map((outcome) => {
     if ('error' in outcome) throw outcome.error;
     return outcome.value as T;
   });

@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with endpoints. */
+/** Common mistakes in the EndpointSlice controller. */
 export const mutants: Mutant[] = [
   {
     name: 'lists-pods-that-have-failed',

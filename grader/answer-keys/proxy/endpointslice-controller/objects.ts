@@ -12,27 +12,27 @@ import type {
 } from 'course/kit';
 import type { Changes, Target } from '#exercise/proxy/endpointslice-controller';
 
-/** What the apiserver fills in. */
-function stored(name: string) {
+/** Returns the metadata of an object that the apiserver has stored. */
+function storedMetadata(name: string) {
   return { name, namespace: 'default', uid: `u-${name}`, resourceVersion: '1' };
 }
 
 const creationTimestamp = '2025-01-01T00:00:00Z';
 
-/** The labels that the slices of `web` have. */
+/** The labels on every slice of the Service `web`. */
 export const webLabels = {
   'kubernetes.io/service-name': 'web',
   'endpointslice.kubernetes.io/managed-by': 'endpointslice-controller.k8s.io',
 };
 
-/** The ports of slices whose Pods serve on 8080. */
+/** The ports of a slice whose Pods serve on 8080. */
 export const on8080: EndpointPort[] = [{ name: '', port: 8080, protocol: 'TCP' }];
 export const on9090: EndpointPort[] = [{ name: '', port: 9090, protocol: 'TCP' }];
 
-/** The Service `web`: port 80 is `http` of its Pods. */
+/** Creates the Service `web`, whose port 80 targets the Pods' `http` port. */
 export function web(spec: ServiceSpec = {}, metadata: object = {}): Stored<Service> {
   return {
-    metadata: { ...stored('web'), creationTimestamp, ...metadata },
+    metadata: { ...storedMetadata('web'), creationTimestamp, ...metadata },
     spec: {
       selector: { app: 'web' },
       clusterIP: '10.0.0.1',
@@ -43,8 +43,8 @@ export function web(spec: ServiceSpec = {}, metadata: object = {}): Stored<Servi
   };
 }
 
-/** What a Pod is like; usually it is ready, runs on node `n1` and serves on 8080. */
-export interface PodWish {
+/** By default, a Pod is ready, runs on node `n1` and serves on 8080. */
+export interface PodOptions {
   readonly ips?: readonly string[];
   readonly ready?: string | undefined;
   readonly phase?: string;
@@ -55,13 +55,13 @@ export interface PodWish {
   readonly spec?: Partial<PodSpec>;
 }
 
-export function pod(name: string, wish: PodWish = {}): Stored<Pod> {
-  const { ips = ['10.1.0.1'], phase = 'Running', leaving, labels = { app: 'web' } } = wish;
-  const { port = 8080, namespace = 'default', spec } = wish;
-  const status = 'ready' in wish ? wish.ready : 'True';
+export function pod(name: string, options: PodOptions = {}): Stored<Pod> {
+  const { ips = ['10.1.0.1'], phase = 'Running', leaving, labels = { app: 'web' } } = options;
+  const { port = 8080, namespace = 'default', spec } = options;
+  const status = 'ready' in options ? options.ready : 'True';
   return {
     metadata: {
-      ...stored(name),
+      ...storedMetadata(name),
       creationTimestamp,
       namespace,
       labels,
@@ -84,7 +84,7 @@ export function node(name: string, labels: StringMap = {}): Node {
   return { metadata: { name, labels } };
 }
 
-/** How a Pod of this name is listed. */
+/** Returns the endpoint for the Pod with this name. */
 export function endpoint(name: string, ready = true): Endpoint {
   return {
     addresses: ['10.1.0.1'],
@@ -94,18 +94,22 @@ export function endpoint(name: string, ready = true): Endpoint {
   };
 }
 
-/** The same with little in it, so that a call fits into a failure's message. */
-export function thin(name: string, ready = true): Endpoint {
+/** Returns an endpoint with few fields, so that a call fits in a failure message. */
+export function minimalEndpoint(name: string, ready = true): Endpoint {
   return { addresses: ['ip'], conditions: { ready }, targetRef: { name } };
 }
 
-/** Pods in a text, by the letter: `abc`. A capital is one that is not ready. */
-export function endpoints(letters: string, made = thin): Endpoint[] {
-  return [...letters].map((each) => made(each.toLowerCase(), each === each.toLowerCase()));
+/**
+ * Creates one endpoint per letter of a string such as `abc`. An uppercase letter is a Pod that
+ * isn't ready.
+ */
+export function endpoints(letters: string, create = minimalEndpoint): Endpoint[] {
+  return [...letters].map((letter) =>
+    create(letter.toLowerCase(), letter === letter.toLowerCase()),
+  );
 }
 
-/** More about a slice. */
-export interface SliceWish {
+export interface SliceOptions {
   readonly ports?: EndpointPort[];
   readonly labels?: StringMap;
   readonly owner?: string;
@@ -113,16 +117,16 @@ export interface SliceWish {
   readonly leaving?: boolean;
 }
 
-/** A slice of `web` that is there. */
+/** Creates a stored slice of `web`. Its endpoints may be given as letters. */
 export function slice(
   name: string,
   listed: readonly Endpoint[] | string,
-  wish: SliceWish = {},
+  options: SliceOptions = {},
 ): Stored<EndpointSlice> {
-  const { ports = on8080, labels = webLabels, owner = 'u-web', family = 'IPv4', leaving } = wish;
+  const { ports = on8080, labels = webLabels, owner = 'u-web', family = 'IPv4', leaving } = options;
   return {
     metadata: {
-      ...stored(name),
+      ...storedMetadata(name),
       creationTimestamp,
       labels,
       ...(leaving && { deletionTimestamp: creationTimestamp, finalizers: ['x'] }),
@@ -134,58 +138,61 @@ export function slice(
   };
 }
 
-/** A slice on 8080 that is there, with little in it. */
-export function thinSlice(
+/** Creates a stored slice on port 8080 with as few fields as possible. */
+export function minimalSlice(
   name: string,
   listed: readonly Endpoint[] | string,
   labels: StringMap = { of: 'web' },
 ): Stored<EndpointSlice> {
-  const letters = typeof listed === 'string';
-  const thinly = {
+  const isLetters = typeof listed === 'string';
+  const minimal = {
     metadata: { name, resourceVersion: '1', labels },
     ports: on8080,
-    endpoints: letters ? endpoints(listed) : [...listed],
+    endpoints: isLetters ? endpoints(listed) : [...listed],
   };
-  return thinly as object as Stored<EndpointSlice>;
+  return minimal as object as Stored<EndpointSlice>;
 }
 
-/** The same object with all its fields in the opposite order, as another program can write it. */
+/** Reverses the key order of an object recursively, as another client might serialize it. */
 export function reverseFields<T>(value: T): T {
   if (Array.isArray(value)) return value.map(reverseFields) as T;
   if (typeof value !== 'object' || value === null) return value;
-  const fields = Object.entries(value).map(([key, each]) => [key, reverseFields(each)]);
+  const fields = Object.entries(value).map(([key, child]) => [key, reverseFields(child)]);
   return Object.fromEntries(fields.reverse());
 }
 
-/** What a new slice on 8080 would be. */
+/** The template for a new slice on port 8080. */
 export const empty = {
   metadata: { generateName: 'web-', labels: { of: 'web' } },
   ports: on8080,
   endpoints: [],
 } as object as EndpointSlice;
 
-/** Pods to list on these ports. */
+/** Creates one target per letter, all on the given ports. */
 export function targets(letters: string, ports = on8080): Target[] {
   return endpoints(letters, endpoint).map((each) => ({ ports, endpoint: each }));
 }
 
-/** The Pods of a slice in a text: `abc`, `.` for none; sorted, since their order is free. */
-export function lettersOf({ endpoints = [] }: EndpointSlice): string {
+/**
+ * Formats a slice's Pods as letters (`abc`, or `.` for none), sorted because their order doesn't
+ * matter.
+ */
+export function formatLetters({ endpoints = [] }: EndpointSlice): string {
   const letters = endpoints.map(({ targetRef, conditions }) => {
     const name = targetRef?.name ?? '?';
     return conditions?.ready ? name : name.toUpperCase();
   });
-  const order = (a: string, b: string) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1);
-  return letters.sort(order).join('') || '.';
+  const compare = (a: string, b: string) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1);
+  return letters.sort(compare).join('') || '.';
 }
 
-/** The ports of a slice in a text: `8080`, `-` for none. */
-export function portsOf({ ports = [] }: Pick<EndpointSlice, 'ports'>): string {
+/** Formats a slice's ports: `8080`, or `-` for none. */
+export function formatPorts({ ports = [] }: Pick<EndpointSlice, 'ports'>): string {
   return ports.map(({ port }) => port).join() || '-';
 }
 
-/** `a, b (not ready)`; of very many only the number. */
-export function listPods(pods: readonly Endpoint[]): string {
+/** Formats endpoints as `a, b (not ready)`, or as a count if there are more than 50. */
+export function formatEndpoints(pods: readonly Endpoint[]): string {
   if (pods.length > 50) return `${pods.length} Pods`;
   const names = pods.map(({ targetRef, conditions }) => {
     const name = targetRef?.name ?? 'an address without a Pod';
@@ -194,30 +201,30 @@ export function listPods(pods: readonly Endpoint[]): string {
   return names.join(', ') || 'no Pods';
 }
 
-/** The Pods of these slices by the alphabet, since their order is free. */
-export function podsOf(...slices: readonly EndpointSlice[]): string {
+/** Formats the Pods of these slices, sorted by name because their order doesn't matter. */
+export function formatSlicePods(...slices: readonly EndpointSlice[]): string {
   const nameOf = ({ targetRef }: Endpoint) => targetRef?.name ?? '';
   const pods = slices.flatMap(({ endpoints = [] }) => endpoints);
-  return listPods(pods.sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1)));
+  return formatEndpoints(pods.sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1)));
 }
 
-/** `update s with a, b`. The port is told unless it is the usual one. */
-export function tellWrite(verb: string, slice: EndpointSlice, name?: string): string {
+/** Formats a write as `update s with a, b`. The port is shown only if it isn't 8080. */
+export function formatWrite(verb: string, slice: EndpointSlice, name?: string): string {
   if (verb === 'delete') return `delete ${name}`;
-  const ports = portsOf(slice);
-  const where = { 8080: '', '-': ' and no ports' }[ports] ?? ` on port ${ports}`;
-  return `${verb} ${name ?? 'a slice'} with ${podsOf(slice)}${where}`;
+  const ports = formatPorts(slice);
+  const portSuffix = { 8080: '', '-': ' and no ports' }[ports] ?? ` on port ${ports}`;
+  return `${verb} ${name ?? 'a slice'} with ${formatSlicePods(slice)}${portSuffix}`;
 }
 
-/** The writes, sorted. */
-export function told(
-  { create, update, delete: gone }: Changes,
+/** Formats the changes as a sorted list of writes. */
+export function formatChanges(
+  { create, update, delete: deleted }: Changes,
   name = (each: EndpointSlice) => each.metadata?.name,
 ): string[] {
   const lines = [
-    ...create.map((each) => tellWrite('create', each)),
-    ...update.map((each) => tellWrite('update', each, name(each))),
-    ...gone.map((each) => tellWrite('delete', each, name(each))),
+    ...create.map((each) => formatWrite('create', each)),
+    ...update.map((each) => formatWrite('update', each, name(each))),
+    ...deleted.map((each) => formatWrite('delete', each, name(each))),
   ];
   return lines.sort();
 }

@@ -6,46 +6,53 @@ import {
   type Target,
 } from '#exercise/proxy/endpointslice-controller';
 import { attachCalls } from '#suite';
-import { empty, endpoints, listPods, portsOf, web } from './objects.ts';
+import { empty, endpoints, formatEndpoints, formatPorts, web } from './objects.ts';
 
-/** Packs the Pods that there are now, given as letters or endpoints. A failure tells the call in words. */
+/**
+ * Calls the learner's `packSlices` with the current Pods, given as letters or endpoints. A failure
+ * message describes the call.
+ */
 export function pack(
   slices: readonly Stored<EndpointSlice>[],
   pods: string | readonly Endpoint[],
   max = 4,
 ): Changes {
-  const now = typeof pods === 'string' ? endpoints(pods) : pods;
-  attachCalls(() => [tellPacking(slices, now, max)]);
-  return packSlices(slices, now, empty, max);
+  const current = typeof pods === 'string' ? endpoints(pods) : pods;
+  attachCalls(() => [describePackCall(slices, current, max)]);
+  return packSlices(slices, current, empty, max);
 }
 
-/** A call of `packSlices` in words. */
-export function tellPacking(
+/** Describes a `packSlices` call for a failure message. */
+export function describePackCall(
   slices: readonly Stored<EndpointSlice>[],
-  now: readonly Endpoint[],
+  current: readonly Endpoint[],
   max: number,
 ): string {
   return [
     `packSlices(existing, endpoints, empty, ${max})`,
-    ...slices.map((slice) => `  slice ${slice.metadata.name} lists ${listPods(slice.endpoints)}`),
-    `  Current Pods: ${listPods(now)}`,
+    ...slices.map(
+      (slice) => `  slice ${slice.metadata.name} lists ${formatEndpoints(slice.endpoints)}`,
+    ),
+    `  Current Pods: ${formatEndpoints(current)}`,
   ].join('\n');
 }
 
-/** Plans the slices of the Service `web` for these Pods. A failure tells the call in words. */
+/** Calls the learner's `planSlices` for the Service `web`. A failure message describes the call. */
 export function plan(
   targets: readonly Target[],
   slices: readonly Stored<EndpointSlice>[],
 ): Changes {
-  const on = (ports: readonly EndpointPort[] = []) =>
-    ports.length > 0 ? `on port ${portsOf({ ports: [...ports] })}` : 'without ports';
-  const pods = targets.map(({ ports, endpoint }) => `${listPods([endpoint])} ${on(ports)}`);
+  const describePorts = (ports: readonly EndpointPort[] = []) =>
+    ports.length > 0 ? `on port ${formatPorts({ ports: [...ports] })}` : 'without ports';
+  const pods = targets.map(
+    ({ ports, endpoint }) => `${formatEndpoints([endpoint])} ${describePorts(ports)}`,
+  );
   attachCalls(() => [
     [
       "planSlices(web, 'IPv4', targets, existing, 4)",
       ...slices.map(
         ({ metadata, ports, endpoints }) =>
-          `  slice ${metadata.name} ${on(ports)} lists ${listPods(endpoints)}`,
+          `  slice ${metadata.name} ${describePorts(ports)} lists ${formatEndpoints(endpoints)}`,
       ),
       `  Current Pods: ${pods.join(', ') || 'none'}`,
     ].join('\n'),

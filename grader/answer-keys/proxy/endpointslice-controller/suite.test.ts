@@ -1,12 +1,12 @@
-// The groups in the order of the brief. Each is a step.
+// Registers the test groups in the order of the brief's steps.
 // @seed 534814328
 
-import { testKeeping } from './groups/keeping.ts';
-import { testListing } from './groups/listing.ts';
-import { testPlacing } from './groups/placing.ts';
+import { testExistingPods } from './groups/keeping.ts';
+import { testListedPods } from './groups/listing.ts';
+import { testNewPods } from './groups/placing.ts';
 import { testReuse } from './groups/reuse.ts';
 
-testListing();
-testKeeping();
-testPlacing();
+testListedPods();
+testExistingPods();
+testNewPods();
 testReuse();

@@ -1,25 +1,28 @@
 import type { EndpointPort, ServicePort, ServiceSpec, StringMap } from 'course/kit';
-import { type PodWish, webLabels } from './objects.ts';
+import { type PodOptions, webLabels } from './objects.ts';
 
 /**
- * Where a case comes from in kubernetes, below staging/src/k8s.io/endpointslice: file, test and what it is about, in our words.
- * Read in stored versions older and newer than v1.32. Not yet compared with the file itself: TestReconcileEmpty,
- * TestReconcile1EndpointSlice and TestReconcileManyPods, which were written from memory.
+ * A case's source under staging/src/k8s.io/endpointslice in the Kubernetes repository: the file,
+ * the test, and our own description.
+ * The cases were taken from versions older and newer than v1.32. TestReconcileEmpty,
+ * TestReconcile1EndpointSlice and TestReconcileManyPods were written from memory and haven't been
+ * checked against the source.
  */
 export type Origin = readonly [file: string, test: string, about: string];
 
-const from = (file: string, test: string) => (about: string) => [file, test, about] as const;
+const originIn = (file: string, test: string) => (description: string) =>
+  [file, test, description] as const;
 
-const utils = (test: string) => from('utils_test.go', test);
-const reconciler = (test: string) => from('reconciler_test.go', test);
+const utils = (test: string) => originIn('utils_test.go', test);
+const reconciler = (test: string) => originIn('reconciler_test.go', test);
 
 const zone = { 'topology.kubernetes.io/zone': 'us-central1-a' };
 const toEndpoint = utils('TestPodToEndpoint');
 
-/** What a Pod becomes: `ready serving terminating`, and what else is told. */
+/** The endpoint expected for a Pod: its conditions and any other fields. */
 export const endpointCases: readonly {
   readonly origin: Origin;
-  readonly pod: PodWish;
+  readonly pod: PodOptions;
   readonly publish?: boolean;
   readonly node?: StringMap;
   readonly conditions: readonly [ready: boolean, serving: boolean, terminating: boolean];
@@ -41,11 +44,11 @@ export const endpointCases: readonly {
     ...{ pod: { ready: 'False' }, publish: true, conditions: [true, false, false] },
   },
   {
-    origin: toEndpoint('ready, with labels of the node'),
+    origin: toEndpoint('ready, with node labels'),
     ...{ pod: {}, node: zone, conditions: [true, true, false], zone: 'us-central1-a' },
   },
   {
-    origin: toEndpoint('several addresses, with labels of the node'),
+    origin: toEndpoint('several addresses, with node labels'),
     pod: { ips: ['1.2.3.4', '1234::5678:0:0:9abc:def0'] },
     ...{ node: zone, conditions: [true, true, false] },
     ...{ addresses: ['1.2.3.4'], zone: 'us-central1-a' },
@@ -68,7 +71,7 @@ export const endpointCases: readonly {
 
 const getPorts = utils('TestGetEndpointPorts');
 
-/** The ports that a Pod with these container ports serves. */
+/** The endpoint ports expected for a Pod with these container ports. */
 export const portCases: readonly {
   readonly origin: Origin;
   readonly ports: ServicePort[];
@@ -106,12 +109,12 @@ export const portCases: readonly {
 const newSlice = utils('TestNewEndpointSlice');
 const setLabels = utils('TestSetEndpointSliceLabels');
 const headless = { 'service.kubernetes.io/headless': '' };
-const evil = {
+const reservedLabels = {
   'kubernetes.io/service-name': 'bad',
   'endpointslice.kubernetes.io/managed-by': 'actor',
 };
 
-/** The labels of the slices of `web`, beside the two that they always have. */
+/** The labels expected on the slices of `web`, in addition to `defaultLabels`. */
 export const labelCases: readonly {
   readonly origin: Origin;
   readonly labels?: StringMap;
@@ -129,26 +132,26 @@ export const labelCases: readonly {
     ...{ labels: { foo: 'bar', foo2: 'bar2' }, expected: { foo: 'bar', foo2: 'bar2' } },
   },
   {
-    origin: newSlice('labels that are not its own to set'),
-    ...{ labels: { ...evil, foo: 'bar' }, expected: { foo: 'bar' } },
+    origin: newSlice('reserved labels on the Service'),
+    ...{ labels: { ...reservedLabels, foo: 'bar' }, expected: { foo: 'bar' } },
   },
   {
     origin: setLabels('headless, no labels'),
     ...{ clusterIP: 'None', expected: headless },
   },
   {
-    origin: setLabels('not headless, though its label says so'),
+    origin: setLabels('a headless label on a Service with a cluster IP'),
     ...{ labels: headless, expected: {} },
   },
   {
     origin: setLabels('all three labels'),
-    ...{ labels: { ...evil, 'service.kubernetes.io/headless': 'invalid' }, expected: {} },
+    ...{ labels: { ...reservedLabels, 'service.kubernetes.io/headless': 'invalid' }, expected: {} },
   },
 ];
 
 const families = utils('TestSupportedServiceAddressType');
 
-/** The families for which a Service gets slices. */
+/** The IP families for which a Service gets slices. */
 export const familyCases: readonly {
   readonly origin: Origin;
   readonly spec: ServiceSpec;
@@ -169,7 +172,7 @@ export const familyCases: readonly {
     ...{ spec: { ipFamilies: ['IPv4', 'IPv6'] }, expected: ['IPv4', 'IPv6'] },
   },
   {
-    origin: families('both, the other way round'),
+    origin: families('both, in reverse order'),
     ...{ spec: { ipFamilies: ['IPv6', 'IPv4'] }, expected: ['IPv4', 'IPv6'] },
   },
   {
@@ -178,7 +181,7 @@ export const familyCases: readonly {
   },
 ];
 
-/** Pods `from` (inclusive) to `to` (exclusive), each `every`-th: the Pods of a slice that is there. */
+/** A range of Pod numbers, from `from` (inclusive) to `to` (exclusive) in steps of `every`. */
 export interface Range {
   readonly from: number;
   readonly to: number;
@@ -188,14 +191,14 @@ export interface Range {
 const ranges = (size: number, count: number): Range[] =>
   Array.from({ length: count }, (_, i) => ({ from: i * size, to: (i + 1) * size }));
 
-/** Slices that are there, what changes, and how many writes bring which sizes. */
+/** Existing slices and a change, with the expected write counts and resulting slice sizes. */
 export const packingCases: readonly {
   readonly origin: Origin;
-  /** How many Pods there are, from 0 on; those of the slices that are missing here have gone. */
+  /** The Pods that exist now. A Pod that is in a slice but not listed here has been deleted. */
   readonly pods: readonly Range[];
   readonly slices?: readonly Range[];
   readonly max?: number;
-  /** What is different from what the slices say. */
+  /** What has changed since the slices were written. */
   readonly change?:
     | 'port'
     | 'labels'
@@ -267,7 +270,9 @@ export const packingCases: readonly {
     ...{ writes: { update: 3, delete: 7 }, sizes: [100, 100, 100] },
   },
   {
-    origin: reconciler('TestReconcileEndpointSlicesUpdatePacking')('new ones go into the fuller'),
+    origin: reconciler('TestReconcileEndpointSlicesUpdatePacking')(
+      'new Pods go into the fuller slice',
+    ),
     pods: [
       { from: 0, to: 80 },
       { from: 100, to: 120 },
@@ -280,7 +285,7 @@ export const packingCases: readonly {
     ...{ change: 'every tenth not ready', writes: { update: 2 }, sizes: [20, 95] },
   },
   {
-    origin: reconciler('TestReconcileEndpointSlicesReplaceDeprecated')('a family that is no more'),
+    origin: reconciler('TestReconcileEndpointSlicesReplaceDeprecated')('a deprecated address type'),
     pods: [
       { from: 0, to: 80 },
       { from: 100, to: 150 },
@@ -296,12 +301,14 @@ export const packingCases: readonly {
     ...{ pods: ranges(1, 1), slices: ranges(1, 1), writes: {}, sizes: [1] },
   },
   {
-    origin: reconciler('TestReconcileEndpointSlicesRecreation')('the Service is another one'),
+    origin: reconciler('TestReconcileEndpointSlicesRecreation')('the Service was recreated'),
     ...{ pods: ranges(1, 1), slices: ranges(1, 1), change: 'owner' },
     ...{ writes: { create: 1, delete: 1 }, sizes: [1] },
   },
   {
-    origin: reconciler('TestReconcileEndpointSlicesNamedPorts')('a name is five numbers'),
+    origin: reconciler('TestReconcileEndpointSlicesNamedPorts')(
+      'a named port with five different numbers',
+    ),
     ...{ pods: ranges(300, 1), change: 'five ports', writes: { create: 5 } },
     sizes: [60, 60, 60, 60, 60],
   },
@@ -319,5 +326,5 @@ export const packingCases: readonly {
   })),
 ];
 
-/** The two labels that all slices of `web` have. */
-export const always = webLabels;
+/** The two labels on every slice of `web`. */
+export const defaultLabels = webLabels;

@@ -9,28 +9,33 @@ import {
   sliceLabels,
 } from './reference.ts';
 import * as upstream from './upstream-cases.ts';
-import { World } from './world.ts';
+import { ControllerHarness } from './world.ts';
 
-function titled([file, test, about]: upstream.Origin): string {
-  return `${file} ${test}: ${about}`;
+function formatTitle([file, test, description]: upstream.Origin): string {
+  return `${file} ${test}: ${description}`;
 }
 
-describe('the reference agrees with the tests of Kubernetes', () => {
+describe('the reference solution passes the upstream Kubernetes test cases', () => {
   for (const {
     origin,
-    pod: wish,
+    pod: podOptions,
     publish = false,
     node: labels,
     conditions,
-    ...more
+    ...expectedFields
   } of upstream.endpointCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       const service = web({ publishNotReadyAddresses: publish });
-      const received = endpointOf(pod('a', wish), service, 'IPv4', labels && node('n1', labels));
+      const received = endpointOf(
+        pod('a', podOptions),
+        service,
+        'IPv4',
+        labels && node('n1', labels),
+      );
       const [ready, serving, terminating] = conditions;
       expect(received).toEqual({
         addresses: ['10.1.0.1'],
-        ...more,
+        ...expectedFields,
         conditions: { ready, serving, terminating },
         nodeName: 'n1',
         targetRef: { kind: 'Pod', namespace: 'default', name: 'a', uid: 'u-a' },
@@ -38,7 +43,7 @@ describe('the reference agrees with the tests of Kubernetes', () => {
     });
 
   for (const { origin, ports, container, expected } of upstream.portCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       const spec = { containers: [{ name: 'c', ports: [...container] }] };
       expect(endpointPorts(web({ ports }), pod('a', { spec }))).toEqual(expected);
     });
@@ -48,29 +53,29 @@ describe('the reference agrees with the tests of Kubernetes', () => {
   });
 
   for (const { origin, labels, clusterIP = '1.1.1.1', expected } of upstream.labelCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       const service = web({ clusterIP }, labels && { labels });
-      expect(sliceLabels(service)).toEqual({ ...upstream.always, ...expected });
+      expect(sliceLabels(service)).toEqual({ ...upstream.defaultLabels, ...expected });
     });
 
   for (const { origin, spec, expected } of upstream.familyCases)
-    it(titled(origin), () => {
-      const world = new World(EndpointSliceController, { services: [web(spec)] });
-      world.sync();
-      const families = world.slices().map(({ addressType }) => addressType);
+    it(formatTitle(origin), () => {
+      const harness = new ControllerHarness(EndpointSliceController, { services: [web(spec)] });
+      harness.sync();
+      const families = harness.slices().map(({ addressType }) => addressType);
       expect(families.sort()).toEqual(expected);
     });
 
-  for (const { origin, max = 100, writes, sizes, ...scene } of upstream.packingCases)
-    it(titled(origin), () => {
-      const services = [web({}, { labels: labelsOf(scene.change) })];
-      const world = new World(EndpointSliceController, {
+  for (const { origin, max = 100, writes, sizes, ...scenario } of upstream.packingCases)
+    it(formatTitle(origin), () => {
+      const services = [web({}, { labels: serviceLabels(scenario.change) })];
+      const harness = new ControllerHarness(EndpointSliceController, {
         services,
-        pods: podsOf(scene),
-        slices: slicesOf(scene),
+        pods: createPods(scenario),
+        slices: createSlices(scenario),
         max,
       });
-      const verbs = world.sync().map((line) => line.split(' ')[0] ?? '');
+      const verbs = harness.sync().map((line) => line.split(' ')[0] ?? '');
       const count = (verb: string) => verbs.filter((each) => each === verb).length;
       expect([count('create'), count('update'), count('delete'), count('throws')]).toEqual([
         writes.create ?? 0,
@@ -78,26 +83,26 @@ describe('the reference agrees with the tests of Kubernetes', () => {
         writes.delete ?? 0,
         0,
       ]);
-      const lengths = world.slices().map(({ endpoints }) => endpoints.length);
+      const lengths = harness.slices().map(({ endpoints }) => endpoints.length);
       expect(lengths.sort((a, b) => a - b)).toEqual(sizes);
     });
 });
 
-type Scene = Pick<(typeof upstream.packingCases)[number], 'pods' | 'slices' | 'change'>;
+type Scenario = Pick<(typeof upstream.packingCases)[number], 'pods' | 'slices' | 'change'>;
 
-function labelsOf(change: Scene['change']) {
+function serviceLabels(change: Scenario['change']) {
   if (change === 'labels') return { foo: 'bar' };
   if (change === 'reserved labels') return { 'kubernetes.io/service-name': 'bad' };
   return {};
 }
 
-function numbers({ from, to, every = 1 }: upstream.Range): number[] {
+function expandRange({ from, to, every = 1 }: upstream.Range): number[] {
   return Array.from({ length: Math.ceil((to - from) / every) }, (_, i) => from + i * every);
 }
 
-/** Pods as they are now. */
-function podsOf({ pods, change }: Scene): Pod[] {
-  return pods.flatMap(numbers).map((i) =>
+/** Creates the Pods as they are after the change. */
+function createPods({ pods, change }: Scenario): Pod[] {
+  return pods.flatMap(expandRange).map((i) =>
     pod(`p${i}`, {
       ...(change === 'port' && { port: 9090 }),
       ...(change === 'five ports' && { port: 8080 + (i % 5) }),
@@ -106,10 +111,10 @@ function podsOf({ pods, change }: Scene): Pod[] {
   );
 }
 
-/** Slices that list Pods as they were. */
-function slicesOf({ slices = [], change }: Scene): EndpointSlice[] {
+/** Creates the slices as they were before the change. */
+function createSlices({ slices = [], change }: Scenario): EndpointSlice[] {
   return slices.map((range, i) => {
-    const listed = numbers(range).map((n) => endpointOf(pod(`p${n}`), web(), 'IPv4'));
+    const listed = expandRange(range).map((n) => endpointOf(pod(`p${n}`), web(), 'IPv4'));
     return slice(`s${i}`, listed, {
       ...(change === 'owner' && { owner: 'different' }),
       ...(change === 'family' && { family: 'IP' }),
@@ -119,13 +124,13 @@ function slicesOf({ slices = [], change }: Scene): EndpointSlice[] {
 }
 
 it.each([[on8080], [[]]])(
-  'fills an empty slice as the real apiserver sends it, with %j',
+  'fills a placeholder slice whose ports and endpoints are null, for ports %j',
   (ports) => {
     const service = web();
     const [placeholder] = planSlices(service, 'IPv4', [], [], 100).create;
-    const sent = { ...placeholder, ports: null, endpoints: null } as never;
+    const fromApiserver = { ...placeholder, ports: null, endpoints: null } as never;
     const endpoint = endpointOf(pod('a'), service, 'IPv4');
-    const { update } = planSlices(service, 'IPv4', [{ ports, endpoint }], [sent], 100);
+    const { update } = planSlices(service, 'IPv4', [{ ports, endpoint }], [fromApiserver], 100);
     expect(update).toMatchObject([{ ports, endpoints: [endpoint] }]);
   },
 );

@@ -14,9 +14,9 @@ import {
   type WorkQueue,
 } from 'course/kit';
 import { FakeCluster, runBeside } from '#suite';
-import { lettersOf, node, portsOf, tellWrite } from './objects.ts';
+import { formatLetters, formatPorts, formatWrite, node } from './objects.ts';
 
-interface Given {
+interface ControllerDependencies {
   readonly client: Client;
   readonly services: Informer<Service>;
   readonly pods: Informer<Pod>;
@@ -27,69 +27,74 @@ interface Given {
   readonly maxEndpointsPerSlice: number;
 }
 
-/** How a test begins; usually with `web` alone and node `n1`. */
-export interface Beginning {
+/** The initial cluster state and controller settings. By default there is one node, `n1`. */
+export interface HarnessOptions {
   readonly services?: readonly Service[];
   readonly pods?: readonly Pod[];
   readonly slices?: readonly EndpointSlice[];
   readonly nodes?: readonly Node[];
   readonly max?: number;
-  /** True: the controller hears of Services and Pods too, not only of slices. */
-  readonly hears?: boolean;
-  /** True: the nodes never change, so the controller can have a copy of them. */
-  readonly nodesStay?: boolean;
+  /** If true, the controller receives Service and Pod events as well as slice events. */
+  readonly deliversAllEvents?: boolean;
+  /** If true, the nodes never change, so the controller can be given a copy of them. */
+  readonly hasStaticNodes?: boolean;
 }
 
-/** A cluster with the controller in it. */
-export class World {
+/** Runs an EndpointSlice controller against a fake cluster. */
+export class ControllerHarness {
   readonly cluster = new FakeCluster();
   readonly queue = this.cluster.queue();
   readonly expectations = this.cluster.expectations();
-  /** What was expected, and how many writes there had been before. */
-  readonly expected: string[] = [];
+  /** The controller's calls to `expectations`, each with the number of writes made before it. */
+  readonly expectationLog: string[] = [];
   readonly controller: Controller;
 
-  constructor(Part: new (given: Given) => Controller, beginning: Beginning) {
-    const { services = [], pods = [], slices = [], nodes = [node('n1')] } = beginning;
-    const { max = 100, hears = false, nodesStay = false } = beginning;
+  constructor(
+    ControllerClass: new (dependencies: ControllerDependencies) => Controller,
+    options: HarnessOptions,
+  ) {
+    const { services = [], pods = [], slices = [], nodes = [node('n1')] } = options;
+    const { max = 100, deliversAllEvents = false, hasStaticNodes = false } = options;
     const { cluster, queue } = this;
     for (const each of services) cluster.server.place('services', each);
     for (const each of pods) cluster.server.place('pods', each);
     for (const each of slices) cluster.server.place('endpointslices', each);
     for (const each of nodes) cluster.server.place('nodes', each);
-    const all = {
+    const informers = {
       services: cluster.informer('services'),
       pods: cluster.informer('pods'),
       nodes: cluster.informer('nodes'),
       endpointSlices: cluster.informer('endpointslices'),
     };
     cluster.deliver();
-    this.controller = new Part({
+    this.controller = new ControllerClass({
       client: cluster.client,
       queue,
       maxEndpointsPerSlice: max,
-      ...all,
-      expectations: this.#watched(),
-      services: hears ? all.services : silent(all.services),
-      pods: hears ? all.pods : silent(all.pods),
-      nodes: nodesStay ? runBeside(Part, holdNodes, all.nodes.list()) : all.nodes,
+      ...informers,
+      expectations: this.#spyOnExpectations(),
+      services: deliversAllEvents ? informers.services : withoutEvents(informers.services),
+      pods: deliversAllEvents ? informers.pods : withoutEvents(informers.pods),
+      nodes: hasStaticNodes
+        ? runBeside(ControllerClass, createStaticNodeCache, informers.nodes.list())
+        : informers.nodes,
     });
   }
 
-  /** One sync: what it wrote, and at last the code if it was refused. */
+  /** Runs one sync and returns its writes, followed by the status code if it threw an ApiError. */
   sync(key = 'default/web'): string[] {
-    const refusals: string[] = [];
+    const errors: string[] = [];
     try {
       this.controller.sync(key);
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
-      refusals.push(`throws ${error.code}`);
+      errors.push(`throws ${error.code}`);
     }
-    return [...this.writes(), ...refusals];
+    return [...this.writes(), ...errors];
   }
 
-  /** All news arrive, then one sync. */
-  step(): string[] {
+  /** Delivers all pending events, then runs one sync. */
+  deliverAndSync(): string[] {
     this.cluster.deliver();
     return this.sync();
   }
@@ -97,13 +102,13 @@ export class World {
   writes(): string[] {
     return this.cluster.takeWrites().map(({ verb, key, body, refused }) => {
       const name = verb === 'create' ? undefined : key.replace(/^default\//, '');
-      const what = tellWrite(verb, body as object as EndpointSlice, name);
-      return refused === undefined ? what : `${what}, rejected with ${refused}`;
+      const description = formatWrite(verb, body as object as EndpointSlice, name);
+      return refused === undefined ? description : `${description}, rejected with ${refused}`;
     });
   }
 
-  /** All news arrive; the keys in the queue, which is empty afterwards. */
-  woken(): string[] {
+  /** Delivers all pending events, then empties the queue and returns its keys. */
+  drainQueue(): string[] {
     this.cluster.deliver();
     const keys: string[] = [];
     for (let key = this.queue.get(); key !== undefined; key = this.queue.get()) {
@@ -117,10 +122,10 @@ export class World {
     return this.cluster.server.list('endpointslices').items;
   }
 
-  /** Slices as `8080 abc`, sorted. */
-  shown(): string[] {
+  /** Formats each slice as `8080 abc`, sorted. */
+  summarizeSlices(): string[] {
     return this.slices()
-      .map((each) => `${portsOf(each)} ${lettersOf(each)}`)
+      .map((each) => `${formatPorts(each)} ${formatLetters(each)}`)
       .sort();
   }
 
@@ -128,20 +133,21 @@ export class World {
     return this.slices().flatMap((each) => each.endpoints);
   }
 
-  #watched(): Expectations {
-    const { expectations, expected, cluster } = this;
-    const told = (text: string) => expected.push(`${text} after ${cluster.writes.length} writes`);
+  #spyOnExpectations(): Expectations {
+    const { expectations, expectationLog, cluster } = this;
+    const log = (text: string) =>
+      expectationLog.push(`${text} after ${cluster.writes.length} writes`);
     return {
       expectCreations: (key, count) => {
-        told(`expects ${count}`);
+        log(`expects ${count}`);
         expectations.expectCreations(key, count);
       },
       creationObserved: (key) => {
-        told(`observes ${key}`);
+        log(`observes ${key}`);
         expectations.creationObserved(key);
       },
       forget: (key) => {
-        told(`forgets ${key}`);
+        log(`forgets ${key}`);
         expectations.forget(key);
       },
       expectDeletions: (key, children) => expectations.expectDeletions(key, children),
@@ -151,8 +157,11 @@ export class World {
   }
 }
 
-/** A cache of these nodes. It runs beside the controller, which asks once for each Pod. */
-function holdNodes(nodes: Stored<Node>[]): Informer<Node> {
+/**
+ * Creates a fixed node cache. It runs in the controller's sandbox, because the controller looks up
+ * a node for every Pod.
+ */
+function createStaticNodeCache(nodes: Stored<Node>[]): Informer<Node> {
   return {
     get: (_, name) => nodes.find(({ metadata }) => metadata.name === name),
     list: () => [...nodes],
@@ -161,8 +170,8 @@ function holdNodes(nodes: Stored<Node>[]): Informer<Node> {
   };
 }
 
-/** An informer that nobody hears of changes from. */
-function silent<T extends KubernetesObject>(informer: Informer<T>): Informer<T> {
+/** Wraps an informer so that it never calls event handlers. */
+function withoutEvents<T extends KubernetesObject>(informer: Informer<T>): Informer<T> {
   return {
     get: (...args) => informer.get(...args),
     list: (...args) => informer.list(...args),

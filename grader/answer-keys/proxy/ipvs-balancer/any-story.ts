@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { Story } from './story.ts';
 
-const step = fc.record({
+const anyStep = fc.record({
   what: fc.constantFrom(
     ...(['SYN', 'SYN', 'SYN', 'SYN', 'SYN', 'ACK', 'ACK', 'FIN', 'FIN', 'expire'] as const),
     ...(['a', 'a', 'b', 'b', 'c', 'd'] as const),
@@ -11,7 +11,7 @@ const step = fc.record({
   deleted: fc.boolean(),
 });
 
-/** The servers behind the letters. Their addresses begin alike. */
+/** The address of the real server for each letter. The addresses share a prefix on purpose. */
 const addresses: Readonly<Record<string, string>> = {
   a: '10.4.0.7:80',
   b: '10.4.0.7:8080',
@@ -19,19 +19,23 @@ const addresses: Readonly<Record<string, string>> = {
   d: '10.4.0.7:8',
 };
 
-/** What can happen to a virtual server: one that is not there is added, another one is deleted or given a new weight. */
-export const anyStory: fc.Arbitrary<Story> = fc
-  .array(step, { minLength: 1, maxLength: 40, size: 'max' })
+/**
+ * Generates a sequence of packets and server changes. A step that picks a real server adds it if
+ * it's absent, and otherwise deletes it or changes its weight.
+ */
+export const anyScenario: fc.Arbitrary<Story> = fc
+  .array(anyStep, { minLength: 1, maxLength: 40, size: 'max' })
   .map((steps) => {
-    const there = new Set<string>();
+    const present = new Set<string>();
     return steps
       .map(({ what, weight, client, deleted }) => {
-        // Six clients with addresses of their own, so that the source hash tells them apart.
+        // Each of the six clients has its own IP address, so that source hashing can tell them
+        // apart.
         if (what.length > 1) return `${what} 10.1.0.${client}:1`;
         const address = addresses[what];
-        if (!there.has(what)) return there.add(what) && `add ${address} ${weight}`;
+        if (!present.has(what)) return present.add(what) && `add ${address} ${weight}`;
         if (!deleted) return `update ${address} ${weight}`;
-        return there.delete(what) && `delete ${address}`;
+        return present.delete(what) && `delete ${address}`;
       })
       .join(', ');
   });

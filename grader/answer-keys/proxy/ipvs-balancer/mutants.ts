@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with a table of connections. */
+/** Common mistakes in IPVS scheduling and connection tracking. */
 export const mutants: Mutant[] = [
   {
     name: 'always-begins-at-the-front',

@@ -2,28 +2,42 @@ import { type RealServer, type Scheduler, VirtualServer } from '#exercise/proxy/
 import { attachCalls, type BatchStep, callAll } from '#suite';
 import { answersIn, callsOf, countConnections, type Story } from './story.ts';
 
-/** Who got each packet of the story, as the learner's virtual server says. */
-export function play(scheduler: Scheduler, story: Story): unknown[] {
-  return playOne(scheduler, story).answers;
+/**
+ * Runs a scenario on the learner's virtual server and returns the real server chosen for each
+ * packet.
+ */
+export function runScenario(scheduler: Scheduler, scenario: Story): unknown[] {
+  return runAndAttachCalls(scheduler, scenario).answers;
 }
 
-/** The connections of each server after the story: `1 active, 2 ended`. */
-export function countAfter(story: Story): Played['connections'] {
-  return playOne('rr', story, '  realServers').connections;
+/**
+ * Runs a scenario and returns each real server's connection counts, such as `1 active, 2 ended`.
+ */
+export function connectionsAfter(scenario: Story): ScenarioResult['connections'] {
+  return runAndAttachCalls('rr', scenario, '  realServers').connections;
 }
 
-/** A failure tells the story, and what was asked after it. */
-function playOne(scheduler: Scheduler, story: Story, ...asked: string[]): Played {
-  const [played] = playAll(scheduler, [story]);
-  attachCalls(() => [[tellPlay(scheduler, story, played!.answers), ...asked].join('\n')]);
-  return played!;
+/** Runs one scenario. A failure message shows its calls, followed by `extraLines`. */
+function runAndAttachCalls(
+  scheduler: Scheduler,
+  scenario: Story,
+  ...extraLines: string[]
+): ScenarioResult {
+  const [result] = runScenarios(scheduler, [scenario]);
+  attachCalls(() => [
+    [formatCalls(scheduler, scenario, result!.answers), ...extraLines].join('\n'),
+  ]);
+  return result!;
 }
 
-/** The same for many stories, each with a virtual server of its own, in one crossing, and the list at the end of each. */
-export function playAll(scheduler: Scheduler, stories: readonly Story[]): Played[] {
+/**
+ * Runs each scenario on its own virtual server, all in one sandbox round trip, and reads the final
+ * connection counts.
+ */
+export function runScenarios(scheduler: Scheduler, scenarios: readonly Story[]): ScenarioResult[] {
   const steps: BatchStep[] = [];
-  const played = stories.map((story) => {
-    const calls = callsOf(story);
+  const ranges = scenarios.map((scenario) => {
+    const calls = callsOf(scenario);
     const on = steps.length;
     steps.push(
       { new: VirtualServer, args: [scheduler] },
@@ -33,26 +47,30 @@ export function playAll(scheduler: Scheduler, stories: readonly Story[]): Played
     return { calls, from: on + 1, to: steps.length - 1 };
   });
   const values = callAll(steps);
-  return played.map(({ calls, from, to }) => ({
+  return ranges.map(({ calls, from, to }) => ({
     answers: answersIn(calls, values.slice(from, to)),
     connections: countConnections(values[to] as RealServer[]),
   }));
 }
 
-interface Played {
+interface ScenarioResult {
   readonly answers: unknown[];
   readonly connections: Record<string, string>;
 }
 
-/** One call a line, each packet with the answer that it got. */
-export function tellPlay(scheduler: Scheduler, story: Story, answers: readonly unknown[]): string {
-  const left = [...answers];
-  const lines = callsOf(story).map(({ method, args }) => {
+/** Formats a scenario as one call per line, with the result for each packet. */
+export function formatCalls(
+  scheduler: Scheduler,
+  scenario: Story,
+  answers: readonly unknown[],
+): string {
+  const remaining = [...answers];
+  const lines = callsOf(scenario).map(({ method, args }) => {
     const [first, weight] = args;
     if (method !== 'receive')
       return `${method}('${first}'${weight === undefined ? '' : `, ${weight}`})`;
     const { client, flag } = first as { client: string; flag?: string };
-    return `receive({ client: '${client}'${flag ? `, flag: '${flag}'` : ''} }) -> ${left.shift()}`;
+    return `receive({ client: '${client}'${flag ? `, flag: '${flag}'` : ''} }) -> ${remaining.shift()}`;
   });
   const shown = lines.length > 30 ? [...lines.slice(0, 10), '...', ...lines.slice(-10)] : lines;
   return [`new VirtualServer('${scheduler}')`, ...shown].join('\n  ');

@@ -1,5 +1,5 @@
 import type { Scheduler } from '#exercise/proxy/ipvs-balancer';
-import type { Facts } from './kernel.ts';
+import type { RealServerOptions } from './kernel.ts';
 import type { Story } from './story.ts';
 
 /** Where a case comes from: file, function or test, and what the case is about, in our words. */
@@ -238,7 +238,7 @@ export const kernelCases: readonly KernelCase[] = [
 /** What becomes of a server that is no endpoint any more. */
 export interface GracefulCase {
   readonly origin: Origin;
-  readonly server: Facts;
+  readonly server: RealServerOptions;
   readonly writes: readonly string[];
 }
 

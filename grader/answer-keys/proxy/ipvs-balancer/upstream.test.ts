@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Kernel } from './kernel.ts';
+import { FakeKernel } from './kernel.ts';
 import { syncEndpoints, VirtualServer } from './reference.ts';
 import { answersOf } from './story.ts';
 import { gracefulCases, kernelCases, type Origin } from './upstream-cases.ts';
@@ -12,7 +12,7 @@ describe('the reference agrees with the kernel and with kube-proxy', () => {
 
   for (const { origin, server, writes } of gracefulCases)
     it(titled(origin), () => {
-      const kernel = new Kernel([server]);
+      const kernel = new FakeKernel([server]);
       syncEndpoints(kernel, []);
       expect(kernel.writes).toEqual(writes);
     });

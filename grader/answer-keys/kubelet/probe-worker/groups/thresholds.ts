@@ -34,7 +34,7 @@ function initialResultTests(): void {
 
   it('sets the initial result regardless of the container status (rule 1)', () => {
     const worker = new ProbeWorker('readiness', containerWith('readiness'));
-    expect(resultsAfter(worker, podWith({ more: { ready: true } }), [F])).toEqual([F]);
+    expect(resultsAfter(worker, podWith({ statusOverrides: { ready: true } }), [F])).toEqual([F]);
   });
 
   it('resets to the initial result for a new container (rule 1)', () => {

@@ -5,8 +5,7 @@ import { callAll } from '#suite';
 import { containerWith, later, podWith, start } from '../pods.ts';
 import { F, fakeProbe, probeable, probeTypes, S } from './harness.ts';
 
-/** The group of this part. */
-export function whenToAskGroup(): void {
+export function testWhenToProbe(): void {
   describe('When to probe', () => {
     delayTests();
     startedTests();
@@ -55,13 +54,13 @@ function delayTests(): void {
     const worker = new ProbeWorker('liveness', container);
     worker.tick(podWith(), start + 60_000, ask);
     expect(asked.times, 'First seen a minute after the start').toBe(1);
-    const again = podWith({
+    const restarted = podWith({
       id: 'b',
       state: { running: { startedAt: '2025-01-01T00:01:00Z' } },
       startTime: formatTime(start),
-      more: { restartCount: 1 },
+      statusOverrides: { restartCount: 1 },
     });
-    worker.tick(again, start + 65_000, ask);
+    worker.tick(restarted, start + 65_000, ask);
     expect(asked.times, 'Container b has run for 5 of 10 seconds').toBe(1);
   });
 
@@ -113,8 +112,12 @@ function startedTests(): void {
     for (const type of probeTypes) {
       const { ask, asked } = fakeProbe(F);
       const worker = new ProbeWorker(type, containerWith(type, {}, probes));
-      const pod = podWith({ ...probeable(type), phase: 'Pending', more: { ready: false } });
-      // A timer is not exact, so a tick can come a little early.
+      const pod = podWith({
+        ...probeable(type),
+        phase: 'Pending',
+        statusOverrides: { ready: false },
+      });
+      // Timers aren't exact, so a tick may come slightly early.
       callAll(
         [later, later + 9_990].map((now) => ({
           on: worker,

@@ -1,9 +1,10 @@
-// The model counts Pod by Pod, where the reference compares whole slices.
+// An independent model of packing. It counts individual Pods, whereas the reference solution
+// compares whole slices.
 
-import type { AnyPods } from './pods.ts';
+import type { PackingCase } from './pods.ts';
 
-/** How many Pods each slice to write will have, and how many slices are deleted. */
-export function predictSizes({ max, slices, now }: AnyPods) {
+/** Predicts the size of each created or updated slice, and the number of deleted slices. */
+export function predictSizes({ max, slices, now }: PackingCase) {
   const kept = slices.map((listed) =>
     [...listed].filter((letter) => now.toLowerCase().includes(letter)),
   );
@@ -12,20 +13,22 @@ export function predictSizes({ max, slices, now }: AnyPods) {
     const hasChanged = kept[i]!.some((letter) => !now.includes(letter));
     return hasChanged || sizes[i]! < listed.length;
   });
-  let left = now.length - kept.flat().length;
+  let remaining = now.length - kept.flat().length;
   const fullestFirst = sizes
     .map((size, i) => ({ size, i }))
     .filter(({ size }) => size > 0)
     .sort((a, b) => b.size - a.size);
   for (const { i } of fullestFirst)
-    for (; written[i] && left > 0 && sizes[i]! < max; left--) sizes[i]! += 1;
+    for (; written[i] && remaining > 0 && sizes[i]! < max; remaining--) sizes[i]! += 1;
   const created: number[] = [];
-  for (; left >= max; left -= max) created.push(max);
-  const host = fullestFirst.find(({ i }) => !written[i] && sizes[i]! + left <= max);
-  if (left > 0 && host) {
-    sizes[host.i]! += left;
-    written[host.i] = true;
-  } else if (left > 0) created.push(left);
+  for (; remaining >= max; remaining -= max) created.push(max);
+  const untouchedWithRoom = fullestFirst.find(
+    ({ i }) => !written[i] && sizes[i]! + remaining <= max,
+  );
+  if (remaining > 0 && untouchedWithRoom) {
+    sizes[untouchedWithRoom.i]! += remaining;
+    written[untouchedWithRoom.i] = true;
+  } else if (remaining > 0) created.push(remaining);
   const sort = (list: number[]) => list.sort((a, b) => a - b);
   return {
     create: sort(created),

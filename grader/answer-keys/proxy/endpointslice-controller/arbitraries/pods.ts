@@ -1,19 +1,25 @@
 import type { EndpointSlice, Stored } from 'course/kit';
 import fc from 'fast-check';
 import type { Changes } from '#exercise/proxy/endpointslice-controller';
-import { endpoints, listPods, podsOf, slice, thinSlice } from '../objects.ts';
+import { endpoints, formatEndpoints, formatSlicePods, minimalSlice, slice } from '../objects.ts';
 
 const letters = [...'abcdefghijklmnop'];
 
-/** Slices as letters, the Pods that there are now, and how many a slice can have. A capital letter is a Pod that is not ready. */
-export interface AnyPods {
+/**
+ * The existing slices and the current Pods (`now`) as letters, and the maximum slice size. An
+ * uppercase letter is a Pod that isn't ready.
+ */
+export interface PackingCase {
   readonly max: number;
   readonly slices: readonly string[];
   readonly now: string;
 }
 
-/** Each Pod: in which slice it is (or in none), and whether it is gone, has changed, or is as before. */
-export const anyPods: fc.Arbitrary<AnyPods> = fc
+/**
+ * Puts each Pod in one of four slices, or in none, and decides whether it was deleted, changed or
+ * left unchanged.
+ */
+export const anyPackingCase: fc.Arbitrary<PackingCase> = fc
   .record({
     max: fc.integer({ min: 1, max: 5 }),
     fates: fc.array(
@@ -24,33 +30,37 @@ export const anyPods: fc.Arbitrary<AnyPods> = fc
   .map(({ max, fates }) => {
     const slices = ['', '', '', ''];
     let now = '';
-    for (const [i, [at, fate]] of fates.entries()) {
+    for (const [i, [sliceIndex, fate]] of fates.entries()) {
       const letter = letters[i]!;
-      if (at < slices.length && slices[at]!.length < max) slices[at] += letter;
+      if (sliceIndex < slices.length && slices[sliceIndex]!.length < max)
+        slices[sliceIndex] += letter;
       if (fate !== 'gone') now += fate === 'changed' ? letter.toUpperCase() : letter;
     }
     return { max, slices: slices.filter((listed) => listed !== ''), now };
   });
 
-/** `Slices: [a, b], [c]. Current Pods: a, c (not ready). At most 3 per slice.` */
-export function describePods({ max, slices, now }: AnyPods): string {
-  const listed = slices.map((each) => `[${listPods(endpoints(each))}]`).join(', ');
-  return `Slices: ${listed || 'none'}. Current Pods: ${listPods(endpoints(now))}. At most ${max} per slice.`;
+/** Describes a case: `Slices: [a, b], [c]. Current Pods: a, c (not ready). At most 3 per slice.` */
+export function describePackingCase({ max, slices, now }: PackingCase): string {
+  const listed = slices.map((each) => `[${formatEndpoints(endpoints(each))}]`).join(', ');
+  return `Slices: ${listed || 'none'}. Current Pods: ${formatEndpoints(endpoints(now))}. At most ${max} per slice.`;
 }
 
-/** Its slices, called `s0`, `s1` and so on. */
-export function existing({ slices }: AnyPods, make = thinSlice): Stored<EndpointSlice>[] {
-  return slices.map((listed, i) => make(`s${i}`, listed));
+/** Creates a case's slices, named `s0`, `s1` and so on. */
+export function existingSlices(
+  { slices }: PackingCase,
+  createSlice = minimalSlice,
+): Stored<EndpointSlice>[] {
+  return slices.map((listed, i) => createSlice(`s${i}`, listed));
 }
 
-/** How many Pods each slice to write has, and how many slices are deleted. */
+/** Returns the size of each created or updated slice, and the number of deleted slices. */
 export function countChanges({ create, update, delete: deleted }: Changes) {
   const sizes = (slices: readonly EndpointSlice[]) =>
     slices.map(({ endpoints }) => endpoints.length).sort((a, b) => a - b);
   return { create: sizes(create), update: sizes(update), deleted: deleted.length };
 }
 
-/** The slices that there are once the changes are written. */
+/** Returns the slices that exist after the changes are applied. */
 export function applyChanges(
   before: readonly Stored<EndpointSlice>[],
   changes: Changes,
@@ -65,7 +75,10 @@ export function applyChanges(
   return [...kept.map((each) => written.get(each.metadata.name) ?? each), ...created];
 }
 
-/** All Pods that are then listed. */
-export function listAfterwards(before: readonly Stored<EndpointSlice>[], changes: Changes): string {
-  return podsOf(...applyChanges(before, changes));
+/** Formats all Pods that are listed after the changes are applied. */
+export function formatPodsAfter(
+  before: readonly Stored<EndpointSlice>[],
+  changes: Changes,
+): string {
+  return formatSlicePods(...applyChanges(before, changes));
 }

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { endpointOf, isListed } from '#exercise/proxy/endpointslice-controller';
 import { attachCalls } from '#suite';
-import { askEach } from '../ask-each.ts';
-import { type PodWish, pod, web } from '../objects.ts';
+import { callEach } from '../ask-each.ts';
+import { type PodOptions, pod, web } from '../objects.ts';
 
-/** Listed Pods, Conditions. */
-export function testListing(): void {
+/** Tests which Pods are listed in a slice, and with which conditions. */
+export function testListedPods(): void {
   describe('Listed Pods', () => {
     const areListed = (...pods: Parameters<typeof isListed>[0][]) =>
-      askEach(
+      callEach(
         isListed,
         pods.map((each) => [each]),
       );
@@ -20,10 +20,14 @@ export function testListing(): void {
     });
 
     it("doesn't list a Pod that has no address", () => {
-      const { status: _, ...bare } = pod('a');
-      const pods = [pod('a', { ips: [] }), { ...bare, status: { podIP: '10.1.0.1' } }, bare];
-      const why = 'Rule 1: podIPs is empty; podIPs is missing; status is missing';
-      expect(areListed(...pods), why).toEqual([false, false, false]);
+      const { status: _, ...withoutStatus } = pod('a');
+      const pods = [
+        pod('a', { ips: [] }),
+        { ...withoutStatus, status: { podIP: '10.1.0.1' } },
+        withoutStatus,
+      ];
+      const message = 'Rule 1: podIPs is empty; podIPs is missing; status is missing';
+      expect(areListed(...pods), message).toEqual([false, false, false]);
     });
 
     it("lists a Pod that isn't ready or is being deleted", () => {
@@ -41,37 +45,37 @@ export function testListing(): void {
   });
 
   describe('Conditions', () => {
-    const conditions = (...wishes: PodWish[]) => {
-      const questions = wishes.map((wish) => [pod('a', wish), web(), 'IPv4']);
-      return askEach(endpointOf, questions).map((endpoint) => endpoint.conditions);
+    const conditions = (...podOptions: PodOptions[]) => {
+      const argLists = podOptions.map((options) => [pod('a', options), web(), 'IPv4']);
+      return callEach(endpointOf, argLists).map((endpoint) => endpoint.conditions);
     };
-    const none = { ready: false, serving: false, terminating: false };
+    const allFalse = { ready: false, serving: false, terminating: false };
 
     it('marks a ready Pod as serving and ready', () => {
-      const why = 'Rules 2 and 3: the Ready condition is True';
-      expect(conditions({}), why).toEqual([{ ready: true, serving: true, terminating: false }]);
+      const message = 'Rules 2 and 3: the Ready condition is True';
+      expect(conditions({}), message).toEqual([{ ready: true, serving: true, terminating: false }]);
     });
 
     it('marks a Pod as serving only if its Ready condition is True', () => {
       const received = conditions({ ready: 'False' }, { ready: 'Unknown' }, { ready: undefined });
-      const why = 'Rule 2: the Ready condition is False; Unknown; missing';
-      expect(received, why).toEqual([none, none, none]);
+      const message = 'Rule 2: the Ready condition is False; Unknown; missing';
+      expect(received, message).toEqual([allFalse, allFalse, allFalse]);
     });
 
     it('ignores all conditions other than Ready', () => {
       for (const [first, ready, expected] of [
-        ['True', 'False', none],
+        ['True', 'False', allFalse],
         ['False', 'True', { ready: true, serving: true, terminating: false }],
       ] as const) {
-        const one = pod('a');
-        one.status!.conditions = [
+        const testPod = pod('a');
+        testPod.status!.conditions = [
           { type: 'ContainersReady', status: first },
           { type: 'Ready', status: ready },
           { type: 'PodScheduled', status: first },
         ];
-        const why = `Rule 2: ContainersReady (${first}) is listed before Ready (${ready})`;
+        const message = `Rule 2: ContainersReady (${first}) is listed before Ready (${ready})`;
         attachCalls(() => ["endpointOf(pod, service, 'IPv4'), which calls conditionsOf"]);
-        expect(endpointOf(one, web(), 'IPv4').conditions, why).toEqual(expected);
+        expect(endpointOf(testPod, web(), 'IPv4').conditions, message).toEqual(expected);
       }
     });
 
@@ -85,31 +89,31 @@ export function testListing(): void {
 
     it('makes every Pod ready with publishNotReadyAddresses, and changes nothing else', () => {
       const service = web({ publishNotReadyAddresses: true });
-      const received = askEach(endpointOf, [
+      const received = callEach(endpointOf, [
         [pod('a', { ready: 'False' }), service, 'IPv4'],
         [pod('a', { leaving: true }), service, 'IPv4'],
         [pod('a', { ready: 'False' }), web({ publishNotReadyAddresses: false }), 'IPv4'],
       ]).map((endpoint) => endpoint.conditions);
-      const why =
+      const message =
         'Rule 4: a Pod that is not ready; a terminating Pod; an unready Pod with the field set to false';
-      expect(received, why).toEqual([
+      expect(received, message).toEqual([
         { ready: true, serving: false, terminating: false },
         { ready: true, serving: true, terminating: true },
-        none,
+        allFalse,
       ]);
     });
 
     it('treats a Service with no cluster IP like any other', () => {
       const args = [pod('a', { ready: 'False' }), web({ clusterIP: 'None' }), 'IPv4'] as const;
       attachCalls(() => ["endpointOf(pod, service, 'IPv4'), which calls conditionsOf"]);
-      const why = 'Rules 3 and 4: the Pod is not ready, and clusterIP is None';
-      expect(endpointOf(...args).conditions, why).toEqual(none);
+      const message = 'Rules 3 and 4: the Pod is not ready, and clusterIP is None';
+      expect(endpointOf(...args).conditions, message).toEqual(allFalse);
     });
 
     it('marks a Pod with no status as not ready', () => {
       const { metadata } = pod('a');
       const { conditions } = endpointOf({ metadata }, { metadata: web().metadata }, 'IPv4');
-      expect(conditions, 'Rule 2: there is no Ready condition').toEqual(none);
+      expect(conditions, 'Rule 2: there is no Ready condition').toEqual(allFalse);
     });
   });
 }

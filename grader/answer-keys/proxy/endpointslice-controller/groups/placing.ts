@@ -4,18 +4,29 @@ import { casesOf } from '#cases';
 import { packSlices } from '#exercise/proxy/endpointslice-controller';
 import { attachCalls, copyBack } from '#suite';
 import { predictSizes } from '../arbitraries/model.ts';
-import { anyPods, countChanges, existing, listAfterwards } from '../arbitraries/pods.ts';
-import { askEach } from '../ask-each.ts';
-import { empty, endpoints, listPods, podsOf, thinSlice, told } from '../objects.ts';
-import { pack, tellPacking } from '../pack.ts';
+import {
+  anyPackingCase,
+  countChanges,
+  existingSlices,
+  formatPodsAfter,
+} from '../arbitraries/pods.ts';
+import { callEach } from '../ask-each.ts';
+import {
+  empty,
+  endpoints,
+  formatChanges,
+  formatEndpoints,
+  formatSlicePods,
+  minimalSlice,
+} from '../objects.ts';
+import { describePackCall, pack } from '../pack.ts';
 
-/** New Pods. */
-export function testPlacing(): void {
+export function testNewPods(): void {
   describe('New Pods', () => {
     it('creates a slice for new Pods when there is none', () => {
       const { create } = pack([], 'ab');
       expect(
-        create.map((each) => podsOf(each)),
+        create.map((each) => formatSlicePods(each)),
         'Rule 10',
       ).toEqual(['a, b']);
       expect(
@@ -33,15 +44,15 @@ export function testPlacing(): void {
     });
 
     it('adds new Pods to a slice that has to be written anyway', () => {
-      const changes = pack([thinSlice('s', 'ab'), thinSlice('t', 'cde')], 'acdef');
-      expect(told(changes), 'Rule 8: s loses b, so adding f costs no extra write').toEqual([
-        'update s with a, f',
-      ]);
+      const changes = pack([minimalSlice('s', 'ab'), minimalSlice('t', 'cde')], 'acdef');
+      expect(formatChanges(changes), 'Rule 8: s loses b, so adding f costs no extra write').toEqual(
+        ['update s with a, f'],
+      );
     });
 
     it('fills the fullest of the updated slices first', () => {
-      const slices = [thinSlice('s', 'ab'), thinSlice('t', 'cdef')];
-      expect(told(pack(slices, 'Acdei')), 'Rule 8: t keeps 3 Pods, s keeps 1').toEqual([
+      const slices = [minimalSlice('s', 'ab'), minimalSlice('t', 'cdef')];
+      expect(formatChanges(pack(slices, 'Acdei')), 'Rule 8: t keeps 3 Pods, s keeps 1').toEqual([
         'update s with a (not ready)',
         'update t with c, d, e, i',
       ]);
@@ -53,36 +64,36 @@ export function testPlacing(): void {
 
     it('counts unready and terminating Pods toward the limit', () => {
       const conditions = { ready: false, serving: true, terminating: true };
-      const leaving = endpoints('cde').map((each) => ({ ...each, conditions }));
-      const slices = [thinSlice('s', 'ab'), thinSlice('t', 'cde')];
-      const { update } = pack(slices, [...endpoints('a'), ...leaving, ...endpoints('fg')]);
+      const terminating = endpoints('cde').map((each) => ({ ...each, conditions }));
+      const slices = [minimalSlice('s', 'ab'), minimalSlice('t', 'cde')];
+      const { update } = pack(slices, [...endpoints('a'), ...terminating, ...endpoints('fg')]);
       const sizes = update.map((slice) => `${slice.metadata.name}: ${slice.endpoints.length}`);
-      const why =
+      const message =
         'Rule 8: c, d and e are being deleted, and f and g are new. The number of Pods in each slice';
-      expect(sizes.sort(), why).toEqual(['s: 2', 't: 4']);
+      expect(sizes.sort(), message).toEqual(['s: 2', 't: 4']);
     });
 
     it("doesn't fill a slice that is being deleted", () => {
-      const changes = pack([thinSlice('s', 'a'), thinSlice('t', 'bc')], 'bCd');
-      expect(told(changes), 'Rule 8: only the slices in update are filled').toEqual([
+      const changes = pack([minimalSlice('s', 'a'), minimalSlice('t', 'bc')], 'bCd');
+      expect(formatChanges(changes), 'Rule 8: only the slices in update are filled').toEqual([
         'delete s',
         'update t with b, c (not ready), d',
       ]);
     });
 
     it('places the remaining Pods elsewhere once the updated slices are full', () => {
-      const slices = [thinSlice('s', 'abc'), thinSlice('t', 'de')];
+      const slices = [minimalSlice('s', 'abc'), minimalSlice('t', 'de')];
       const sizes = (pods: string) => countChanges(pack(slices, pods));
-      const why = 'Rules 8 to 10: s must be written anyway. The sizes of the slices to write';
-      expect(sizes('Abcdef'), why).toEqual({ create: [], update: [4], deleted: 0 });
-      expect(sizes('Abcdefgh'), why).toEqual({ create: [], update: [4, 4], deleted: 0 });
-      expect(sizes('Abcdefghi'), why).toEqual({ create: [3], update: [4], deleted: 0 });
-      expect(sizes('Abcdefghij'), why).toEqual({ create: [4], update: [4], deleted: 0 });
+      const message = 'Rules 8 to 10: s must be written anyway. The sizes of the slices to write';
+      expect(sizes('Abcdef'), message).toEqual({ create: [], update: [4], deleted: 0 });
+      expect(sizes('Abcdefgh'), message).toEqual({ create: [], update: [4, 4], deleted: 0 });
+      expect(sizes('Abcdefghi'), message).toEqual({ create: [3], update: [4], deleted: 0 });
+      expect(sizes('Abcdefghij'), message).toEqual({ create: [4], update: [4], deleted: 0 });
     });
 
     it("prefers an updated slice to a fuller untouched one, and writes it even if it's full", () => {
-      const slices = [thinSlice('s', 'a'), thinSlice('t', 'bcd'), thinSlice('u', 'efgh')];
-      expect(told(pack(slices, 'AbcdEfghI')), 'Rule 8: s and u have changed').toEqual([
+      const slices = [minimalSlice('s', 'a'), minimalSlice('t', 'bcd'), minimalSlice('u', 'efgh')];
+      expect(formatChanges(pack(slices, 'AbcdEfghI')), 'Rule 8: s and u have changed').toEqual([
         'update s with a (not ready), i (not ready)',
         'update u with e (not ready), f, g, h',
       ]);
@@ -95,39 +106,43 @@ export function testPlacing(): void {
         ['abcde', 4, 2],
       ] as const) {
         const changes = pack([], pods, max);
-        expect(listAfterwards([], changes), 'Rule 10: the Pods listed in the new slices').toBe(
-          listPods(endpoints(pods)),
+        expect(formatPodsAfter([], changes), 'Rule 10: the Pods listed in the new slices').toBe(
+          formatEndpoints(endpoints(pods)),
         );
         expect(changes.create.length, 'Rule 10: the number of new slices').toBe(slices);
       }
     });
 
     it("doesn't add new Pods to a slice whose Pods are all gone", () => {
-      expect(told(pack([thinSlice('s', 'ab')], 'c')), 'Rules 6 and 10').toEqual([
+      expect(formatChanges(pack([minimalSlice('s', 'ab')], 'c')), 'Rules 6 and 10').toEqual([
         'create a slice with c',
         'delete s',
       ]);
     });
 
     it('puts the remaining Pods into the fullest untouched slice with room for them all', () => {
-      const slices = [thinSlice('s', 'a'), thinSlice('t', 'bc'), thinSlice('u', 'def')];
-      expect(told(pack(slices, 'abcdefgh')), 'Rule 9: g and h fit into either s or t').toEqual([
-        'update t with b, c, g, h',
-      ]);
-      expect(told(pack(slices, 'abcdefg')), 'Rule 9: g fits into any slice').toEqual([
+      const slices = [minimalSlice('s', 'a'), minimalSlice('t', 'bc'), minimalSlice('u', 'def')];
+      expect(
+        formatChanges(pack(slices, 'abcdefgh')),
+        'Rule 9: g and h fit into either s or t',
+      ).toEqual(['update t with b, c, g, h']);
+      expect(formatChanges(pack(slices, 'abcdefg')), 'Rule 9: g fits into any slice').toEqual([
         'update u with d, e, f, g',
       ]);
     });
 
     it('creates one slice rather than updating two when no slice has room for all', () => {
-      const changes = pack([thinSlice('s', 'abc'), thinSlice('t', 'def')], 'abcdefgh');
-      expect(told(changes), 'Rule 10: s and t each have room for one Pod').toEqual([
+      const changes = pack([minimalSlice('s', 'abc'), minimalSlice('t', 'def')], 'abcdefgh');
+      expect(formatChanges(changes), 'Rule 10: s and t each have room for one Pod').toEqual([
         'create a slice with g, h',
       ]);
     });
 
     it('looks for an untouched slice with room again after creating each slice', () => {
-      const { create, update } = pack([thinSlice('s', 'ab'), thinSlice('t', 'c')], 'abcdefghi');
+      const { create, update } = pack(
+        [minimalSlice('s', 'ab'), minimalSlice('t', 'c')],
+        'abcdefghi',
+      );
       const sizes = create.map((slice) => slice.endpoints.length);
       expect(sizes, 'Rule 10: 4 of the 6 new Pods fill a new slice').toEqual([4]);
       const names = update.map(({ metadata }) => metadata.name);
@@ -135,31 +150,32 @@ export function testPlacing(): void {
     });
 
     it('lets an overfull slice keep its Pods but adds no more', () => {
-      const { create, update } = pack([thinSlice('s', 'abcde')], 'Abcdef', 2);
-      const received = [...create, ...update].map((each) => podsOf(each)).sort();
+      const { create, update } = pack([minimalSlice('s', 'abcde')], 'Abcdef', 2);
+      const received = [...create, ...update].map((each) => formatSlicePods(each)).sort();
       expect(received, 'Rules 5 and 8: 5 Pods, but the limit is now 2 per slice').toEqual([
         'a (not ready), b, c, d, e',
         'f',
       ]);
-      const more = pack([thinSlice('s', 'abcde')], 'Abcdefgh', 4);
+      const more = pack([minimalSlice('s', 'abcde')], 'Abcdefgh', 4);
       expect(
-        more.update.map((each) => podsOf(each)),
+        more.update.map((each) => formatSlicePods(each)),
         'Rule 8: f, g and h do not fit',
       ).toEqual(['a (not ready), b, c, d, e']);
     });
 
     it('handles an older slice with more than 100 Pods', () => {
-      const [one] = endpoints('a');
+      const [template] = endpoints('a');
       const many = Array.from({ length: 150 }, (_, i) => ({
-        ...one!,
-        targetRef: { ...one!.targetRef, name: `pod-${i}` },
+        ...template!,
+        targetRef: { ...template!.targetRef, name: `pod-${i}` },
       }));
-      const { update } = pack([{ ...thinSlice('s', ''), endpoints: many }], many, 100);
+      const { update } = pack([{ ...minimalSlice('s', ''), endpoints: many }], many, 100);
       const sizes = update.map((each) => each.endpoints.length);
-      const about = 'Rules 5 and 7: nothing has changed. The sizes of the slices that are written';
-      expect(sizes, about).toEqual([]);
-      const changed = [{ ...many[0]!, conditions: { ready: false } }, ...many.slice(1), one!];
-      const after = pack([{ ...thinSlice('s', ''), endpoints: many }], changed, 100);
+      const message =
+        'Rules 5 and 7: nothing has changed. The sizes of the slices that are written';
+      expect(sizes, message).toEqual([]);
+      const changed = [{ ...many[0]!, conditions: { ready: false } }, ...many.slice(1), template!];
+      const after = pack([{ ...minimalSlice('s', ''), endpoints: many }], changed, 100);
       const [written] = after.update;
       expect(
         written?.endpoints.length,
@@ -168,8 +184,8 @@ export function testPlacing(): void {
     });
 
     it('compares slice sizes as numbers, so that 10 is more than 2', () => {
-      const slices = [thinSlice('s', 'ab'), thinSlice('t', 'cdefghijkl')];
-      expect(told(pack(slices, 'abcdefghijklm', 12)), 'Rule 9: m fits into both').toEqual([
+      const slices = [minimalSlice('s', 'ab'), minimalSlice('t', 'cdefghijkl')];
+      expect(formatChanges(pack(slices, 'abcdefghijklm', 12)), 'Rule 9: m fits into both').toEqual([
         'update t with c, d, e, f, g, h, i, j, k, l, m',
       ]);
       const both = [
@@ -177,28 +193,37 @@ export function testPlacing(): void {
         'update t with c (not ready), d, e, f, g, h, i, j, k, l, m',
       ];
       const changes = pack(slices, 'AbCdefghijklm', 12);
-      expect(told(changes), 'Rule 8: m fits into both, and both must be written').toEqual(both);
+      expect(formatChanges(changes), 'Rule 8: m fits into both, and both must be written').toEqual(
+        both,
+      );
     });
 
     it("doesn't modify its arguments", () => {
-      const slices = [thinSlice('s', 'ab'), thinSlice('t', 'cd'), thinSlice('u', 'efg')];
-      const given = [slices, endpoints('Acdefghijkl'), empty, 4];
-      const { args } = copyBack(packSlices, ...structuredClone(given));
-      expect(args, 'Your code modified its arguments').toEqual(given);
+      const slices = [minimalSlice('s', 'ab'), minimalSlice('t', 'cd'), minimalSlice('u', 'efg')];
+      const input = [slices, endpoints('Acdefghijkl'), empty, 4];
+      const { args } = copyBack(packSlices, ...structuredClone(input));
+      expect(args, 'Your code modified its arguments').toEqual(input);
     });
 
     it('keeps writes low and lists each Pod exactly once, for random Pods', () => {
-      const property = fc.property(casesOf(anyPods, 60), (cases) => {
-        const questions = cases.map((one) => [existing(one), endpoints(one.now), empty, one.max]);
-        for (const [i, changes] of askEach(packSlices, questions).entries()) {
-          const one = cases[i]!;
-          attachCalls(() => [tellPacking(existing(one), endpoints(one.now), one.max)]);
+      const property = fc.property(casesOf(anyPackingCase, 60), (cases) => {
+        const argLists = cases.map((testCase) => [
+          existingSlices(testCase),
+          endpoints(testCase.now),
+          empty,
+          testCase.max,
+        ]);
+        for (const [i, changes] of callEach(packSlices, argLists).entries()) {
+          const testCase = cases[i]!;
+          attachCalls(() => [
+            describePackCall(existingSlices(testCase), endpoints(testCase.now), testCase.max),
+          ]);
           expect(countChanges(changes), 'Rules 5 to 10: the sizes of the slices to write').toEqual(
-            predictSizes(one),
+            predictSizes(testCase),
           );
-          const listed = listAfterwards(existing(one), changes);
+          const listed = formatPodsAfter(existingSlices(testCase), changes);
           expect(listed, 'Rules 5 to 10: the Pods that end up listed').toBe(
-            listPods(endpoints(one.now)),
+            formatEndpoints(endpoints(testCase.now)),
           );
         }
       });

@@ -4,34 +4,33 @@ import { casesOf } from '#cases';
 import { EndpointSliceController, planSlices } from '#exercise/proxy/endpointslice-controller';
 import { copyBack } from '#suite';
 import {
-  type AnyPods,
-  anyPods,
+  anyPackingCase,
   applyChanges,
   countChanges,
-  describePods,
-  existing,
+  describePackingCase,
+  existingSlices,
+  type PackingCase,
 } from '../arbitraries/pods.ts';
-import { askEach } from '../ask-each.ts';
+import { callEach } from '../ask-each.ts';
 import {
   endpoint,
   endpoints,
+  formatChanges,
+  formatSlicePods,
   on8080,
   on9090,
   pod,
-  podsOf,
   reverseFields,
   slice,
   targets,
-  told,
   web,
   webLabels,
 } from '../objects.ts';
 import { plan } from '../pack.ts';
-import { World } from '../world.ts';
+import { ControllerHarness } from '../world.ts';
 
 type Slices = Parameters<typeof planSlices>[3];
 
-/** Reuse. */
 export function testReuse(): void {
   describe('Reuse', () => {
     it('reuses a slice whose ports are no longer in use', () => {
@@ -45,12 +44,12 @@ export function testReuse(): void {
 
     it('creates the new slices that are left over', () => {
       const { create, update } = plan(targets('abcdef', on9090), [slice('s', 'a')]);
-      const why = 'Rules 11 and 13: 6 Pods need two slices, and one can be reused';
-      expect({ created: create.length, updated: update.length }, why).toEqual({
+      const message = 'Rules 11 and 13: 6 Pods need two slices, and one can be reused';
+      expect({ created: create.length, updated: update.length }, message).toEqual({
         created: 1,
         updated: 1,
       });
-      expect(podsOf(...create, ...update), why).toBe('a, b, c, d, e, f');
+      expect(formatSlicePods(...create, ...update), message).toBe('a, b, c, d, e, f');
     });
 
     it('reuses every unused slice if there are enough new ones', () => {
@@ -67,7 +66,7 @@ export function testReuse(): void {
       const changes = plan(targets('ghi'), slices);
       expect(changes.create, 'Rule 11').toEqual([]);
       expect(
-        changes.update.map((each) => podsOf(each)),
+        changes.update.map((each) => formatSlicePods(each)),
         'Rule 11: one slice is reused',
       ).toEqual(['g, h, i']);
       expect(changes.delete, 'Rule 13: the other two are not needed').toHaveLength(2);
@@ -81,25 +80,25 @@ export function testReuse(): void {
 
     it('deletes all unused slices when there is nothing to create', () => {
       const slices = [slice('s', 'a'), slice('t', 'b', { ports: on9090 })];
-      expect(told(plan(targets('a'), slices)), 'Rule 13: no Pod serves on 9090').toEqual([
+      expect(formatChanges(plan(targets('a'), slices)), 'Rule 13: no Pod serves on 9090').toEqual([
         'delete t',
       ]);
     });
 
     it('turns one slice into the empty slice when there are no Pods', () => {
       const changes = plan([], [slice('s', 'a')]);
-      expect(told(changes), 'Rule 11: planSlices asks for one empty slice').toEqual([
+      expect(formatChanges(changes), 'Rule 11: planSlices asks for one empty slice').toEqual([
         'update s with no Pods and no ports',
       ]);
     });
 
     it("doesn't write a slice that already matches the new one", () => {
-      const none = { ports: [] };
-      const why = 'Rule 12: s is already the empty slice';
-      expect(told(plan([], [slice('s', '', none)])), why).toEqual([]);
-      const stored = plan([], [reverseFields(slice('s', '', none))]);
-      expect(told(stored), `${why}, with its fields in a different order`).toEqual([]);
-      const two = plan([], [slice('s', '', none), slice('t', '', none)]);
+      const noPorts = { ports: [] };
+      const message = 'Rule 12: s is already the empty slice';
+      expect(formatChanges(plan([], [slice('s', '', noPorts)])), message).toEqual([]);
+      const stored = plan([], [reverseFields(slice('s', '', noPorts))]);
+      expect(formatChanges(stored), `${message}, with its fields in a different order`).toEqual([]);
+      const two = plan([], [slice('s', '', noPorts), slice('t', '', noPorts)]);
       expect(
         countChanges(two),
         'Rules 12 and 13: one slice stays, and the other is deleted',
@@ -110,62 +109,68 @@ export function testReuse(): void {
       });
       const labels = { ...webLabels, team: 'a' };
       const other = plan([], [slice('s', '', { ports: [], labels })]);
-      expect(told(other), 'Rule 12: s has a different label').toEqual([
+      expect(formatChanges(other), 'Rule 12: s has a different label').toEqual([
         'update s with no Pods and no ports',
       ]);
     });
 
     it("doesn't modify its arguments", () => {
       const slices = [slice('s', 'ab'), slice('t', 'cd'), slice('u', 'e', { ports: on9090 })];
-      const given = [web(), 'IPv4', targets('fghij'), slices, 4];
-      const { args } = copyBack(planSlices, ...structuredClone(given));
-      expect(args, 'Your code modified its arguments').toEqual(given);
+      const input = [web(), 'IPv4', targets('fghij'), slices, 4];
+      const { args } = copyBack(planSlices, ...structuredClone(input));
+      expect(args, 'Your code modified its arguments').toEqual(input);
     });
 
     it('writes only one of three slices when one of 250 Pods fails', () => {
       const pods = Array.from({ length: 250 }, (_, i) => pod(`p${i}`));
-      const world = new World(EndpointSliceController, {
+      const harness = new ControllerHarness(EndpointSliceController, {
         services: [web()],
         pods,
-        nodesStay: true,
+        hasStaticNodes: true,
       });
-      expect(world.sync(), 'Rule 10: at most 100 Pods per slice').toHaveLength(3);
-      world.cluster.server.place('pods', pod('p7', { ready: 'False' }));
-      expect(world.step(), 'Rule 7: the other two are untouched').toHaveLength(1);
-      expect(world.step(), 'Rule 7: nothing has changed').toEqual([]);
-      const ready = world.endpoints().filter(({ conditions }) => conditions?.ready);
+      expect(harness.sync(), 'Rule 10: at most 100 Pods per slice').toHaveLength(3);
+      harness.cluster.server.place('pods', pod('p7', { ready: 'False' }));
+      expect(harness.deliverAndSync(), 'Rule 7: the other two are untouched').toHaveLength(1);
+      expect(harness.deliverAndSync(), 'Rule 7: nothing has changed').toEqual([]);
+      const ready = harness.endpoints().filter(({ conditions }) => conditions?.ready);
       expect(ready.length, 'Rule 3').toBe(249);
     });
 
     it('keeps the resourceVersion, so that an update from a stale cache is rejected', () => {
-      const world = new World(EndpointSliceController, {
+      const harness = new ControllerHarness(EndpointSliceController, {
         services: [web()],
         slices: [slice('s', 'a')],
         pods: [pod('b')],
       });
-      const { server } = world.cluster;
+      const { server } = harness.cluster;
       const stored = server.get('endpointslices', 'default', 's');
       server.update('endpointslices', { ...stored, endpoints: [] });
-      expect(world.sync(), 'Rule 11: rewriteSlice keeps the old resourceVersion').toEqual([
+      expect(harness.sync(), 'Rule 11: rewriteSlice keeps the old resourceVersion').toEqual([
         'update s with b, rejected with 409',
         'throws 409',
       ]);
     });
 
     it('has nothing left to write on a second run, for random Pods', () => {
-      const property = fc.property(casesOf(anyPods, 60), (cases) => {
-        const before = cases.map((one) => existing(one, slice));
-        const ask = (slices: readonly Slices[]) =>
-          askEach(
+      const property = fc.property(casesOf(anyPackingCase, 60), (cases) => {
+        const before = cases.map((testCase) => existingSlices(testCase, slice));
+        const planAll = (slices: readonly Slices[]) =>
+          callEach(
             planSlices,
-            cases.map((one, i) => [web(), 'IPv4', targetsOf(one), slices[i], one.max]),
+            cases.map((testCase, i) => [
+              web(),
+              'IPv4',
+              targetsOf(testCase),
+              slices[i],
+              testCase.max,
+            ]),
           );
-        const changes = ask(before);
-        const again = ask(before.map((slices, i) => applyChanges(slices, changes[i]!)));
-        for (const [i, one] of cases.entries()) {
-          const story = `${describePods(one)} Every other Pod serves on 9090.`;
-          const why = `Rules 7 and 12: repeating the call must change nothing. ${story}`;
-          expect(countChanges(again[i]!), why).toEqual({ create: [], update: [], deleted: 0 });
+        const changes = planAll(before);
+        const again = planAll(before.map((slices, i) => applyChanges(slices, changes[i]!)));
+        for (const [i, testCase] of cases.entries()) {
+          const description = `${describePackingCase(testCase)} Every other Pod serves on 9090.`;
+          const message = `Rules 7 and 12: repeating the call must change nothing. ${description}`;
+          expect(countChanges(again[i]!), message).toEqual({ create: [], update: [], deleted: 0 });
         }
       });
       fc.assert(property, { numRuns: 1 });
@@ -173,7 +178,7 @@ export function testReuse(): void {
   });
 }
 
-function targetsOf({ now }: AnyPods) {
+function targetsOf({ now }: PackingCase) {
   return endpoints(now, endpoint).map((each, i) => ({
     ports: i % 2 ? on9090 : on8080,
     endpoint: each,

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import {
   endpoint,
   endpoints,
+  formatChanges,
   on8080,
   on9090,
   slice,
   targets,
-  told,
   web,
   webLabels,
 } from '../objects.ts';
@@ -14,20 +14,20 @@ import { planSlices } from '../reference.ts';
 
 type Slices = Parameters<typeof planSlices>[3];
 
-describe('Planning', () => {
+describe('planSlices', () => {
   const plan = (list: ReturnType<typeof targets>, existing: Slices = [], max = 4) =>
     planSlices(web(), 'IPv4', list, existing, max);
-  const planned = (...args: Parameters<typeof plan>) => told(plan(...args));
+  const plannedWrites = (...args: Parameters<typeof plan>) => formatChanges(plan(...args));
 
-  it('different ports, different slices', () => {
+  it('puts Pods with different ports in different slices', () => {
     const list = [...targets('a'), ...targets('b', on9090), ...targets('c')];
-    expect(planned(list)).toEqual([
+    expect(plannedWrites(list)).toEqual([
       'create a slice with a, c',
       'create a slice with b on port 9090',
     ]);
   });
 
-  it('a new slice is that of newSlice, with its Pods', () => {
+  it("creates a slice with the Service's metadata, the ports and the endpoints", () => {
     const { create } = planSlices(web(), 'IPv6', targets('a'), [], 4);
     expect(create).toEqual([
       {
@@ -53,39 +53,42 @@ describe('Planning', () => {
     ]);
   });
 
-  it('each set of ports has its own slices and room', () => {
+  it('packs each set of ports into its own slices', () => {
     const existing = [slice('s', 'a'), slice('t', 'b', { ports: on9090 })];
     const list = [...targets('ac'), ...targets('b', on9090)];
-    expect(planned(list, existing)).toEqual(['update s with a, c']);
+    expect(plannedWrites(list, existing)).toEqual(['update s with a, c']);
   });
 
-  it('max counts for each set of ports', () => {
+  it('limits the size of each slice to max', () => {
     const { create } = plan(targets('abc'), [], 2);
     const sizes = create.map((each) => each.endpoints.length).sort();
     expect(sizes).toEqual([1, 2]);
   });
 
-  it('without Pods there is one empty slice', () => {
-    expect(planned([])).toEqual(['create a slice with no Pods and no ports']);
+  it('creates one empty slice when there are no Pods', () => {
+    expect(plannedWrites([])).toEqual(['create a slice with no Pods and no ports']);
   });
 
-  it('a slice of an older Service of this name goes, unused', () => {
+  it('deletes a slice owned by an earlier Service of the same name instead of reusing it', () => {
     const existing = [slice('s', 'a', { owner: 'u-old' })];
-    expect(planned(targets('a'), existing)).toEqual(['create a slice with a', 'delete s']);
-    expect(planned([], existing)).toEqual(['create a slice with no Pods and no ports', 'delete s']);
+    expect(plannedWrites(targets('a'), existing)).toEqual(['create a slice with a', 'delete s']);
+    expect(plannedWrites([], existing)).toEqual([
+      'create a slice with no Pods and no ports',
+      'delete s',
+    ]);
   });
 
-  it('one without any owner is not owned', () => {
-    const one = slice('s', 'a');
-    const { ownerReferences: _, ...metadata } = one.metadata;
-    expect(planned(targets('a'), [{ ...one, metadata }])).toEqual([
+  it('deletes a slice that has no owner', () => {
+    const owned = slice('s', 'a');
+    const { ownerReferences: _, ...metadata } = owned.metadata;
+    expect(plannedWrites(targets('a'), [{ ...owned, metadata }])).toEqual([
       'create a slice with a',
       'delete s',
     ]);
   });
 
-  it('it does not stand in for the empty one either', () => {
+  it("doesn't use an earlier Service's empty slice as the placeholder", () => {
     const existing = [slice('s', 'b'), slice('t', '', { ports: [], owner: 'u-old' })];
-    expect(planned([], existing)).toEqual(['delete t', 'update s with no Pods and no ports']);
+    expect(plannedWrites([], existing)).toEqual(['delete t', 'update s with no Pods and no ports']);
   });
 });

@@ -1,10 +1,10 @@
 import type { Container, ServicePort } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { askEach } from '../ask-each.ts';
+import { callEach } from '../ask-each.ts';
 import { pod, web, webLabels } from '../objects.ts';
 import { endpointPorts, sliceLabels } from '../reference.ts';
 
-describe('Ports', () => {
+describe('endpointPorts', () => {
   const ports = (list: ServicePort[], containers: Container[] = [], init: Container[] = []) =>
     endpointPorts(web({ ports: list }), pod('a', { spec: { containers, initContainers: init } }));
   const http = (containerPort: number, protocol?: string) => ({
@@ -13,7 +13,7 @@ describe('Ports', () => {
     ...(protocol && { protocol }),
   });
 
-  it('a number is the port, no target is the own port', () => {
+  it('uses a numeric targetPort, or the Service port if there is none', () => {
     const received = ports([
       { name: 'x', port: 80, targetPort: 8080 },
       { name: 'y', port: 81, protocol: 'UDP' },
@@ -24,16 +24,16 @@ describe('Ports', () => {
     ]);
   });
 
-  it('appProtocol goes along, if there is one, and an absent name is empty', () => {
+  it('copies appProtocol if set, and defaults the name to an empty string', () => {
     const received = ports([{ port: 80, appProtocol: 'h2' }, { port: 81 }]);
     expect(received).toEqual([
       { name: '', port: 80, protocol: 'TCP', appProtocol: 'h2' },
       { name: '', port: 81, protocol: 'TCP' },
     ]);
-    expect('appProtocol' in received[1]!, 'if there is one').toBe(false);
+    expect('appProtocol' in received[1]!, 'appProtocol is omitted').toBe(false);
   });
 
-  it('a text is the name of a port of a container', () => {
+  it('resolves a string targetPort to a named container port', () => {
     const containers = [
       { name: 'c' },
       { name: 'd', ports: [{ containerPort: 1 }, { name: 'x', containerPort: 2 }, http(8080)] },
@@ -43,7 +43,7 @@ describe('Ports', () => {
     ]);
   });
 
-  it('only with the same protocol, and absent is TCP', () => {
+  it('matches a named port only with the same protocol, which defaults to TCP', () => {
     const containers = [{ name: 'c', ports: [http(53, 'UDP'), http(54), http(55, 'TCP')] }];
     const received = ports(
       [
@@ -59,23 +59,19 @@ describe('Ports', () => {
     ).toEqual([54, 53, 54]);
   });
 
-  it('containers come first, then those init containers that stay', () => {
-    const once = { name: 'once', ports: [http(1)] };
-    const stays = { name: 'stays', restartPolicy: 'Always', ports: [http(2)] };
+  it('searches containers, then sidecars, but not regular init containers', () => {
+    const regularInit = { name: 'once', ports: [http(1)] };
+    const sidecar = { name: 'stays', restartPolicy: 'Always', ports: [http(2)] };
     const target: ServicePort[] = [{ port: 80, targetPort: 'http' }];
     const received = [
-      ports(target, [{ name: 'c', ports: [http(3)] }], [once, stays]),
-      ports(target, [{ name: 'c' }], [once, stays]),
-      ports(target, [], [once]),
+      ports(target, [{ name: 'c', ports: [http(3)] }], [regularInit, sidecar]),
+      ports(target, [{ name: 'c' }], [regularInit, sidecar]),
+      ports(target, [], [regularInit]),
     ].map(([first]) => first?.port);
-    expect(received, 'a container, a sidecar, an init container that ends').toEqual([
-      3,
-      2,
-      undefined,
-    ]);
+    expect(received, 'a container, a sidecar, a regular init container').toEqual([3, 2, undefined]);
   });
 
-  it('a Pod without such a port has the others', () => {
+  it('skips a named port that the Pod lacks and keeps the others', () => {
     const received = ports([
       { name: 'x', port: 80, targetPort: 'http' },
       { name: 'y', port: 81 },
@@ -83,9 +79,9 @@ describe('Ports', () => {
     expect(received).toEqual([{ name: 'y', port: 81, protocol: 'TCP' }]);
   });
 
-  it('without ports, or without a Pod that tells any, there are none', () => {
+  it('returns no ports if the Service has none or the Pod has no spec', () => {
     const { metadata } = pod('a');
-    const received = askEach(endpointPorts, [
+    const received = callEach(endpointPorts, [
       [web({ ports: [] }), pod('a')],
       [{ metadata: web().metadata }, pod('a')],
       [web(), { metadata }],
@@ -94,38 +90,41 @@ describe('Ports', () => {
   });
 });
 
-describe('Labels', () => {
+describe('sliceLabels', () => {
   const headless = { 'service.kubernetes.io/headless': '' };
 
-  it('those of the Service, and whose the slice is', () => {
+  it("copies the Service's labels and adds service-name and managed-by", () => {
     expect(sliceLabels(web({}, { labels: { team: 'a' } }))).toEqual({
       ...webLabels,
       team: 'a',
     });
   });
 
-  it('without a cluster IP the Service is headless', () => {
-    const received = askEach(
+  it('adds the headless label if the Service has no cluster IP', () => {
+    const received = callEach(
       sliceLabels,
       ['10.0.0.1', 'None', ''].map((clusterIP) => [web({ clusterIP })]),
     );
-    const bare = sliceLabels({ metadata: web().metadata });
-    expect([...received, bare], "an IP, 'None', '', no spec").toEqual([
+    const withoutSpec = sliceLabels({ metadata: web().metadata });
+    expect([...received, withoutSpec], "an IP, 'None', '', no spec").toEqual([
       webLabels,
       ...Array.from({ length: 3 }, () => ({ ...webLabels, ...headless })),
     ]);
   });
 
-  it("a Service's own labels cannot say otherwise", () => {
+  it("doesn't let the Service's labels override reserved ones", () => {
     const labels = {
       'kubernetes.io/service-name': 'x',
       'endpointslice.kubernetes.io/managed-by': 'x',
       'service.kubernetes.io/headless': 'x',
     };
-    const received = askEach(sliceLabels, [
+    const received = callEach(sliceLabels, [
       [web({}, { labels })],
       [web({ clusterIP: 'None' }, { labels })],
     ]);
-    expect(received, 'the three keys').toEqual([webLabels, { ...webLabels, ...headless }]);
+    expect(received, 'the three reserved labels').toEqual([
+      webLabels,
+      { ...webLabels, ...headless },
+    ]);
   });
 });

@@ -1,101 +1,112 @@
 import { describe, expect, it } from 'vitest';
 import { node, pod, slice, web, webLabels } from '../objects.ts';
 import { EndpointSliceController } from '../reference.ts';
-import { type Beginning, World } from '../world.ts';
+import { ControllerHarness, type HarnessOptions } from '../world.ts';
 
-const world = (beginning: Beginning = {}) =>
-  new World(EndpointSliceController, { services: [web()], ...beginning });
+const createHarness = (options: HarnessOptions = {}) =>
+  new ControllerHarness(EndpointSliceController, { services: [web()], ...options });
 
-describe('Looking', () => {
-  it('lists the Pods that the Service selects, in its namespace', () => {
+describe('sync: selecting Pods and slices', () => {
+  it('lists the Pods that the Service selects in its namespace', () => {
     const pods = [
       pod('a', { labels: { app: 'web', x: 'y' } }),
       pod('b', { labels: { app: 'db' } }),
       pod('c', { namespace: 'other' }),
     ];
-    expect(world({ pods }).sync()).toEqual(['create a slice with a']);
+    expect(createHarness({ pods }).sync()).toEqual(['create a slice with a']);
   });
 
-  it('leaves out those that have ended or have no address of the family', () => {
+  it('omits Pods that have finished or have no address of the right family', () => {
     const pods = [pod('a', { phase: 'Failed' }), pod('b', { ips: ['fd00::1'] }), pod('c')];
-    expect(world({ pods }).sync()).toEqual(['create a slice with c']);
+    expect(createHarness({ pods }).sync()).toEqual(['create a slice with c']);
   });
 
-  it('a Pod that is not ready, or leaves, is listed and not ready', () => {
+  it('lists unready and terminating Pods as not ready', () => {
     const pods = [pod('a'), pod('b', { ready: 'False' }), pod('c', { leaving: true })];
-    expect(world({ pods }).sync()).toEqual(['create a slice with a, b (not ready), c (not ready)']);
+    expect(createHarness({ pods }).sync()).toEqual([
+      'create a slice with a, b (not ready), c (not ready)',
+    ]);
   });
 
-  it('different ports, different slices', () => {
-    const w = world({ pods: [pod('a'), pod('b', { port: 9090 })] });
-    w.sync();
-    expect(w.shown()).toEqual(['8080 a', '9090 b']);
+  it('puts Pods with different ports in different slices', () => {
+    const harness = createHarness({ pods: [pod('a'), pod('b', { port: 9090 })] });
+    harness.sync();
+    expect(harness.summarizeSlices()).toEqual(['8080 a', '9090 b']);
   });
 
-  it('tells the zone of the node', () => {
+  it("includes the node's zone", () => {
     const nodes = [node('n1', { 'topology.kubernetes.io/zone': 'z1' })];
-    const w = world({ pods: [pod('a')], nodes });
-    w.sync();
-    expect(w.endpoints().map(({ zone }) => zone)).toEqual(['z1']);
+    const harness = createHarness({ pods: [pod('a')], nodes });
+    harness.sync();
+    expect(harness.endpoints().map(({ zone }) => zone)).toEqual(['z1']);
   });
 
-  it('a headless Service has slices like any other', () => {
+  it('creates slices for a headless Service', () => {
     const services = [web({ clusterIP: 'None' })];
-    expect(world({ services, pods: [pod('a')] }).sync()).toEqual(['create a slice with a']);
+    expect(createHarness({ services, pods: [pod('a')] }).sync()).toEqual(['create a slice with a']);
   });
 
-  it('a Service without selector is left alone, and so are its slices', () => {
+  it('ignores an ExternalName Service or one without a selector, and its slices', () => {
     const { selector: _, ...spec } = web().spec ?? {};
-    const bare = { metadata: web().metadata, spec };
+    const withoutSelector = { metadata: web().metadata, spec };
     const { metadata } = web();
-    const services = [bare, web({ selector: {} }), web({ type: 'ExternalName' }), { metadata }];
+    const services = [
+      withoutSelector,
+      web({ selector: {} }),
+      web({ type: 'ExternalName' }),
+      { metadata },
+    ];
     for (const service of services) {
-      const w = world({ services: [service], pods: [pod('a')], slices: [slice('s', 'b')] });
-      expect(w.sync()).toEqual([]);
+      const harness = createHarness({
+        services: [service],
+        pods: [pod('a')],
+        slices: [slice('s', 'b')],
+      });
+      expect(harness.sync()).toEqual([]);
     }
   });
 
-  it('a Service that is gone is forgotten, and nothing else', () => {
-    const w = world({ services: [], slices: [slice('s', 'a')] });
-    w.expected.splice(0);
-    expect(w.sync()).toEqual([]);
-    expect(w.expected).toEqual(['forgets default/web after 0 writes']);
+  it('forgets the expectations of a deleted Service and writes nothing', () => {
+    const harness = createHarness({ services: [], slices: [slice('s', 'a')] });
+    harness.expectationLog.splice(0);
+    expect(harness.sync()).toEqual([]);
+    expect(harness.expectationLog).toEqual(['forgets default/web after 0 writes']);
   });
 
-  it('only its own slices are touched', () => {
-    const by = (key: string, value: string) => ({ labels: { ...webLabels, [key]: value } });
+  it('ignores slices that are terminating or belong to another Service or controller', () => {
+    const withLabel = (key: string, value: string) => ({ labels: { ...webLabels, [key]: value } });
     const slices = [
-      slice('a', 'x', by('kubernetes.io/service-name', 'db')),
-      slice('b', 'x', by('endpointslice.kubernetes.io/managed-by', 'me')),
+      slice('a', 'x', withLabel('kubernetes.io/service-name', 'db')),
+      slice('b', 'x', withLabel('endpointslice.kubernetes.io/managed-by', 'me')),
       slice('c', 'x', { leaving: true }),
     ];
-    expect(world({ slices, pods: [pod('p')] }).sync()).toEqual(['create a slice with p']);
+    expect(createHarness({ slices, pods: [pod('p')] }).sync()).toEqual(['create a slice with p']);
   });
 
-  it('plans each family by itself', () => {
+  it('plans each IP family separately', () => {
     const services = [web({ ipFamilies: ['IPv4', 'IPv6'] })];
     const pods = [pod('a', { ips: ['10.1.0.1', 'fd00::1'] }), pod('b')];
     const slices = [slice('s', 'ab'), slice('t', 'b', { family: 'IPv6' })];
-    const w = world({ services, pods, slices });
-    w.sync();
-    const shown = w
+    const harness = createHarness({ services, pods, slices });
+    harness.sync();
+    const summaries = harness
       .slices()
       .map(({ addressType, endpoints }) => [
         addressType,
         ...endpoints.flatMap(({ addresses }) => addresses),
       ]);
-    expect(shown.sort()).toEqual([
+    expect(summaries.sort()).toEqual([
       ['IPv4', '10.1.0.1', '10.1.0.1'],
       ['IPv6', 'fd00::1'],
     ]);
   });
 
-  it('without families the cluster IP tells, or it is both', () => {
+  it('infers missing ipFamilies from the cluster IP, or uses both families', () => {
     const ips = ['10.0.0.1', 'fd00::1', 'None', ''];
     const received = ips.map((clusterIP) => {
-      const w = world({ services: [web({ ipFamilies: [], clusterIP })] });
-      w.sync();
-      return w
+      const harness = createHarness({ services: [web({ ipFamilies: [], clusterIP })] });
+      harness.sync();
+      return harness
         .slices()
         .map(({ addressType }) => addressType)
         .sort()
@@ -109,36 +120,36 @@ describe('Looking', () => {
     ]);
   });
 
-  it('slices of a family that it does not have are deleted', () => {
+  it("deletes slices of a family that the Service doesn't have", () => {
     const slices = [slice('s', 'a'), slice('t', 'a', { family: 'IPv6' })];
-    expect(world({ pods: [pod('a')], slices }).sync()).toEqual(['delete t']);
+    expect(createHarness({ pods: [pod('a')], slices }).sync()).toEqual(['delete t']);
   });
 
-  it('the number that a slice may have is that of the controller', () => {
-    const w = world({ pods: [...'abc'].map((name) => pod(name)), max: 2 });
-    w.sync();
+  it('respects maxEndpointsPerSlice', () => {
+    const harness = createHarness({ pods: [...'abc'].map((name) => pod(name)), max: 2 });
+    harness.sync();
     expect(
-      w
+      harness
         .slices()
         .map((each) => each.endpoints.length)
         .sort(),
     ).toEqual([1, 2]);
   });
 
-  it('a Pod whose node nobody knows is left out, and sync throws after its writes', () => {
+  it('omits a Pod on an unknown node, and throws after writing', () => {
     const pods = [pod('a'), pod('b', { spec: { nodeName: 'n9' } })];
-    expect(world({ pods }).sync()).toEqual(['create a slice with a', 'throws 404']);
-    const bare = world({ pods: [pod('a', { spec: { nodeName: '' } })] });
-    expect(bare.sync(), 'no node').toEqual([
+    expect(createHarness({ pods }).sync()).toEqual(['create a slice with a', 'throws 404']);
+    const unscheduled = createHarness({ pods: [pod('a', { spec: { nodeName: '' } })] });
+    expect(unscheduled.sync(), 'no node').toEqual([
       'create a slice with no Pods and no ports',
       'throws 404',
     ]);
   });
 
-  it('with publishNotReadyAddresses it is listed', () => {
+  it('lists a Pod on an unknown node if publishNotReadyAddresses is set', () => {
     const services = [web({ publishNotReadyAddresses: true })];
-    const w = world({ services, pods: [pod('a', { spec: { nodeName: 'n9' } })] });
-    expect(w.sync()).toEqual(['create a slice with a']);
-    expect(w.endpoints().map(({ nodeName }) => nodeName)).toEqual(['n9']);
+    const harness = createHarness({ services, pods: [pod('a', { spec: { nodeName: 'n9' } })] });
+    expect(harness.sync()).toEqual(['create a slice with a']);
+    expect(harness.endpoints().map(({ nodeName }) => nodeName)).toEqual(['n9']);
   });
 });

@@ -1,104 +1,104 @@
 import { describe, expect, it } from 'vitest';
 import { pod, slice, web, webLabels } from '../objects.ts';
 import { EndpointSliceController } from '../reference.ts';
-import { type Beginning, World } from '../world.ts';
+import { ControllerHarness, type HarnessOptions } from '../world.ts';
 
-const world = (beginning: Beginning = {}) =>
-  new World(EndpointSliceController, { services: [web()], ...beginning });
+const createHarness = (options: HarnessOptions = {}) =>
+  new ControllerHarness(EndpointSliceController, { services: [web()], ...options });
 
-describe('Waking up', () => {
-  const hearing = () => {
-    const named = (name: string, spec: object, namespace = 'default') =>
+describe('event handlers', () => {
+  const createWatchingHarness = () => {
+    const namedService = (name: string, spec: object, namespace = 'default') =>
       web(spec, { name, uid: `u-${name}`, namespace });
     const { selector: _, ...spec } = web().spec ?? {};
-    const w = world({
+    const harness = createHarness({
       services: [
         web(),
-        named('db', { selector: { app: 'db' } }),
-        named('other', {}, 'other'),
-        named('ext', { type: 'ExternalName' }),
-        { metadata: named('bare', {}).metadata, spec },
-        named('all', { selector: {} }),
+        namedService('db', { selector: { app: 'db' } }),
+        namedService('other', {}, 'other'),
+        namedService('ext', { type: 'ExternalName' }),
+        { metadata: namedService('bare', {}).metadata, spec },
+        namedService('all', { selector: {} }),
       ],
       pods: [pod('a')],
-      hears: true,
+      deliversAllEvents: true,
     });
-    w.woken();
-    return w;
+    harness.drainQueue();
+    return harness;
   };
 
-  it('a new Pod wakes the Services that select it', () => {
-    const w = hearing();
-    w.cluster.server.place('pods', pod('b'));
-    expect(w.woken()).toEqual(['default/web']);
+  it('enqueue the Services that select a new Pod', () => {
+    const harness = createWatchingHarness();
+    harness.cluster.server.place('pods', pod('b'));
+    expect(harness.drainQueue()).toEqual(['default/web']);
   });
 
-  it('one that is gone as well, even if its end was missed', () => {
-    const w = hearing();
-    w.cluster.server.delete('pods', 'default', 'a', { gracePeriodSeconds: 0 });
-    expect(w.woken()).toEqual(['default/web']);
-    const missed = hearing();
+  it('enqueue the Services of a deleted Pod, even if the delete event was missed', () => {
+    const harness = createWatchingHarness();
+    harness.cluster.server.delete('pods', 'default', 'a', { gracePeriodSeconds: 0 });
+    expect(harness.drainQueue()).toEqual(['default/web']);
+    const missed = createWatchingHarness();
     missed.cluster.server.delete('pods', 'default', 'a', { gracePeriodSeconds: 0 });
     missed.cluster.informer('pods').relist();
-    expect(missed.woken(), 'a Tombstone').toEqual(['default/web']);
+    expect(missed.drainQueue(), 'a Tombstone').toEqual(['default/web']);
   });
 
-  it('one that is not ready any more wakes its Services', () => {
-    const w = hearing();
-    w.cluster.server.place('pods', pod('a', { ready: 'False' }));
-    expect(w.woken()).toEqual(['default/web']);
+  it('enqueue the Services of a Pod that becomes unready', () => {
+    const harness = createWatchingHarness();
+    harness.cluster.server.place('pods', pod('a', { ready: 'False' }));
+    expect(harness.drainQueue()).toEqual(['default/web']);
   });
 
-  it('other labels wake the Services of before and of now', () => {
-    const w = hearing();
-    w.cluster.server.place('pods', pod('a', { labels: { app: 'db' } }));
-    expect(w.woken()).toEqual(['default/db', 'default/web']);
+  it("enqueue the old and new Services when a Pod's labels change", () => {
+    const harness = createWatchingHarness();
+    harness.cluster.server.place('pods', pod('a', { labels: { app: 'db' } }));
+    expect(harness.drainQueue()).toEqual(['default/db', 'default/web']);
   });
 
-  it('a Service that is new, has changed or is gone is looked at', () => {
-    const w = hearing();
-    const { server } = w.cluster;
+  it('enqueue a Service that is added, updated or deleted', () => {
+    const harness = createWatchingHarness();
+    const { server } = harness.cluster;
     server.place('services', web({ type: 'ExternalName' }, { name: 'x', uid: 'u-x' }));
-    expect(w.woken()).toEqual(['default/x']);
+    expect(harness.drainQueue()).toEqual(['default/x']);
     server.place('services', web({}, { name: 'x', uid: 'u-x' }));
-    expect(w.woken()).toEqual(['default/x']);
+    expect(harness.drainQueue()).toEqual(['default/x']);
     server.delete('services', 'default', 'x');
-    expect(w.woken()).toEqual(['default/x']);
+    expect(harness.drainQueue()).toEqual(['default/x']);
     server.delete('services', 'default', 'db');
-    w.cluster.informer('services').relist();
-    expect(w.woken()).toContain('default/db');
+    harness.cluster.informer('services').relist();
+    expect(harness.drainQueue()).toContain('default/db');
   });
 
-  it('a slice of ours that somebody touches is looked at, others are not', () => {
-    const w = hearing();
-    const { server } = w.cluster;
+  it('enqueue the Service when one of its slices changes, and ignore unmanaged slices', () => {
+    const harness = createWatchingHarness();
+    const { server } = harness.cluster;
     for (const name of ['s', 't']) server.place('endpointslices', slice(name, 'a'));
-    expect(w.woken()).toEqual(['default/web']);
-    expect(w.expected, 'a slice that arrives is a creation seen').toContain(
+    expect(harness.drainQueue()).toEqual(['default/web']);
+    expect(harness.expectationLog, 'an added slice counts as an observed creation').toContain(
       'observes default/web after 0 writes',
     );
     const other = { ...webLabels, 'kubernetes.io/service-name': 'db' };
     server.place('endpointslices', slice('s', 'a', { labels: other }));
-    expect(w.woken()).toEqual(['default/db', 'default/web']);
+    expect(harness.drainQueue()).toEqual(['default/db', 'default/web']);
     server.delete('endpointslices', 'default', 's');
-    expect(w.woken()).toEqual(['default/db']);
+    expect(harness.drainQueue()).toEqual(['default/db']);
     server.delete('endpointslices', 'default', 't');
-    w.cluster.informer('endpointslices').relist();
-    expect(w.woken()).toEqual(['default/web']);
-    const count = w.expected.length;
+    harness.cluster.informer('endpointslices').relist();
+    expect(harness.drainQueue()).toEqual(['default/web']);
+    const count = harness.expectationLog.length;
     for (const letters of ['a', 'b'])
       server.place('endpointslices', slice('foreign', letters, { labels: {} }));
-    w.cluster.deliver();
+    harness.cluster.deliver();
     server.place('endpointslices', slice('foreign', 'c', { labels: {} }));
-    w.cluster.deliver();
+    harness.cluster.deliver();
     server.delete('endpointslices', 'default', 'foreign');
-    expect(w.woken()).toEqual([]);
-    expect(w.expected.length).toBe(count);
+    expect(harness.drainQueue()).toEqual([]);
+    expect(harness.expectationLog.length).toBe(count);
   });
 
-  it('what a new list repeats is no change', () => {
-    const w = hearing();
-    w.cluster.informer('pods').relist();
-    expect(w.woken()).toEqual([]);
+  it('enqueue nothing when a relist returns unchanged Pods', () => {
+    const harness = createWatchingHarness();
+    harness.cluster.informer('pods').relist();
+    expect(harness.drainQueue()).toEqual([]);
   });
 });

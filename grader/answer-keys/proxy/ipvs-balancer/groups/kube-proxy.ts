@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { syncEndpoints, VirtualServer } from '#exercise/proxy/ipvs-balancer';
 import { attachCalls } from '#suite';
-import { type Facts, Kernel } from '../kernel.ts';
+import { FakeKernel, type RealServerOptions } from '../kernel.ts';
 
 /** What is written if these servers are in the list and these endpoints are wanted. */
-function writesFor(servers: readonly Facts[], ...endpoints: string[]): string[] {
-  const kernel = new Kernel(servers);
+function writesFor(servers: readonly RealServerOptions[], ...endpoints: string[]): string[] {
+  const kernel = new FakeKernel(servers);
   const list = kernel.realServers.map(
     ({ address, weight, activeConn, inactiveConn }) =>
       `  ${address}: weight ${weight}, activeConn ${activeConn}, inactiveConn ${inactiveConn}`,
