@@ -1,5 +1,6 @@
 import type { EndpointSlice, Pod } from 'course/kit';
 import { describe, expect, it } from 'vitest';
+import { ControllerHarness } from './harness.ts';
 import { node, on8080, pod, slice, web } from './objects.ts';
 import {
   EndpointSliceController,
@@ -9,7 +10,6 @@ import {
   sliceLabels,
 } from './reference.ts';
 import * as upstream from './upstream-cases.ts';
-import { ControllerHarness } from './world.ts';
 
 function formatTitle([file, test, description]: upstream.Origin): string {
   return `${file} ${test}: ${description}`;

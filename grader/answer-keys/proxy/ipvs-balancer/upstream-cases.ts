@@ -1,5 +1,5 @@
 import type { Scheduler } from '#exercise/proxy/ipvs-balancer';
-import type { RealServerOptions } from './kernel.ts';
+import type { RealServerOptions } from './fake-kernel.ts';
 import type { Story } from './story.ts';
 
 /** Where a case comes from: file, function or test, and what the case is about, in our words. */

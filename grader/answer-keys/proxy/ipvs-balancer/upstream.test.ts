@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { FakeKernel } from './kernel.ts';
+import { FakeKernel } from './fake-kernel.ts';
 import { syncEndpoints, VirtualServer } from './reference.ts';
 import { answersOf } from './story.ts';
 import { gracefulCases, kernelCases, type Origin } from './upstream-cases.ts';

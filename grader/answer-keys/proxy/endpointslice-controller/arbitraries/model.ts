@@ -1,7 +1,7 @@
 // An independent model of packing. It counts individual Pods, whereas the reference solution
 // compares whole slices.
 
-import type { PackingCase } from './pods.ts';
+import type { PackingCase } from './packing-cases.ts';
 
 /** Predicts the size of each created or updated slice, and the number of deleted slices. */
 export function predictSizes({ max, slices, now }: PackingCase) {

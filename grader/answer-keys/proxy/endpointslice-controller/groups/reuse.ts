@@ -10,8 +10,9 @@ import {
   describePackingCase,
   existingSlices,
   type PackingCase,
-} from '../arbitraries/pods.ts';
-import { callEach } from '../ask-each.ts';
+} from '../arbitraries/packing-cases.ts';
+import { callEach } from '../call-each.ts';
+import { ControllerHarness } from '../harness.ts';
 import {
   endpoint,
   endpoints,
@@ -27,7 +28,6 @@ import {
   webLabels,
 } from '../objects.ts';
 import { plan } from '../pack.ts';
-import { ControllerHarness } from '../world.ts';
 
 type Slices = Parameters<typeof planSlices>[3];
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { callEach } from '../ask-each.ts';
+import { callEach } from '../call-each.ts';
 import { node, pod, web } from '../objects.ts';
 import { endpointOf } from '../reference.ts';
 

@@ -1,6 +1,6 @@
 import type { Container, ServicePort } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { callEach } from '../ask-each.ts';
+import { callEach } from '../call-each.ts';
 import { pod, web, webLabels } from '../objects.ts';
 import { endpointPorts, sliceLabels } from '../reference.ts';
 

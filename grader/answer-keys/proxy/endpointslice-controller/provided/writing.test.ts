@@ -1,8 +1,8 @@
 import { ApiError } from 'course/kit';
 import { describe, expect, it } from 'vitest';
+import { ControllerHarness, type HarnessOptions } from '../harness.ts';
 import { pod, slice, web, webLabels } from '../objects.ts';
 import { EndpointSliceController } from '../reference.ts';
-import { ControllerHarness, type HarnessOptions } from '../world.ts';
 
 const apiError = (code: number) => new ApiError({ code, reason: 'Refused', message: 'no' });
 const createHarness = (options: HarnessOptions = {}) =>

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { VirtualServer as Reference } from '#reference/proxy/ipvs-balancer';
 import { attachCalls } from '#suite';
-import { anyScenario } from '../any-story.ts';
-import { connectionsAfter, formatCalls, runScenario, runScenarios } from '../play.ts';
+import { anyScenario } from '../any-scenario.ts';
+import { connectionsAfter, formatCalls, runScenario, runScenarios } from '../run-scenario.ts';
 import { countConnections, listAnswers } from '../story.ts';
 
 /** Connections. */

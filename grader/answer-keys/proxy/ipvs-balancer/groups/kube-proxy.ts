@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { syncEndpoints, VirtualServer } from '#exercise/proxy/ipvs-balancer';
 import { attachCalls } from '#suite';
-import { FakeKernel, type RealServerOptions } from '../kernel.ts';
+import { FakeKernel, type RealServerOptions } from '../fake-kernel.ts';
 
 /** What is written if these servers are in the list and these endpoints are wanted. */
 function writesFor(servers: readonly RealServerOptions[], ...endpoints: string[]): string[] {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runScenario } from '../play.ts';
+import { runScenario } from '../run-scenario.ts';
 
 /** Least connection. */
 export function testLeastConnection(): void {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { endpointOf, isListed } from '#exercise/proxy/endpointslice-controller';
 import { attachCalls } from '#suite';
-import { callEach } from '../ask-each.ts';
+import { callEach } from '../call-each.ts';
 import { type PodOptions, pod, web } from '../objects.ts';
 
 /** Tests which Pods are listed in a slice, and with which conditions. */

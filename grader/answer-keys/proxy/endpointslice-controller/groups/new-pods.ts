@@ -9,8 +9,8 @@ import {
   countChanges,
   existingSlices,
   formatPodsAfter,
-} from '../arbitraries/pods.ts';
-import { callEach } from '../ask-each.ts';
+} from '../arbitraries/packing-cases.ts';
+import { callEach } from '../call-each.ts';
 import {
   empty,
   endpoints,

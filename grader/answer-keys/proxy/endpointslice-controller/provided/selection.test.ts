@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { ControllerHarness, type HarnessOptions } from '../harness.ts';
 import { node, pod, slice, web, webLabels } from '../objects.ts';
 import { EndpointSliceController } from '../reference.ts';
-import { ControllerHarness, type HarnessOptions } from '../world.ts';
 
 const createHarness = (options: HarnessOptions = {}) =>
   new ControllerHarness(EndpointSliceController, { services: [web()], ...options });
