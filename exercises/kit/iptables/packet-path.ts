@@ -37,8 +37,8 @@ interface StepHistory {
 
 /** Records one more step and scales the probability by `share`. */
 export function addStep(path: PacketPath, step: PacketStep, share: number): PacketPath {
-  const history = { step, before: path.past };
-  return { ...path, probability: path.probability * share, past: history };
+  const past = { step, before: path.past };
+  return { ...path, probability: path.probability * share, past };
 }
 
 export function toOutcome({

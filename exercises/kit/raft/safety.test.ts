@@ -5,8 +5,11 @@ import type { RaftRole } from './halves.ts';
 import type { Entry, Message } from './message.ts';
 import { Safety } from './safety.ts';
 
-/** A node that does as little as it can. Each toy below is wrong in one way. */
-class Toy implements ClusterNode {
+/**
+ * A minimal node. The subclasses below each model one bug, or the correct behavior to compare it
+ * with.
+ */
+class FakeNode implements ClusterNode {
   role: RaftRole = 'follower';
   term = 1;
   commit = 0;
@@ -24,35 +27,35 @@ class Toy implements ClusterNode {
   }
 }
 
-class LeadsUnasked extends Toy {
+class LeadsWithoutElection extends FakeNode {
   override role: RaftRole = 'leader';
   override tick = () => [this.heartbeat((this.id % 2) + 1)];
 }
 
-class AsksForVotes extends Toy {
+class RequestsVotes extends FakeNode {
   override tick = (): Message[] =>
     this.id > 2 ? [] : [{ type: 'MsgVote', from: this.id, to: 3, term: 1, index: 0, logTerm: 0 }];
 }
 
-class VotesForAll extends AsksForVotes {
+class VotesForAll extends RequestsVotes {
   override step({ type, from, term }: Message): Message[] {
     if (type !== 'MsgVote') return [];
-    return [{ type: 'MsgVoteResp', from: this.id, to: from, term, reject: this.refuses(from) }];
+    return [{ type: 'MsgVoteResp', from: this.id, to: from, term, reject: this.rejects(from) }];
   }
-  protected refuses(_candidate: number): boolean {
+  protected rejects(_candidate: number): boolean {
     return false;
   }
 }
 
 class VotesForOne extends VotesForAll {
   private vote = 0;
-  protected override refuses(candidate: number): boolean {
+  protected override rejects(candidate: number): boolean {
     this.vote ||= candidate;
     return this.vote !== candidate;
   }
 }
 
-class RewritesItsLog extends Toy {
+class RewritesItsLog extends FakeNode {
   override role: RaftRole = this.id === 1 ? 'leader' : 'follower';
   private ticks = 0;
   override tick = () => {
@@ -62,7 +65,7 @@ class RewritesItsLog extends Toy {
   };
 }
 
-class ShortensItsLog extends Toy {
+class ShortensItsLog extends FakeNode {
   override role: RaftRole = this.id === 1 ? 'leader' : 'follower';
   override log = [1, 2, 3].map((index) => ({ index, term: 1, data: 'x' }));
   override tick = () => {
@@ -71,25 +74,25 @@ class ShortensItsLog extends Toy {
   };
 }
 
-class MakesItsOwnEntry extends Toy {
+class InventsEntry extends FakeNode {
   override log = [{ index: 1, term: 1, data: `from node ${this.id}` }];
 }
 
-class AppendsUnchecked extends Toy {
+class AppendsUnchecked extends FakeNode {
   override log = [
     { index: 1, term: this.id === 1 ? 1 : 2, data: 'first' },
     { index: 2, term: 3, data: 'second' },
   ];
 }
 
-class LeadsWithoutTheCommitted extends Toy {
+class LeadsWithoutCommittedEntry extends FakeNode {
   override role: RaftRole = this.id === 2 ? 'leader' : 'follower';
   override term = this.id === 2 ? 3 : 2;
   override log = this.id === 2 ? [] : [{ index: 1, term: 1, data: 'x' }];
   override commit = this.id === 2 ? 0 : 1;
 }
 
-class CommitsTooEarly extends LeadsWithoutTheCommitted {
+class CommitsTooEarly extends LeadsWithoutCommittedEntry {
   private ticks = 0;
   override commit = 0;
   override tick = () => {
@@ -98,21 +101,21 @@ class CommitsTooEarly extends LeadsWithoutTheCommitted {
   };
 }
 
-function watched(Kind: new (id: number) => Toy): Safety {
-  const cluster = new Cluster([1, 2, 3], seededRandom(1), (id) => new Kind(id));
+function runWithSafety(NodeClass: new (id: number) => FakeNode): Safety {
+  const cluster = new Cluster([1, 2, 3], seededRandom(1), (id) => new NodeClass(id));
   const safety = new Safety();
   lockstep([cluster], 4, {
-    after(_, __, calls, gave) {
-      for (const message of gave.flat()) safety.sent(message);
+    after(_, __, calls, results) {
+      for (const message of results.flat()) safety.sent(message);
       for (const { on } of calls) safety.looked(on);
     },
   });
   return safety;
 }
 
-describe('safety, watched on wrong toys', () => {
+describe('Safety, with deliberately faulty nodes', () => {
   it.each([
-    [LeadsUnasked, 'Election safety', 'node 1 and node 2 both lead in term 1'],
+    [LeadsWithoutElection, 'Election safety', 'node 1 and node 2 both lead in term 1'],
     [VotesForAll, 'One vote', 'node 3 votes for node 1 and then for node 2 in term 1'],
     [
       RewritesItsLog,
@@ -125,7 +128,7 @@ describe('safety, watched on wrong toys', () => {
       'node 1, leader of term 1, had entry 2 (term 1, "x") and now has no such entry',
     ],
     [
-      MakesItsOwnEntry,
+      InventsEntry,
       'Log matching',
       'node 2 has entry 1 (term 1, "from node 2") after an entry of term 0, but another log has entry 1 (term 1, "from node 1") after an entry of term 0',
     ],
@@ -135,7 +138,7 @@ describe('safety, watched on wrong toys', () => {
       'node 2 has entry 2 (term 3, "second") after an entry of term 2, but another log has entry 2 (term 3, "second") after an entry of term 1',
     ],
     [
-      LeadsWithoutTheCommitted,
+      LeadsWithoutCommittedEntry,
       'Leader completeness',
       'entry 1 (term 1, "x") was committed in term 2, but node 2, leader of term 3, has no such entry',
     ],
@@ -144,26 +147,26 @@ describe('safety, watched on wrong toys', () => {
       'Leader completeness',
       'entry 1 (term 1, "x") was committed in term 2, but node 2, leader of term 3, has no such entry',
     ],
-  ])('%o breaks %s', (Kind, property, seen) => {
-    const safety = watched(Kind);
-    const wanted = safety.violations.find((violation) => violation.property === property);
+  ])('%o violates %s', (NodeClass, property, seen) => {
+    const safety = runWithSafety(NodeClass);
+    const match = safety.violations.find((violation) => violation.property === property);
     expect(safety.violations.map((violation) => violation.property)).toContain(property);
-    expect(wanted?.seen).toBe(seen);
+    expect(match?.seen).toBe(seen);
   });
 
-  it('a voter that keeps to the first candidate breaks nothing', () => {
-    expect(watched(VotesForOne).violations).toEqual([]);
+  it('reports nothing for a node that votes only for the first candidate', () => {
+    expect(runWithSafety(VotesForOne).violations).toEqual([]);
   });
 });
 
-describe('safety', () => {
+describe('Safety', () => {
   const x = { index: 1, term: 1, data: 'x' };
   let safety: Safety;
   beforeEach(() => {
     safety = new Safety();
   });
 
-  it('two nodes apply the same entry at an index, even long after each other', () => {
+  it('reports nodes that apply different entries at the same index', () => {
     safety.applied(1, x);
     safety.applied(2, x);
     expect(safety.violations).toEqual([]);
@@ -177,7 +180,7 @@ describe('safety', () => {
     ]);
   });
 
-  it('a node asks for votes for itself, so it has none to give', () => {
+  it('counts a vote request as the candidate’s vote for itself', () => {
     safety.sent({ type: 'MsgVote', from: 1, to: 2, term: 4, index: 0, logTerm: 0 });
     safety.sent({ type: 'MsgVoteResp', from: 1, to: 2, term: 4, reject: true });
     safety.sent({ type: 'MsgVoteResp', from: 1, to: 2, term: 5, reject: false });
@@ -186,7 +189,7 @@ describe('safety', () => {
     expect(safety.violations).toMatchObject([{ property: 'One vote' }]);
   });
 
-  it('a leader may append, and another may lead a later term with another tail', () => {
+  it('allows a leader to append, and a later leader to have a different uncommitted tail', () => {
     const y = { index: 2, term: 1, data: 'y' };
     const z = { index: 2, term: 2, data: 'z' };
     safety.looked({ id: 1, role: 'leader', term: 1, log: [x], commit: 0 });
@@ -196,13 +199,13 @@ describe('safety', () => {
     expect(safety.violations).toEqual([]);
   });
 
-  it('an old leader need not have what a later term committed', () => {
+  it('doesn’t require an old leader to have entries committed in a later term', () => {
     safety.looked({ id: 2, role: 'leader', term: 5, log: [x], commit: 1 });
     safety.looked({ id: 1, role: 'leader', term: 4, log: [], commit: 0 });
     expect(safety.violations).toEqual([]);
   });
 
-  it('tells each breach once', () => {
+  it('reports each violation only once', () => {
     safety.applied(1, x);
     safety.applied(2, { ...x, data: 'y' });
     safety.applied(2, { ...x, data: 'y' });

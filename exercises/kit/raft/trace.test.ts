@@ -3,33 +3,33 @@ import type { Message } from './message.ts';
 import { sentenceOf } from './sentences.ts';
 import { Trace } from './trace.ts';
 
-const ask = { type: 'MsgVote', from: 1, term: 2, index: 3, logTerm: 1 } as const;
-const beat = { type: 'MsgHeartbeat', from: 1, term: 2, commit: 0 } as const;
+const voteRequest = { type: 'MsgVote', from: 1, term: 2, index: 3, logTerm: 1 } as const;
+const heartbeat = { type: 'MsgHeartbeat', from: 1, term: 2, commit: 0 } as const;
 
-describe('the trace of a cluster', () => {
-  it('tells apart what is sent twice to the same node', () => {
+describe('Trace', () => {
+  it('doesn’t merge repeated messages to the same node', () => {
     const trace = new Trace();
-    for (const to of [2, 3, 2, 2]) trace.note({ what: 'sent', message: { ...beat, to } });
-    const told = 'its heartbeat as leader of term 2.';
+    for (const to of [2, 3, 2, 2]) trace.note({ what: 'sent', message: { ...heartbeat, to } });
+    const suffix = 'its heartbeat as leader of term 2.';
     expect(trace.sentences()).toEqual([
-      `Tick 0: node 1 sends nodes 2 and 3 ${told}`,
-      `Tick 0: node 1 sends node 2 ${told}`,
-      `Tick 0: node 1 sends node 2 ${told}`,
+      `Tick 0: node 1 sends nodes 2 and 3 ${suffix}`,
+      `Tick 0: node 1 sends node 2 ${suffix}`,
+      `Tick 0: node 1 sends node 2 ${suffix}`,
     ]);
   });
 
-  it('tells what happened in sentences, the same message to several nodes as one', () => {
+  it('describes events as sentences, merging a message sent to several nodes', () => {
     const trace = new Trace();
     trace.tick = 4;
     trace.note({ what: 'parted', groups: [[1], [2, 3]] });
-    trace.note({ what: 'sent', message: { ...ask, to: 2 } });
-    trace.note({ what: 'sent', message: { ...ask, to: 3 } });
-    trace.note({ what: 'sent', message: { ...beat, to: 3 } });
+    trace.note({ what: 'sent', message: { ...voteRequest, to: 2 } });
+    trace.note({ what: 'sent', message: { ...voteRequest, to: 3 } });
+    trace.note({ what: 'sent', message: { ...heartbeat, to: 3 } });
     trace.tick = 5;
-    trace.note({ what: 'sent', message: { ...beat, to: 2 } });
-    trace.note({ what: 'arrived', message: { ...ask, to: 2 } });
-    trace.note({ what: 'lost', message: { ...ask, to: 3 }, why: 'the link is cut' });
-    trace.note({ what: 'doubled', message: { ...beat, to: 2 } });
+    trace.note({ what: 'sent', message: { ...heartbeat, to: 2 } });
+    trace.note({ what: 'arrived', message: { ...voteRequest, to: 2 } });
+    trace.note({ what: 'lost', message: { ...voteRequest, to: 3 }, why: 'the link is cut' });
+    trace.note({ what: 'doubled', message: { ...heartbeat, to: 2 } });
     trace.note({ what: 'stopped', node: 3 });
     trace.note({ what: 'started', node: 3 });
     trace.note({ what: 'proposed', node: 1, data: 'x' });
@@ -57,17 +57,17 @@ describe('the trace of a cluster', () => {
     ]);
   });
 
-  it('has a sentence for each message', () => {
+  it('describes every message type', () => {
     const entries = [{ index: 4, term: 2, data: 'x' }];
-    const answer = { from: 2, to: 1, term: 2 };
+    const response = { from: 2, to: 1, term: 2 };
     const app = { type: 'MsgApp', from: 1, to: 2, term: 2, index: 3, logTerm: 1 } as const;
-    const resp = { ...answer, type: 'MsgAppResp', index: 4, rejectHint: 0, logTerm: 0 } as const;
+    const resp = { ...response, type: 'MsgAppResp', index: 4, rejectHint: 0, logTerm: 0 } as const;
     const messages: Message[] = [
-      { ...ask, to: 2, index: 0, logTerm: 0 },
-      { ...answer, type: 'MsgVoteResp', reject: false },
-      { ...answer, type: 'MsgVoteResp', reject: true },
-      { ...beat, to: 2, commit: 3 },
-      { ...answer, type: 'MsgHeartbeatResp' },
+      { ...voteRequest, to: 2, index: 0, logTerm: 0 },
+      { ...response, type: 'MsgVoteResp', reject: false },
+      { ...response, type: 'MsgVoteResp', reject: true },
+      { ...heartbeat, to: 2, commit: 3 },
+      { ...response, type: 'MsgHeartbeatResp' },
       { ...app, entries, commit: 3 },
       { ...app, entries: [], commit: 0, index: 0, logTerm: 0 },
       { ...resp, reject: false },

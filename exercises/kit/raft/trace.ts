@@ -1,5 +1,5 @@
 import type { Message } from './message.ts';
-import { listed, nameOf, sentenceOf } from './sentences.ts';
+import { formatNodeList, nameOf, sentenceOf } from './sentences.ts';
 
 /** An event in a cluster. */
 export type ClusterEvent =
@@ -31,13 +31,13 @@ export class Trace {
   /** Describes the `wanted` events from index `first` onward. A message sent to several nodes becomes one sentence. */
   sentences(first = 0, wanted: (event: TracedEvent) => boolean = () => true): string[] {
     const events = this.#events.slice(first).filter(wanted);
-    const told: string[] = [];
+    const lines: string[] = [];
     for (let i = 0; i < events.length; ) {
-      const alike = countAlike(events, i);
-      told.push(sentence(events[i]!, events.slice(i, i + alike)));
-      i += alike;
+      const count = countBroadcast(events, i);
+      lines.push(formatLine(events[i]!, events.slice(i, i + count)));
+      i += count;
     }
-    return told;
+    return lines;
   }
 }
 
@@ -47,30 +47,30 @@ export class BlankTrace extends Trace {
 }
 
 /** Counts the consecutive events from index `i` in which one node sends the same message to different nodes. */
-function countAlike(events: readonly TracedEvent[], i: number): number {
+function countBroadcast(events: readonly TracedEvent[], i: number): number {
   const event = events[i]!;
   if (event.what !== 'sent') return 1;
-  const said = sentenceOf(event.message, []);
+  const description = sentenceOf(event.message, []);
   const receivers = new Set([event.message.to]);
-  const isAlike = (next: TracedEvent) =>
+  const isSameBroadcast = (next: TracedEvent) =>
     next.what === 'sent' &&
     next.tick === event.tick &&
-    sentenceOf(next.message, []) === said &&
+    sentenceOf(next.message, []) === description &&
     receivers.size < receivers.add(next.message.to).size;
-  const end = events.findIndex((next, at) => at > i && !isAlike(next));
+  const end = events.findIndex((next, at) => at > i && !isSameBroadcast(next));
   return (end < 0 ? events.length : end) - i;
 }
 
-function sentence(event: TracedEvent, alike: readonly TracedEvent[]): string {
-  return `Tick ${event.tick}: ${clause(event, alike)}.`;
+function formatLine(event: TracedEvent, group: readonly TracedEvent[]): string {
+  return `Tick ${event.tick}: ${describeEvent(event, group)}.`;
 }
 
-function clause(event: ClusterEvent, alike: readonly ClusterEvent[]): string {
+function describeEvent(event: ClusterEvent, group: readonly ClusterEvent[]): string {
   switch (event.what) {
     case 'sent':
       return sentenceOf(
         event.message,
-        alike.map((each) => (each as { message: Message }).message.to),
+        group.map((each) => (each as { message: Message }).message.to),
       );
     case 'arrived':
       return `${nameOf(event.message)} reaches node ${event.message.to}`;
@@ -85,11 +85,11 @@ function clause(event: ClusterEvent, alike: readonly ClusterEvent[]): string {
     case 'proposed':
       return `"${event.data}" is proposed to node ${event.node}`;
     case 'cut':
-      return `the link between ${listed(event.link)} is cut`;
+      return `the link between ${formatNodeList(event.link)} is cut`;
     case 'mended':
-      return `the link between ${listed(event.link)} works again`;
+      return `the link between ${formatNodeList(event.link)} works again`;
     case 'parted':
-      return `the network is partitioned: ${event.groups.map(listed).join(' | ')}`;
+      return `the network is partitioned: ${event.groups.map(formatNodeList).join(' | ')}`;
     case 'whole':
       return 'the network is healed';
   }

@@ -18,22 +18,26 @@ export interface DeletionRequest {
 export function markDeleted(
   strategy: ResourceStrategy,
   stored: Stored<Unstructured>,
-  { gracePeriodSeconds: asked, now }: DeletionRequest,
+  { gracePeriodSeconds: requestedSeconds, now }: DeletionRequest,
 ): Unstructured {
   const { metadata } = stored;
-  const { deletionTimestamp, deletionGracePeriodSeconds: before = 0, generation = 0 } = metadata;
+  const {
+    deletionTimestamp,
+    deletionGracePeriodSeconds: previousSeconds = 0,
+    generation = 0,
+  } = metadata;
   const period = deletionTimestamp
-    ? Math.min(before, asked ?? before)
-    : (strategy.gracePeriodSeconds?.(stored, asked) ?? 0);
-  const begin = deletionTimestamp ? parseTime(deletionTimestamp) - before * 1000 : now;
+    ? Math.min(previousSeconds, requestedSeconds ?? previousSeconds)
+    : (strategy.gracePeriodSeconds?.(stored, requestedSeconds) ?? 0);
+  const deletedAt = deletionTimestamp ? parseTime(deletionTimestamp) - previousSeconds * 1000 : now;
   const marked = {
     ...metadata,
-    deletionTimestamp: formatTime(begin + period * 1000),
+    deletionTimestamp: formatTime(deletedAt + period * 1000),
     deletionGracePeriodSeconds: period,
   };
   // A released object must differ from the stored one, so that it gets written, which removes it.
-  const counts = !deletionTimestamp || isReleased({ metadata: marked });
-  return { ...stored, metadata: { ...marked, generation: generation + (counts ? 1 : 0) } };
+  const bumpsGeneration = !deletionTimestamp || isReleased({ metadata: marked });
+  return { ...stored, metadata: { ...marked, generation: generation + (bumpsGeneration ? 1 : 0) } };
 }
 
 /**

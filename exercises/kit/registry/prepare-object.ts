@@ -14,11 +14,11 @@ export function prepareObject(
   object: Unstructured,
   stored?: Stored<Unstructured>,
 ): Unstructured {
-  const complete = strategy.default?.(object) ?? object;
-  const admitted = strategy.admit?.(complete, stored) ?? complete;
+  const defaulted = strategy.default?.(object) ?? object;
+  const admitted = strategy.admit?.(defaulted, stored) ?? defaulted;
   const errors = [...nameErrors(admitted), ...(strategy.validate?.(admitted, stored) ?? [])];
   if (errors.length > 0) throw invalid(strategy.resource, admitted.metadata?.name ?? '', errors);
-  return stored ? countGeneration(admitted, stored) : admitted;
+  return stored ? bumpGeneration(admitted, stored) : admitted;
 }
 
 /**
@@ -54,10 +54,10 @@ function nameErrors({ metadata }: Unstructured): FieldError[] {
   return [{ type: 'FieldValueRequired', field: 'metadata.name', detail }];
 }
 
-function countGeneration(object: Unstructured, stored: Stored<Unstructured>): Unstructured {
-  const wanted = ({ metadata: _, status: __, ...rest }: Unstructured) => rest;
+function bumpGeneration(object: Unstructured, stored: Stored<Unstructured>): Unstructured {
+  const desiredState = ({ metadata: _, status: __, ...rest }: Unstructured) => rest;
   const { generation: before } = stored.metadata;
-  if (before === undefined || deepEqual(wanted(object), wanted(stored))) return object;
+  if (before === undefined || deepEqual(desiredState(object), desiredState(stored))) return object;
   const generation = before + 1;
   return { ...object, metadata: { ...object.metadata, generation } };
 }

@@ -40,26 +40,26 @@ const checkParts = signature('new RegistryWatch', {
  * Upstream: apiserver pkg/storage/etcd3/watcher.go.
  */
 export class RegistryWatch implements Watch<Unstructured> {
-  readonly #parts: RegistryWatchParts;
-  #first: readonly Event[];
+  readonly #options: RegistryWatchParts;
+  #initialEvents: readonly Event[];
   /** Every change up to this revision has been delivered. */
-  #seen: number;
+  #deliveredRevision: number;
   #hasEnded = false;
 
   constructor(parts: RegistryWatchParts) {
     checkParts(parts);
-    this.#parts = parts;
-    this.#first = parts.first;
-    this.#seen = parts.since;
+    this.#options = parts;
+    this.#initialEvents = parts.first;
+    this.#deliveredRevision = parts.since;
   }
 
   drain(): Event[] {
     if (this.#hasEnded) return [];
     // Read the revision before draining, so that a bookmark can't skip a change that arrives in between.
-    const reached = this.#reached();
-    const events = [...this.#first, ...this.#changes()];
-    this.#first = [];
-    return events.length > 0 ? events : this.#bookmarks(reached);
+    const revision = this.#currentRevision();
+    const events = [...this.#initialEvents, ...this.#drainChanges()];
+    this.#initialEvents = [];
+    return events.length > 0 ? events : this.#bookmarks(revision);
   }
 
   ended(): boolean {
@@ -67,20 +67,20 @@ export class RegistryWatch implements Watch<Unstructured> {
   }
 
   stop(): void {
-    const { store, watchId } = this.#parts;
+    const { store, watchId } = this.#options;
     if (!this.#hasEnded) store.cancel(watchId);
     this.#hasEnded = true;
   }
 
-  #changes(): Event[] {
-    const { store, watchId, eventOf } = this.#parts;
+  #drainChanges(): Event[] {
+    const { store, watchId, eventOf } = this.#options;
     const events: Event[] = [];
     for (const { events: changes, canceled } of store.drain(watchId)) {
       for (const change of changes) {
         const event = eventOf(change);
         if (!event) continue;
         events.push(event);
-        this.#seen = change.kv.modRevision;
+        this.#deliveredRevision = change.kv.modRevision;
       }
       if (canceled) events.push(this.#expire());
     }
@@ -94,17 +94,20 @@ export class RegistryWatch implements Watch<Unstructured> {
   }
 
   /** Returns etcd's revision, or 0 if bookmarks weren't requested. */
-  #reached(): number {
-    const { store, hasBookmarks } = this.#parts;
+  #currentRevision(): number {
+    const { store, hasBookmarks } = this.#options;
     return hasBookmarks ? store.range('/registry/', { countOnly: true }).revision : 0;
   }
 
-  /** There were no events, so nothing up to the revision that etcd had reached affects this watch. */
-  #bookmarks(reached: number): Event[] {
-    if (reached <= this.#seen) return [];
-    this.#seen = reached;
-    const { apiVersion, kind } = this.#parts.resource;
-    const metadata = { resourceVersion: String(reached) };
+  /**
+   * Returns a bookmark if etcd has advanced. Call it only when there were no events, so that
+   * nothing up to `revision` affects this watch.
+   */
+  #bookmarks(revision: number): Event[] {
+    if (revision <= this.#deliveredRevision) return [];
+    this.#deliveredRevision = revision;
+    const { apiVersion, kind } = this.#options.resource;
+    const metadata = { resourceVersion: String(revision) };
     return [{ type: 'BOOKMARK', object: { apiVersion, kind, metadata } }];
   }
 }

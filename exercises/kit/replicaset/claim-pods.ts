@@ -3,12 +3,12 @@ import { apiResources } from '../api-resources.ts';
 import type { Client, Patch } from '../client.ts';
 import type { Lister } from '../controller/informer.ts';
 import type { Pod, ReplicaSet, Stored } from '../kubernetes.ts';
-import { adoption, release } from './own-pod.ts';
+import { adoptPatch, releasePatch } from './own-pod.ts';
 
 /** What a ReplicaSet does with a Pod: count it as its own, adopt it, release it or leave it alone. */
 export type PodClaim = 'count' | 'adopt' | 'release' | 'leave';
 
-const claims: readonly PodClaim[] = ['count', 'adopt', 'release', 'leave'];
+const validClaims: readonly PodClaim[] = ['count', 'adopt', 'release', 'leave'];
 
 /** Decides what a ReplicaSet does with a Pod in its namespace. */
 export type DecidePodClaim = (replicaSet: Stored<ReplicaSet>, pod: Stored<Pod>) => PodClaim;
@@ -27,16 +27,16 @@ export function claimPods(
   const { namespace, deletionTimestamp } = replicaSet.metadata;
   const decided = pods
     .list(namespace)
-    .map((pod) => ({ pod, claim: checked(decide(replicaSet, pod)) }))
+    .map((pod) => ({ pod, claim: validateClaim(decide(replicaSet, pod)) }))
     .filter(({ claim }) => claim === 'count' || !deletionTimestamp);
-  if (decided.some(({ claim }) => claim === 'adopt')) checkIsAlive(client, replicaSet);
+  if (decided.some(({ claim }) => claim === 'adopt')) assertNotDeleted(client, replicaSet);
   const claimed: Stored<Pod>[] = [];
   const errors: ApiError[] = [];
   for (const { pod, claim } of decided) {
     try {
-      if (claim === 'release') patchPod(client, pod, release(replicaSet, pod), [404, 422]);
+      if (claim === 'release') patchPod(client, pod, releasePatch(replicaSet, pod), [404, 422]);
       else if (claim === 'count') claimed.push(pod);
-      else if (claim === 'adopt' && patchPod(client, pod, adoption(replicaSet, pod), [404]))
+      else if (claim === 'adopt' && patchPod(client, pod, adoptPatch(replicaSet, pod), [404]))
         claimed.push(pod);
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
@@ -48,18 +48,18 @@ export function claimPods(
 }
 
 /** Catches a case that `decide` forgot to handle. */
-function checked(claim: PodClaim): PodClaim {
-  if (claims.includes(claim)) return claim;
-  throw new TypeError(`expected one of ${claims.join(', ')} for a Pod, got ${claim}`);
+function validateClaim(claim: PodClaim): PodClaim {
+  if (validClaims.includes(claim)) return claim;
+  throw new TypeError(`expected one of ${validClaims.join(', ')} for a Pod, got ${claim}`);
 }
 
 /**
  * The cache may not show yet that the ReplicaSet is being deleted. If it is, it must not readopt Pods that the garbage
  * collector has orphaned.
  */
-function checkIsAlive(client: Client, { metadata: known }: Stored<ReplicaSet>): void {
-  const { metadata } = client.get('replicasets', known.namespace ?? '', known.name);
-  if (metadata.uid !== known.uid || metadata.deletionTimestamp)
+function assertNotDeleted(client: Client, { metadata: cached }: Stored<ReplicaSet>): void {
+  const { metadata } = client.get('replicasets', cached.namespace ?? '', cached.name);
+  if (metadata.uid !== cached.uid || metadata.deletionTimestamp)
     throw conflict(
       apiResources.replicasets,
       metadata.name,
@@ -67,18 +67,18 @@ function checkIsAlive(client: Client, { metadata: known }: Stored<ReplicaSet>): 
     );
 }
 
-/** Returns false if the Pod is gone, as indicated by one of the status codes in `gone`. */
+/** Returns false if the Pod is gone, as indicated by one of the status codes in `goneCodes`. */
 function patchPod(
   client: Client,
   { metadata: { namespace = '', name } }: Stored<Pod>,
   patch: Patch,
-  gone: readonly number[],
+  goneCodes: readonly number[],
 ): boolean {
   try {
     client.patch('pods', namespace, name, patch);
     return true;
   } catch (error) {
-    if (error instanceof ApiError && gone.includes(error.code)) return false;
+    if (error instanceof ApiError && goneCodes.includes(error.code)) return false;
     throw error;
   }
 }

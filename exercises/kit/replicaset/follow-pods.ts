@@ -15,7 +15,7 @@ export interface FollowedCaches {
 }
 
 /** Handles the Pods of known ReplicaSets. `key` is the ReplicaSet's key, and `podKey` is the Pod's. */
-export interface OwnPodHandler {
+export interface OwnedPodHandler {
   /** Called when a new Pod appears in the cache. */
   podCreated(key: string): void;
   /** Called when a cached Pod is terminating or gone, possibly twice. */
@@ -27,38 +27,42 @@ export interface OwnPodHandler {
  * a ReplicaSet that changed, the owner of a Pod that changed, and any that would adopt an orphan.
  * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, addPod, updatePod and deletePod.
  */
-export function followPods(caches: FollowedCaches, handler: OwnPodHandler): void {
+export function followPods(caches: FollowedCaches, handler: OwnedPodHandler): void {
   followReplicaSets(caches);
   const { replicaSets, pods, queue } = caches;
-  const wakeOwner = (pod: Stored<Pod>) => {
+  const enqueueOwner = (pod: Stored<Pod>) => {
     const key = ownerKey(replicaSets, pod);
     if (key !== undefined) queue.add(key);
   };
-  const wakeAdopters = (pod: Stored<Pod>) => {
-    for (const each of replicaSets.list(pod.metadata.namespace))
-      if (matchesLabelSelector(each.spec?.selector, pod.metadata.labels)) queue.add(keyOf(each));
+  const enqueueAdopters = (pod: Stored<Pod>) => {
+    for (const candidate of replicaSets.list(pod.metadata.namespace))
+      if (matchesLabelSelector(candidate.spec?.selector, pod.metadata.labels))
+        queue.add(keyOf(candidate));
   };
-  const deleted = (pod: Stored<Pod>) => {
+  const onPodDeleted = (pod: Stored<Pod>) => {
     const key = ownerKey(replicaSets, pod);
     if (key !== undefined) handler.podDeleted(key, keyOf(pod));
   };
   pods.addEventHandler({
     onAdd: (pod) => {
       const key = ownerKey(replicaSets, pod);
-      if (pod.metadata.deletionTimestamp) deleted(pod);
+      if (pod.metadata.deletionTimestamp) onPodDeleted(pod);
       else if (key !== undefined) handler.podCreated(key);
-      else if (!controllerOf(pod)) wakeAdopters(pod);
+      else if (!controllerOf(pod)) enqueueAdopters(pod);
     },
     onUpdate: (before, after) => {
       if (before.metadata.resourceVersion === after.metadata.resourceVersion) return;
-      const isMoved = controllerOf(before)?.uid !== controllerOf(after)?.uid;
-      if (isMoved) wakeOwner(before);
-      if (after.metadata.deletionTimestamp) deleted(after);
-      else if (controllerOf(after)) wakeOwner(after);
-      else if (isMoved || !deepEqual(before.metadata.labels ?? {}, after.metadata.labels ?? {}))
-        wakeAdopters(after);
+      const ownerChanged = controllerOf(before)?.uid !== controllerOf(after)?.uid;
+      if (ownerChanged) enqueueOwner(before);
+      if (after.metadata.deletionTimestamp) onPodDeleted(after);
+      else if (controllerOf(after)) enqueueOwner(after);
+      else if (
+        ownerChanged ||
+        !deepEqual(before.metadata.labels ?? {}, after.metadata.labels ?? {})
+      )
+        enqueueAdopters(after);
     },
-    onDelete: (gone) => deleted('lastKnown' in gone ? gone.lastKnown : gone),
+    onDelete: (gone) => onPodDeleted('lastKnown' in gone ? gone.lastKnown : gone),
   });
 }
 

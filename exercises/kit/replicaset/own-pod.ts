@@ -2,7 +2,7 @@ import type { Patch } from '../client.ts';
 import type { OwnerReference, Pod, ReplicaSet, Stored } from '../kubernetes.ts';
 
 /** Returns a new Pod built from the ReplicaSet's template. */
-export function podFor(replicaSet: Stored<ReplicaSet>): Pod {
+export function podFromTemplate(replicaSet: Stored<ReplicaSet>): Pod {
   const { name, namespace } = replicaSet.metadata;
   const { metadata = {}, spec } = replicaSet.spec?.template ?? {};
   const { labels, annotations, finalizers } = metadata;
@@ -20,7 +20,7 @@ export function podFor(replicaSet: Stored<ReplicaSet>): Pod {
 }
 
 /** Returns the patch that adopts a Pod. It includes the uid, so it fails on a newer Pod with the same name. */
-export function adoption(
+export function adoptPatch(
   replicaSet: Stored<ReplicaSet>,
   { metadata: { uid } }: Stored<Pod>,
 ): Patch {
@@ -29,7 +29,7 @@ export function adoption(
 }
 
 /** Returns a patch that releases a Pod, keeping other owners. */
-export function release(
+export function releasePatch(
   { metadata }: Stored<ReplicaSet>,
   { metadata: { uid } }: Stored<Pod>,
 ): Patch {

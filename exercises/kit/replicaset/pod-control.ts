@@ -9,12 +9,12 @@ import { deepEqual } from '../equality.ts';
 import type { Pod, ReplicaSet, ReplicaSetStatus, Stored } from '../kubernetes.ts';
 import { matchesLabelSelector } from '../selectors.ts';
 import { claimPods, type DecidePodClaim } from './claim-pods.ts';
-import { podFor } from './own-pod.ts';
+import { podFromTemplate } from './own-pod.ts';
 import { replicaSetStatus } from './replica-set-status.ts';
 import { slowStart } from './slow-start.ts';
 
 /** The dependencies of a PodControl. */
-export interface PodControlParts {
+export interface PodControlDeps {
   readonly client: Client;
   readonly replicaSets: Lister<ReplicaSet>;
   readonly pods: Lister<Pod>;
@@ -27,10 +27,10 @@ export interface PodControlParts {
  * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, RealPodControl.
  */
 export class PodControl {
-  readonly #parts: PodControlParts;
+  readonly #deps: PodControlDeps;
 
-  constructor(parts: PodControlParts) {
-    this.#parts = parts;
+  constructor(deps: PodControlDeps) {
+    this.#deps = deps;
   }
 
   /**
@@ -38,7 +38,7 @@ export class PodControl {
    * namespace. Throws ApiError on a rejected request.
    */
   claim(replicaSet: Stored<ReplicaSet>, decide: DecidePodClaim): Stored<Pod>[] {
-    return claimPods(this.#parts.client, this.#parts.pods, replicaSet, decide);
+    return claimPods(this.#deps.client, this.#deps.pods, replicaSet, decide);
   }
 
   /**
@@ -46,18 +46,18 @@ export class PodControl {
    * which no new batch starts.
    */
   create(replicaSet: Stored<ReplicaSet>, count: number): { created: number; error?: ApiError } {
-    const { client, events } = this.#parts;
+    const { client, events } = this.#deps;
     const { done, error } = slowStart(count, () => {
       try {
-        const { metadata } = client.create('pods', podFor(replicaSet));
+        const { metadata } = client.create('pods', podFromTemplate(replicaSet));
         events.event(replicaSet, 'Normal', 'SuccessfulCreate', `Created pod: ${metadata.name}`);
       } catch (error) {
-        const { message } = refusal(error);
+        const { message } = asApiError(error);
         events.event(replicaSet, 'Warning', 'FailedCreate', `Error creating: ${message}`);
         throw error;
       }
     });
-    return error === undefined ? { created: done } : { created: done, error: refusal(error) };
+    return error === undefined ? { created: done } : { created: done, error: asApiError(error) };
   }
 
   /**
@@ -68,7 +68,7 @@ export class PodControl {
     replicaSet: Stored<ReplicaSet>,
     pods: readonly T[],
   ): { refused: T[]; error?: ApiError } {
-    const { client, events } = this.#parts;
+    const { client, events } = this.#deps;
     const refused: T[] = [];
     const errors: ApiError[] = [];
     for (const pod of pods) {
@@ -77,11 +77,11 @@ export class PodControl {
         client.delete('pods', namespace, name);
         events.event(replicaSet, 'Normal', 'SuccessfulDelete', `Deleted pod: ${name}`);
       } catch (error) {
-        const { code, message } = refusal(error);
+        const { code, message } = asApiError(error);
         refused.push(pod);
         if (code === 404) continue;
         events.event(replicaSet, 'Warning', 'FailedDelete', `Error deleting: ${message}`);
-        errors.push(refusal(error));
+        errors.push(asApiError(error));
       }
     }
     return errors[0] ? { refused, error: errors[0] } : { refused };
@@ -90,14 +90,16 @@ export class PodControl {
   /** Returns the Pods of all ReplicaSets with the same controller, such as a Deployment, or [] if there is no controller. */
   related(replicaSet: Stored<ReplicaSet>): Stored<Pod>[] {
     const { namespace } = replicaSet.metadata;
-    const { replicaSets, pods } = this.#parts;
+    const { replicaSets, pods } = this.#deps;
     const owner = controllerOf(replicaSet)?.uid;
     if (owner === undefined) return [];
-    const sisters = replicaSets.list(namespace).filter((each) => controllerOf(each)?.uid === owner);
+    const siblings = replicaSets
+      .list(namespace)
+      .filter((each) => controllerOf(each)?.uid === owner);
     return pods
       .list(namespace)
       .filter(({ metadata }) =>
-        sisters.some(({ spec }) => matchesLabelSelector(spec?.selector, metadata.labels)),
+        siblings.some(({ spec }) => matchesLabelSelector(spec?.selector, metadata.labels)),
       );
   }
 
@@ -110,9 +112,9 @@ export class PodControl {
     pods: readonly Stored<Pod>[],
     failure?: ApiError,
   ): SyncResult {
-    const now = this.#parts.clock.now();
+    const now = this.#deps.clock.now();
     const status = replicaSetStatus(replicaSet, pods, now, failure?.message);
-    if (!deepEqual(status, replicaSet.status)) this.#write(replicaSet, status);
+    if (!deepEqual(status, replicaSet.status)) this.#writeStatus(replicaSet, status);
     if (failure) throw failure;
     if (status.availableReplicas === status.readyReplicas) return undefined;
     // Add a second, because API times are whole seconds and a Pod must be ready for longer than the minimum.
@@ -120,13 +122,13 @@ export class PodControl {
   }
 
   /** Retries once, because a rejection may just mean that our copy is stale. */
-  #write(replicaSet: Stored<ReplicaSet>, status: ReplicaSetStatus): void {
-    const { client } = this.#parts;
+  #writeStatus(replicaSet: Stored<ReplicaSet>, status: ReplicaSetStatus): void {
+    const { client } = this.#deps;
     const { namespace = '', name } = replicaSet.metadata;
     try {
       client.updateStatus('replicasets', { ...replicaSet, status });
     } catch (error) {
-      refusal(error);
+      asApiError(error);
       const latest = client.get('replicasets', namespace, name);
       client.updateStatus('replicasets', { ...latest, status });
     }
@@ -134,7 +136,7 @@ export class PodControl {
 }
 
 /** Rethrows anything other than an ApiError, since that indicates a bug. */
-function refusal(error: unknown): ApiError {
+function asApiError(error: unknown): ApiError {
   if (error instanceof ApiError) return error;
   throw error;
 }

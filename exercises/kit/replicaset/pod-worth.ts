@@ -22,25 +22,25 @@ function readyCondition({ status }: Pod) {
  * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, ActivePodsWithRanks.Less.
  */
 export function comparePodWorth(a: Pod, b: Pod, others: readonly Pod[], now: number): number {
-  const neighbours = (pod: Pod) => countByNode(others).get(nodeOf(pod)) ?? 0;
+  const podsOnSameNode = (pod: Pod) => countByNode(others).get(nodeOf(pod)) ?? 0;
   return (
     deletionCost(a) - deletionCost(b) ||
-    neighbours(b) - neighbours(a) ||
+    podsOnSameNode(b) - podsOnSameNode(a) ||
     youngerFirst(a, podReadySince(a), b, podReadySince(b), now) ||
-    restarts(b) - restarts(a) ||
+    maxRestarts(b) - maxRestarts(a) ||
     youngerFirst(a, a.metadata?.creationTimestamp, b, b.metadata?.creationTimestamp, now)
   );
 }
 
 /** Cached, because a sort passes the same Pods repeatedly. */
-const counted = new WeakMap<readonly Pod[], ReadonlyMap<string, number>>();
+const nodeCountCache = new WeakMap<readonly Pod[], ReadonlyMap<string, number>>();
 
 function countByNode(pods: readonly Pod[]): ReadonlyMap<string, number> {
-  const known = counted.get(pods);
-  if (known) return known;
+  const cached = nodeCountCache.get(pods);
+  if (cached) return cached;
   const counts = new Map<string, number>();
   for (const pod of pods) counts.set(nodeOf(pod), (counts.get(nodeOf(pod)) ?? 0) + 1);
-  counted.set(pods, counts);
+  nodeCountCache.set(pods, counts);
   return counts;
 }
 
@@ -55,7 +55,7 @@ function deletionCost({ metadata }: Pod): number {
   return cost >= -(2 ** 31) && cost < 2 ** 31 ? cost : 0;
 }
 
-function restarts({ status }: Pod): number {
+function maxRestarts({ status }: Pod): number {
   return Math.max(0, ...(status?.containerStatuses ?? []).map(({ restartCount }) => restartCount));
 }
 

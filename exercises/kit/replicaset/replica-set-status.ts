@@ -26,7 +26,7 @@ export function replicaSetStatus(
     readyReplicas: ready.length,
     availableReplicas: ready.filter((pod) => isAvailable(pod, minReadySeconds, now)).length,
     observedGeneration: metadata?.generation ?? 0,
-    conditions: conditionsOf(status, failure, pods.length < (spec?.replicas ?? 1), now),
+    conditions: nextConditions(status, failure, pods.length < (spec?.replicas ?? 1), now),
   };
 }
 
@@ -36,7 +36,7 @@ function isAvailable(pod: Pod, minReadySeconds: number, now: number): boolean {
   return since !== undefined && parseTime(since) + minReadySeconds * 1000 < now;
 }
 
-function conditionsOf(
+function nextConditions(
   { conditions = [] }: Partial<ReplicaSetStatus> = {},
   failure: string | undefined,
   tooFew: boolean,

@@ -11,9 +11,9 @@ export interface Started {
  */
 export function slowStart(count: number, work: () => void): Started {
   let done = 0;
-  for (let size = 1, left = count; left > 0; left -= size, size *= 2) {
+  for (let size = 1, remaining = count; remaining > 0; remaining -= size, size *= 2) {
     const errors: unknown[] = [];
-    for (let i = 0; i < Math.min(size, left); i++) {
+    for (let i = 0; i < Math.min(size, remaining); i++) {
       try {
         work();
         done += 1;

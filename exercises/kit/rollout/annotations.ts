@@ -9,7 +9,7 @@ export const desiredAnnotation = 'deployment.kubernetes.io/desired-replicas';
 export const maxAnnotation = 'deployment.kubernetes.io/max-replicas';
 
 /** Returns the number in an annotation, or undefined if it's missing or isn't a number. */
-export function numberIn({ metadata }: ReplicaSet, annotation: string): number | undefined {
+export function getIntAnnotation({ metadata }: ReplicaSet, annotation: string): number | undefined {
   const text = metadata?.annotations?.[annotation] ?? '';
   return /^\d+$/.test(text) ? Number(text) : undefined;
 }

@@ -14,7 +14,7 @@ const messages: Readonly<Record<string, (subject: string, name: string) => strin
 };
 
 /** Returns the condition with its message filled in. */
-export function explainReason(
+export function withMessage(
   condition: DeploymentCondition,
   deployment: Deployment,
   newSet: ReplicaSet | undefined,

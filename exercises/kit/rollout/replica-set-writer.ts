@@ -4,7 +4,7 @@ import type { EventRecorder } from '../controller/event-recorder.ts';
 import { deepEqual } from '../equality.ts';
 import type { Deployment, ReplicaSet, Stored, StringMap } from '../kubernetes.ts';
 import { revisionAnnotation, sizeAnnotations } from './annotations.ts';
-import { replicaSetFor } from './replica-set-for.ts';
+import { buildReplicaSet } from './replica-set-for.ts';
 import { sizeOf } from './replica-sets.ts';
 
 /** A ReplicaSetWriter's dependencies. `maxSurgeOf` returns a Deployment's maxSurge in Pods. */
@@ -28,9 +28,9 @@ export class ReplicaSetWriter {
       ...this.#annotationsFor(deployment),
       [revisionAnnotation]: String(revision),
     };
-    const set = replicaSetFor(deployment, size, annotations);
+    const set = buildReplicaSet(deployment, size, annotations);
     const created = this.#options.client.create('replicasets', set);
-    this.#tell(deployment, created.metadata.name, 0, size);
+    this.#recordScaling(deployment, created.metadata.name, 0, size);
     return created;
   }
 
@@ -43,9 +43,9 @@ export class ReplicaSetWriter {
     sets: readonly Stored<ReplicaSet>[],
     sizes: Readonly<Record<string, number>>,
   ): boolean {
-    const others = sets.filter((set) => sizeIn(sizes, set) !== sizeOf(set));
-    for (const set of others) this.#write(deployment, set, sizeIn(sizes, set));
-    return others.length > 0;
+    const changed = sets.filter((set) => targetSize(sizes, set) !== sizeOf(set));
+    for (const set of changed) this.#write(deployment, set, targetSize(sizes, set));
+    return changed.length > 0;
   }
 
   /** Like `scale`, for when the Deployment is resized. Also records the new count on ReplicaSets that keep their size. */
@@ -55,17 +55,17 @@ export class ReplicaSetWriter {
     sizes: Readonly<Record<string, number>>,
   ): void {
     for (const set of sets) {
-      const size = sizeIn(sizes, set);
+      const size = targetSize(sizes, set);
       const annotations = { ...set.metadata.annotations, ...this.#annotationsFor(deployment) };
-      const isRight = size === 0 || deepEqual(annotations, set.metadata.annotations);
-      if (size !== sizeOf(set) || !isRight) this.#write(deployment, set, size);
+      const isUpToDate = size === 0 || deepEqual(annotations, set.metadata.annotations);
+      if (size !== sizeOf(set) || !isUpToDate) this.#write(deployment, set, size);
     }
   }
 
   /** Updates a ReplicaSet's revision. */
   setRevision(set: Stored<ReplicaSet>, revision: number): void {
     const annotations = { [revisionAnnotation]: String(revision) };
-    this.#options.client.update('replicasets', annotated(set, annotations));
+    this.#options.client.update('replicasets', withAnnotations(set, annotations));
   }
 
   /** Deletes ReplicaSets by name, ignoring any that are already gone. */
@@ -79,17 +79,17 @@ export class ReplicaSetWriter {
   }
 
   #write(deployment: Deployment, set: Stored<ReplicaSet>, size: number): void {
-    const after = annotated(set, this.#annotationsFor(deployment));
+    const after = withAnnotations(set, this.#annotationsFor(deployment));
     const spec = { ...set.spec!, replicas: size };
     this.#options.client.update('replicasets', { ...after, spec });
-    this.#tell(deployment, set.metadata.name, sizeOf(set), size);
+    this.#recordScaling(deployment, set.metadata.name, sizeOf(set), size);
   }
 
   #annotationsFor(deployment: Deployment): StringMap {
     return sizeAnnotations(deployment, this.#options.maxSurgeOf(deployment));
   }
 
-  #tell(deployment: Deployment, name: string, from: number, to: number): void {
+  #recordScaling(deployment: Deployment, name: string, from: number, to: number): void {
     if (from === to) return;
     const message = `Scaled ${from < to ? 'up' : 'down'} replica set ${name} from ${from} to ${to}`;
     this.#options.events.event(deployment, 'Normal', 'ScalingReplicaSet', message);
@@ -100,12 +100,12 @@ export class ReplicaSetWriter {
  * Returns a ReplicaSet's entry in `sizes`, or its current size. Checks own properties, because a ReplicaSet may be named
  * `constructor`.
  */
-function sizeIn(sizes: Readonly<Record<string, number>>, set: Stored<ReplicaSet>): number {
+function targetSize(sizes: Readonly<Record<string, number>>, set: Stored<ReplicaSet>): number {
   const { name } = set.metadata;
   return Object.hasOwn(sizes, name) ? sizes[name]! : sizeOf(set);
 }
 
-function annotated(set: Stored<ReplicaSet>, more: StringMap): Stored<ReplicaSet> {
-  const annotations = { ...set.metadata.annotations, ...more };
+function withAnnotations(set: Stored<ReplicaSet>, extra: StringMap): Stored<ReplicaSet> {
+  const annotations = { ...set.metadata.annotations, ...extra };
   return { ...set, metadata: { ...set.metadata, annotations } };
 }

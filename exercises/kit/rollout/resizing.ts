@@ -1,5 +1,5 @@
 import type { Deployment, ReplicaSet } from '../kubernetes.ts';
-import { desiredAnnotation, maxAnnotation, numberIn } from './annotations.ts';
+import { desiredAnnotation, getIntAnnotation, maxAnnotation } from './annotations.ts';
 import {
   allSets,
   availablePods,
@@ -14,7 +14,7 @@ import {
 export function wasResized(deployment: Deployment, sets: readonly ReplicaSet[]): boolean {
   const wanted = wantedPods(deployment);
   return sets.some(
-    (set) => sizeOf(set) > 0 && (numberIn(set, desiredAnnotation) ?? wanted) !== wanted,
+    (set) => sizeOf(set) > 0 && (getIntAnnotation(set, desiredAnnotation) ?? wanted) !== wanted,
   );
 }
 
@@ -36,41 +36,47 @@ export function shareReplicas(
   if (newSet && isSaturated(newSet, wanted))
     return Object.fromEntries(oldSets.map((set) => [replicaSetName(set), 0]));
   if (deployment.spec?.strategy?.type === 'Recreate') return {};
-  return keepShares(deployment, active, wanted === 0 ? 0 : wanted + maxSurge);
+  return scaleProportionally(deployment, active, wanted === 0 ? 0 : wanted + maxSurge);
 }
 
 /** Reports whether the rollout is complete for the current replica count. */
 function isSaturated(set: ReplicaSet, wanted: number): boolean {
-  const counts = [sizeOf(set), availablePods(set), numberIn(set, desiredAnnotation)];
+  const counts = [sizeOf(set), availablePods(set), getIntAnnotation(set, desiredAnnotation)];
   return counts.every((each) => each === wanted);
 }
 
 /** Scales proportionally, largest first. The largest also takes any remainder left by rounding. */
-function keepShares(
+function scaleProportionally(
   deployment: Deployment,
   active: readonly ReplicaSet[],
-  goal: number,
+  targetTotal: number,
 ): Record<string, number> {
-  const change = goal - sumOf(active, sizeOf);
-  const byTurn = active.toSorted(
+  const change = targetTotal - sumOf(active, sizeOf);
+  const ordered = active.toSorted(
     (a, b) => sizeOf(b) - sizeOf(a) || (change > 0 ? byAge(b, a) : byAge(a, b)),
   );
   const sizes: Record<string, number> = {};
-  let left = change;
-  for (const set of byTurn) {
-    const share = left === 0 ? 0 : shareOf(deployment, set, goal);
-    const part = change > 0 ? Math.min(share, left) : Math.max(share, left);
-    sizes[replicaSetName(set)] = sizeOf(set) + part;
-    left -= part;
+  let remaining = change;
+  for (const set of ordered) {
+    const share = remaining === 0 ? 0 : getProportionalChange(deployment, set, targetTotal);
+    const delta = change > 0 ? Math.min(share, remaining) : Math.max(share, remaining);
+    sizes[replicaSetName(set)] = sizeOf(set) + delta;
+    remaining -= delta;
   }
-  const largest = replicaSetName(byTurn[0]!);
-  sizes[largest] = Math.max(0, sizes[largest]! + left);
+  const largest = replicaSetName(ordered[0]!);
+  sizes[largest] = Math.max(0, sizes[largest]! + remaining);
   return sizes;
 }
 
 /** Returns how much a ReplicaSet must grow or shrink to keep its share of the total. */
-function shareOf({ status }: Deployment, set: ReplicaSet, goal: number): number {
-  if (goal === 0) return -sizeOf(set);
-  const before = numberIn(set, maxAnnotation) || (status?.replicas ?? 0);
-  return before === 0 ? 0 : Math.round((sizeOf(set) * goal) / before) - sizeOf(set);
+function getProportionalChange(
+  { status }: Deployment,
+  set: ReplicaSet,
+  targetTotal: number,
+): number {
+  if (targetTotal === 0) return -sizeOf(set);
+  const previousTotal = getIntAnnotation(set, maxAnnotation) || (status?.replicas ?? 0);
+  return previousTotal === 0
+    ? 0
+    : Math.round((sizeOf(set) * targetTotal) / previousTotal) - sizeOf(set);
 }

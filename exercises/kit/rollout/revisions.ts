@@ -1,6 +1,6 @@
 import { deepEqual } from '../equality.ts';
 import type { Deployment, PodTemplateSpec, ReplicaSet } from '../kubernetes.ts';
-import { numberIn, revisionAnnotation } from './annotations.ts';
+import { getIntAnnotation, revisionAnnotation } from './annotations.ts';
 import { byAge, replicaSetName, sizeOf } from './replica-sets.ts';
 
 /** The template hash label on each ReplicaSet, its selector, its template and its Pods. */
@@ -26,7 +26,7 @@ function withoutHash({ metadata, ...template }: PodTemplateSpec = {}): PodTempla
 
 /** Returns a ReplicaSet's revision, or 0 if it has none. */
 export function revisionOf(set: ReplicaSet): number {
-  return numberIn(set, revisionAnnotation) ?? 0;
+  return getIntAnnotation(set, revisionAnnotation) ?? 0;
 }
 
 /**
@@ -58,6 +58,6 @@ export function setsToDelete(deployment: Deployment, oldSets: readonly ReplicaSe
 
 function isEmpty(set: ReplicaSet): boolean {
   const { observedGeneration = 0, replicas = 0 } = set.status ?? {};
-  const isSeen = observedGeneration >= (set.metadata?.generation ?? 0);
-  return isSeen && replicas === 0 && sizeOf(set) === 0;
+  const isObserved = observedGeneration >= (set.metadata?.generation ?? 0);
+  return isObserved && replicas === 0 && sizeOf(set) === 0;
 }

@@ -6,7 +6,7 @@ import type {
   ReplicaSet,
 } from '../kubernetes.ts';
 import { formatTime, parseTime } from '../time.ts';
-import { explainReason } from './explain-reason.ts';
+import { withMessage } from './explain-reason.ts';
 import { allSets, availablePods, sizeOf, sumOf, wantedPods } from './replica-sets.ts';
 
 type PodCounts = Required<
@@ -35,10 +35,10 @@ export function isComplete(
   newSet: ReplicaSet | undefined,
   oldSets: readonly ReplicaSet[],
 ): boolean {
-  return hasAll(deployment, countPods(newSet, oldSets));
+  return isRolledOut(deployment, countPods(newSet, oldSets));
 }
 
-function hasAll(deployment: Deployment, counts: PodCounts): boolean {
+function isRolledOut(deployment: Deployment, counts: PodCounts): boolean {
   const { replicas, updatedReplicas, availableReplicas } = counts;
   const wanted = wantedPods(deployment);
   return [replicas, updatedReplicas, availableReplicas].every((each) => each === wanted);
@@ -67,53 +67,58 @@ export function rolloutStatus(
   { maxUnavailable, now, created }: StatusMoment,
 ): DeploymentStatus {
   const counts = countPods(newSet, oldSets);
-  const enough = counts.availableReplicas >= wantedPods(deployment) - maxUnavailable;
-  const availability = turned(
-    conditionOf(deployment.status, 'Available'),
-    enough
+  const hasMinimumAvailability =
+    counts.availableReplicas >= wantedPods(deployment) - maxUnavailable;
+  const availability = updateCondition(
+    getCondition(deployment.status, 'Available'),
+    hasMinimumAvailability
       ? { type: 'Available', status: 'True', reason: 'MinimumReplicasAvailable' }
       : { type: 'Available', status: 'False', reason: 'MinimumReplicasUnavailable' },
     now,
   );
-  const begin = startOfProgress(deployment, newSet, now, created);
-  const progress = deployment.spec?.paused ? begin : progressAfter(begin, deployment, counts, now);
+  const initialProgress = initialProgressCondition(deployment, newSet, now, created);
+  const progress = deployment.spec?.paused
+    ? initialProgress
+    : evaluateProgress(initialProgress, deployment, counts, now);
   const failure = findFailure(allSets(newSet, oldSets));
   return {
     ...counts,
     observedGeneration: deployment.metadata?.generation ?? 0,
     conditions: [availability, progress, failure]
       .filter((each) => each !== undefined)
-      .map((each) => explainReason(each, deployment, newSet)),
+      .map((each) => withMessage(each, deployment, newSet)),
   };
 }
 
 /** Returns the first ReplicaSet condition that reports a failure to create or delete Pods. */
 function findFailure(sets: readonly ReplicaSet[]): DeploymentCondition | undefined {
-  const found = sets
+  const failure = sets
     .flatMap(({ status }) => status?.conditions ?? [])
     .find(({ type }) => type === 'ReplicaFailure');
-  return found && { ...found, lastUpdateTime: found.lastTransitionTime };
+  return failure && { ...failure, lastUpdateTime: failure.lastTransitionTime };
 }
 
 /** Returns the Progressing condition as it is before progress is evaluated. */
-function startOfProgress(
+function initialProgressCondition(
   { spec, status }: Deployment,
   newSet: ReplicaSet | undefined,
   now: number,
   created: boolean,
 ): DeploymentCondition | undefined {
-  const current = conditionOf(status, 'Progressing');
+  const current = getCondition(status, 'Progressing');
   const reason = current?.reason;
-  const turn = (status: string, reason: string) =>
-    turned(current, { type: 'Progressing', status, reason }, now);
+  const setProgressing = (status: string, reason: string) =>
+    updateCondition(current, { type: 'Progressing', status, reason }, now);
   if (spec?.paused)
-    return reason === 'ProgressDeadlineExceeded' ? current : turn('Unknown', 'DeploymentPaused');
-  if (created) return turn('True', 'NewReplicaSetCreated');
-  if (!current && newSet) return turn('True', 'FoundNewReplicaSet');
-  return reason === 'DeploymentPaused' ? turn('Unknown', 'DeploymentResumed') : current;
+    return reason === 'ProgressDeadlineExceeded'
+      ? current
+      : setProgressing('Unknown', 'DeploymentPaused');
+  if (created) return setProgressing('True', 'NewReplicaSetCreated');
+  if (!current && newSet) return setProgressing('True', 'FoundNewReplicaSet');
+  return reason === 'DeploymentPaused' ? setProgressing('Unknown', 'DeploymentResumed') : current;
 }
 
-function progressAfter(
+function evaluateProgress(
   current: DeploymentCondition | undefined,
   deployment: Deployment,
   counts: PodCounts,
@@ -121,14 +126,14 @@ function progressAfter(
 ): DeploymentCondition | undefined {
   const finished = current?.reason === 'NewReplicaSetAvailable';
   if (finished && counts.replicas === counts.updatedReplicas) return current;
-  const turn = (status: string, reason: string) =>
-    turned(current, { type: 'Progressing', status, reason }, now);
-  if (hasAll(deployment, counts)) return turn('True', 'NewReplicaSetAvailable');
+  const setProgressing = (status: string, reason: string) =>
+    updateCondition(current, { type: 'Progressing', status, reason }, now);
+  if (isRolledOut(deployment, counts)) return setProgressing('True', 'NewReplicaSetAvailable');
   // Progress resets the deadline, even if the reason stays the same.
   if (hasProgressed(deployment.status ?? {}, counts))
-    return { ...turn('True', 'ReplicaSetUpdated'), lastUpdateTime: formatTime(now) };
-  const late = current && !finished && deadlineOf(deployment, current) < now;
-  return late ? turn('False', 'ProgressDeadlineExceeded') : current;
+    return { ...setProgressing('True', 'ReplicaSetUpdated'), lastUpdateTime: formatTime(now) };
+  const isPastDeadline = current && !finished && getProgressDeadline(deployment, current) < now;
+  return isPastDeadline ? setProgressing('False', 'ProgressDeadlineExceeded') : current;
 }
 
 function hasProgressed(before: DeploymentStatus, counts: PodCounts): boolean {
@@ -141,7 +146,7 @@ function hasProgressed(before: DeploymentStatus, counts: PodCounts): boolean {
   );
 }
 
-function conditionOf(
+function getCondition(
   status: DeploymentStatus | undefined,
   type: 'Available' | 'Progressing',
 ): DeploymentCondition | undefined {
@@ -152,7 +157,7 @@ function conditionOf(
  * Updates a condition to `next`. If the status and reason are the same, nothing changes, including the timestamps. A new
  * reason updates `lastUpdateTime`, and a new status also updates `lastTransitionTime`.
  */
-function turned(
+function updateCondition(
   current: DeploymentCondition | undefined,
   next: { type: 'Available' | 'Progressing'; status: string; reason: string },
   now: number,
@@ -164,7 +169,10 @@ function turned(
 }
 
 /** Returns the deadline for further progress, in milliseconds. */
-function deadlineOf({ spec }: Deployment, { lastUpdateTime }: DeploymentCondition): number {
+function getProgressDeadline(
+  { spec }: Deployment,
+  { lastUpdateTime }: DeploymentCondition,
+): number {
   return parseTime(lastUpdateTime!) + (spec?.progressDeadlineSeconds ?? 600) * 1000;
 }
 
@@ -174,9 +182,9 @@ export function nextLook(
   status: DeploymentStatus,
   now: number,
 ): SyncResult {
-  const progress = conditionOf(status, 'Progressing');
+  const progress = getCondition(status, 'Progressing');
   if (deployment.spec?.paused || !progress) return undefined;
-  const over = ['NewReplicaSetAvailable', 'ProgressDeadlineExceeded'];
-  if (over.some((reason) => reason === progress.reason)) return undefined;
-  return { requeueAfterMs: deadlineOf(deployment, progress) - now + 1000 };
+  const finalReasons = ['NewReplicaSetAvailable', 'ProgressDeadlineExceeded'];
+  if (finalReasons.some((reason) => reason === progress.reason)) return undefined;
+  return { requeueAfterMs: getProgressDeadline(deployment, progress) - now + 1000 };
 }

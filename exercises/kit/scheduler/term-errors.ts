@@ -22,12 +22,12 @@ export function findTermErrors(
     ...matchExpressions.map((each, i) =>
       expressionError(operators, each, `${path}.matchExpressions[${i}]`),
     ),
-    ...matchFields.map((each, i) => nameError(each, `${path}.matchFields[${i}]`)),
+    ...matchFields.map((each, i) => validateFieldRequirement(each, `${path}.matchFields[${i}]`)),
   ].filter((error) => error !== undefined);
 }
 
 /** A node name may be longer than a label value, so this checks the number of names but not their format. */
-function nameError(
+function validateFieldRequirement(
   { operator, values = [] }: NodeSelectorRequirement,
   path: string,
 ): FieldError | undefined {

@@ -20,9 +20,9 @@ export function referToClaim({ metadata }: Stored<PersistentVolumeClaim>): Objec
 }
 
 /** Builds a new volume for a claim. It's reserved for that claim from the start, and its name is deterministic. */
-export function makeVolume(
+export function buildVolume(
   claim: Stored<PersistentVolumeClaim>,
-  type: Stored<StorageClass>,
+  storageClass: Stored<StorageClass>,
 ): PersistentVolume {
   const name = `pvc-${claim.metadata.uid}`;
   const { accessModes, volumeMode, resources } = claim.spec ?? {};
@@ -31,9 +31,9 @@ export function makeVolume(
     spec: {
       ...(accessModes && { accessModes }),
       ...(volumeMode && { volumeMode }),
-      storageClassName: type.metadata.name,
+      storageClassName: storageClass.metadata.name,
       capacity: { storage: resources?.requests?.storage ?? '0' },
-      persistentVolumeReclaimPolicy: type.reclaimPolicy ?? 'Delete',
+      persistentVolumeReclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',
       claimRef: referToClaim(claim),
       hostPath: { path: `/var/lib/volumes/${name}` },
     },
@@ -46,10 +46,10 @@ export function makeVolume(
  */
 export function waitsForPod(
   { metadata, spec }: Stored<PersistentVolumeClaim>,
-  type: Stored<StorageClass> | undefined,
+  storageClass: Stored<StorageClass> | undefined,
   listPods: () => readonly Stored<Pod>[],
 ): boolean {
-  if (spec?.volumeName || type?.volumeBindingMode !== 'WaitForFirstConsumer') return false;
+  if (spec?.volumeName || storageClass?.volumeBindingMode !== 'WaitForFirstConsumer') return false;
   return !listPods().some(
     (pod) =>
       pod.spec?.nodeName &&

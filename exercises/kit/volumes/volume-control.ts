@@ -7,10 +7,10 @@ import type {
   StorageClass,
   Stored,
 } from '../kubernetes.ts';
-import { defaultClass, makeVolume, noProvisioner, waitsForPod } from './new-volume.ts';
+import { buildVolume, defaultClass, noProvisioner, waitsForPod } from './new-volume.ts';
 
 /** The dependencies of a VolumeControl. */
-export interface VolumeControlParts {
+export interface VolumeControlDeps {
   readonly client: Client;
   readonly events: EventRecorder;
   /** The running provisioners (by default, all). A claim for any other one waits. */
@@ -35,10 +35,10 @@ export interface VolumeDecisions {
  * Upstream: kubernetes v1.32, pkg/controller/volume/persistentvolume/pv_controller.go.
  */
 export class VolumeControl {
-  readonly #parts: VolumeControlParts;
+  readonly #deps: VolumeControlDeps;
 
-  constructor(parts: VolumeControlParts) {
-    this.#parts = parts;
+  constructor(deps: VolumeControlDeps) {
+    this.#deps = deps;
   }
 
   /**
@@ -46,23 +46,23 @@ export class VolumeControl {
    * there isn't, the claim's StorageClass may provision one. Throws the first ApiError after processing everything.
    */
   lookAtAll(decide: VolumeDecisions): undefined {
-    const { client } = this.#parts;
-    const refusals: ApiError[] = [];
+    const { client } = this.#deps;
+    const errors: ApiError[] = [];
     // List volumes first, so that any claim they refer to was created before the claims are listed.
     const volumes = client.list('persistentvolumes').items;
     const claims = client.list('persistentvolumeclaims').items;
-    for (const volume of volumes) collect(refusals, () => decide.settle(volume, claims));
+    for (const volume of volumes) collectApiError(errors, () => decide.settle(volume, claims));
     for (const claim of claims)
       if (claim.status?.phase !== 'Bound' && !claim.metadata.deletionTimestamp)
-        collect(refusals, () => this.#serve(claim, decide));
-    if (refusals[0]) throw refusals[0];
+        collectApiError(errors, () => this.#syncClaim(claim, decide));
+    if (errors[0]) throw errors[0];
     return undefined;
   }
 
   /** Writes a volume's phase if it has changed. */
   setPhase(volume: Stored<PersistentVolume>, phase: 'Available' | 'Bound' | 'Released'): void {
     if (volume.status?.phase === phase) return;
-    this.#parts.client.updateStatus('persistentvolumes', { ...volume, status: { phase } });
+    this.#deps.client.updateStatus('persistentvolumes', { ...volume, status: { phase } });
   }
 
   /** Marks a claim as Bound and copies its volume's access modes and capacity into its status. Pods can then use the claim. */
@@ -73,60 +73,72 @@ export class VolumeControl {
       ...(accessModes && { accessModes }),
       ...(capacity && { capacity }),
     };
-    this.#parts.client.updateStatus('persistentvolumeclaims', { ...claim, status });
+    this.#deps.client.updateStatus('persistentvolumeclaims', { ...claim, status });
   }
 
-  #serve(claim: Stored<PersistentVolumeClaim>, decide: VolumeDecisions): void {
-    const { client } = this.#parts;
+  #syncClaim(claim: Stored<PersistentVolumeClaim>, decide: VolumeDecisions): void {
+    const { client } = this.#deps;
     const classes = client.list('storageclasses').items;
-    const chosen = this.#chooseClass(claim, classes);
-    const type = classes.find(({ metadata }) => metadata.name === chosen.spec?.storageClassName);
-    const waits = waitsForPod(chosen, type, () => client.list('pods').items);
+    const defaulted = this.#assignDefaultClass(claim, classes);
+    const storageClass = classes.find(
+      ({ metadata }) => metadata.name === defaulted.spec?.storageClassName,
+    );
+    const waits = waitsForPod(defaulted, storageClass, () => client.list('pods').items);
     const volumes = client.list('persistentvolumes').items;
-    const lasting = volumes.filter(({ metadata }) => !metadata.deletionTimestamp);
-    const found = decide.find(chosen, lasting, waits);
-    const volume = found ?? this.#createVolume(chosen, type, waits);
-    if (volume) decide.bind(chosen, volume);
+    const liveVolumes = volumes.filter(({ metadata }) => !metadata.deletionTimestamp);
+    const existing = decide.find(defaulted, liveVolumes, waits);
+    const volume = existing ?? this.#createVolume(defaulted, storageClass, waits);
+    if (volume) decide.bind(defaulted, volume);
   }
 
   /** Assigns the default class to a claim that names none, even if the class is created after the claim. */
-  #chooseClass(
+  #assignDefaultClass(
     claim: Stored<PersistentVolumeClaim>,
     classes: readonly Stored<StorageClass>[],
   ): Stored<PersistentVolumeClaim> {
-    const found = classes.find(({ metadata }) => metadata.annotations?.[defaultClass] === 'true');
-    if (claim.spec?.storageClassName !== undefined || claim.spec?.volumeName || !found)
+    const fallback = classes.find(
+      ({ metadata }) => metadata.annotations?.[defaultClass] === 'true',
+    );
+    if (claim.spec?.storageClassName !== undefined || claim.spec?.volumeName || !fallback)
       return claim;
-    const spec = { ...claim.spec, storageClassName: found.metadata.name };
-    return this.#parts.client.update('persistentvolumeclaims', { ...claim, spec });
+    const spec = { ...claim.spec, storageClassName: fallback.metadata.name };
+    return this.#deps.client.update('persistentvolumeclaims', { ...claim, spec });
   }
 
   /** Returns undefined if the claim must wait, and records an event that explains why. */
   #createVolume(
     claim: Stored<PersistentVolumeClaim>,
-    type: Stored<StorageClass> | undefined,
+    storageClass: Stored<StorageClass> | undefined,
     waits: boolean,
   ): Stored<PersistentVolume> | undefined {
-    const { client, events, provisioners } = this.#parts;
+    const { client, events, provisioners } = this.#deps;
     const { storageClassName: name, volumeName } = claim.spec ?? {};
     // The claim asks for a specific volume, so don't create one.
     if (volumeName) return undefined;
-    const tell = (reason: string, message: string, kind: 'Normal' | 'Warning' = 'Normal') =>
+    const recordEvent = (reason: string, message: string, kind: 'Normal' | 'Warning' = 'Normal') =>
       void events.event(claim, kind, reason, message);
-    const runs = (provisioner = '') =>
+    const isRunning = (provisioner = '') =>
       provisioners?.includes(provisioner) ?? provisioner !== noProvisioner;
     if (waits)
-      tell('WaitForFirstConsumer', 'waiting for first consumer to be created before binding');
-    else if (type && !runs(type.provisioner))
-      tell(
-        'ExternalProvisioning',
-        `Waiting for a volume to be created either by the external provisioner '${type.provisioner}' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered.`,
+      recordEvent(
+        'WaitForFirstConsumer',
+        'waiting for first consumer to be created before binding',
       );
-    else if (type) return client.create('persistentvolumes', makeVolume(claim, type));
+    else if (storageClass && !isRunning(storageClass.provisioner))
+      recordEvent(
+        'ExternalProvisioning',
+        `Waiting for a volume to be created either by the external provisioner '${storageClass.provisioner}' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered.`,
+      );
+    else if (storageClass)
+      return client.create('persistentvolumes', buildVolume(claim, storageClass));
     else if (name)
-      tell('ProvisioningFailed', `storageclass.storage.k8s.io "${name}" not found`, 'Warning');
+      recordEvent(
+        'ProvisioningFailed',
+        `storageclass.storage.k8s.io "${name}" not found`,
+        'Warning',
+      );
     else
-      tell(
+      recordEvent(
         'FailedBinding',
         'no persistent volumes available for this claim and no storage class is set',
       );
@@ -135,11 +147,11 @@ export class VolumeControl {
 }
 
 /** Runs `work` and collects any ApiError. Other errors indicate a bug and are rethrown. */
-function collect(refusals: ApiError[], work: () => void): void {
+function collectApiError(errors: ApiError[], work: () => void): void {
   try {
     work();
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    refusals.push(error);
+    errors.push(error);
   }
 }

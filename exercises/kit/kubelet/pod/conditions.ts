@@ -10,14 +10,14 @@ export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed';
 export function containersReady(pod: Pod, phase: PodPhase): PodCondition {
   const type = 'ContainersReady';
   if (getStatuses(pod).length === 0) return falseCondition(type, 'UnknownContainerStatuses');
-  const { unknown, lacking: failing } = classifyContainers(
+  const { unknown, lacking } = classifyContainers(
     pod,
     [...getInitContainers(pod).filter(isSidecar), ...pod.spec!.containers],
     ({ ready }) => ready,
   );
   if (phase === 'Failed') return falseCondition(type, 'PodFailed');
   if (phase === 'Succeeded' && unknown.length === 0) return falseCondition(type, 'PodCompleted');
-  const message = formatMessage({ unknown, unready: failing });
+  const message = formatMessage({ unknown, unready: lacking });
   return message ? falseCondition(type, 'ContainersNotReady', message) : { type, status: 'True' };
 }
 
@@ -29,14 +29,14 @@ export function initialized(pod: Pod, phase: PodPhase): PodCondition {
   const type = 'Initialized';
   if (getInitContainers(pod).length > 0 && getStatuses(pod).length === 0)
     return falseCondition(type, 'UnknownContainerStatuses');
-  const { unknown, lacking: failing } = classifyContainers(
+  const { unknown, lacking } = classifyContainers(
     pod,
     getInitContainers(pod),
     ({ ready, started }, container) => (isSidecar(container) ? started === true : ready),
   );
   if (phase === 'Succeeded' && unknown.length === 0)
     return { type, status: 'True', reason: 'PodCompleted' };
-  const message = formatMessage({ unknown, incomplete: failing });
+  const message = formatMessage({ unknown, incomplete: lacking });
   if (message && !hasStarted(pod)) return falseCondition(type, 'ContainersNotInitialized', message);
   return { type, status: 'True' };
 }
@@ -85,13 +85,13 @@ function classifyContainers(
   isOk: (status: ContainerStatus, container: Container) => boolean,
 ): { unknown: string[]; lacking: string[] } {
   const unknown: string[] = [];
-  const failing: string[] = [];
+  const lacking: string[] = [];
   for (const container of containers) {
     const status = findStatus(pod, container);
     if (!status) unknown.push(container.name);
-    else if (!isOk(status, container)) failing.push(container.name);
+    else if (!isOk(status, container)) lacking.push(container.name);
   }
-  return { unknown, lacking: failing };
+  return { unknown, lacking };
 }
 
 /** Formats `containers with unknown status: [a b], containers with unready status: [c]`, or '' if all lists are empty. */
