@@ -6,7 +6,7 @@ import { controllerOf, splitKey } from '../controller/object-key.ts';
 import type { SyncResult } from '../controller/work-queue.ts';
 import { deepEqual } from '../equality.ts';
 import type { Job, JobStatus, Pod, Stored } from '../kubernetes.ts';
-import { isPodReady } from '../replicaset/pod-worth.ts';
+import { isPodReady } from '../replicaset/deletion-order.ts';
 import { slowStart } from '../replicaset/slow-start.ts';
 import { parseTime } from '../time.ts';
 import { unlessGone } from '../unless-gone.ts';

@@ -1,5 +1,5 @@
 import type { Job, JobCondition, JobStatus, Pod } from '../kubernetes.ts';
-import { isPodReady } from '../replicaset/pod-worth.ts';
+import { isPodReady } from '../replicaset/deletion-order.ts';
 import { formatTime } from '../time.ts';
 import { podOutcome } from './job-pods.ts';
 

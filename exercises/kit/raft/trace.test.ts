@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { sentenceOf } from './describe-message.ts';
 import type { Message } from './message.ts';
-import { sentenceOf } from './sentences.ts';
 import { Trace } from './trace.ts';
 
 const voteRequest = { type: 'MsgVote', from: 1, term: 2, index: 3, logTerm: 1 } as const;

@@ -1,5 +1,5 @@
+import { formatNodeList, nameOf, sentenceOf } from './describe-message.ts';
 import type { Message } from './message.ts';
-import { formatNodeList, nameOf, sentenceOf } from './sentences.ts';
 
 /** An event in a cluster. */
 export type ClusterEvent =

@@ -3,7 +3,7 @@ import { apiResources } from '../api-resources.ts';
 import type { Client, Patch } from '../client.ts';
 import type { Lister } from '../controller/informer.ts';
 import type { Pod, ReplicaSet, Stored } from '../kubernetes.ts';
-import { adoptPatch, releasePatch } from './own-pod.ts';
+import { adoptPatch, releasePatch } from './pod-ownership.ts';
 
 /** What a ReplicaSet does with a Pod: count it as its own, adopt it, release it or leave it alone. */
 export type PodClaim = 'count' | 'adopt' | 'release' | 'leave';

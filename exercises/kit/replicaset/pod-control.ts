@@ -9,7 +9,7 @@ import { deepEqual } from '../equality.ts';
 import type { Pod, ReplicaSet, ReplicaSetStatus, Stored } from '../kubernetes.ts';
 import { matchesLabelSelector } from '../selectors.ts';
 import { claimPods, type DecidePodClaim } from './claim-pods.ts';
-import { podFromTemplate } from './own-pod.ts';
+import { podFromTemplate } from './pod-ownership.ts';
 import { replicaSetStatus } from './replica-set-status.ts';
 import { slowStart } from './slow-start.ts';
 

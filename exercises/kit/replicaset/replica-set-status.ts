@@ -1,7 +1,7 @@
 import type { Pod, ReplicaSet, ReplicaSetStatus } from '../kubernetes.ts';
 import { matchesLabelSelector } from '../selectors.ts';
 import { formatTime, parseTime } from '../time.ts';
-import { isPodReady, podReadySince } from './pod-worth.ts';
+import { isPodReady, podReadySince } from './deletion-order.ts';
 
 /**
  * Computes a ReplicaSet's status from the Pods it has claimed. `failure` is the message from a failed create or delete, if

@@ -4,7 +4,7 @@ import type { EventRecorder } from '../controller/event-recorder.ts';
 import { deepEqual } from '../equality.ts';
 import type { Deployment, ReplicaSet, Stored, StringMap } from '../kubernetes.ts';
 import { revisionAnnotation, sizeAnnotations } from './annotations.ts';
-import { buildReplicaSet } from './replica-set-for.ts';
+import { buildReplicaSet } from './build-replica-set.ts';
 import { sizeOf } from './replica-sets.ts';
 
 /** A ReplicaSetWriter's dependencies. `maxSurgeOf` returns a Deployment's maxSurge in Pods. */

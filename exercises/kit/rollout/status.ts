@@ -6,7 +6,7 @@ import type {
   ReplicaSet,
 } from '../kubernetes.ts';
 import { formatTime, parseTime } from '../time.ts';
-import { withMessage } from './explain-reason.ts';
+import { withMessage } from './condition-messages.ts';
 import { allSets, availablePods, sizeOf, sumOf, wantedPods } from './replica-sets.ts';
 
 type PodCounts = Required<
