@@ -1,17 +1,17 @@
 // @seed 856200559
 import { describe } from 'vitest';
-import { aliasAndPodNameTests } from './groups/aliases-and-pod-names.ts';
-import { clusterIpTests } from './groups/cluster-ips.ts';
-import { headlessServiceTests } from './groups/headless-services.ts';
-import { namedPortTests } from './groups/named-ports.ts';
-import { randomClusterTests } from './groups/random-clusters.ts';
-import { shortNameTests } from './groups/short-names.ts';
+import { testAliasesAndPodNames } from './groups/aliases-and-pod-names.ts';
+import { testClusterIps } from './groups/cluster-ips.ts';
+import { testHeadlessServices } from './groups/headless-services.ts';
+import { testNamedPorts } from './groups/named-ports.ts';
+import { testRandomClusters } from './groups/random-clusters.ts';
+import { testShortNames } from './groups/short-names.ts';
 
-describe('Cluster IPs', clusterIpTests);
-describe('Headless Services', headlessServiceTests);
-describe('Ports', namedPortTests);
+describe('Cluster IPs', testClusterIps);
+describe('Headless Services', testHeadlessServices);
+describe('Ports', testNamedPorts);
 describe('Aliases and Pod names', () => {
-  aliasAndPodNameTests();
-  randomClusterTests();
+  testAliasesAndPodNames();
+  testRandomClusters();
 });
-describe('Short names', shortNameTests);
+describe('Short names', testShortNames);

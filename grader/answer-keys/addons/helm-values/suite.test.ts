@@ -1,18 +1,18 @@
 // @seed 1453521576
 import { describe } from 'vitest';
-import { chartValueTests } from './groups/charts.ts';
-import { layerTests } from './groups/layers.ts';
-import { randomChartTests, randomReleaseTests } from './groups/random-charts.ts';
-import { settingTests } from './groups/settings.ts';
-import { planUpgrades } from './groups/upgrades.ts';
+import { testChartValues } from './groups/charts.ts';
+import { testLayers } from './groups/layers.ts';
+import { testRandomCharts, testRandomReleases } from './groups/random-charts.ts';
+import { testSettings } from './groups/settings.ts';
+import { testUpgrades } from './groups/upgrades.ts';
 
-describe('Settings', settingTests);
-describe('Layers', layerTests);
+describe('Settings', testSettings);
+describe('Layers', testLayers);
 describe('Charts', () => {
-  chartValueTests();
-  randomChartTests();
+  testChartValues();
+  testRandomCharts();
 });
 describe('Upgrades', () => {
-  planUpgrades();
-  randomReleaseTests();
+  testUpgrades();
+  testRandomReleases();
 });

@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with ratios, missing numbers and windows. */
+/** Common mistakes with usage ratios, missing metrics and the stabilization window. */
 export const mutants: Mutant[] = [
   {
     name: 'rounds-to-the-nearest',

@@ -1,19 +1,19 @@
 import type { LoadTarget, PodLoad } from 'course/kit';
 
-/** A Pod that requests one core and uses so many thousandths of it. */
-export function using(used: number | undefined, special: Partial<PodLoad> = {}): PodLoad {
-  return { used, requested: 1000, worstCase: 1000, isStarting: false, ...special };
+/** Builds a Pod that requests one core and uses `used` millicores. */
+export function podUsing(used: number | undefined, overrides: Partial<PodLoad> = {}): PodLoad {
+  return { used, requested: 1000, worstCase: 1000, isStarting: false, ...overrides };
 }
 
-/** A Pod that has just started. */
-export function starting(used?: number): PodLoad {
-  return using(used, { isStarting: true });
+/** Builds a Pod that has just started. */
+export function startingPod(used?: number): PodLoad {
+  return podUsing(used, { isStarting: true });
 }
 
-export const unknown = using(undefined);
+export const unmeasuredPod = podUsing(undefined);
 
-/** So many percent of the requests. */
-export function share(value: number): LoadTarget {
+/** Builds a target that is a percentage of the Pods' requests. */
+export function utilization(value: number): LoadTarget {
   return { type: 'Utilization', value };
 }
 

@@ -1,25 +1,25 @@
 // @seed 1442350364
 import { describe } from 'vitest';
-import { testAnyLoad } from './groups/any-load.ts';
-import { testAnyWishes } from './groups/any-wishes.ts';
+import { testRandomLoads } from './groups/any-load.ts';
+import { testRandomRecommendations } from './groups/any-wishes.ts';
 import { testLimits } from './groups/limits.ts';
-import { testMissingNumbers } from './groups/missing-numbers.ts';
+import { testMissingMetrics } from './groups/missing-numbers.ts';
 import { testSeveralMetrics } from './groups/several-metrics.ts';
-import { testTheRatio } from './groups/the-ratio.ts';
-import { testTheWholeController } from './groups/the-whole-controller.ts';
-import { testTheWindow } from './groups/the-window.ts';
+import { testRatio } from './groups/the-ratio.ts';
+import { testController } from './groups/the-whole-controller.ts';
+import { testStabilizationWindow } from './groups/the-window.ts';
 
-describe('The ratio', testTheRatio);
+describe('The ratio', testRatio);
 describe('Missing metrics', () => {
-  testMissingNumbers();
-  testAnyLoad();
+  testMissingMetrics();
+  testRandomLoads();
 });
 describe('Several metrics', testSeveralMetrics);
 describe('Stabilization window', () => {
-  testTheWindow();
-  testAnyWishes();
+  testStabilizationWindow();
+  testRandomRecommendations();
 });
 describe('Limits', () => {
   testLimits();
-  testTheWholeController();
+  testController();
 });

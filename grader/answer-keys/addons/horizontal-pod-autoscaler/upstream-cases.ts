@@ -1,16 +1,16 @@
-const calculator = 'replica_calculator_test.go';
-const controller = 'horizontal_test.go';
+const calculatorFile = 'replica_calculator_test.go';
+const controllerFile = 'horizontal_test.go';
 
-/** Where a case comes from in kubernetes v1.32, pkg/controller/podautoscaler, and what it is about, in our words. */
+/** The upstream file and test of a case, in kubernetes v1.32, pkg/controller/podautoscaler. */
 export type Origin = readonly [file: string, test: string];
 
-/** What is special about a Pod. `new`: it has started just now. */
-export type Special = 'unready' | 'new' | 'new and unready' | 'failed' | 'deleted' | 'pending';
+/** The state of a Pod that isn't simply running and ready. `new` means that it has just started. */
+export type PodState = 'unready' | 'new' | 'new and unready' | 'failed' | 'deleted' | 'pending';
 
-/** What a Pod uses, in thousandths; `-` for no measurement; and what is special about it. */
-export type PodCase = readonly [used: number | '-', special?: Special];
+/** A Pod's usage in milli-units (`-` if it has no metrics), and its state. */
+export type PodCase = readonly [used: number | '-', special?: PodState];
 
-/** Pods that request one core each, and how many replicas there should be. */
+/** Pods that request one core each, and the expected replica count. */
 export interface ReplicaCase {
   readonly origin: Origin;
   readonly current: number;
@@ -19,111 +19,129 @@ export interface ReplicaCase {
   readonly expected: number | undefined;
 }
 
-const of = (
+const replicaCase = (
   test: string,
   current: number,
   target: number,
   pods: readonly PodCase[],
   expected: number | undefined,
-): ReplicaCase => ({ origin: [calculator, test], current, target, pods, expected });
+): ReplicaCase => ({ origin: [calculatorFile, test], current, target, pods, expected });
 
-/** The target is a percentage of the CPU that Pods request. */
+/** Cases whose target is a percentage of the requested CPU. */
 export const utilizationCases: readonly ReplicaCase[] = [
-  of('TestReplicaCalcScaleUp', 3, 30, [[300], [500], [700]], 5),
-  of('TestReplicaCalcScaleUpUnreadyLessScale', 3, 30, [[300, 'unready'], [500], [700]], 4),
-  of('TestReplicaCalcScaleUpHotCpuLessScale', 3, 30, [[300, 'new'], [500], [700]], 4),
-  of(
+  replicaCase('TestReplicaCalcScaleUp', 3, 30, [[300], [500], [700]], 5),
+  replicaCase('TestReplicaCalcScaleUpUnreadyLessScale', 3, 30, [[300, 'unready'], [500], [700]], 4),
+  replicaCase('TestReplicaCalcScaleUpHotCpuLessScale', 3, 30, [[300, 'new'], [500], [700]], 4),
+  replicaCase(
     ...(['TestReplicaCalcScaleUpUnreadyNoScale', 3, 30] as const),
     [[400], [500, 'unready'], [700, 'unready']],
     3,
   ),
-  of(
+  replicaCase(
     ...(['TestReplicaCalcScaleHotCpuNoScale', 3, 30] as const),
     [[400], [500, 'new and unready'], [700, 'new and unready']],
     3,
   ),
-  of(
+  replicaCase(
     ...(['TestReplicaCalcScaleUpIgnoresFailedPods', 2, 30] as const),
     [[500], [700], ['-', 'failed'], ['-', 'failed']],
     4,
   ),
-  of(
+  replicaCase(
     ...(['TestReplicaCalcScaleUpIgnoresDeletionPods', 2, 30] as const),
     [[500], [700], ['-', 'deleted'], ['-', 'deleted']],
     4,
   ),
-  of('TestReplicaCalcScaleDown', 5, 50, [[100], [300], [500], [250], [250]], 3),
-  of(
+  replicaCase('TestReplicaCalcScaleDown', 5, 50, [[100], [300], [500], [250], [250]], 3),
+  replicaCase(
     ...(['TestReplicaCalcScaleDownIncludeUnreadyPods', 5, 50] as const),
     [[100], [300], [500], [250, 'unready'], [250, 'unready']],
     2,
   ),
-  of(
+  replicaCase(
     ...(['TestReplicaCalcScaleDownExcludeUnscheduledPods', 5, 50] as const),
     [[100], ['-', 'pending'], ['-', 'pending'], ['-', 'pending'], ['-', 'pending']],
     1,
   ),
-  of(
+  replicaCase(
     ...(['TestReplicaCalcScaleDownIgnoreHotCpuPods', 5, 50] as const),
     [[100], [300], [500], [250, 'new'], [250, 'new']],
     2,
   ),
-  of(
+  replicaCase(
     ...(['TestReplicaCalcScaleDownIgnoresFailedPods', 5, 50] as const),
     [[100], [300], [500], [250], [250], ['-', 'failed'], ['-', 'failed']],
     3,
   ),
-  of(
+  replicaCase(
     ...(['TestReplicaCalcScaleDownIgnoresDeletionPods', 5, 50] as const),
     [[100], [300], [500], [250], [250], ['-', 'deleted'], ['-', 'deleted']],
     3,
   ),
-  of('TestReplicaCalcTolerance', 3, 100, [[1010], [1030], [1020]], 3),
-  of('TestReplicaCalcSuperfluousMetrics', 4, 100, [[4000], [9500], [3000], [7000]], 24),
-  of('TestReplicaCalcMissingMetrics', 4, 100, [[400], [95], ['-'], ['-']], 3),
-  of('TestReplicaCalcEmptyMetrics', 4, 100, [['-'], ['-'], ['-'], ['-']], undefined),
-  of('TestReplicaCalcMissingMetricsNoChangeEq', 2, 100, [[1000], ['-']], 2),
-  of('TestReplicaCalcMissingMetricsNoChangeGt', 2, 100, [[1900], ['-']], 2),
-  of('TestReplicaCalcMissingMetricsNoChangeLt', 2, 100, [[600], ['-']], 2),
-  of('TestReplicaCalcMissingMetricsUnreadyChange', 3, 50, [[100, 'unready'], [450], ['-']], 3),
-  of('TestReplicaCalcMissingMetricsHotCpuNoChange', 3, 50, [[100, 'new'], [450], ['-']], 3),
-  of('TestReplicaCalcMissingMetricsUnreadyScaleUp', 3, 50, [[100, 'unready'], [2000], ['-']], 4),
-  of(
+  replicaCase('TestReplicaCalcTolerance', 3, 100, [[1010], [1030], [1020]], 3),
+  replicaCase('TestReplicaCalcSuperfluousMetrics', 4, 100, [[4000], [9500], [3000], [7000]], 24),
+  replicaCase('TestReplicaCalcMissingMetrics', 4, 100, [[400], [95], ['-'], ['-']], 3),
+  replicaCase('TestReplicaCalcEmptyMetrics', 4, 100, [['-'], ['-'], ['-'], ['-']], undefined),
+  replicaCase('TestReplicaCalcMissingMetricsNoChangeEq', 2, 100, [[1000], ['-']], 2),
+  replicaCase('TestReplicaCalcMissingMetricsNoChangeGt', 2, 100, [[1900], ['-']], 2),
+  replicaCase('TestReplicaCalcMissingMetricsNoChangeLt', 2, 100, [[600], ['-']], 2),
+  replicaCase(
+    'TestReplicaCalcMissingMetricsUnreadyChange',
+    3,
+    50,
+    [[100, 'unready'], [450], ['-']],
+    3,
+  ),
+  replicaCase(
+    'TestReplicaCalcMissingMetricsHotCpuNoChange',
+    3,
+    50,
+    [[100, 'new'], [450], ['-']],
+    3,
+  ),
+  replicaCase(
+    'TestReplicaCalcMissingMetricsUnreadyScaleUp',
+    3,
+    50,
+    [[100, 'unready'], [2000], ['-']],
+    4,
+  ),
+  replicaCase(
     ...(['TestReplicaCalcMissingMetricsHotCpuScaleUp', 3, 50] as const),
     [[100, 'new and unready'], [2000], ['-']],
     4,
   ),
-  of(
+  replicaCase(
     ...(['TestReplicaCalcMissingMetricsUnreadyScaleDown', 4, 50] as const),
     [[100, 'unready'], [100], [100], ['-']],
     3,
   ),
-  of('TestReplicaCalcDuringRollingUpdateWithMaxSurge', 2, 50, [[100], [100], ['-']], 2),
+  replicaCase('TestReplicaCalcDuringRollingUpdateWithMaxSurge', 2, 50, [[100], [100], ['-']], 2),
 ];
 
-/** The target is an amount. Whether a Pod is ready does not matter then, because it is not about CPU. */
+/** Cases whose target is an absolute value. The metric isn't CPU, so readiness doesn't matter. */
 export const averageCases: readonly ReplicaCase[] = [
-  of('TestReplicaCalcScaleUpCM', 3, 15_000, [[20_000], [10_000], [30_000]], 4),
-  of(
+  replicaCase('TestReplicaCalcScaleUpCM', 3, 15_000, [[20_000], [10_000], [30_000]], 4),
+  replicaCase(
     ...(['TestReplicaCalcScaleUpCMUnreadyHotCpuNoLessScale', 3, 15_000] as const),
     [[50_000], [10_000], [30_000, 'new and unready']],
     6,
   ),
-  of(
+  replicaCase(
     ...(['TestReplicaCalcScaleUpCMUnreadyHotCpuScaleWouldScaleDown', 3, 15_000] as const),
     [[50_000, 'new and unready'], [15_000], [30_000, 'new and unready']],
     7,
   ),
-  of('TestReplicaCalcScaleUpCMExternal', 1, 4400, [[8600]], 2),
-  of(
+  replicaCase('TestReplicaCalcScaleUpCMExternal', 1, 4400, [[8600]], 2),
+  replicaCase(
     ...(['TestReplicaCalcScaleDownCM', 5, 20_000] as const),
     [[12_000], [12_000], [12_000], [12_000], [12_000]],
     3,
   ),
-  of('TestReplicaCalcToleranceCM', 3, 20_000, [[20_000], [21_000], [21_000]], 3),
+  replicaCase('TestReplicaCalcToleranceCM', 3, 20_000, [[20_000], [21_000], [21_000]], 3),
 ];
 
-/** Is a Pod starting? Times are in seconds before now. */
+/** Cases for deciding whether a Pod is still starting. Times are in seconds before now. */
 export const startingCases: readonly {
   readonly about: string;
   readonly resource?: 'memory';
@@ -168,7 +186,10 @@ export const startingCases: readonly {
   { about: 'a missing pod', startedAgo: 180, expected: false },
 ];
 
-/** `TestNormalizeDesiredReplicas`: what was wanted so many minutes ago, what is wanted now, and what the window makes of it. */
+/**
+ * `TestNormalizeDesiredReplicas`: earlier recommendations, the current one, and the stabilized
+ * result.
+ */
 export const windowCases: readonly {
   readonly about: string;
   readonly before: readonly (readonly [wanted: number, minutesAgo: number])[];
@@ -230,8 +251,11 @@ export const limitCases: readonly {
   },
 ];
 
-/** The controller looks once. The load is what all Pods together use, in thousandths of a core; each Pod requests one core. */
-export const lookCases: readonly {
+/**
+ * Cases for a single sync. `load` is the total usage of all Pods in millicores, and each Pod
+ * requests one core.
+ */
+export const syncCases: readonly {
   readonly origin: Origin;
   readonly replicas: number;
   readonly bounds: readonly [min: number, max: number];
@@ -241,17 +265,17 @@ export const lookCases: readonly {
   readonly reason: string;
 }[] = [
   {
-    origin: [controller, 'TestScaleUp'],
+    origin: [controllerFile, 'TestScaleUp'],
     ...{ replicas: 3, bounds: [2, 6], target: 30, load: 1500, expected: 5 },
     reason: 'SucceededRescale',
   },
   {
-    origin: [controller, 'TestScaleDownStabilizeInitialSize'],
+    origin: [controllerFile, 'TestScaleDownStabilizeInitialSize'],
     ...{ replicas: 5, bounds: [2, 6], target: 50, load: 1400, expected: 5 },
     reason: 'ScaleDownStabilized',
   },
   {
-    origin: [controller, 'TestScaleDownRCImmediately'],
+    origin: [controllerFile, 'TestScaleDownRCImmediately'],
     ...{ replicas: 6, bounds: [2, 5], target: 50, load: 18_500, expected: 5 },
     reason: 'SucceededRescale',
   },

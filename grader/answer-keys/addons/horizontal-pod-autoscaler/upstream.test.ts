@@ -15,34 +15,34 @@ import {
 import {
   averageCases,
   limitCases,
-  lookCases,
   type PodCase,
   type ReplicaCase,
   startingCases,
+  syncCases,
   utilizationCases,
   windowCases,
 } from './upstream-cases.ts';
-import { World } from './world.ts';
+import { AutoscalerHarness } from './world.ts';
 
 const now = Date.parse('2025-01-01T00:00:00Z');
 const ago = (seconds: number) => formatTime(now - seconds * 1000);
-/** The upstream tests wait shorter than a real cluster. */
-const waits = { startingMs: 120_000, firstReadyMs: 10_000 };
-const long = '2020-01-01T00:00:00Z';
+/** The upstream tests use shorter delays than a real cluster. */
+const delays = { startingMs: 120_000, firstReadyMs: 10_000 };
+const longAgo = '2020-01-01T00:00:00Z';
 
-describe('the reference agrees with the tests of Kubernetes', () => {
-  for (const each of utilizationCases)
-    it(each.origin.join(', '), () => {
-      const target = { type: 'Utilization', value: each.target } as const;
-      const loads = loadsOf(each, 'cpu', target);
-      expect(replicasForMetric(each.current, loads, target)).toBe(each.expected);
+describe('the reference solution agrees with the Kubernetes tests', () => {
+  for (const testCase of utilizationCases)
+    it(testCase.origin.join(', '), () => {
+      const target = { type: 'Utilization', value: testCase.target } as const;
+      const loads = toPodLoads(testCase, 'cpu', target);
+      expect(replicasForMetric(testCase.current, loads, target)).toBe(testCase.expected);
     });
 
-  for (const each of averageCases)
-    it(each.origin.join(', '), () => {
-      const target = { type: 'AverageValue', value: each.target } as const;
-      const loads = loadsOf(each, 'memory', target);
-      expect(replicasForMetric(each.current, loads, target)).toBe(each.expected);
+  for (const testCase of averageCases)
+    it(testCase.origin.join(', '), () => {
+      const target = { type: 'AverageValue', value: testCase.target } as const;
+      const loads = toPodLoads(testCase, 'memory', target);
+      expect(replicasForMetric(testCase.current, loads, target)).toBe(testCase.expected);
     });
 
   it('replica_calculator_test.go, TestReplicaCalcComputedToleranceAlgImplementation', () => {
@@ -64,8 +64,15 @@ describe('the reference agrees with the tests of Kubernetes', () => {
     expect(() => podLoads(sources)).toThrow('missing request for cpu in container c of Pod a');
   });
 
-  for (const { about, resource = 'cpu', startedAgo, ready, measured, expected } of startingCases)
-    it(`replica_calculator_test.go, TestGroupPods: ${about}`, () => {
+  for (const {
+    about: description,
+    resource = 'cpu',
+    startedAgo,
+    ready,
+    measured,
+    expected,
+  } of startingCases)
+    it(`replica_calculator_test.go, TestGroupPods: ${description}`, () => {
       const condition = ready && {
         type: 'Ready',
         status: ready[0],
@@ -83,70 +90,70 @@ describe('the reference agrees with the tests of Kubernetes', () => {
         ? [measurement('a', 1, resource, ago(measured.ago), `${measured.window}s`)]
         : [];
       const target = { type: 'AverageValue', value: 1 } as const;
-      const [load] = podLoads({ pods: [pod], measurements, resource, target, now, ...waits });
+      const [load] = podLoads({ pods: [pod], measurements, resource, target, now, ...delays });
       expect([load!.isStarting, load!.used]).toEqual([expected, measured ? 1 : undefined]);
     });
 
-  for (const { about, before, wanted, expected } of windowCases)
-    it(`horizontal_test.go, TestNormalizeDesiredReplicas: ${about}`, () => {
+  for (const { about: description, before: history, wanted, expected } of windowCases)
+    it(`horizontal_test.go, TestNormalizeDesiredReplicas: ${description}`, () => {
       const window = new ScaleDownWindow(0, now - 10 * minute);
-      for (const [replicas, minutes] of before)
+      for (const [replicas, minutes] of history)
         window.highest(replicas, now - minutes * minute, 5 * minute);
       expect(window.highest(wanted, now, 5 * minute)).toBe(expected);
     });
 
-  for (const { about, current, wanted, bounds, expected } of limitCases)
-    it(`horizontal_test.go, TestConvertDesiredReplicasWithRules: ${about}`, () => {
+  for (const { about: description, current, wanted, bounds, expected } of limitCases)
+    it(`horizontal_test.go, TestConvertDesiredReplicasWithRules: ${description}`, () => {
       const [minReplicas, maxReplicas] = bounds;
       expect(limitReplicas(current, wanted, { minReplicas, maxReplicas })).toBe(expected);
     });
 
-  for (const { origin, replicas, bounds, target, load, expected, reason } of lookCases)
+  for (const { origin, replicas, bounds, target, load, expected, reason } of syncCases)
     it(origin.join(', '), () => {
       const [minReplicas, maxReplicas] = bounds;
-      const wish = { type: 'Utilization', averageUtilization: target };
-      const world = new World(HorizontalPodAutoscalerController, replicas, {
+      const metricTarget = { type: 'Utilization', averageUtilization: target };
+      const harness = new AutoscalerHarness(HorizontalPodAutoscalerController, replicas, {
         minReplicas,
         maxReplicas,
-        metrics: [{ type: 'Resource', resource: { name: 'cpu', target: wish } }],
+        metrics: [{ type: 'Resource', resource: { name: 'cpu', target: metricTarget } }],
       });
-      world.load = load;
-      world.look();
-      expect([world.replicas, world.conditions[0]]).toEqual([
+      harness.load = load;
+      harness.sync();
+      expect([harness.replicas, harness.conditions[0]]).toEqual([
         expected,
         `AbleToScale=True ${reason}`,
       ]);
     });
 });
 
-function loadsOf({ pods }: ReplicaCase, resource: string, target: LoadSources['target']) {
+function toPodLoads({ pods }: ReplicaCase, resource: string, target: LoadSources['target']) {
   const names = pods.map((_, i) => `pod-${i}`);
   const measurements = pods.flatMap(([used], i) =>
     used === '-' ? [] : [measurement(names[i]!, used, resource, ago(0), '60s')],
   );
   return podLoads({
-    pods: pods.map((each, i) => podOf(names[i]!, each)),
+    pods: pods.map((testCase, i) => toPod(names[i]!, testCase)),
     measurements,
     resource,
     target,
     now,
-    ...waits,
+    ...delays,
   });
 }
 
-function podOf(name: string, [, how]: PodCase): Pod {
-  const special: string = how ?? '';
-  const isNew = special.startsWith('new');
-  const lastTransitionTime = isNew ? ago(0) : long;
-  const status = special.endsWith('unready') ? 'False' : 'True';
+function toPod(name: string, [, podState]: PodCase): Pod {
+  const state: string = podState ?? '';
+  const isNew = state.startsWith('new');
+  const lastTransitionTime = isNew ? ago(0) : longAgo;
+  const status = state.endsWith('unready') ? 'False' : 'True';
   const resources = { requests: { cpu: '1', memory: '1Gi' } };
-  const phase = { failed: 'Failed', pending: 'Pending' }[special] ?? 'Running';
+  const phase = { failed: 'Failed', pending: 'Pending' }[state] ?? 'Running';
   return {
-    metadata: { name, ...(special === 'deleted' && { deletionTimestamp: ago(0) }) },
+    metadata: { name, ...(state === 'deleted' && { deletionTimestamp: ago(0) }) },
     spec: { containers: [{ name: 'c', resources }] },
     status: {
       phase,
-      startTime: isNew ? ago(0) : long,
+      startTime: isNew ? ago(0) : longAgo,
       conditions: [{ type: 'Ready', status, lastTransitionTime }],
     },
   };

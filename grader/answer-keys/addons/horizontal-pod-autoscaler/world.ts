@@ -11,23 +11,26 @@ import { attachCalls, FakeCluster } from '#suite';
 
 const labels = { app: 'web' };
 
-/** The Deployment `web`, whose Pods share a load, with its autoscaler: one core for each Pod, and half of it should be used. */
-export class World {
+/**
+ * Runs an autoscaler against a Deployment named `web`, whose Pods share the load evenly. Each Pod
+ * requests one core, and the default target is 50% utilization.
+ */
+export class AutoscalerHarness {
   readonly cluster = new FakeCluster();
-  readonly #make: new (
+  readonly #controllerClass: new (
     parts: HorizontalPodAutoscalerParts,
   ) => Controller;
   #controller: Controller;
   readonly #log: string[] = [];
-  /** What all Pods together use, in thousandths of a core. Undefined if nobody measures them. */
+  /** The total usage of all Pods in millicores, or undefined if there are no metrics. */
   load: number | undefined = 0;
 
   constructor(
-    make: new (parts: HorizontalPodAutoscalerParts) => Controller,
+    controllerClass: new (parts: HorizontalPodAutoscalerParts) => Controller,
     replicas: number,
     spec: Partial<HorizontalPodAutoscalerSpec> = {},
   ) {
-    this.#make = make;
+    this.#controllerClass = controllerClass;
     const template = { metadata: { labels }, spec: { containers: [] } };
     const { server } = this.cluster;
     server.place('deployments', {
@@ -49,21 +52,21 @@ export class World {
     attachCalls(() => this.#log);
   }
 
-  /** The controller crashes, and another one takes its place. */
+  /** Replaces the controller with a new instance, as after a crash. */
   restart(): void {
     this.#controller = this.#start();
   }
 
-  /** Time passes, and the controller looks every 15 seconds. */
-  pass(minutes: number): void {
-    for (let looks = 0; looks < 4 * minutes; looks++) {
-      this.look();
+  /** Advances the clock, syncing every 15 seconds. */
+  runForMinutes(minutes: number): void {
+    for (let syncs = 0; syncs < 4 * minutes; syncs++) {
+      this.sync();
       this.cluster.clock.advance(15_000);
     }
   }
 
-  look(): void {
-    this.#runPods();
+  sync(): void {
+    this.#reconcilePods();
     const before = this.replicas;
     this.#controller.sync('default/web');
     const used = this.load === undefined ? 'unknown' : `${this.load}m in all`;
@@ -73,17 +76,17 @@ export class World {
     );
   }
 
-  /** As many as the Deployment asks for. */
+  /** The Deployment's desired replica count. */
   get replicas(): number {
     return this.cluster.server.get('deployments', 'default', 'web').spec?.replicas ?? 0;
   }
 
   get status(): NonNullable<HorizontalPodAutoscaler['status']> {
-    const scaler = this.cluster.server.get('horizontalpodautoscalers', 'default', 'web');
-    return scaler.status ?? { desiredReplicas: 0 };
+    const autoscaler = this.cluster.server.get('horizontalpodautoscalers', 'default', 'web');
+    return autoscaler.status ?? { desiredReplicas: 0 };
   }
 
-  /** The conditions in short: `AbleToScale=True ReadyForNewScale`. */
+  /** The conditions, formatted as `AbleToScale=True ReadyForNewScale`. */
   get conditions(): string[] {
     return (this.status.conditions ?? []).map(({ type, status, reason }) => {
       return `${type}=${status} ${reason}`;
@@ -93,7 +96,7 @@ export class World {
   #start(): Controller {
     const { client, clock, events } = this.cluster;
     const metrics: PodMeasurements = { pods: () => ({ items: this.#measure() }) };
-    return new this.#make({ client, clock, events, metrics });
+    return new this.#controllerClass({ client, clock, events, metrics });
   }
 
   #measure() {
@@ -109,8 +112,11 @@ export class World {
     }));
   }
 
-  /** As many Pods as there should be, all of them long ready. */
-  #runPods(): void {
+  /**
+   * Adds or deletes Pods to match the replica count. New Pods look as if they've been ready for a
+   * long time.
+   */
+  #reconcilePods(): void {
     const { server } = this.cluster;
     const names = server.list('pods').items.map(({ metadata }) => metadata.name);
     for (const name of names.slice(this.replicas))
@@ -120,15 +126,15 @@ export class World {
 }
 
 function readyPod(name: string): Pod {
-  const long = '2020-01-01T00:00:00Z';
+  const longAgo = '2020-01-01T00:00:00Z';
   const resources = { requests: { cpu: '1' } };
   return {
     metadata: { name, labels },
     spec: { containers: [{ name: 'web', image: 'web', resources }] },
     status: {
       phase: 'Running',
-      startTime: long,
-      conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: long }],
+      startTime: longAgo,
+      conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: longAgo }],
     },
   };
 }

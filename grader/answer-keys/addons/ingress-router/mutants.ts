@@ -1,10 +1,10 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: parts of the reference
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are fragments of the reference solution
 import type { Mutant } from '../../../author/mutant.ts';
 
 const specific = 'The most specific rule';
 const service = 'Routing a request';
 
-/** Mistakes that people make with hosts, paths and the order of rules. */
+/** Common mistakes with hosts, paths and rule precedence. */
 export const mutants: Mutant[] = [
   {
     name: 'capital-letters-are-another-host',

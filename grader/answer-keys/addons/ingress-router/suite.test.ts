@@ -1,17 +1,17 @@
 // @seed 595602749
 import { describe } from 'vitest';
-import { checkAnyCluster } from './groups/any-cluster.ts';
-import { checkHosts } from './groups/hosts.ts';
-import { checkOwnIngresses } from './groups/own-ingresses.ts';
-import { checkPaths } from './groups/paths.ts';
+import { testRandomClusters } from './groups/any-cluster.ts';
+import { testHosts } from './groups/hosts.ts';
+import { testOwnIngresses } from './groups/own-ingresses.ts';
+import { testPaths } from './groups/paths.ts';
 import { checkRoute } from './groups/route.ts';
 import { checkSpecificRule } from './groups/specific-rule.ts';
 
-describe('Hosts', checkHosts);
-describe('Paths', checkPaths);
+describe('Hosts', testHosts);
+describe('Paths', testPaths);
 describe('The most specific rule', checkSpecificRule);
-describe('Your Ingresses', checkOwnIngresses);
+describe('Your Ingresses', testOwnIngresses);
 describe('Routing a request', () => {
   checkRoute();
-  checkAnyCluster();
+  testRandomClusters();
 });

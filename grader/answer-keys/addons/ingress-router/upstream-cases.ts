@@ -1,8 +1,8 @@
-/** Rules of the outside world: which Service gets each request, or `none`. */
+/** A set of upstream Ingresses, and the Service that each request should reach (or `none`). */
 export interface UpstreamCases {
-  /** Repository, file and test. */
+  /** The upstream repository, file and test. */
   readonly origin: string;
-  /** From the oldest Ingress to the youngest one, with its lines as for `ingress` of `objects.ts`. */
+  /** Rules by Ingress name, oldest first, in the line format of `ingress` in objects.ts. */
   readonly ingresses: Readonly<Record<string, readonly string[]>>;
   readonly requests: Readonly<Record<string, string>>;
 }
@@ -12,7 +12,7 @@ const conformance = 'kubernetes-sigs/ingress-controller-conformance features';
 const nginx = 'kubernetes/ingress-nginx test/e2e/ingress';
 const gateway = 'kubernetes-sigs/gateway-api conformance/tests';
 
-/** Facts from the documentation and from the tests of real routers. */
+/** Cases from the Kubernetes documentation and the tests of real routers. */
 export const upstreamCases: readonly UpstreamCases[] = [
   {
     origin: `${docs}, Examples: Exact`,
@@ -201,7 +201,8 @@ export const upstreamCases: readonly UpstreamCases[] = [
     },
   },
   {
-    // There, a star stands for one label or more, so the cases with two labels are left out.
+    // In the Gateway API, a wildcard matches one or more labels, so the cases with two labels are
+    // omitted.
     origin: `${gateway}/httproute-hostname-intersection.go`,
     ingresses: {
       'specific-host': ['Prefix very.specific.com/s1 infra-backend-v1:8080'],

@@ -3,7 +3,7 @@ import { classes, ingress, request } from './objects.ts';
 import { route } from './reference.ts';
 import { upstreamCases } from './upstream-cases.ts';
 
-describe('the reference agrees with the documentation and with the tests of real routers', () => {
+describe('the reference solution agrees with the documentation and the tests of real routers', () => {
   for (const { origin, ingresses, requests } of upstreamCases)
     describe(origin, () => {
       const objects = {
@@ -13,9 +13,9 @@ describe('the reference agrees with the documentation and with the tests of real
         classes,
         services: [],
       };
-      for (const [asked, service] of Object.entries(requests))
-        it(`${asked}: ${service}`, () => {
-          const target = route(objects, request(asked));
+      for (const [url, service] of Object.entries(requests))
+        it(`${url}: ${service}`, () => {
+          const target = route(objects, request(url));
           expect(target?.service ?? 'default/none').toBe(`default/${service}`);
         });
     });

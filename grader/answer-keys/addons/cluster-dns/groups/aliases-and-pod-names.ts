@@ -3,7 +3,7 @@ import { createDnsServer } from '../harness.ts';
 import { beingDeleted, externalName, pod, service } from '../objects.ts';
 
 /** Tests ExternalName Services and Pod records (rules 12 and 13). */
-export function aliasAndPodNameTests(): void {
+export function testAliasesAndPodNames(): void {
   it('resolves an ExternalName Service to a CNAME record', () => {
     const services = [
       externalName('shop/bank', 'api.bank.example'),

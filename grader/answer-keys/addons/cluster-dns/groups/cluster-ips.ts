@@ -3,7 +3,7 @@ import { createDnsServer } from '../harness.ts';
 import { beingDeleted, service } from '../objects.ts';
 
 /** Tests lookups of Services that have a cluster IP (rules 1 to 5). */
-export function clusterIpTests(): void {
+export function testClusterIps(): void {
   const web = service('shop/web', '10.96.0.7');
 
   it('resolves a Service to its cluster IP', () => {

@@ -3,7 +3,7 @@ import { createDnsServer } from '../harness.ts';
 import { service, slice } from '../objects.ts';
 
 /** Tests lookups of headless Services and their endpoints (rules 6 to 9). */
-export function headlessServiceTests(): void {
+export function testHeadlessServices(): void {
   const db = service('shop/db', 'None');
   const name = 'db.shop.svc.cluster.local';
 

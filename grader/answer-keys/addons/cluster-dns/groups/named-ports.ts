@@ -3,7 +3,7 @@ import { createDnsServer } from '../harness.ts';
 import { service, servicePorts, slice } from '../objects.ts';
 
 /** Tests SRV records for named ports (rules 10 and 11). */
-export function namedPortTests(): void {
+export function testNamedPorts(): void {
   const web = 'web.shop.svc.cluster.local';
   const db = 'db.shop.svc.cluster.local';
 

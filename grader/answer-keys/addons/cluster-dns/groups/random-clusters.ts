@@ -55,7 +55,7 @@ const anyCase: fc.Arbitrary<Case> = fc.record({
 });
 
 /** Tests random clusters in which many names share a prefix (rules 1 to 13). */
-export function randomClusterTests(): void {
+export function testRandomClusters(): void {
   it('answers random queries in random clusters', () => {
     const property = fc.property(casesOf(anyCase, 5), (cases) => {
       for (const { questions, ...objects } of cases) {

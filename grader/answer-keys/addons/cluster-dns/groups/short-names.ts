@@ -4,7 +4,7 @@ import { createDnsServer } from '../harness.ts';
 import { service } from '../objects.ts';
 
 /** Tests how a resolver expands short names with search domains (rules 14 to 16). */
-export function shortNameTests(): void {
+export function testShortNames(): void {
   it('tries a short name in each search domain, then unchanged', () => {
     expect(namesToTry('web', 'shop'), 'rule 14').toEqual([
       'web.shop.svc.cluster.local',

@@ -4,7 +4,7 @@ import { chartValues } from '#exercise/addons/helm-values';
 import { advise, copyBack } from '#suite';
 
 /** Tests how values are computed for a chart and its subcharts (rules 8 to 11). */
-export function chartValueTests(): void {
+export function testChartValues(): void {
   const chart = (name: string, values: JsonObject, ...subcharts: Chart[]): Chart => ({
     name,
     values,

@@ -4,7 +4,7 @@ import { layValues } from '#exercise/addons/helm-values';
 import { copyBack } from '#suite';
 
 /** Tests merging one layer of values over another (rules 5 to 7). */
-export function layerTests(): void {
+export function testLayers(): void {
   it('replaces a lower value with the upper one, and keeps other fields', () => {
     expect(layValues({ color: 'red', size: 1 }, { color: 'blue', new: 2 }), 'rule 7').toEqual({
       color: 'blue',

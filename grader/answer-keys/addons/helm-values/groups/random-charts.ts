@@ -32,7 +32,7 @@ function anyChart(name: string, ...subcharts: fc.Arbitrary<Chart>[]): fc.Arbitra
 }
 
 /** Tests random nested charts with several layers of values (rules 6 to 11). */
-export function randomChartTests(): void {
+export function testRandomCharts(): void {
   it('computes the values of random charts', () => {
     const shop = anyChart('shop', anyChart('db', anyChart('disk')), anyChart('image2'));
     const property = fc.property(casesOf(fc.tuple(shop, anyTable(2)), 10), (cases) => {
@@ -62,7 +62,7 @@ const anyObject: fc.Arbitrary<ReleaseObject> = fc
   }));
 
 /** Tests random releases whose objects have similar names (rules 12 to 14). */
-export function randomReleaseTests(): void {
+export function testRandomReleases(): void {
   it('plans upgrades between random releases', () => {
     const selector = ({ apiVersion = '', kind, metadata: { namespace, name } }: ReleaseObject) =>
       [apiVersion.replace(/\/?v\d$/, ''), kind, namespace, name].join(' ');

@@ -4,7 +4,7 @@ import { applySettings, putValue, readValue } from '#exercise/addons/helm-values
 import { attachCalls, callAll, copyBack } from '#suite';
 
 /** Tests parsing and applying `--set` arguments (rules 1 to 5). */
-export function settingTests(): void {
+export function testSettings(): void {
   it('changes one value and keeps the others', () => {
     const values = { image: { name: 'web', tag: 1 }, color: 'red' };
     expect(applySettings(values, 'image.tag=2'), 'rules 2 and 3').toEqual({

@@ -3,19 +3,23 @@ import { expect, it } from 'vitest';
 import { planUpgrade } from '#exercise/addons/helm-values';
 import { copyBack } from '#suite';
 
-/** Rules 12 to 14, and rule 5. */
-export function planUpgrades(): void {
-  const make = (kind: string, name: string, more: object = {}): ReleaseObject => ({
+/** Tests which objects an upgrade creates, changes and deletes (rules 5 and 12 to 14). */
+export function testUpgrades(): void {
+  const createObject = (kind: string, name: string, overrides: object = {}): ReleaseObject => ({
     apiVersion: 'v1',
     kind,
     metadata: { name, namespace: 'default' },
-    ...more,
+    ...overrides,
   });
-  const nothing = { created: [], changed: [], deleted: [] };
+  const emptyPlan = { created: [], changed: [], deleted: [] };
 
   it('creates new objects, deletes old ones and changes the rest', () => {
-    const [web, job, cache] = [make('Pod', 'web'), make('Pod', 'job'), make('Pod', 'cache')];
-    const newWeb = make('Pod', 'web', { spec: { image: 'web:2' } });
+    const [web, job, cache] = [
+      createObject('Pod', 'web'),
+      createObject('Pod', 'job'),
+      createObject('Pod', 'cache'),
+    ];
+    const newWeb = createObject('Pod', 'web', { spec: { image: 'web:2' } });
     expect(planUpgrade([web, job], [newWeb, cache]), 'rule 13').toEqual({
       created: [cache],
       changed: [{ from: web, to: newWeb }],
@@ -24,66 +28,79 @@ export function planUpgrades(): void {
   });
 
   it('creates everything on first install, and deletes everything for an empty release', () => {
-    const objects = [make('Service', 'web'), make('Pod', 'web')];
-    expect(planUpgrade([], objects), 'rule 13').toEqual({ ...nothing, created: objects });
-    expect(planUpgrade(objects, []), 'rule 13').toEqual({ ...nothing, deleted: objects });
+    const objects = [createObject('Service', 'web'), createObject('Pod', 'web')];
+    expect(planUpgrade([], objects), 'rule 13').toEqual({ ...emptyPlan, created: objects });
+    expect(planUpgrade(objects, []), 'rule 13').toEqual({ ...emptyPlan, deleted: objects });
   });
 
   it('lists an object as changed even if it looks equal', () => {
-    const web = make('Pod', 'web');
+    const web = createObject('Pod', 'web');
     expect(planUpgrade([web], [web]), 'rule 13').toEqual({
-      ...nothing,
+      ...emptyPlan,
       changed: [{ from: web, to: web }],
     });
   });
 
-  const areOthers = (rule: string, from: ReleaseObject, to: ReleaseObject) =>
-    expect(planUpgrade([from], [to]), rule).toEqual({ ...nothing, created: [to], deleted: [from] });
+  const expectDistinct = (rule: string, from: ReleaseObject, to: ReleaseObject) =>
+    expect(planUpgrade([from], [to]), rule).toEqual({
+      ...emptyPlan,
+      created: [to],
+      deleted: [from],
+    });
 
   it('distinguishes objects by kind, name and namespace', () => {
-    const web = make('Pod', 'web');
-    areOthers('rule 12: kind', web, make('Service', 'web'));
-    areOthers('rule 12: name', web, make('Pod', 'web2'));
-    const elsewhere = make('Pod', 'web', { metadata: { name: 'web', namespace: 'test' } });
-    areOthers('rule 12: namespace', web, elsewhere);
-    const nowhere = make('Pod', 'web', { metadata: { name: 'web' } });
-    areOthers('rule 12: no namespace', web, nowhere);
-    const first = make('Pod', 'a', { metadata: { name: 'a', namespace: 'shop' } });
-    const second = make('Pod', 'hopa', { metadata: { name: 'hopa', namespace: 's' } });
-    areOthers('rule 12: namespace and name are separate fields', first, second);
-    const third = make('Pod', 'a-b', { metadata: { name: 'a-b', namespace: 'dev' } });
-    const fourth = make('Pod', 'b', { metadata: { name: 'b', namespace: 'dev-a' } });
-    areOthers('rule 12: namespace and name are separate fields', third, fourth);
+    const web = createObject('Pod', 'web');
+    expectDistinct('rule 12: kind', web, createObject('Service', 'web'));
+    expectDistinct('rule 12: name', web, createObject('Pod', 'web2'));
+    const inOtherNamespace = createObject('Pod', 'web', {
+      metadata: { name: 'web', namespace: 'test' },
+    });
+    expectDistinct('rule 12: namespace', web, inOtherNamespace);
+    const withoutNamespace = createObject('Pod', 'web', { metadata: { name: 'web' } });
+    expectDistinct('rule 12: no namespace', web, withoutNamespace);
+    const first = createObject('Pod', 'a', { metadata: { name: 'a', namespace: 'shop' } });
+    const second = createObject('Pod', 'hopa', { metadata: { name: 'hopa', namespace: 's' } });
+    expectDistinct('rule 12: namespace and name are separate fields', first, second);
+    const third = createObject('Pod', 'a-b', { metadata: { name: 'a-b', namespace: 'dev' } });
+    const fourth = createObject('Pod', 'b', { metadata: { name: 'b', namespace: 'dev-a' } });
+    expectDistinct('rule 12: namespace and name are separate fields', third, fourth);
   });
 
   it('distinguishes objects by group, but not by version', () => {
-    const [old, now, other] = [
+    const [beta, stable, different] = [
       'networking.k8s.io/v1beta1',
       'networking.k8s.io/v1',
       'networking.mesh.io/v1',
-    ].map((apiVersion) => make('Ingress', 'web', { apiVersion }));
-    expect(planUpgrade([old!], [now!]), 'rule 12: another version').toEqual({
-      ...nothing,
-      changed: [{ from: old, to: now }],
+    ].map((apiVersion) => createObject('Ingress', 'web', { apiVersion }));
+    expect(planUpgrade([beta!], [stable!]), 'rule 12: another version').toEqual({
+      ...emptyPlan,
+      changed: [{ from: beta, to: stable }],
     });
-    areOthers('rule 12: another group', now!, other!);
+    expectDistinct('rule 12: another group', stable!, different!);
   });
 
   it('distinguishes similar groups and kinds, and matches objects with no namespace', () => {
-    const of = (apiVersion: string) => make('Pod', 'web', { apiVersion });
-    areOthers('rule 12: no group', of('v1'), of('apps/v1'));
-    areOthers('rule 12: another group', of('my-apps/v1'), of('apps/v1'));
-    areOthers('rule 12: kind', make('PodSet', 'web'), make('Pod', 'web'));
-    const odd = make('Namespace', 'x', { metadata: { name: 'constructor' } });
-    expect(planUpgrade([], [odd]), 'rule 13').toEqual({ ...nothing, created: [odd] });
-    expect(planUpgrade([odd], [odd]), 'rule 12').toEqual({
-      ...nothing,
-      changed: [{ from: odd, to: odd }],
+    const podWithApiVersion = (apiVersion: string) => createObject('Pod', 'web', { apiVersion });
+    expectDistinct('rule 12: no group', podWithApiVersion('v1'), podWithApiVersion('apps/v1'));
+    expectDistinct(
+      'rule 12: another group',
+      podWithApiVersion('my-apps/v1'),
+      podWithApiVersion('apps/v1'),
+    );
+    expectDistinct('rule 12: kind', createObject('PodSet', 'web'), createObject('Pod', 'web'));
+    const clusterScoped = createObject('Namespace', 'x', { metadata: { name: 'constructor' } });
+    expect(planUpgrade([], [clusterScoped]), 'rule 13').toEqual({
+      ...emptyPlan,
+      created: [clusterScoped],
+    });
+    expect(planUpgrade([clusterScoped], [clusterScoped]), 'rule 12').toEqual({
+      ...emptyPlan,
+      changed: [{ from: clusterScoped, to: clusterScoped }],
     });
   });
 
   it('preserves the order of the arrays', () => {
-    const pods = (names: string) => [...names].map((name) => make('Pod', name));
+    const pods = (names: string) => [...names].map((name) => createObject('Pod', name));
     const plan = planUpgrade(pods('zbyax'), pods('dxcbae'));
     const namesOf = (objects: readonly ReleaseObject[]) =>
       objects.map(({ metadata }) => metadata.name);
@@ -93,7 +110,7 @@ export function planUpgrades(): void {
   });
 
   it('handles a release with many objects', () => {
-    const pods = Array.from({ length: 12 }, (_, i) => make('Pod', `web-${i}`));
+    const pods = Array.from({ length: 12 }, (_, i) => createObject('Pod', `web-${i}`));
     const { created, changed, deleted } = planUpgrade(pods, pods);
     expect(
       { created: created.length, changed: changed.length, deleted: deleted.length },
@@ -102,31 +119,34 @@ export function planUpgrades(): void {
   });
 
   it("doesn't delete an object that must be kept", () => {
-    const keep = (value: string) =>
-      make('Pod', value, {
+    const withPolicy = (value: string) =>
+      createObject('Pod', value, {
         metadata: { name: 'disk', annotations: { 'helm.sh/resource-policy': value } },
       });
-    expect(planUpgrade([keep('keep')], []), 'rule 14').toEqual(nothing);
-    const other = keep('delete');
-    expect(planUpgrade([other], []), 'rule 14: another value').toEqual({
-      ...nothing,
-      deleted: [other],
+    expect(planUpgrade([withPolicy('keep')], []), 'rule 14').toEqual(emptyPlan);
+    const different = withPolicy('delete');
+    expect(planUpgrade([different], []), 'rule 14: another value').toEqual({
+      ...emptyPlan,
+      deleted: [different],
     });
-    const [from, to] = [keep('keep'), make('Pod', 'x', { metadata: { name: 'disk' } })];
+    const [from, to] = [
+      withPolicy('keep'),
+      createObject('Pod', 'x', { metadata: { name: 'disk' } }),
+    ];
     expect(planUpgrade([from], [to]), 'rule 14: it can still be changed').toEqual({
-      ...nothing,
+      ...emptyPlan,
       changed: [{ from, to }],
     });
     expect(planUpgrade([], [from]), 'rule 14: it can still be created').toEqual({
-      ...nothing,
+      ...emptyPlan,
       created: [from],
     });
   });
 
   it("doesn't keep an object because of other annotations or labels", () => {
     const [annotations, labels] = [{ backup: 'keep' }, { 'helm.sh/resource-policy': 'keep' }];
-    const web = make('Pod', 'web', { metadata: { name: 'web', annotations, labels } });
-    expect(planUpgrade([web], []), 'rule 14').toEqual({ ...nothing, deleted: [web] });
+    const web = createObject('Pod', 'web', { metadata: { name: 'web', annotations, labels } });
+    expect(planUpgrade([web], []), 'rule 14').toEqual({ ...emptyPlan, deleted: [web] });
   });
 
   it('applies the same rules to all kinds', () => {
@@ -138,7 +158,7 @@ export function planUpgrades(): void {
       'CustomResourceDefinition',
       'Job',
     ];
-    const named = (name: string) => kinds.map((kind) => make(kind, name));
+    const named = (name: string) => kinds.map((kind) => createObject(kind, name));
     const { created, deleted } = planUpgrade(named('old'), named('new'));
     expect(
       created.map(({ kind }) => kind),
@@ -151,12 +171,12 @@ export function planUpgrades(): void {
   });
 
   it("doesn't modify either array", () => {
-    const makeLists = () =>
+    const createLists = () =>
       [
-        [make('Pod', 'b'), make('Pod', 'a')],
-        [make('Pod', 'c'), make('Pod', 'b')],
+        [createObject('Pod', 'b'), createObject('Pod', 'a')],
+        [createObject('Pod', 'c'), createObject('Pod', 'b')],
       ] as const;
-    const { args } = copyBack(planUpgrade, ...makeLists());
-    expect(args, 'rule 5').toEqual(makeLists());
+    const { args } = copyBack(planUpgrade, ...createLists());
+    expect(args, 'rule 5').toEqual(createLists());
   });
 }

@@ -7,17 +7,20 @@ import { oneOf } from '#lifelike';
 import * as reference from '#reference/addons/horizontal-pod-autoscaler';
 import { callAll } from '#suite';
 
-/** What `replicasForMetric` is given. */
+/** The arguments of `replicasForMetric`. */
 type Case = readonly [current: number, pods: readonly PodLoad[], target: LoadTarget];
 
-/** Thousandths of a core, and of the bytes of a MiB: those need more than 32 bits. */
+/**
+ * A scale factor: 1 for millicores, or a MiB in millibytes, which produces values that don't fit in
+ * 32 bits.
+ */
 const anyUnit = oneOf([1, 1000 * 2 ** 20]);
 const anyAmount = oneOf([1000, 500, 100, 2000, 4000]);
 const anyPod: fc.Arbitrary<PodLoad> = fc.record({
   used: fc.oneof(oneOf([undefined, 0]), fc.integer({ min: 0, max: 2500 })),
   requested: anyAmount,
   worstCase: anyAmount,
-  isStarting: fc.integer({ min: 0, max: 3 }).map((one) => one === 3),
+  isStarting: fc.integer({ min: 0, max: 3 }).map((roll) => roll === 3),
 });
 const anyTarget: fc.Arbitrary<LoadTarget> = fc.oneof(
   fc.record({ type: fc.constant('Utilization' as const), value: oneOf([50, 80, 25, 150]) }),
@@ -27,32 +30,37 @@ const anyCase: fc.Arbitrary<Case> = fc
   .tuple(fc.integer({ min: 1, max: 40 }), fc.array(anyPod, { maxLength: 24 }), anyTarget, anyUnit)
   .map(([current, pods, target, unit]) => [
     current,
-    pods.map((pod) => inUnit(pod, unit)),
+    pods.map((pod) => scaleLoad(pod, unit)),
     target.type === 'Utilization' ? target : { ...target, value: target.value * unit },
   ]);
 
-/** Pods as workloads have them: many, of different sizes, some of them unknown (rules 4 to 7). */
-export function testAnyLoad(): void {
+/**
+ * Tests realistic sets of Pods: many, of different sizes, and some without metrics (rules 4 to 7).
+ */
+export function testRandomLoads(): void {
   it('handles random sets of Pods', () => {
     const property = fc.property(casesOf(anyCase, 60), (cases) => {
-      const answers = callAll(cases.map((args) => ({ on: replicasForMetric, args })));
-      for (const [i, each] of cases.entries())
-        if (!isOnEdge(each))
-          expect(answers[i], 'rules 4 to 7').toBe(reference.replicasForMetric(...each));
+      const results = callAll(cases.map((args) => ({ on: replicasForMetric, args })));
+      for (const [i, testCase] of cases.entries())
+        if (!isRoundingSensitive(testCase))
+          expect(results[i], 'rules 4 to 7').toBe(reference.replicasForMetric(...testCase));
     });
     fc.assert(property, { numRuns: 1 });
   });
 }
 
-/** Whether the last digit of a calculation decides: then the order of the steps would count, which nobody has to follow. */
-function isOnEdge([current, pods, target]: Case): boolean {
+/**
+ * Checks whether a rounding error could change the result. Such cases are skipped, because
+ * solutions may calculate in any order.
+ */
+function isRoundingSensitive([current, pods, target]: Case): boolean {
   const [less, more] = [1 - 1e-9, 1 + 1e-9].map((factor) =>
     reference.replicasForMetric(current, pods, { ...target, value: target.value * factor }),
   );
   return less !== more;
 }
 
-function inUnit(pod: PodLoad, unit: number): PodLoad {
+function scaleLoad(pod: PodLoad, unit: number): PodLoad {
   const { used, requested, worstCase } = pod;
   return {
     ...pod,

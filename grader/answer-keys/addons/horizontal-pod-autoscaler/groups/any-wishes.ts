@@ -9,43 +9,44 @@ import { minute } from '../objects.ts';
 
 const windowMs = 5 * minute;
 
-interface Life {
+/** A controller's initial replica count and the recommendations it makes over time. */
+interface History {
   readonly current: number;
-  /** When the controller started, in milliseconds since 1970. */
+  /** The controller's start time, in milliseconds since the epoch. */
   readonly start: number;
-  /** Each some time after the one before. */
+  /** The recommended replica counts, each with the delay since the previous one. */
   readonly wishes: readonly (readonly [wanted: number, later: number])[];
 }
 
-const anyNumber = oneOf([1, 2, 9, 10, 11, 100]);
-const anyLife: fc.Arbitrary<Life> = fc.record({
-  current: anyNumber,
+const anyReplicaCount = oneOf([1, 2, 9, 10, 11, 100]);
+const anyHistory: fc.Arbitrary<History> = fc.record({
+  current: anyReplicaCount,
   start: oneOf([0, 2 ** 31 - 2 * minute, Date.UTC(2026, 0), 415 * 2 ** 32 - 2 * minute]),
-  wishes: fc.array(fc.tuple(anyNumber, oneOf([15_000, minute, windowMs, windowMs + 1])), {
+  wishes: fc.array(fc.tuple(anyReplicaCount, oneOf([15_000, minute, windowMs, windowMs + 1])), {
     minLength: 1,
     maxLength: 20,
   }),
 });
 
-/** Windows as controllers use them: for months, and at today's date (rules 10 and 11). */
-export function testAnyWishes(): void {
+/** Tests long-lived windows with realistic timestamps (rules 10 and 11). */
+export function testRandomRecommendations(): void {
   it('handles random recommendations at random times', () => {
-    const property = fc.property(casesOf(anyLife, 30), (lives) => {
-      for (const [i, answers] of highestOf(lives).entries()) {
-        const model = new reference.ScaleDownWindow(lives[i]!.current, lives[i]!.start);
-        const expected = callsOf(lives[i]!).map((args) => model.highest(...args));
-        expect(answers, 'rules 10 and 11: the result of each call to highest').toEqual(expected);
+    const property = fc.property(casesOf(anyHistory, 30), (histories) => {
+      for (const [i, results] of replayHistories(histories).entries()) {
+        const model = new reference.ScaleDownWindow(histories[i]!.current, histories[i]!.start);
+        const expected = toCalls(histories[i]!).map((args) => model.highest(...args));
+        expect(results, 'rules 10 and 11: the result of each call to highest').toEqual(expected);
       }
     });
     fc.assert(property, { numRuns: 1 });
   });
 
   it('discards expired recommendations', () => {
-    let looks = 0;
-    // A number that notices when it is used.
-    const longAgo = { valueOf: () => ++looks && minute };
+    let reads = 0;
+    // A timestamp that counts how often it's read.
+    const longAgo = { valueOf: () => ++reads && minute };
     const window = new ScaleDownWindow(1, 0);
-    const ask = (wanted: number, ...times: unknown[]) =>
+    const recommend = (wanted: number, ...times: unknown[]) =>
       callAll(
         times.map((now) => ({ on: window, method: 'highest', args: [wanted, now, windowMs] })),
       );
@@ -53,31 +54,31 @@ export function testAnyWishes(): void {
       `highest(8, ${minute}, ${windowMs})`,
       `highest(2, now, ${windowMs})  // 500 times in the next two hours`,
     ]);
-    ask(8, longAgo);
-    ask(2, ...Array.from({ length: 500 }, (_, i) => 10 * minute + i * 15_000));
-    looks = 0;
-    ask(2, 140 * minute);
-    expect(looks, 'rule 10: how many times the last call reads the 8 from two hours ago').toBe(0);
+    recommend(8, longAgo);
+    recommend(2, ...Array.from({ length: 500 }, (_, i) => 10 * minute + i * 15_000));
+    reads = 0;
+    recommend(2, 140 * minute);
+    expect(reads, 'rule 10: how many times the last call reads the 8 from two hours ago').toBe(0);
   });
 }
 
-/** The arguments of `highest`, call by call. */
-function callsOf({ start, wishes }: Life): [wanted: number, now: number, windowMs: number][] {
+/** Returns the arguments for each call to `highest`. */
+function toCalls({ start, wishes }: History): [wanted: number, now: number, windowMs: number][] {
   let now = start;
-  return wishes.map(([wanted, later]) => {
-    now += later;
+  return wishes.map(([wanted, delayMs]) => {
+    now += delayMs;
     return [wanted, now, windowMs];
   });
 }
 
-/** What the windows answer, each life with one of its own. */
-function highestOf(lives: readonly Life[]): unknown[][] {
+/** Replays each history on a new instance of the learner's window and returns the results. */
+function replayHistories(histories: readonly History[]): unknown[][] {
   const steps: BatchStep[] = [];
-  const begins = lives.map((life) => {
-    const on = steps.push({ new: ScaleDownWindow, args: [life.current, life.start] }) - 1;
-    steps.push(...callsOf(life).map((args) => ({ on, method: 'highest', args })));
+  const offsets = histories.map((history) => {
+    const on = steps.push({ new: ScaleDownWindow, args: [history.current, history.start] }) - 1;
+    steps.push(...toCalls(history).map((args) => ({ on, method: 'highest', args })));
     return on + 1;
   });
-  const answers = callAll(steps);
-  return begins.map((begin, i) => answers.slice(begin, begin + lives[i]!.wishes.length));
+  const results = callAll(steps);
+  return offsets.map((offset, i) => results.slice(offset, offset + histories[i]!.wishes.length));
 }

@@ -3,7 +3,7 @@ import { limitReplicas } from '#exercise/addons/horizontal-pod-autoscaler';
 
 const bounds = { minReplicas: 2, maxReplicas: 10 };
 
-/** How far and how fast (rules 12 to 14). */
+/** Tests the replica bounds and the scale-up rate limit (rules 12 to 14). */
 export function testLimits(): void {
   it('allows any count within the bounds', () => {
     expect(limitReplicas(3, 5, bounds), 'rule 12').toBe(5);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { replicasForAll } from '#exercise/addons/horizontal-pod-autoscaler';
 import { copyBack } from '#suite';
 
-/** One answer from several proposals (rules 8 and 9). */
+/** Tests combining the proposals of several metrics into one replica count (rules 8 and 9). */
 export function testSeveralMetrics(): void {
   it('returns the highest proposal', () => {
     expect(replicasForAll(3, [4, 2]), 'rule 8').toBe(4);

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { replicasForRatio } from '#exercise/addons/horizontal-pod-autoscaler';
 
-/** One line of arithmetic, and when it is not used (rules 1 to 3). */
-export function testTheRatio(): void {
+/** Tests the scaling formula and its exceptions (rules 1 to 3). */
+export function testRatio(): void {
   it('doubles the Pods for twice the load', () => {
     expect(replicasForRatio(3, 3, 2), 'rule 1').toBe(6);
     expect(replicasForRatio(4, 4, 0.5), 'rule 1').toBe(2);

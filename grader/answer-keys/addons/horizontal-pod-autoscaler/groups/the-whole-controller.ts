@@ -1,27 +1,27 @@
 import { expect, it } from 'vitest';
 import { HorizontalPodAutoscalerController } from '#exercise/addons/horizontal-pod-autoscaler';
-import { World } from '../world.ts';
+import { AutoscalerHarness } from '../world.ts';
 
-/** All functions together, as the given controller calls them. */
-export function testTheWholeController(): void {
+/** Tests all of the learner's functions together, through the provided controller. */
+export function testController(): void {
   it('scales a busy Deployment up immediately, and down after five minutes', () => {
-    const world = new World(HorizontalPodAutoscalerController, 1);
-    world.load = 1900;
-    world.look();
-    expect(world.replicas, '190 / 50 for 1 Pod').toBe(4);
-    world.pass(1);
-    expect(world.replicas, '47 / 50 for 4 Pods').toBe(4);
-    world.load = 100;
-    world.pass(4);
-    expect(world.replicas, '4 Pods were needed 4 minutes ago').toBe(4);
-    world.pass(2);
-    expect(world.replicas, '4 Pods were needed 6 minutes ago').toBe(1);
+    const harness = new AutoscalerHarness(HorizontalPodAutoscalerController, 1);
+    harness.load = 1900;
+    harness.sync();
+    expect(harness.replicas, '190 / 50 for 1 Pod').toBe(4);
+    harness.runForMinutes(1);
+    expect(harness.replicas, '47 / 50 for 4 Pods').toBe(4);
+    harness.load = 100;
+    harness.runForMinutes(4);
+    expect(harness.replicas, '4 Pods were needed 4 minutes ago').toBe(4);
+    harness.runForMinutes(2);
+    expect(harness.replicas, '4 Pods were needed 6 minutes ago').toBe(1);
   });
 
   it('changes nothing without metrics', () => {
-    const world = new World(HorizontalPodAutoscalerController, 3);
-    world.load = undefined;
-    world.pass(10);
-    expect(world.replicas).toBe(3);
+    const harness = new AutoscalerHarness(HorizontalPodAutoscalerController, 3);
+    harness.load = undefined;
+    harness.runForMinutes(10);
+    expect(harness.replicas).toBe(3);
   });
 }

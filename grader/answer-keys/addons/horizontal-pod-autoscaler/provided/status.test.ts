@@ -1,43 +1,43 @@
 import { ApiError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { HorizontalPodAutoscalerController } from '../reference.ts';
-import { World } from '../world.ts';
+import { AutoscalerHarness } from '../world.ts';
 
 const start = (replicas: number, spec = {}) =>
-  new World(HorizontalPodAutoscalerController, replicas, spec);
+  new AutoscalerHarness(HorizontalPodAutoscalerController, replicas, spec);
 
-it('the status says what was measured, and how the number came about', () => {
-  const world = start(3);
-  world.load = 1500;
-  world.look();
-  expect(world.status).toMatchObject({ currentReplicas: 3, desiredReplicas: 3 });
-  expect(world.status.currentMetrics).toEqual([
+it('reports the current metrics and conditions in the status', () => {
+  const harness = start(3);
+  harness.load = 1500;
+  harness.sync();
+  expect(harness.status).toMatchObject({ currentReplicas: 3, desiredReplicas: 3 });
+  expect(harness.status.currentMetrics).toEqual([
     {
       type: 'Resource',
       resource: { name: 'cpu', current: { averageUtilization: 50, averageValue: '500m' } },
     },
   ]);
-  expect(world.conditions).toEqual([
+  expect(harness.conditions).toEqual([
     'AbleToScale=True ReadyForNewScale',
     'ScalingActive=True ValidMetricFound',
     'ScalingLimited=False DesiredWithinRange',
   ]);
 });
 
-it('it writes only what is new', () => {
-  const world = start(3);
-  world.load = 1500;
-  world.look();
-  world.cluster.takeWrites();
-  world.pass(2);
-  expect(world.cluster.takeWrites()).toEqual([]);
+it("doesn't write the status when nothing has changed", () => {
+  const harness = start(3);
+  harness.load = 1500;
+  harness.sync();
+  harness.cluster.takeWrites();
+  harness.runForMinutes(2);
+  expect(harness.cluster.takeWrites()).toEqual([]);
 });
 
-it('it tells why it scales, and changes nothing but the size', () => {
-  const world = start(3);
-  world.load = 3000;
-  world.look();
-  expect(world.cluster.told).toEqual([
+it('records an event when it scales, and patches only the replica count', () => {
+  const harness = start(3);
+  harness.load = 3000;
+  harness.sync();
+  expect(harness.cluster.told).toEqual([
     {
       about: 'HorizontalPodAutoscaler default/web',
       type: 'Normal',
@@ -45,8 +45,8 @@ it('it tells why it scales, and changes nothing but the size', () => {
       message: 'New size: 6; reason: cpu resource utilization (percentage of request) above target',
     },
   ]);
-  expect(world.status.lastScaleTime).toBeDefined();
-  const [write] = world.cluster.takeWrites();
+  expect(harness.status.lastScaleTime).toBeDefined();
+  const [write] = harness.cluster.takeWrites();
   expect(write).toMatchObject({ verb: 'patch', body: { patch: { spec: { replicas: 6 } } } });
 });
 
@@ -54,87 +54,90 @@ it.each([
   [{ maxReplicas: 4 }, 3000, 4, 'TooManyReplicas'],
   [{ maxReplicas: 100 }, 30_000, 6, 'ScaleUpLimit'],
   [{ minReplicas: 4 }, 1500, 4, 'TooFewReplicas'],
-])('%j and a load of %i: %i replicas, %s', (spec, load, replicas, reason) => {
-  const world = start(3, spec);
-  world.load = load;
-  world.look();
-  expect(world.replicas).toBe(replicas);
-  expect(world.conditions).toContain(`ScalingLimited=True ${reason}`);
+])(
+  'limits %j under a load of %i to %i replicas, with reason %s',
+  (spec, load, replicas, reason) => {
+    const harness = start(3, spec);
+    harness.load = load;
+    harness.sync();
+    expect(harness.replicas).toBe(replicas);
+    expect(harness.conditions).toContain(`ScalingLimited=True ${reason}`);
+  },
+);
+
+it('disables scaling for a workload with 0 replicas', () => {
+  const harness = start(0);
+  harness.sync();
+  expect(harness.replicas).toBe(0);
+  expect(harness.conditions).toContain('ScalingActive=False ScalingDisabled');
 });
 
-it('a workload without replicas is switched off', () => {
-  const world = start(0);
-  world.look();
-  expect(world.replicas).toBe(0);
-  expect(world.conditions).toContain('ScalingActive=False ScalingDisabled');
-});
-
-it('without numbers it says so once', () => {
-  const world = start(3);
-  world.load = undefined;
-  world.pass(2);
-  expect(world.conditions).toContain('ScalingActive=False FailedGetResourceMetric');
-  expect(world.cluster.told.map(({ message }) => message)).toEqual([
+it('reports missing metrics only once', () => {
+  const harness = start(3);
+  harness.load = undefined;
+  harness.runForMinutes(2);
+  expect(harness.conditions).toContain('ScalingActive=False FailedGetResourceMetric');
+  expect(harness.cluster.told.map(({ message }) => message)).toEqual([
     'the HPA was unable to compute the replica count: failed to get cpu utilization: unable to get metrics for resource cpu: no metrics returned from resource metrics API',
   ]);
 });
 
-it('a target that does not exist is told, and found when it comes', () => {
-  const world = start(3, { scaleTargetRef: { kind: 'Deployment', name: 'db' } });
-  world.look();
-  expect(world.conditions).toEqual(['AbleToScale=False FailedGetScale']);
+it('reports a missing scale target, and scales it once it exists', () => {
+  const harness = start(3, { scaleTargetRef: { kind: 'Deployment', name: 'db' } });
+  harness.sync();
+  expect(harness.conditions).toEqual(['AbleToScale=False FailedGetScale']);
   const labels = { app: 'db' };
   const template = { metadata: { labels }, spec: { containers: [] } };
   const spec = { replicas: 20, selector: { matchLabels: labels }, template };
-  world.cluster.server.create('deployments', { metadata: { name: 'db' }, spec });
-  world.look();
-  expect(world.conditions[0]).toBe('AbleToScale=True SucceededRescale');
+  harness.cluster.server.create('deployments', { metadata: { name: 'db' }, spec });
+  harness.sync();
+  expect(harness.conditions[0]).toBe('AbleToScale=True SucceededRescale');
 });
 
-it('a refused change is told and thrown', () => {
-  const world = start(3);
-  world.load = 3000;
+it('sets a condition and rethrows when the scale update is rejected', () => {
+  const harness = start(3);
+  harness.load = 3000;
   const error = new ApiError({ code: 403, reason: 'Forbidden', message: 'no' });
-  world.cluster.fail({ verb: 'patch', resource: 'deployments', error });
-  expect(() => world.look()).toThrow('no');
-  expect(world.conditions).toEqual(['AbleToScale=False FailedUpdateScale']);
-  expect(world.replicas).toBe(3);
+  harness.cluster.fail({ verb: 'patch', resource: 'deployments', error });
+  expect(() => harness.sync()).toThrow('no');
+  expect(harness.conditions).toEqual(['AbleToScale=False FailedUpdateScale']);
+  expect(harness.replicas).toBe(3);
 });
 
-it('another window can be asked for', () => {
+it('honors a custom stabilization window', () => {
   const behavior = { scaleDown: { stabilizationWindowSeconds: 30 } };
-  const world = start(3, { behavior });
-  world.pass(0.5);
-  expect(world.replicas).toBe(3);
-  world.pass(0.5);
-  expect(world.replicas).toBe(1);
+  const harness = start(3, { behavior });
+  harness.runForMinutes(0.5);
+  expect(harness.replicas).toBe(3);
+  harness.runForMinutes(0.5);
+  expect(harness.replicas).toBe(1);
 });
 
-it('a controller that is restarted removes nothing at first', () => {
-  const world = start(3);
-  world.pass(4);
-  world.restart();
-  world.pass(4);
-  expect(world.replicas).toBe(3);
+it("doesn't scale down right after a restart", () => {
+  const harness = start(3);
+  harness.runForMinutes(4);
+  harness.restart();
+  harness.runForMinutes(4);
+  expect(harness.replicas).toBe(3);
 });
 
-it('a metric without numbers has its place in the status, and keeps Pods from going', () => {
+it('keeps a status entry for a failing metric, which blocks scaling down but not up', () => {
   const target = { type: 'Utilization', averageUtilization: 50 };
   const metrics = ['memory', 'cpu'].map((name) => {
     return { type: 'Resource', resource: { name, target } };
   });
-  const world = start(3, { metrics, behavior: { scaleDown: { stabilizationWindowSeconds: 0 } } });
-  world.load = 300;
-  world.pass(1);
-  expect(world.status.currentMetrics?.map(({ resource }) => resource?.name)).toEqual([
+  const harness = start(3, { metrics, behavior: { scaleDown: { stabilizationWindowSeconds: 0 } } });
+  harness.load = 300;
+  harness.runForMinutes(1);
+  expect(harness.status.currentMetrics?.map(({ resource }) => resource?.name)).toEqual([
     undefined,
     'cpu',
   ]);
-  expect([world.replicas, world.status.conditions?.[1]?.message]).toEqual([
+  expect([harness.replicas, harness.status.conditions?.[1]?.message]).toEqual([
     3,
     'the HPA was unable to compute the replica count: failed to get memory utilization: missing request for memory in container web of Pod web-0',
   ]);
-  world.load = 3000;
-  world.look();
-  expect(world.replicas).toBe(6);
+  harness.load = 3000;
+  harness.sync();
+  expect(harness.replicas).toBe(6);
 });

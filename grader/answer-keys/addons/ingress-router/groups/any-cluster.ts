@@ -6,10 +6,10 @@ import { route } from '#exercise/addons/ingress-router';
 import { objectNames, oneOf } from '#lifelike';
 import * as reference from '#reference/addons/ingress-router';
 import { attachCalls, callAll } from '#suite';
-import { tellRoute } from '../ask-route.ts';
+import { formatRouteCall } from '../ask-route.ts';
 import { classes, ingress, request, serviceIn } from '../objects.ts';
 
-/** What `ingress` of the objects is given, and what clients ask for. */
+/** The arguments for the `ingress` builder, and the requests to route. */
 interface Case {
   readonly ingresses: readonly (readonly [
     name: string,
@@ -39,12 +39,12 @@ const anyRule = fc
     ...[oneOf(['Prefix', 'Exact', 'ImplementationSpecific']), oneOf(ruleHosts), oneOf(rulePaths)],
     ...[oneOf(['web', 'web2', 'we']), oneOf(['80', '3000', 'http', 'http2', '18080', '81'])],
   )
-  .map(([type, host, path, to, port]) => `${type} ${host}${path} ${to}:${port}`);
+  .map(([type, host, path, serviceName, port]) => `${type} ${host}${path} ${serviceName}:${port}`);
 const anyLine = fc.oneof(
   { weight: 9, arbitrary: anyRule },
   { weight: 1, arbitrary: oneOf(['default web:80', 'default web2:http']) },
 );
-const anyFacts = fc.record({
+const anyOptions = fc.record({
   namespace: oneOf(['default', 'dev', 'dev2']),
   minute: fc.integer({ min: 0, max: 3 }),
   className: oneOf(['public', 'public', 'public', 'constructor', 'public-old', 'publi']),
@@ -63,25 +63,25 @@ const anyRequest = fc
   .map((parts) => parts.join(''));
 const anyCase: fc.Arbitrary<Case> = fc.record({
   ingresses: fc.uniqueArray(
-    fc.tuple(oneOf(objectNames), fc.array(anyLine, { minLength: 1, maxLength: 6 }), anyFacts),
-    // Nothing tells two of the same name apart.
+    fc.tuple(oneOf(objectNames), fc.array(anyLine, { minLength: 1, maxLength: 6 }), anyOptions),
+    // Names are unique, because the rules define no tiebreaker for Ingresses with the same name.
     { selector: ([name]) => name, maxLength: 8 },
   ),
   requests: fc.array(anyRequest, { minLength: 1, maxLength: 3 }),
 });
 
-/** Routers of clusters in which much begins alike (all rules). */
-export function checkAnyCluster(): void {
+/** Tests random clusters in which many hosts, paths and names share a prefix (all rules). */
+export function testRandomClusters(): void {
   it('routes random requests with random Ingresses', () => {
     const property = fc.property(casesOf(anyCase, 20), (cases) => {
-      const asked = cases.flatMap(({ ingresses, requests }) => {
-        const made: Ingress[] = ingresses.map((each) => ingress(...each));
-        const objects = { ingresses: made, classes: manyClasses, services };
+      const calls = cases.flatMap(({ ingresses, requests }) => {
+        const built: Ingress[] = ingresses.map((each) => ingress(...each));
+        const objects = { ingresses: built, classes: manyClasses, services };
         return requests.map((text) => [objects, request(text)] as const);
       });
-      const targets = callAll(asked.map((args) => ({ on: route, args })));
-      for (const [i, args] of asked.entries()) {
-        attachCalls(() => [tellRoute(...args)]);
+      const targets = callAll(calls.map((args) => ({ on: route, args })));
+      for (const [i, args] of calls.entries()) {
+        attachCalls(() => [formatRouteCall(...args)]);
         expect(targets[i], 'Rules 1 to 14').toEqual(reference.route(...args));
       }
     });

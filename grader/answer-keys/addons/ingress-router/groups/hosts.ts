@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { fitsHost } from '#exercise/addons/ingress-router';
 
-/** Checks which hosts a rule fits. */
-export function checkHosts(): void {
+/** Tests which hosts a rule matches. */
+export function testHosts(): void {
   it('matches a host only with the same host (rule 1)', () => {
     expect(fitsHost('shop.example', 'shop.example')).toBe(true);
     expect(fitsHost('shop.example', 'blog.example')).toBe(false);

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { isOwn } from '#exercise/addons/ingress-router';
 import { classes, ingress } from '../objects.ts';
 
-/** Checks which Ingresses are for this router. */
-export function checkOwnIngresses(): void {
+/** Tests which Ingresses belong to the learner's router. */
+export function testOwnIngresses(): void {
   it('accepts an Ingress only if its class names your router (rule 10)', () => {
     expect(isOwn(ingress('shop', [], { className: 'public' }), classes)).toBe(true);
     expect(
@@ -13,19 +13,19 @@ export function checkOwnIngresses(): void {
   });
 
   it('ignores the order of the classes (rule 10)', () => {
-    const order = classes.toReversed();
-    expect(isOwn(ingress('shop', [], { className: 'public' }), order)).toBe(true);
-    expect(isOwn(ingress('shop', [], { className: 'office' }), order)).toBe(false);
+    const reversed = classes.toReversed();
+    expect(isOwn(ingress('shop', [], { className: 'public' }), reversed)).toBe(true);
+    expect(isOwn(ingress('shop', [], { className: 'office' }), reversed)).toBe(false);
   });
 
   it('allows several classes to name your router (rule 10)', () => {
-    const more = [...classes, { ...classes[0], metadata: { name: 'partners' } }];
+    const allClasses = [...classes, { ...classes[0], metadata: { name: 'partners' } }];
     for (const className of ['public', 'partners'])
       expect(
-        isOwn(ingress('shop', [], { className }), more),
+        isOwn(ingress('shop', [], { className }), allClasses),
         `The Ingress names the class ${className}. Your router has the classes public and partners`,
       ).toBe(true);
-    expect(isOwn(ingress('shop', [], { className: 'office' }), more)).toBe(false);
+    expect(isOwn(ingress('shop', [], { className: 'office' }), allClasses)).toBe(false);
   });
 
   it('ignores an Ingress whose class is missing (rule 10)', () => {
@@ -52,11 +52,11 @@ export function checkOwnIngresses(): void {
 
   it('distinguishes names that share a prefix (rule 10)', () => {
     const controller = 'course.example/router-for-tests';
-    const more = [{ metadata: { name: 'public2' }, spec: { controller } }, ...classes];
-    const isOwnOf = (className: string) => isOwn(ingress('shop', [], { className }), more);
-    expect(isOwnOf('public'), 'The class public names your router').toBe(true);
-    expect(isOwnOf('public2'), `The class public2 names ${controller}`).toBe(false);
-    expect(isOwnOf('publi'), 'There is no class publi').toBe(false);
+    const allClasses = [{ metadata: { name: 'public2' }, spec: { controller } }, ...classes];
+    const ownsClass = (className: string) => isOwn(ingress('shop', [], { className }), allClasses);
+    expect(ownsClass('public'), 'The class public names your router').toBe(true);
+    expect(ownsClass('public2'), `The class public2 names ${controller}`).toBe(false);
+    expect(ownsClass('publi'), 'There is no class publi').toBe(false);
   });
 
   it('allows a class to have any name (rule 10)', () => {

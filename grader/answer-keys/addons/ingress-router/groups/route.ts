@@ -2,7 +2,7 @@ import type { Service } from 'course/kit';
 import { expect, it } from 'vitest';
 import { type RouterObjects, route, type Target } from '#exercise/addons/ingress-router';
 import { copyBack } from '#suite';
-import { askRoute } from '../ask-route.ts';
+import { callRoute } from '../ask-route.ts';
 import { classes, ingress, request, service, serviceIn } from '../objects.ts';
 
 const web = service('web', 'http:80', 'admin:8080');
@@ -11,7 +11,7 @@ const old = service('old', 'http:80');
 /** Checks where requests go. */
 export function checkRoute(): void {
   const ask = (objects: Partial<RouterObjects>, asked: string): Target | undefined =>
-    askRoute({ ingresses: [], classes, services: [web, old], ...objects }, request(asked));
+    callRoute({ ingresses: [], classes, services: [web, old], ...objects }, request(asked));
 
   it('sends a request to the Service of the most specific rule (rule 11)', () => {
     const ingresses = [
