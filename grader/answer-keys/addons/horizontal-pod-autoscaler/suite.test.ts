@@ -1,13 +1,13 @@
 // @seed 1442350364
 import { describe } from 'vitest';
-import { testRandomLoads } from './groups/any-load.ts';
-import { testRandomRecommendations } from './groups/any-wishes.ts';
+import { testController } from './groups/controller.ts';
 import { testLimits } from './groups/limits.ts';
-import { testMissingMetrics } from './groups/missing-numbers.ts';
+import { testMissingMetrics } from './groups/missing-metrics.ts';
+import { testRandomLoads } from './groups/random-loads.ts';
+import { testRandomRecommendations } from './groups/random-recommendations.ts';
+import { testRatio } from './groups/ratio.ts';
 import { testSeveralMetrics } from './groups/several-metrics.ts';
-import { testRatio } from './groups/the-ratio.ts';
-import { testController } from './groups/the-whole-controller.ts';
-import { testStabilizationWindow } from './groups/the-window.ts';
+import { testStabilizationWindow } from './groups/stabilization-window.ts';
 
 describe('The ratio', testRatio);
 describe('Missing metrics', () => {

@@ -5,6 +5,7 @@ import {
   type PodMeasurement,
   podLoads,
 } from '../../../../exercises/kit/autoscaling/pod-load.ts';
+import { AutoscalerHarness } from './harness.ts';
 import { minute } from './objects.ts';
 import {
   HorizontalPodAutoscalerController,
@@ -22,7 +23,6 @@ import {
   utilizationCases,
   windowCases,
 } from './upstream-cases.ts';
-import { AutoscalerHarness } from './world.ts';
 
 const now = Date.parse('2025-01-01T00:00:00Z');
 const ago = (seconds: number) => formatTime(now - seconds * 1000);

@@ -1,9 +1,9 @@
 // @seed 595602749
 import { describe } from 'vitest';
-import { testRandomClusters } from './groups/any-cluster.ts';
 import { testHosts } from './groups/hosts.ts';
 import { testOwnIngresses } from './groups/own-ingresses.ts';
 import { testPaths } from './groups/paths.ts';
+import { testRandomClusters } from './groups/random-clusters.ts';
 import { checkRoute } from './groups/route.ts';
 import { checkSpecificRule } from './groups/specific-rule.ts';
 

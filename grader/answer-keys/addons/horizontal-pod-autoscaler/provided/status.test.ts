@@ -1,7 +1,7 @@
 import { ApiError } from 'course/kit';
 import { expect, it } from 'vitest';
+import { AutoscalerHarness } from '../harness.ts';
 import { HorizontalPodAutoscalerController } from '../reference.ts';
-import { AutoscalerHarness } from '../world.ts';
 
 const start = (replicas: number, spec = {}) =>
   new AutoscalerHarness(HorizontalPodAutoscalerController, replicas, spec);

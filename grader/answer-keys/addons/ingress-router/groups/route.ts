@@ -2,7 +2,7 @@ import type { Service } from 'course/kit';
 import { expect, it } from 'vitest';
 import { type RouterObjects, route, type Target } from '#exercise/addons/ingress-router';
 import { copyBack } from '#suite';
-import { callRoute } from '../ask-route.ts';
+import { callRoute } from '../call-route.ts';
 import { classes, ingress, request, service, serviceIn } from '../objects.ts';
 
 const web = service('web', 'http:80', 'admin:8080');

@@ -6,7 +6,7 @@ import { route } from '#exercise/addons/ingress-router';
 import { objectNames, oneOf } from '#lifelike';
 import * as reference from '#reference/addons/ingress-router';
 import { attachCalls, callAll } from '#suite';
-import { formatRouteCall } from '../ask-route.ts';
+import { formatRouteCall } from '../call-route.ts';
 import { classes, ingress, request, serviceIn } from '../objects.ts';
 
 /** The arguments for the `ingress` builder, and the requests to route. */

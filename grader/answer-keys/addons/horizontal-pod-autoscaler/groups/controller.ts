@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { HorizontalPodAutoscalerController } from '#exercise/addons/horizontal-pod-autoscaler';
-import { AutoscalerHarness } from '../world.ts';
+import { AutoscalerHarness } from '../harness.ts';
 
 /** Tests all of the learner's functions together, through the provided controller. */
 export function testController(): void {
