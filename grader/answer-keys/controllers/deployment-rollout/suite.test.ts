@@ -2,13 +2,13 @@
 // @seed 600345600
 
 import { testFencePosts } from './groups/fence-posts.ts';
-import { testGrowing } from './groups/growing.ts';
+import { testScalingUp } from './groups/growing.ts';
 import { testRecreate } from './groups/recreate.ts';
-import { testRolling } from './groups/rolling.ts';
-import { testShrinking } from './groups/shrinking.ts';
+import { testRollingUpdate } from './groups/rolling.ts';
+import { testScalingDown } from './groups/shrinking.ts';
 
 testFencePosts();
-testGrowing();
-testShrinking();
-testRolling();
+testScalingUp();
+testScalingDown();
+testRollingUpdate();
 testRecreate();

@@ -19,7 +19,7 @@ import {
   setsToDelete,
 } from './reference.ts';
 import * as upstream from './upstream-cases.ts';
-import { podOf, World } from './world.ts';
+import { podOwnedBy, World } from './world.ts';
 
 function formatTitle([file, test, description]: upstream.Origin): string {
   return `${file.split('/').at(-1)} ${test}: ${description}`;
@@ -182,7 +182,7 @@ describe('the reference solution passes the upstream Kubernetes tests', () => {
         conditions: [progressing(condition[0], condition[1], -elapsedSeconds)],
       };
       const sets = [createReplicaSet('new', 3, { available, image: 'v2', revision: 1 })];
-      const world = new World(options, sets, { status, Part: DeploymentController });
+      const world = new World(options, sets, { status, ControllerClass: DeploymentController });
       const { requeueAfterMs } = world.sync() ?? {};
       // Upstream's enqueueAfter adds one second.
       expect(requeueAfterMs).toBe(expected === null ? undefined : (expected + 1) * 1000);
@@ -194,17 +194,17 @@ describe('the reference solution passes the upstream Kubernetes tests', () => {
         createReplicaSet(`old-${i}`, 0, { running: entry, available: 0 }),
       );
       const world = new World({ replicas: 1, recreate: true }, olds, {
-        Part: DeploymentController,
+        ControllerClass: DeploymentController,
       });
       for (const [i, phases] of pods.entries())
         for (const [n, phase] of phases.entries())
-          world.cluster.server.place('pods', podOf(`pod-${i}-${n}`, `old-${i}`, phase));
+          world.cluster.server.place('pods', podOwnedBy(`pod-${i}-${n}`, `old-${i}`, phase));
       expect(world.step().length).toBe(waits ? 0 : 1);
     });
 
   it('recreate_test.go TestScaleDownOldReplicaSets: scales down the old ReplicaSet first', () => {
     const world = new World({ replicas: 3, recreate: true }, [createReplicaSet('old', 3)], {
-      Part: DeploymentController,
+      ControllerClass: DeploymentController,
     });
     expect(world.step()).toEqual(['old gets size 0']);
   });

@@ -33,47 +33,59 @@ import {
   startMs,
 } from './objects.ts';
 
-type Read = Stored<ReplicaSet>;
+type StoredReplicaSet = Stored<ReplicaSet>;
 
-/** What else a World may begin with. */
-export interface Beginning extends Pick<Deployment, 'status'> {
-  /** More of the Deployment's metadata. */
+/** Optional settings for a `World`, including the Deployment's initial status. */
+export interface WorldOptions extends Pick<Deployment, 'status'> {
+  /** Extra metadata for the Deployment. */
   readonly metadata?: Deployment['metadata'];
-  /** True: informers tell the controller's handlers, and the queue fills. Each call out of the box costs, so only where a test is about it. */
-  readonly handled?: boolean;
-  /** True: a step tells the revision, too. Learners never write one. */
-  readonly revisions?: boolean;
-  /** What is tested; the learner's class when absent. */
-  readonly Part?: new (
+  /**
+   * Whether informers call the controller's event handlers, which fill the queue. Calls across the
+   * sandbox boundary are slow, so enable this only to test the handlers.
+   */
+  readonly withHandlers?: boolean;
+  /** Whether step descriptions include the revision. Learner code never writes one. */
+  readonly showRevisions?: boolean;
+  /** The controller under test. Defaults to the learner's class. */
+  readonly ControllerClass?: new (
     options: DeploymentControllerOptions,
   ) => Controller;
 }
 
-/** The Deployment `web` in a cluster whose ReplicaSets do what they should, or what a test says. */
+/**
+ * A simulated cluster with the Deployment `web` and its controller. The test stands in for the
+ * ReplicaSet controller.
+ */
 export class World {
   readonly cluster = new FakeCluster(manualClock(startMs));
   readonly queue = this.cluster.queue();
   readonly #controller: Controller;
-  readonly #revisions: boolean;
-  /** Each sync in words. */
-  readonly #syncs: string[] = [];
+  readonly #showRevisions: boolean;
+  /** A description of each sync, shown if the test fails. */
+  readonly #syncLog: string[] = [];
 
   constructor(
-    wish: DeploymentOptions,
+    deploymentOptions: DeploymentOptions,
     sets: readonly ReplicaSet[] = [],
-    beginning: Beginning = {},
+    options: WorldOptions = {},
   ) {
     const { cluster, queue } = this;
-    const { metadata, handled, revisions, Part = DeploymentController, ...before } = beginning;
-    this.#revisions = revisions === true;
-    const usual = createDeployment({ template: createTemplate('v2'), ...wish });
-    usual.spec!.selector = { matchLabels: { app: 'web' } };
-    const named = { ...usual.metadata, uid: 'uid-web', ...metadata };
-    cluster.server.place('deployments', { ...usual, ...before, metadata: named });
-    for (const set of sets) cluster.server.place('replicasets', owned(set));
+    const {
+      metadata,
+      withHandlers,
+      showRevisions,
+      ControllerClass = DeploymentController,
+      ...initialState
+    } = options;
+    this.#showRevisions = showRevisions === true;
+    const deployment = createDeployment({ template: createTemplate('v2'), ...deploymentOptions });
+    deployment.spec!.selector = { matchLabels: { app: 'web' } };
+    const fullMetadata = { ...deployment.metadata, uid: 'uid-web', ...metadata };
+    cluster.server.place('deployments', { ...deployment, ...initialState, metadata: fullMetadata });
+    for (const set of sets) cluster.server.place('replicasets', ownedByDeployment(set));
     const informer = <R extends ResourceName>(resource: R) =>
-      handled ? cluster.informer(resource) : deaf(cluster.informer(resource));
-    this.#controller = new Part({
+      withHandlers ? cluster.informer(resource) : withoutHandlers(cluster.informer(resource));
+    this.#controller = new ControllerClass({
       client: cluster.client,
       clock: cluster.clock,
       events: cluster.events,
@@ -82,17 +94,17 @@ export class World {
       replicaSets: informer('replicasets'),
       pods: informer('pods'),
     });
-    attachCalls(() => this.#syncs);
+    attachCalls(() => this.#syncLog);
   }
 
-  /** The caches catch up, then one sync. */
+  /** Brings the informer caches up to date, then runs one sync. */
   sync(key = 'default/web'): SyncResult {
     this.cluster.deliver();
-    return this.syncAtOnce(key);
+    return this.syncWithStaleCache(key);
   }
 
-  /** One sync with caches as they are. */
-  syncAtOnce(key = 'default/web'): SyncResult {
+  /** Runs one sync without updating the informer caches. */
+  syncWithStaleCache(key = 'default/web'): SyncResult {
     const { writes } = this.cluster;
     const objects = this.#describeObjects(key);
     const { length } = writes;
@@ -100,23 +112,26 @@ export class World {
       return this.#controller.sync(key);
     } finally {
       const steps = describeSteps(writes.slice(length)).map((step) => `your code wrote: ${step}`);
-      this.#syncs.push(describeCall(`sync('${key}')`, [...objects, ...steps]));
+      this.#syncLog.push(describeCall(`sync('${key}')`, [...objects, ...steps]));
     }
   }
 
-  /** One sync, and what it wrote to ReplicaSets. */
+  /** Runs one sync and returns descriptions of its writes to ReplicaSets. */
   step(key?: string): string[] {
     this.sync(key);
     return this.takeSteps();
   }
 
-  /** What was written to ReplicaSets since the last question: `web-1 gets size 8`. */
+  /**
+   * Returns descriptions of the writes to ReplicaSets since the last call, such as
+   * `web-1 gets size 8`.
+   */
   takeSteps(): string[] {
-    return describeSteps(this.cluster.takeWrites(), this.#revisions);
+    return describeSteps(this.cluster.takeWrites(), this.#showRevisions);
   }
 
-  /** The events arrive; the keys that are then in the queue, which is empty afterwards. */
-  woken(): string[] {
+  /** Delivers pending watch events, then empties the queue and returns its keys. */
+  drainQueue(): string[] {
     this.cluster.deliver();
     const keys: string[] = [];
     for (let key = this.queue.get(); key !== undefined; key = this.queue.get()) {
@@ -126,8 +141,8 @@ export class World {
     return keys;
   }
 
-  /** Syncs until one writes nothing. */
-  rest(): void {
+  /** Syncs until a sync writes nothing. Throws after 20 syncs. */
+  syncUntilStable(): void {
     for (let syncs = 0; syncs < 20; syncs++) {
       const { length } = this.cluster.writes;
       this.sync();
@@ -136,12 +151,15 @@ export class World {
     throw new Error('the controller never converges: it wrote something in each of 20 syncs');
   }
 
-  /** The ReplicaSet controller reports: all Pods that it should have, those of `broken` names never available. */
-  report(broken: (set: Read) => boolean = () => false): void {
-    for (const set of this.sets()) {
+  /**
+   * Updates each ReplicaSet's status as if all its Pods existed. They're available unless
+   * `isBroken` returns true.
+   */
+  updateReplicaSetStatuses(isBroken: (set: StoredReplicaSet) => boolean = () => false): void {
+    for (const set of this.replicaSets()) {
       const replicas = set.spec?.replicas ?? 1;
       const { generation: observedGeneration } = set.metadata;
-      const availableReplicas = broken(set) ? 0 : replicas;
+      const availableReplicas = isBroken(set) ? 0 : replicas;
       const status = { replicas, readyReplicas: availableReplicas, availableReplicas };
       this.cluster.server.updateStatus('replicasets', {
         ...set,
@@ -150,19 +168,22 @@ export class World {
     }
   }
 
-  /** Reports and syncs in turn until nothing changes. `watch` sees the cluster after each turn. */
-  roll(broken?: (set: Read) => boolean, watch: () => void = () => {}): void {
-    for (let turn = 0; turn < 16; turn++) {
+  /**
+   * Alternates status updates and syncs until nothing changes, for at most 16 rounds. Calls
+   * `onRound` after each.
+   */
+  runRollout(isBroken?: (set: StoredReplicaSet) => boolean, onRound: () => void = () => {}): void {
+    for (let round = 0; round < 16; round++) {
       const { resourceVersion } = this.cluster.server.list('replicasets').metadata;
-      this.report(broken);
+      this.updateReplicaSetStatuses(isBroken);
       this.sync();
-      watch();
+      onRound();
       if (this.cluster.server.list('replicasets').metadata.resourceVersion === resourceVersion)
         return;
     }
   }
 
-  /** As `kubectl edit` would. */
+  /** Edits the Deployment's spec, like `kubectl edit`. */
   edit(change: (spec: NonNullable<Deployment['spec']>) => void): void {
     const { server } = this.cluster;
     const deployment = server.get('deployments', 'default', 'web');
@@ -170,7 +191,7 @@ export class World {
     server.update('deployments', deployment);
   }
 
-  /** The Deployment with this key, and all that is in its namespace besides. */
+  /** Describes the Deployment with this key, and the ReplicaSets and Pods in its namespace. */
   #describeObjects(key: string): string[] {
     const { server } = this.cluster;
     const { namespace } = splitKey(key);
@@ -182,28 +203,30 @@ export class World {
     ];
   }
 
-  sets(): Read[] {
+  replicaSets(): StoredReplicaSet[] {
     return this.cluster.server.list('replicasets').items;
   }
 
-  /** Sizes by image, so that names with a hash do not matter: `{ v1: 8, v2: 3 }`. */
+  /** Returns the sizes keyed by image rather than by hashed name: `{ v1: 8, v2: 3 }`. */
   sizes(): Record<string, number> {
-    return Object.fromEntries(this.sets().map((set) => [imageOf(set), set.spec?.replicas ?? 1]));
+    return Object.fromEntries(
+      this.replicaSets().map((set) => [imageOf(set), set.spec?.replicas ?? 1]),
+    );
   }
 
   status(): DeploymentStatus {
     return this.cluster.server.get('deployments', 'default', 'web').status ?? {};
   }
 
-  /** `True NewReplicaSetAvailable`, or `none`. */
+  /** Returns a condition's status and reason, such as `True NewReplicaSetAvailable`, or `none`. */
   condition(type: string): string {
-    const found = this.status().conditions?.find((each) => each.type === type);
-    return found ? `${found.status} ${found.reason}` : 'none';
+    const condition = this.status().conditions?.find((each) => each.type === type);
+    return condition ? `${condition.status} ${condition.reason}` : 'none';
   }
 }
 
-/** An informer that tells nobody. */
-function deaf<T extends KubernetesObject>(informer: Informer<T>): Informer<T> {
+/** Wraps an informer so that event handlers are never registered. */
+function withoutHandlers<T extends KubernetesObject>(informer: Informer<T>): Informer<T> {
   return {
     get: (...args) => informer.get(...args),
     list: (...args) => informer.list(...args),
@@ -212,8 +235,8 @@ function deaf<T extends KubernetesObject>(informer: Informer<T>): Informer<T> {
   };
 }
 
-/** A ReplicaSet of `web`. */
-export function owned(set: ReplicaSet, uid = 'uid-web'): ReplicaSet {
+/** Returns a copy of the ReplicaSet that is controlled by the Deployment `web`. */
+export function ownedByDeployment(set: ReplicaSet, uid = 'uid-web'): ReplicaSet {
   const owner = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web', uid, controller: true };
   const metadata = { namespace: 'default', uid: `uid-${set.metadata?.name}`, ...set.metadata };
   const status = { replicas: 0, observedGeneration: 1, ...set.status };
@@ -227,17 +250,17 @@ export function owned(set: ReplicaSet, uid = 'uid-web'): ReplicaSet {
   };
 }
 
-/** A Pod of that ReplicaSet. */
-export function podOf(name: string, set: string, phase?: string): Pod {
-  const ownerReferences = [{ ...ownerOf(set), controller: true }];
+/** Builds a Pod that is controlled by the named ReplicaSet. */
+export function podOwnedBy(name: string, set: string, phase?: string): Pod {
+  const ownerReferences = [{ ...ownerReferenceTo(set), controller: true }];
   return {
     metadata: { name, namespace: 'default', ownerReferences },
     ...(phase && { status: { phase } }),
   };
 }
 
-/** A reference to a ReplicaSet that does not say that it is the controller. */
-export function ownerOf(set: string): OwnerReference {
+/** Builds a non-controller owner reference to the named ReplicaSet. */
+export function ownerReferenceTo(set: string): OwnerReference {
   return { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: set, uid: `uid-${set}` };
 }
 
@@ -245,40 +268,44 @@ export function imageOf({ spec }: ReplicaSet): string {
   return spec?.template?.spec?.containers[0]?.image ?? '';
 }
 
-/** What was written to ReplicaSets: `web-1 gets size 8`. */
-function describeSteps(writes: readonly Write[], revisions = false): string[] {
+/** Describes each write to a ReplicaSet: `web-1 gets size 8`. */
+function describeSteps(writes: readonly Write[], showRevisions = false): string[] {
   const steps = writes.filter(({ resource }) => resource === 'replicasets');
   return steps.map(({ verb, key, body, refused }) => {
-    const name = shorten(key.split('/')[1] ?? '');
-    const how = verb === 'create' ? 'is created with' : 'gets';
-    const done =
-      verb === 'delete' ? 'is deleted' : `${how} ${describeSize(body as ReplicaSet, revisions)}`;
-    return `${name} ${done}${refused === undefined ? '' : `, refused with ${refused}`}`;
+    const name = maskGeneratedName(key.split('/')[1] ?? '');
+    const verbPhrase = verb === 'create' ? 'is created with' : 'gets';
+    const change =
+      verb === 'delete'
+        ? 'is deleted'
+        : `${verbPhrase} ${describeSize(body as ReplicaSet, showRevisions)}`;
+    return `${name} ${change}${refused === undefined ? '' : `, refused with ${refused}`}`;
   });
 }
 
-/** `a: Running, being deleted, controller old` */
+/** Describes a Pod for a failure message: `Pod a: Running, being deleted, controller old`. */
 function describePod(pod: Pod): string {
   const { name, deletionTimestamp } = pod.metadata ?? {};
-  const leaving = deletionTimestamp ? ', being deleted' : '';
+  const deletionNote = deletionTimestamp ? ', being deleted' : '';
   const owner = controllerOf(pod)?.name ?? 'none';
-  return `Pod ${name}: ${pod.status?.phase ?? 'no phase'}${leaving}, controller ${owner}`;
+  return `Pod ${name}: ${pod.status?.phase ?? 'no phase'}${deletionNote}, controller ${owner}`;
 }
 
-/** A name that the stub made ends with a hash, which no test may depend on. */
-function shorten(name: string): string {
+/** Replaces a name that the stub generated, because tests must not depend on its hash suffix. */
+function maskGeneratedName(name: string): string {
   return name.replace(/^web-[0-9a-f]{10}$/, 'the new one');
 }
 
-function describeSize({ spec, metadata }: ReplicaSet, revisions: boolean): string {
-  const revision = revisions ? metadata?.annotations?.[`${annotationPrefix}/revision`] : undefined;
+function describeSize({ spec, metadata }: ReplicaSet, showRevisions: boolean): string {
+  const revision = showRevisions
+    ? metadata?.annotations?.[`${annotationPrefix}/revision`]
+    : undefined;
   return `size ${spec?.replicas}${revision === undefined ? '' : ` revision ${revision}`}`;
 }
 
-/** How a call ended, in words. Errors that no client throws come out. */
-export function nameOutcome(work: () => unknown): string {
+/** Runs `action` and describes the `ApiError` that it throws, if any. Rethrows other errors. */
+export function describeOutcome(action: () => unknown): string {
   try {
-    work();
+    action();
     return 'nothing was thrown';
   } catch (error) {
     if (error instanceof ApiError) return `${error.code} ${error.reason}`;
@@ -286,14 +313,17 @@ export function nameOutcome(work: () => unknown): string {
   }
 }
 
-/** Notes the moments with more than `most` Pods, or fewer than `least` available. */
-export function watchLimits(world: World, most: number, least: number) {
-  const broken: string[] = [];
-  const watch = () => {
-    const sets = world.sets();
+/**
+ * Returns a `checkLimits` callback that records a violation if there are too many Pods or too few
+ * available ones.
+ */
+export function trackLimitViolations(world: World, maxPods: number, minAvailable: number) {
+  const violations: string[] = [];
+  const checkLimits = () => {
+    const sets = world.replicaSets();
     const total = sumOf(sets, sizeOf);
     const available = sumOf(sets, (set) => Math.min(sizeOf(set), availablePods(set)));
-    if (total > most || available < least) broken.push(JSON.stringify(world.sizes()));
+    if (total > maxPods || available < minAvailable) violations.push(JSON.stringify(world.sizes()));
   };
-  return { broken, watch };
+  return { violations, watch: checkLimits };
 }

@@ -1,68 +1,82 @@
-// The model counts Pod by Pod, where the reference computes.
+// An independent model of a rolling update. It moves one Pod at a time, whereas the reference
+// solution uses arithmetic.
 
-/** A rolling update between two Deployments' worth of Pods. */
-export interface Rolling {
+/** A Deployment's replica count and rolling update limits. */
+export interface RollingUpdate {
   readonly replicas: number;
   readonly surge: number | string;
   readonly unavailable: number | string;
 }
 
-/** A ReplicaSet: all that the sizes depend on. */
-export interface Group {
+/** The parts of a ReplicaSet that affect scaling. */
+export interface ModelReplicaSet {
   readonly name: string;
   readonly size: number;
   readonly available: number;
-  /** When it was created, in seconds. */
+  /** The creation time, in seconds. */
   readonly at: number;
 }
 
-/** The most Pods that there may be, and the fewest that must be available. In whole numbers only. */
-export function findLimits({ replicas, surge, unavailable }: Rolling): {
-  most: number;
-  least: number;
+/**
+ * Returns the maximum number of Pods and the minimum that must be available, using only integer
+ * arithmetic.
+ */
+export function getLimits({ replicas, surge, unavailable }: RollingUpdate): {
+  maxPods: number;
+  minAvailable: number;
 } {
-  let above = countHundredths(surge, replicas) / 100n;
-  if (above * 100n < countHundredths(surge, replicas)) above += 1n;
-  let below = countHundredths(unavailable, replicas) / 100n;
-  if (above + below === 0n) below = 1n;
-  return { most: replicas + Number(above), least: Math.max(0, replicas - Number(below)) };
+  let maxSurge = toHundredthsOfPods(surge, replicas) / 100n;
+  if (maxSurge * 100n < toHundredthsOfPods(surge, replicas)) maxSurge += 1n;
+  let maxUnavailable = toHundredthsOfPods(unavailable, replicas) / 100n;
+  if (maxSurge + maxUnavailable === 0n) maxUnavailable = 1n;
+  return {
+    maxPods: replicas + Number(maxSurge),
+    minAvailable: Math.max(0, replicas - Number(maxUnavailable)),
+  };
 }
 
-function countHundredths(value: number | string, replicas: number): bigint {
+function toHundredthsOfPods(value: number | string, replicas: number): bigint {
   if (typeof value === 'number') return BigInt(value) * 100n;
   return BigInt(value.replace('%', '')) * BigInt(replicas);
 }
 
-/** Adds one Pod after the other as long as one may be added. */
-export function grow(rolling: Rolling, young: number, olds: readonly Group[]): number {
-  let size = young;
+/** Returns the new ReplicaSet's size by adding one Pod at a time while the limits allow. */
+export function modelNewSize(
+  rolling: RollingUpdate,
+  currentSize: number,
+  olds: readonly ModelReplicaSet[],
+): number {
+  let size = currentSize;
   while (size > rolling.replicas) size -= 1;
-  const { most } = findLimits(rolling);
-  while (size < rolling.replicas && size + addSizes(olds) < most) size += 1;
+  const { maxPods } = getLimits(rolling);
+  while (size < rolling.replicas && size + totalSize(olds) < maxPods) size += 1;
   return size;
 }
 
-/** Takes one Pod after the other as long as one may be taken. */
-export function shrink(
-  rolling: Rolling,
-  young: Group,
-  olds: readonly Group[],
+/** Returns the old ReplicaSets' sizes by removing one Pod at a time while the limits allow. */
+export function modelOldSizes(
+  rolling: RollingUpdate,
+  young: ModelReplicaSet,
+  olds: readonly ModelReplicaSet[],
 ): Record<string, number> {
-  const { least } = findLimits(rolling);
+  const { minAvailable } = getLimits(rolling);
   const sizes = new Map(olds.map(({ name, size }) => [name, size]));
-  let budget = young.available + addSizes(olds) - least;
-  let spare = [young, ...olds].reduce((sum, { available }) => sum + available, 0) - least;
+  let budget = young.available + totalSize(olds) - minAvailable;
+  let spare = [young, ...olds].reduce((sum, { available }) => sum + available, 0) - minAvailable;
   if (budget <= 0) return Object.fromEntries(sizes);
   const byAge = [...olds].sort((a, b) => a.at - b.at || (a.name < b.name ? -1 : 1));
   for (const { name, size, available } of byAge)
-    for (let useless = size - available; useless > 0 && budget > 0; useless -= 1, budget -= 1)
+    for (
+      let unavailable = size - available;
+      unavailable > 0 && budget > 0;
+      unavailable -= 1, budget -= 1
+    )
       sizes.set(name, sizes.get(name)! - 1);
   for (const { name } of byAge)
     for (; spare > 0 && sizes.get(name)! > 0; spare -= 1) sizes.set(name, sizes.get(name)! - 1);
   return Object.fromEntries(sizes);
 }
 
-/** The sum of their sizes. */
-export function addSizes(groups: readonly { size: number }[]): number {
-  return groups.reduce((sum, { size }) => sum + size, 0);
+export function totalSize(sets: readonly { size: number }[]): number {
+  return sets.reduce((sum, { size }) => sum + size, 0);
 }

@@ -2,124 +2,136 @@ import fc from 'fast-check';
 import { newReplicaSetSize, oldReplicaSetSizes } from '#exercise/controllers/deployment-rollout';
 import { callEach } from '../call-each.ts';
 import { createDeployment, createReplicaSet } from '../objects.ts';
-import { addSizes, findLimits, type Group, type Rolling } from './model.ts';
-import { canRoll, describeRolling } from './moments.ts';
+import { getLimits, type ModelReplicaSet, type RollingUpdate, totalSize } from './model.ts';
+import { describeRollingUpdate, hasValidLimits } from './moments.ts';
 
-/** What happens to a rollout. */
-interface Run {
-  readonly rolling: Rolling;
-  /** Sizes of the old ReplicaSets. */
+/** The initial state of a rollout and the failures to inject. */
+interface RolloutPlan {
+  readonly rolling: RollingUpdate;
+  /** The sizes of the old ReplicaSets. */
   readonly olds: readonly number[];
-  /** For each turn at first, whose Pod does not come up or breaks. */
+  /**
+   * The failure in each early round: 0 is none, 1 breaks a Pod of the new ReplicaSet, 2 and 3 break
+   * a Pod of an old one, and 4 keeps all Pods from coming up.
+   */
   readonly chance: readonly number[];
 }
 
-const amount = fc.constantFrom<string | number>(0, 1, 2, '25%', '100%');
+const anyLimit = fc.constantFrom<string | number>(0, 1, 2, '25%', '100%');
 
-/** Few Pods, so that a rollout is short, and eight turns in which Pods can break. */
-export const anyRun: fc.Arbitrary<Run> = fc.record({
+/** Generates short rollouts with few Pods, which can fail during the first eight rounds. */
+export const anyRolloutPlan: fc.Arbitrary<RolloutPlan> = fc.record({
   rolling: fc
     .record({
       replicas: fc.integer({ min: 0, max: 5 }),
-      surge: amount,
-      unavailable: amount,
+      surge: anyLimit,
+      unavailable: anyLimit,
     })
-    .filter(canRoll),
+    .filter(hasValidLimits),
   olds: fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 1, maxLength: 2 }),
   chance: fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 8, maxLength: 8 }),
 });
 
-/** A rollout whose Pods come up, or break at first, from turn to turn. */
+/** Simulates a rollout round by round and checks that it stays within its limits. */
 export class Rollout {
-  readonly #run: Run;
-  readonly #story: string[] = [];
-  #young: Group = { name: 'young', size: 0, available: 0, at: 9 };
-  #olds: Group[];
-  #broken = '';
+  readonly #plan: RolloutPlan;
+  readonly #history: string[] = [];
+  #newSet: ModelReplicaSet = { name: 'young', size: 0, available: 0, at: 9 };
+  #oldSets: ModelReplicaSet[];
+  #violation = '';
 
-  constructor(run: Run) {
-    this.#run = run;
-    this.#olds = run.olds.map((size, at) => ({ name: `v${at}`, size, available: size, at }));
+  constructor(plan: RolloutPlan) {
+    this.#plan = plan;
+    this.#oldSets = plan.olds.map((size, at) => ({ name: `v${at}`, size, available: size, at }));
   }
 
-  /** What to ask the learner's functions at this moment. */
-  question(): unknown[] {
-    const build = ({ name, size, ...wish }: Group) => createReplicaSet(name, size, wish);
-    return [createDeployment(this.#run.rolling), build(this.#young), this.#olds.map(build)];
+  /** Returns the arguments for the learner's functions in the current state. */
+  callArguments(): unknown[] {
+    const build = ({ name, size, ...options }: ModelReplicaSet) =>
+      createReplicaSet(name, size, options);
+    return [createDeployment(this.#plan.rolling), build(this.#newSet), this.#oldSets.map(build)];
   }
 
-  /** Pods come up; in the first turns some do not, and one breaks. */
-  live(turn: number): void {
-    const chance = this.#run.chance[turn] ?? 0;
-    const up = (group: Group, i: number): Group => {
-      if (chance === i + 1) return { ...group, available: Math.max(0, group.available - 1) };
-      return chance === 4 ? group : { ...group, available: group.size };
+  /** Makes Pods available, except for this round's injected failure. */
+  updatePods(round: number): void {
+    const failure = this.#plan.chance[round] ?? 0;
+    const advance = (set: ModelReplicaSet, i: number): ModelReplicaSet => {
+      if (failure === i + 1) return { ...set, available: Math.max(0, set.available - 1) };
+      return failure === 4 ? set : { ...set, available: set.size };
     };
-    this.#young = up(this.#young, 0);
-    this.#olds = this.#olds.map((each, i) => up(each, i + 1));
+    this.#newSet = advance(this.#newSet, 0);
+    this.#oldSets = this.#oldSets.map((set, i) => advance(set, i + 1));
   }
 
-  /** The new one gets this size. Says whether that is a change. */
+  /** Resizes the new ReplicaSet and returns whether its size changed. */
   grow(size: number): boolean {
-    if (size === this.#young.size) return false;
-    this.#become(resize(this.#young, size), this.#olds);
+    if (size === this.#newSet.size) return false;
+    this.#applySizes(resize(this.#newSet, size), this.#oldSets);
     return true;
   }
 
   shrink(sizes: Record<string, number>): void {
-    const olds = this.#olds.map((each) => resize(each, sizes[each.name] ?? each.size));
-    this.#become(this.#young, olds);
+    const olds = this.#oldSets.map((set) => resize(set, sizes[set.name] ?? set.size));
+    this.#applySizes(this.#newSet, olds);
   }
 
-  /** `complete`, or what went wrong first. */
-  end(): string {
-    const { replicas } = this.#run.rolling;
-    if (this.#broken) return this.#broken;
-    const done = this.#young.size === replicas && this.#olds.every(({ size }) => size === 0);
-    return done ? 'complete' : 'incomplete, even though all Pods eventually came up';
+  /** Returns `complete`, or a description of the first problem. */
+  outcome(): string {
+    const { replicas } = this.#plan.rolling;
+    if (this.#violation) return this.#violation;
+    const isComplete =
+      this.#newSet.size === replicas && this.#oldSets.every(({ size }) => size === 0);
+    return isComplete ? 'complete' : 'incomplete, even though all Pods eventually came up';
   }
 
-  story(): string {
-    const begin = `${describeRolling(this.#run.rolling)}. After each step:`;
-    return [begin, ...this.#story].join('\n');
+  describeHistory(): string {
+    const heading = `${describeRollingUpdate(this.#plan.rolling)}. After each step:`;
+    return [heading, ...this.#history].join('\n');
   }
 
-  #become(young: Group, olds: Group[]): void {
-    const { most, least } = findLimits(this.#run.rolling);
-    const [before, after] = [addUp(this.#young, this.#olds), addUp(young, olds)];
-    this.#story.push(
+  #applySizes(young: ModelReplicaSet, olds: ModelReplicaSet[]): void {
+    const { maxPods, minAvailable } = getLimits(this.#plan.rolling);
+    const [before, after] = [getTotals(this.#newSet, this.#oldSets), getTotals(young, olds)];
+    this.#history.push(
       [young, ...olds]
-        .map((each) => `${each.name}: size ${each.size}, ${each.available} available`)
+        .map((set) => `${set.name}: size ${set.size}, ${set.available} available`)
         .join('; '),
     );
-    if (after.sizes > Math.max(most, before.sizes)) this.#broken ||= `more than ${most} Pods`;
-    if (after.available < Math.min(least, before.available))
-      this.#broken ||= `fewer than ${least} available`;
-    this.#young = young;
-    this.#olds = olds;
+    if (after.sizes > Math.max(maxPods, before.sizes))
+      this.#violation ||= `more than ${maxPods} Pods`;
+    if (after.available < Math.min(minAvailable, before.available))
+      this.#violation ||= `fewer than ${minAvailable} available`;
+    this.#newSet = young;
+    this.#oldSets = olds;
   }
 }
 
-/** A ReplicaSet that shrinks lets go first what is not available. */
-function resize(group: Group, size: number): Group {
-  return { ...group, size, available: Math.min(group.available, size) };
+/** Resizes a ReplicaSet. Scaling down removes unavailable Pods first. */
+function resize(set: ModelReplicaSet, size: number): ModelReplicaSet {
+  return { ...set, size, available: Math.min(set.available, size) };
 }
 
-function addUp(young: Group, olds: readonly Group[]): { sizes: number; available: number } {
+function getTotals(
+  young: ModelReplicaSet,
+  olds: readonly ModelReplicaSet[],
+): { sizes: number; available: number } {
   const all = [young, ...olds];
-  return { sizes: addSizes(all), available: all.reduce((sum, each) => sum + each.available, 0) };
+  return { sizes: totalSize(all), available: all.reduce((sum, set) => sum + set.available, 0) };
 }
 
-/** One turn of all rollouts together: Pods live, then the new one grows or the old ones shrink. */
-export function takeTurn(rollouts: readonly Rollout[], turn: number): void {
-  for (const rollout of rollouts) rollout.live(turn);
-  const sizes = callEach(newReplicaSetSize, rollouts.map(askRollout));
-  const still = rollouts.filter((rollout, i) => !rollout.grow(sizes[i]!));
-  if (still.length === 0) return;
-  const answers = callEach(oldReplicaSetSizes, still.map(askRollout));
-  for (const [i, rollout] of still.entries()) rollout.shrink(answers[i]!);
+/**
+ * Advances all rollouts by one round: Pods come up, then either the new ReplicaSet grows or the old
+ * ones shrink.
+ */
+export function runRound(rollouts: readonly Rollout[], round: number): void {
+  for (const rollout of rollouts) rollout.updatePods(round);
+  const sizes = callEach(newReplicaSetSize, rollouts.map(getArguments));
+  const unchanged = rollouts.filter((rollout, i) => !rollout.grow(sizes[i]!));
+  if (unchanged.length === 0) return;
+  const oldSizes = callEach(oldReplicaSetSizes, unchanged.map(getArguments));
+  for (const [i, rollout] of unchanged.entries()) rollout.shrink(oldSizes[i]!);
 }
 
-function askRollout(rollout: Rollout): unknown[] {
-  return rollout.question();
+function getArguments(rollout: Rollout): unknown[] {
+  return rollout.callArguments();
 }

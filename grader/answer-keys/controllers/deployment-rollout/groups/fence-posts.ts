@@ -4,17 +4,19 @@ import { attachCalls, batch, callAll } from '#suite';
 import { describeCall, describeDeployment } from '../describe.ts';
 import { createDeployment, type DeploymentOptions } from '../objects.ts';
 
-/** Asks for the fence posts of Deployments, and expects `maxSurge` and `maxUnavailable` of each. */
-function expectPosts(
+/**
+ * Checks the `maxSurge` and `maxUnavailable` that `fencePosts` returns for each row's Deployment.
+ */
+function expectFencePosts(
   rule: string,
   ...rows: [wish: DeploymentOptions, maxSurge: number, maxUnavailable: number][]
 ): void {
   const outcomes = batch(
     fencePosts,
-    rows.map(([wish]) => [createDeployment(wish)]),
+    rows.map(([options]) => [createDeployment(options)]),
   );
-  for (const [i, [wish, maxSurge, maxUnavailable]] of rows.entries()) {
-    const line = describeDeployment(createDeployment(wish));
+  for (const [i, [options, maxSurge, maxUnavailable]] of rows.entries()) {
+    const line = describeDeployment(createDeployment(options));
     attachCalls(() => [describeCall('fencePosts(web)', [line])]);
     const outcome = outcomes[i]!;
     if ('error' in outcome) throw outcome.error;
@@ -22,15 +24,15 @@ function expectPosts(
   }
 }
 
-/** Surge and unavailability. */
+/** Tests `fencePosts`, which resolves maxSurge and maxUnavailable to Pod counts. */
 export function testFencePosts(): void {
   describe('Surge and unavailability', () => {
     it('treats a number as a count of Pods', () => {
-      expectPosts('Rule 1', [{ replicas: 10, surge: 3, unavailable: 2 }, 3, 2]);
+      expectFencePosts('Rule 1', [{ replicas: 10, surge: 3, unavailable: 2 }, 3, 2]);
     });
 
     it('rounds a maxSurge percentage up and a maxUnavailable percentage down', () => {
-      expectPosts(
+      expectFencePosts(
         'Rule 1',
         [{ replicas: 10, surge: '25%', unavailable: '25%' }, 3, 2],
         [{ replicas: 10, surge: '39%', unavailable: '39%' }, 4, 3],
@@ -40,7 +42,7 @@ export function testFencePosts(): void {
     });
 
     it("doesn't turn a floating-point error into an extra Pod", () => {
-      expectPosts(
+      expectFencePosts(
         'Rule 1: multiply before you divide',
         [{ replicas: 100, surge: '7%', unavailable: '29%' }, 7, 29],
         [{ replicas: 100, surge: '14%', unavailable: '57%' }, 14, 57],
@@ -48,7 +50,7 @@ export function testFencePosts(): void {
     });
 
     it('defaults a missing limit to 25%', () => {
-      expectPosts(
+      expectFencePosts(
         'Rule 1',
         [{ replicas: 10 }, 3, 2],
         [{ replicas: 10, surge: 1 }, 1, 2],
@@ -58,11 +60,11 @@ export function testFencePosts(): void {
     });
 
     it('defaults replicas to 1', () => {
-      expectPosts('Rule 1: 25 % of 1', [{}, 1, 0]);
+      expectFencePosts('Rule 1: 25 % of 1', [{}, 1, 0]);
     });
 
     it('allows one unavailable Pod if both limits are 0, so that the rollout can start', () => {
-      expectPosts(
+      expectFencePosts(
         'Rule 2',
         [{ replicas: 10, surge: 0, unavailable: 0 }, 0, 1],
         [{ replicas: 3, surge: '0%', unavailable: '10%' }, 0, 1],
@@ -71,7 +73,7 @@ export function testFencePosts(): void {
     });
 
     it('caps maxUnavailable at the desired count', () => {
-      expectPosts(
+      expectFencePosts(
         'Rule 2',
         [{ replicas: 5, surge: 1, unavailable: 10 }, 1, 5],
         [{ replicas: 0, surge: 1, unavailable: 10 }, 1, 0],
@@ -90,17 +92,17 @@ export function testFencePosts(): void {
           },
         ];
       };
-      const posts = callAll(
+      const results = callAll(
         [4, 8].map((replicas) => ({ on: fencePosts, args: scaleTo(replicas) })),
       );
-      expect(posts, 'Rule 1: 25% of 4, then of 8').toEqual([
+      expect(results, 'Rule 1: 25% of 4, then of 8').toEqual([
         { maxSurge: 1, maxUnavailable: 1 },
         { maxSurge: 2, maxUnavailable: 2 },
       ]);
     });
 
     it('returns 0 for both limits with Recreate', () => {
-      expectPosts('Rule 3', [{ replicas: 10, recreate: true }, 0, 0]);
+      expectFencePosts('Rule 3', [{ replicas: 10, recreate: true }, 0, 0]);
       const changed = createDeployment({ replicas: 10, surge: 3, unavailable: 2 });
       changed.spec!.strategy!.type = 'Recreate';
       expect(fencePosts(changed), 'Rule 3: the strategy used to be RollingUpdate').toEqual({

@@ -2,49 +2,54 @@ import { ApiError } from 'course/kit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
-import { anyWaits, describeWait, expectStep, takeSteps } from '../arbitraries/recreations.ts';
+import {
+  anyRecreateCases,
+  describeRecreateCase,
+  expectedAction,
+  runRecreateCases,
+} from '../arbitraries/recreations.ts';
 import { createReplicaSet, type DeploymentOptions, progressing, timestampAt } from '../objects.ts';
-import { imageOf, nameOutcome, ownerOf, podOf, World } from '../world.ts';
+import { describeOutcome, imageOf, ownerReferenceTo, podOwnedBy, World } from '../world.ts';
 
-const three: DeploymentOptions = { replicas: 3, recreate: true };
+const threeReplicas: DeploymentOptions = { replicas: 3, recreate: true };
 const annotated = { desired: 3, max: 3 };
-const old = (size: number, more = {}) =>
-  createReplicaSet('old', size, { ...annotated, revision: 1, ...more });
-const young = (size: number, more = {}) =>
-  createReplicaSet('young', size, { ...annotated, image: 'v2', revision: 2, at: 9, ...more });
-const refusals = [
+const old = (size: number, overrides = {}) =>
+  createReplicaSet('old', size, { ...annotated, revision: 1, ...overrides });
+const young = (size: number, overrides = {}) =>
+  createReplicaSet('young', size, { ...annotated, image: 'v2', revision: 2, at: 9, ...overrides });
+const apiErrors = [
   [409, 'Conflict'],
   [404, 'NotFound'],
   [500, 'InternalError'],
 ] as const;
 const created = ['the new one is created with size 3'];
 
-/** Recreate. */
+/** Tests the Recreate strategy, which waits for all old Pods to stop before starting new ones. */
 export function testRecreate(): void {
   describe('Recreate', () => {
     it('scales all old ReplicaSets to 0 before creating the new one', () => {
-      const world = new World(three, [old(2), createReplicaSet('older', 1, annotated)]);
+      const world = new World(threeReplicas, [old(2), createReplicaSet('older', 1, annotated)]);
       expect(world.step().sort(), 'Rule 13').toEqual(['old gets size 0', 'older gets size 0']);
     });
 
     it('stops after scaling, even if there are no Pods to wait for', () => {
-      const world = new World(three, [old(2, { running: 0, available: 0 })]);
+      const world = new World(threeReplicas, [old(2, { running: 0, available: 0 })]);
       expect(world.step(), 'Rule 13: nothing else in this sync').toEqual(['old gets size 0']);
       expect(world.step(), 'Rule 13: the next sync continues').toEqual(created);
     });
 
     it("waits while an old ReplicaSet's status still counts Pods", () => {
-      const world = new World(three, [
+      const world = new World(threeReplicas, [
         old(0, { running: 1 }),
         createReplicaSet('older', 0, annotated),
       ]);
       expect(world.step(), 'Rule 14').toEqual([]);
-      world.report();
+      world.updateReplicaSetStatuses();
       expect(world.step(), 'Rule 14: no Pods are left').toEqual(created);
     });
 
     it('checks the status of every old ReplicaSet', () => {
-      const world = new World(three, [
+      const world = new World(threeReplicas, [
         old(0),
         createReplicaSet('older', 0, { ...annotated, running: 1 }),
       ]);
@@ -52,25 +57,25 @@ export function testRecreate(): void {
     });
 
     it('waits for the Pods of every old ReplicaSet', () => {
-      const world = new World(three, [old(0), createReplicaSet('older', 0, annotated)]);
-      world.cluster.server.place('pods', podOf('leaving', 'older', 'Running'));
+      const world = new World(threeReplicas, [old(0), createReplicaSet('older', 0, annotated)]);
+      world.cluster.server.place('pods', podOwnedBy('leaving', 'older', 'Running'));
       expect(world.step(), 'Rule 15: a Pod of `older` is still running').toEqual([]);
     });
 
     it('waits for the twelfth old ReplicaSet too', () => {
       const olds = Array.from({ length: 12 }, (_, i) => createReplicaSet(`old-${i}`, 0, annotated));
-      const world = new World(three, olds);
-      world.cluster.server.place('pods', podOf('leaving', 'old-11', 'Running'));
+      const world = new World(threeReplicas, olds);
+      world.cluster.server.place('pods', podOwnedBy('leaving', 'old-11', 'Running'));
       expect(world.step(), 'Rule 15: a Pod of `old-11` is still running').toEqual([]);
-      const counting = createReplicaSet('old-11', 0, { ...annotated, running: 1 });
-      const other = new World(three, [...olds.slice(0, 11), counting]);
+      const stillRunning = createReplicaSet('old-11', 0, { ...annotated, running: 1 });
+      const other = new World(threeReplicas, [...olds.slice(0, 11), stillRunning]);
       expect(other.step(), 'Rule 14: `old-11` has a status.replicas of 1').toEqual([]);
     });
 
     it('waits for terminating Pods', () => {
-      const world = new World(three, [old(0), createReplicaSet('older', 0, annotated)]);
+      const world = new World(threeReplicas, [old(0), createReplicaSet('older', 0, annotated)]);
       const { server } = world.cluster;
-      const { metadata, ...rest } = podOf('leaving', 'old', 'Running');
+      const { metadata, ...rest } = podOwnedBy('leaving', 'old', 'Running');
       const deletionTimestamp = '2025-01-01T00:00:00Z';
       server.place('pods', { ...rest, metadata: { ...metadata, deletionTimestamp } });
       expect(world.step(), 'Rule 15: the Pod is still running').toEqual([]);
@@ -80,33 +85,33 @@ export function testRecreate(): void {
 
     it('waits however long a Pod takes to terminate', () => {
       const status = { conditions: [progressing('False', 'ProgressDeadlineExceeded')] };
-      const world = new World(three, [old(0)], { status });
-      const { metadata } = podOf('stuck', 'old');
+      const world = new World(threeReplicas, [old(0)], { status });
+      const { metadata } = podOwnedBy('stuck', 'old');
       world.cluster.server.place('pods', {
         metadata: { ...metadata, deletionTimestamp: timestampAt(-3600) },
         status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }] },
       });
-      const why =
+      const message =
         "Rule 15: the Pod isn't ready, and all deadlines have passed, but it's still running";
-      expect(world.step(), why).toEqual([]);
+      expect(world.step(), message).toEqual([]);
     });
 
     it('waits even if the new ReplicaSet already exists, as after a rollback', () => {
-      const world = new World(three, [old(0), young(0)]);
-      world.cluster.server.place('pods', podOf('leaving', 'old', 'Running'));
+      const world = new World(threeReplicas, [old(0), young(0)]);
+      world.cluster.server.place('pods', podOwnedBy('leaving', 'old', 'Running'));
       expect(world.step(), 'Rule 15: a Pod of `old` is still running').toEqual([]);
     });
 
     it("doesn't wait for finished Pods", () => {
-      const world = new World(three, [old(0)]);
+      const world = new World(threeReplicas, [old(0)]);
       for (const phase of ['Failed', 'Succeeded'])
-        world.cluster.server.place('pods', podOf(phase.toLowerCase(), 'old', phase));
+        world.cluster.server.place('pods', podOwnedBy(phase.toLowerCase(), 'old', phase));
       expect(world.step(), 'Rule 15').toEqual(created);
     });
 
     it("doesn't wait for a finished Pod that is being deleted", () => {
-      const world = new World(three, [old(0)]);
-      const { metadata, ...rest } = podOf('ended', 'old', 'Failed');
+      const world = new World(threeReplicas, [old(0)]);
+      const { metadata, ...rest } = podOwnedBy('ended', 'old', 'Failed');
       const deletionTimestamp = '2025-01-01T00:00:00Z';
       world.cluster.server.place('pods', { ...rest, metadata: { ...metadata, deletionTimestamp } });
       expect(world.step(), 'Rule 15').toEqual(created);
@@ -114,81 +119,83 @@ export function testRecreate(): void {
 
     it('waits for a Pod in any other phase, or with no phase', () => {
       for (const phase of ['Running', 'Pending', 'Unknown', undefined]) {
-        const world = new World(three, [old(0)]);
-        world.cluster.server.place('pods', podOf('a', 'old', phase));
+        const world = new World(threeReplicas, [old(0)]);
+        world.cluster.server.place('pods', podOwnedBy('a', 'old', phase));
         expect(world.step(), `Rule 15: ${phase ?? 'no phase'}`).toEqual([]);
       }
     });
 
     it("doesn't wait for Pods of the new ReplicaSet, of other controllers, or with no controller", () => {
-      const world = new World(three, [old(0), young(1)]);
+      const world = new World(threeReplicas, [old(0), young(1)]);
       const { server } = world.cluster;
       for (const owner of ['young', 'other'])
-        server.place('pods', podOf(`of-${owner}`, owner, 'Running'));
+        server.place('pods', podOwnedBy(`of-${owner}`, owner, 'Running'));
       server.create('pods', { metadata: { name: 'free' } });
-      const sameName = podOf('of-an-earlier-old', 'old', 'Running');
+      const sameName = podOwnedBy('of-an-earlier-old', 'old', 'Running');
       sameName.metadata!.ownerReferences![0]!.uid = 'uid-of-an-earlier-one';
       server.place('pods', sameName);
       expect(world.step(), 'Rule 15, then rule 9').toEqual(['young gets size 3']);
     });
 
     it("considers only the controller among a Pod's owners", () => {
-      const world = new World(three, [old(0)]);
+      const world = new World(threeReplicas, [old(0)]);
       const { server } = world.cluster;
-      const other = podOf('other', 'other', 'Running');
-      other.metadata!.ownerReferences!.unshift(ownerOf('old'));
+      const other = podOwnedBy('other', 'other', 'Running');
+      other.metadata!.ownerReferences!.unshift(ownerReferenceTo('old'));
       server.place('pods', other);
       expect(world.step(), 'Rule 15: `old` owns the Pod, but does not control it').toEqual(created);
-      const second = new World(three, [old(0)]);
-      const own = podOf('own', 'old', 'Running');
-      own.metadata!.ownerReferences!.unshift(ownerOf('other'));
-      second.cluster.server.place('pods', own);
+      const second = new World(threeReplicas, [old(0)]);
+      const ownedPod = podOwnedBy('own', 'old', 'Running');
+      ownedPod.metadata!.ownerReferences!.unshift(ownerReferenceTo('other'));
+      second.cluster.server.place('pods', ownedPod);
       expect(second.step(), 'Rule 15: `old` controls the Pod').toEqual([]);
     });
 
     it('lets client errors propagate', () => {
-      for (const [code, reason] of refusals) {
-        const world = new World(three, [old(2)]);
+      for (const [code, reason] of apiErrors) {
+        const world = new World(threeReplicas, [old(2)]);
         const error = new ApiError({ code, reason, message: 'not today' });
         world.cluster.fail({ verb: 'update', resource: 'replicasets', error });
-        const outcome = nameOutcome(() => world.sync());
+        const outcome = describeOutcome(() => world.sync());
         expect(outcome, 'Rule 12').toBe(`${code} ${reason}`);
       }
     });
 
     it('waits again on every rollout', () => {
-      const world = new World(three, [old(0)]);
+      const world = new World(threeReplicas, [old(0)]);
       expect(world.step(), 'there are no Pods to wait for').toEqual(created);
-      const [made] = world.sets().filter((each) => imageOf(each) === 'v2');
+      const [v2Set] = world.replicaSets().filter((each) => imageOf(each) === 'v2');
       world.edit((spec) => {
         spec.template.spec!.containers[0]!.image = 'v3';
       });
       expect(world.step(), 'Rule 13: the next version is released').toEqual([
         'the new one gets size 0',
       ]);
-      const pod = podOf('slow', made!.metadata.name, 'Running');
-      pod.metadata!.ownerReferences![0]!.uid = made!.metadata.uid;
+      const pod = podOwnedBy('slow', v2Set!.metadata.name, 'Running');
+      pod.metadata!.ownerReferences![0]!.uid = v2Set!.metadata.uid;
       world.cluster.server.place('pods', pod);
       expect(world.step(), 'Rule 15: a Pod of v2 is still running').toEqual([]);
     });
 
     it('waits in any namespace, even for a Pod listed after many finished ones', () => {
-      const wait = { namespace: 'dev', name: 'web', olds: 2, ended: 12 };
-      const steps = takeSteps([
-        { ...wait, last: { phase: 'Running', of: 1 } },
-        { ...wait, last: { phase: 'Running', of: 2 } },
+      const baseCase = { namespace: 'dev', name: 'web', olds: 2, ended: 12 };
+      const steps = runRecreateCases([
+        { ...baseCase, last: { phase: 'Running', of: 1 } },
+        { ...baseCase, last: { phase: 'Running', of: 2 } },
       ]);
-      const why =
+      const message =
         'Rule 15: at first, an old Pod of dev/web is running. Then dev/web is recreated and has none';
-      expect(steps, why).toEqual(['waits', 'creates the new one']);
+      expect(steps, message).toEqual(['waits', 'creates the new one']);
     });
 
     it('handles random namespaces, names and numbers of Pods', () => {
-      const property = fc.property(casesOf(anyWaits, 8), (cases) => {
-        for (const waits of cases)
-          for (const [i, step] of takeSteps(waits).entries()) {
-            const told = waits.slice(0, i + 1).map(describeWait);
-            expect(step, `Rule 15. ${told.join('. Then ')}`).toBe(expectStep(waits[i]!));
+      const property = fc.property(casesOf(anyRecreateCases, 8), (cases) => {
+        for (const sequence of cases)
+          for (const [i, step] of runRecreateCases(sequence).entries()) {
+            const descriptions = sequence.slice(0, i + 1).map(describeRecreateCase);
+            expect(step, `Rule 15. ${descriptions.join('. Then ')}`).toBe(
+              expectedAction(sequence[i]!),
+            );
           }
       });
       fc.assert(property, { numRuns: 1 });
@@ -199,11 +206,11 @@ export function testRecreate(): void {
         createReplicaSet('first', 4, { image: 'v1', revision: 1, desired: 4, max: 4 }),
       ]);
       const { server } = world.cluster;
-      server.place('pods', podOf('slow', 'first', 'Running'));
-      world.roll();
+      server.place('pods', podOwnedBy('slow', 'first', 'Running'));
+      world.runRollout();
       expect(world.sizes(), 'a Pod of v1 still exists').toEqual({ v1: 0 });
       server.delete('pods', 'default', 'slow', { gracePeriodSeconds: 0 });
-      world.roll();
+      world.runRollout();
       expect(world.sizes(), 'v1 is gone').toEqual({ v1: 0, v2: 4 });
     });
   });

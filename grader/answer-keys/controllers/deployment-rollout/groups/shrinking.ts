@@ -4,8 +4,13 @@ import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { oldReplicaSetSizes } from '#exercise/controllers/deployment-rollout';
 import { attachCalls, copyBack } from '#suite';
-import { shrink } from '../arbitraries/model.ts';
-import { anyMoment, deploymentOf, describeMoment, setsOf } from '../arbitraries/moments.ts';
+import { modelOldSizes } from '../arbitraries/model.ts';
+import {
+  anySnapshot,
+  deploymentOf,
+  describeSnapshot,
+  replicaSetsOf,
+} from '../arbitraries/moments.ts';
 import { callEach } from '../call-each.ts';
 import { describeCall, describeDeployment, describeReplicaSet } from '../describe.ts';
 import {
@@ -15,13 +20,16 @@ import {
   type DeploymentOptions,
 } from '../objects.ts';
 
-/** Asks for the sizes of the old ReplicaSets. Those that the answer leaves out keep theirs. */
-function askSizes(
-  wish: DeploymentOptions,
+/**
+ * Calls `oldReplicaSetSizes` and returns every old ReplicaSet's size. Any that the result omits
+ * keep their current size.
+ */
+function getOldSizes(
+  options: DeploymentOptions,
   young: ReplicaSet,
   ...olds: ReplicaSet[]
 ): Record<string, number> {
-  const deployment = createDeployment(wish);
+  const deployment = createDeployment(options);
   const names = olds.map(({ metadata }) => metadata?.name).join(', ');
   const lines = [
     describeDeployment(deployment),
@@ -36,20 +44,24 @@ function describeOldSet(set: ReplicaSet): string {
   return `${describeReplicaSet(set)}, created at ${set.metadata?.creationTimestamp}`;
 }
 
-/** Scaling down. */
-export function testShrinking(): void {
+/** Tests `oldReplicaSetSizes`. */
+export function testScalingDown(): void {
   describe('Scaling down', () => {
-    /** At least 8 must be available. */
-    const ten: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 };
+    /** At least 8 Pods must stay available. */
+    const tenReplicas: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 };
 
     it('scales down by as many Pods as may be unavailable', () => {
-      const sizes = askSizes(ten, createReplicaSet('young', 0), createReplicaSet('old', 10));
+      const sizes = getOldSizes(
+        tenReplicas,
+        createReplicaSet('young', 0),
+        createReplicaSet('old', 10),
+      );
       expect(sizes, 'Rule 8: 10 are available, and 8 are required').toEqual({ old: 8 });
     });
 
     it('scales down further for each available new Pod', () => {
-      const sizes = askSizes(
-        ten,
+      const sizes = getOldSizes(
+        tenReplicas,
         createReplicaSet('young', 5, { available: 3 }),
         createReplicaSet('old', 8),
       );
@@ -58,10 +70,15 @@ export function testShrinking(): void {
 
     it("doesn't scale down while the new Pods aren't coming up", () => {
       const young = createReplicaSet('young', 5, { available: 0 });
-      const why = 'Rule 6: the budget is 8 + 0 - 8';
-      expect(askSizes(ten, young, createReplicaSet('old', 8)), why).toEqual({ old: 8 });
+      const message = 'Rule 6: the budget is 8 + 0 - 8';
+      expect(getOldSizes(tenReplicas, young, createReplicaSet('old', 8)), message).toEqual({
+        old: 8,
+      });
       const broken = createReplicaSet('old', 8, { available: 7 });
-      expect(askSizes(ten, young, broken), `${why}, even though one old Pod is broken`).toEqual({
+      expect(
+        getOldSizes(tenReplicas, young, broken),
+        `${message}, even though one old Pod is broken`,
+      ).toEqual({
         old: 8,
       });
     });
@@ -69,7 +86,7 @@ export function testShrinking(): void {
     it("doesn't count a Pod that is ready but not yet available", () => {
       const young = createReplicaSet('young', 5, { ready: 5, available: 1 });
       expect(
-        askSizes(ten, young, createReplicaSet('old', 8)),
+        getOldSizes(tenReplicas, young, createReplicaSet('old', 8)),
         'Rule 6: the budget is 8 + 1 - 8',
       ).toEqual({
         old: 7,
@@ -78,15 +95,18 @@ export function testShrinking(): void {
         createReplicaSet('a', 5, { at: 1 }),
         createReplicaSet('b', 5, { at: 2, ready: 5, available: 3 }),
       ];
-      expect(askSizes(ten, createReplicaSet('young', 0), ...olds), 'Rule 7: b loses 2').toEqual({
+      expect(
+        getOldSizes(tenReplicas, createReplicaSet('young', 0), ...olds),
+        'Rule 7: b loses 2',
+      ).toEqual({
         a: 5,
         b: 3,
       });
     });
 
     it('never scales an old ReplicaSet up when the budget is negative', () => {
-      const sizes = askSizes(
-        ten,
+      const sizes = getOldSizes(
+        tenReplicas,
         createReplicaSet('young', 1),
         createReplicaSet('old', 5, { available: 3 }),
       );
@@ -99,7 +119,7 @@ export function testShrinking(): void {
         createReplicaSet('b', 5, { at: 2, running: 8 }),
       ];
       expect(
-        askSizes(ten, createReplicaSet('young', 0), ...olds),
+        getOldSizes(tenReplicas, createReplicaSet('young', 0), ...olds),
         'Rule 7: none; rule 8: 10 - 8',
       ).toEqual({
         a: 3,
@@ -108,12 +128,15 @@ export function testShrinking(): void {
     });
 
     it('removes all old Pods at once if none have to be available', () => {
-      for (const wish of [{ replicas: 0 }, { replicas: 3, unavailable: '120%' }]) {
+      for (const options of [{ replicas: 0 }, { replicas: 3, unavailable: '120%' }]) {
         const olds = [
           createReplicaSet('a', 0, { at: 1 }),
           createReplicaSet('b', 3, { at: 2, available: 2 }),
         ];
-        expect(askSizes(wish, createReplicaSet('young', 0), ...olds), 'Rules 7 and 8').toEqual({
+        expect(
+          getOldSizes(options, createReplicaSet('young', 0), ...olds),
+          'Rules 7 and 8',
+        ).toEqual({
           a: 0,
           b: 0,
         });
@@ -125,13 +148,16 @@ export function testShrinking(): void {
         createReplicaSet('a', 5, { at: 1, available: 7, running: 7 }),
         createReplicaSet('b', 4, { at: 2 }),
       ];
-      const why = 'Rule 6: the budget is 9 + 0 - 8; rule 8: 11 - 8';
-      expect(askSizes(ten, createReplicaSet('young', 0), ...olds), why).toEqual({ a: 2, b: 4 });
+      const message = 'Rule 6: the budget is 9 + 0 - 8; rule 8: 11 - 8';
+      expect(getOldSizes(tenReplicas, createReplicaSet('young', 0), ...olds), message).toEqual({
+        a: 2,
+        b: 4,
+      });
     });
 
     it('bases the budget on sizes, not on Pods that are about to be removed', () => {
-      const leaving = createReplicaSet('old', 8, { available: 10, running: 10 });
-      const sizes = askSizes(ten, createReplicaSet('young', 0), leaving);
+      const shrinking = createReplicaSet('old', 8, { available: 10, running: 10 });
+      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 0), shrinking);
       expect(sizes, 'Rule 6: the budget is 8 + 0 - 8, even though 10 are available').toEqual({
         old: 8,
       });
@@ -139,16 +165,16 @@ export function testShrinking(): void {
 
     it('counts all available Pods of a new ReplicaSet that is shrinking', () => {
       const young = createReplicaSet('young', 3, { available: 5, running: 5 });
-      const sizes = askSizes(ten, young, createReplicaSet('old', 5));
+      const sizes = getOldSizes(tenReplicas, young, createReplicaSet('old', 5));
       expect(sizes, 'Rule 6: the budget is 5 + 5 - 8; rule 8: 10 - 8').toEqual({ old: 3 });
     });
 
     it('removes unavailable Pods first, even though that frees no room for others', () => {
       const broken = createReplicaSet('old', 10, { available: 8 });
-      const sizes = askSizes(ten, createReplicaSet('young', 0), broken);
+      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 0), broken);
       expect(sizes, 'Rule 7: 2 are unavailable; rule 8: 8 - 8').toEqual({ old: 8 });
       const worse = createReplicaSet('old', 10, { available: 5 });
-      const fewer = askSizes(ten, createReplicaSet('young', 0), worse);
+      const fewer = getOldSizes(tenReplicas, createReplicaSet('young', 0), worse);
       expect(fewer, 'Rule 7: 5 are unavailable, but the budget is 10 - 8').toEqual({ old: 8 });
     });
 
@@ -157,14 +183,14 @@ export function testShrinking(): void {
         createReplicaSet('a', 4, { at: 1 }),
         createReplicaSet('b', 4, { at: 2, available: 1 }),
       ];
-      const sizes = askSizes(ten, createReplicaSet('young', 5), ...olds);
+      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 5), ...olds);
       expect(sizes, 'Rule 7: b loses 3; rule 8: a loses 10 - 8').toEqual({ a: 2, b: 1 });
     });
 
     it('spends the budget for broken Pods on the oldest ReplicaSet first', () => {
       const old = createReplicaSet('old', 6, { at: 5, available: 3 });
       const older = createReplicaSet('older', 4, { at: 1, available: 2 });
-      const sizes = askSizes(ten, createReplicaSet('young', 1), old, older);
+      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 1), old, older);
       expect(sizes, 'Rule 7: the budget is 10 + 1 - 8').toEqual({ old: 5, older: 2 });
     });
 
@@ -174,7 +200,7 @@ export function testShrinking(): void {
         createReplicaSet('b', 3, { at: 1 }),
         createReplicaSet('a', 2, { at: 1 }),
       ];
-      const sizes = askSizes(ten, createReplicaSet('young', 4), ...olds);
+      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 4), ...olds);
       expect(sizes, 'Rule 8: 12 are available, and 8 are required').toEqual({ a: 0, b: 1, c: 3 });
     });
 
@@ -183,26 +209,26 @@ export function testShrinking(): void {
         createReplicaSet('a', 4, { at: 1, revision: 3 }),
         createReplicaSet('b', 4, { at: 2, revision: 2 }),
       ];
-      const sizes = askSizes(ten, createReplicaSet('young', 2), ...olds);
+      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 2), ...olds);
       expect(sizes, 'Rule 8: a is the oldest, and loses 10 - 8').toEqual({ a: 2, b: 4 });
     });
 
     it('takes available Pods only from what is left after removing the broken ones', () => {
-      const half = createReplicaSet('old', 6, { available: 2 });
-      const sizes = askSizes(ten, createReplicaSet('young', 10), half);
+      const partlyBroken = createReplicaSet('old', 6, { available: 2 });
+      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 10), partlyBroken);
       expect(sizes, 'Rule 7: 6 - 4; rule 8: up to 12 - 8 of the other 2').toEqual({ old: 0 });
     });
 
     it('finds no broken Pods in an old ReplicaSet with more available Pods than its size', () => {
-      const leaving = createReplicaSet('a', 2, { at: 1, available: 4, running: 4 });
+      const shrinking = createReplicaSet('a', 2, { at: 1, available: 4, running: 4 });
       const broken = createReplicaSet('b', 6, { at: 2, available: 3 });
-      const sizes = askSizes(ten, createReplicaSet('young', 3), leaving, broken);
+      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 3), shrinking, broken);
       expect(sizes, 'Rule 7: a loses 0, b 3; rule 8: 10 - 8').toEqual({ a: 0, b: 3 });
     });
 
     it('removes only broken Pods if too few are available', () => {
-      const sizes = askSizes(
-        ten,
+      const sizes = getOldSizes(
+        tenReplicas,
         createReplicaSet('young', 3),
         createReplicaSet('old', 9, { available: 4 }),
       );
@@ -212,9 +238,9 @@ export function testShrinking(): void {
     it('handles many old ReplicaSets', () => {
       const names = Array.from({ length: 12 }, (_, i) => `old-${i}`);
       const olds = names.map((name, at) => createReplicaSet(name, 1, { at }));
-      const sizes = askSizes(ten, createReplicaSet('young', 10), ...olds);
-      const none = Object.fromEntries(names.map((name) => [name, 0]));
-      expect(sizes, 'Rule 8: 22 are available, and 8 are required').toEqual(none);
+      const sizes = getOldSizes(tenReplicas, createReplicaSet('young', 10), ...olds);
+      const allZero = Object.fromEntries(names.map((name) => [name, 0]));
+      expect(sizes, 'Rule 8: 22 are available, and 8 are required').toEqual(allZero);
     });
 
     it('defaults a missing size to 1, and a missing status to no available Pods', () => {
@@ -225,23 +251,26 @@ export function testShrinking(): void {
 
     it("doesn't modify its arguments", () => {
       const olds = [createReplicaSet('b', 6, { at: 2 }), createReplicaSet('a', 3, { at: 1 })];
-      const given = [createDeployment(ten), createReplicaSet('young', 4), olds];
-      const { args } = copyBack(oldReplicaSetSizes, ...given);
-      const why =
+      const inputs = [createDeployment(tenReplicas), createReplicaSet('young', 4), olds];
+      const { args } = copyBack(oldReplicaSetSizes, ...inputs);
+      const message =
         'Rule 7: your code modified its arguments. Use toSorted instead of sort to sort a copy';
       const [, , after] = args as [unknown, unknown, ReplicaSet[]];
-      expect(after.map(replicaSetName), why).toEqual(['b', 'a']);
-      expect(args, why).toEqual(given);
+      expect(after.map(replicaSetName), message).toEqual(['b', 'a']);
+      expect(args, message).toEqual(inputs);
     });
 
     it('returns the right sizes for random inputs', () => {
-      const property = fc.property(casesOf(anyMoment, 60), (moments) => {
-        const questions = moments.map((moment) => [deploymentOf(moment), ...setsOf(moment)]);
-        for (const [i, sizes] of callEach(oldReplicaSetSizes, questions).entries()) {
-          const { rolling, young, olds } = moments[i]!;
-          const why = `Rules 6 to 8. ${describeMoment(moments[i]!)}`;
-          expect(applySizes(sizes, setsOf(moments[i]!)[1]), why).toEqual(
-            shrink(rolling, young, olds),
+      const property = fc.property(casesOf(anySnapshot, 60), (snapshots) => {
+        const argLists = snapshots.map((snapshot) => [
+          deploymentOf(snapshot),
+          ...replicaSetsOf(snapshot),
+        ]);
+        for (const [i, sizes] of callEach(oldReplicaSetSizes, argLists).entries()) {
+          const { rolling, young, olds } = snapshots[i]!;
+          const message = `Rules 6 to 8. ${describeSnapshot(snapshots[i]!)}`;
+          expect(applySizes(sizes, replicaSetsOf(snapshots[i]!)[1]), message).toEqual(
+            modelOldSizes(rolling, young, olds),
           );
         }
       });

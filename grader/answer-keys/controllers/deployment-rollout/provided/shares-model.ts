@@ -1,26 +1,34 @@
-import { addSizes, findLimits, type Group, type Rolling } from '../arbitraries/model.ts';
+import {
+  getLimits,
+  type ModelReplicaSet,
+  type RollingUpdate,
+  totalSize,
+} from '../arbitraries/model.ts';
 
-/** A resize in the middle of a rolling update, in whole numbers only. */
-export function keepShares(
-  rolling: Rolling,
-  groups: readonly (Group & { readonly max?: number })[],
+/** Models proportional scaling in the middle of a rolling update, using only integer arithmetic. */
+export function modelProportionalSizes(
+  rolling: RollingUpdate,
+  sets: readonly (ModelReplicaSet & { readonly max?: number })[],
   running: number,
 ): Record<string, number> {
-  const goal = rolling.replicas && findLimits(rolling).most;
-  const grows = goal > addSizes(groups);
-  const turns = [...groups].sort((a, b) => {
-    const older = a.at - b.at || (a.name < b.name ? -1 : 1);
-    return b.size - a.size || (grows ? -older : older);
+  const targetTotal = rolling.replicas && getLimits(rolling).maxPods;
+  const isScalingUp = targetTotal > totalSize(sets);
+  const ordered = [...sets].sort((a, b) => {
+    const ageOrder = a.at - b.at || (a.name < b.name ? -1 : 1);
+    return b.size - a.size || (isScalingUp ? -ageOrder : ageOrder);
   });
-  const sizes = turns.map(({ size }) => size);
-  const left = () => goal - sizes.reduce((sum, size) => sum + size, 0);
-  for (const [i, { size, max }] of turns.entries()) {
-    if (left() === 0) continue;
-    const before = max || running;
-    const kept = before === 0 ? size : Math.floor((2 * size * goal + before) / (2 * before));
-    const share = (goal === 0 ? 0 : kept) - size;
-    sizes[i] = size + (grows === share > left() ? left() : share);
+  const sizes = ordered.map(({ size }) => size);
+  const remainder = () => targetTotal - sizes.reduce((sum, size) => sum + size, 0);
+  for (const [i, { size, max }] of ordered.entries()) {
+    if (remainder() === 0) continue;
+    const previousMax = max || running;
+    const proportionalSize =
+      previousMax === 0
+        ? size
+        : Math.floor((2 * size * targetTotal + previousMax) / (2 * previousMax));
+    const share = (targetTotal === 0 ? 0 : proportionalSize) - size;
+    sizes[i] = size + (isScalingUp === share > remainder() ? remainder() : share);
   }
-  sizes[0] = Math.max(0, sizes[0]! + left());
-  return Object.fromEntries(turns.map(({ name }, i) => [name, sizes[i]!]));
+  sizes[0] = Math.max(0, sizes[0]! + remainder());
+  return Object.fromEntries(ordered.map(({ name }, i) => [name, sizes[i]!]));
 }

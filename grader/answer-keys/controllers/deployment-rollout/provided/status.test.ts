@@ -11,9 +11,12 @@ import {
 } from '../objects.ts';
 import { deploymentStatus } from '../reference.ts';
 
-/** A moment, in seconds since the start, with all that a status depends on. */
-interface Moment {
-  readonly wish?: DeploymentOptions;
+/**
+ * The inputs to `deploymentStatus`. `before` is the previous status, and `at` is the time in
+ * seconds since `startMs`.
+ */
+interface StatusInput {
+  readonly options?: DeploymentOptions;
   readonly own?: ReplicaSet | undefined;
   readonly olds?: readonly ReplicaSet[];
   readonly before?: DeploymentStatus;
@@ -21,26 +24,29 @@ interface Moment {
   readonly created?: boolean;
 }
 
-const ten: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 };
+const tenReplicas: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 };
 
-function statuses(...moments: Moment[]): DeploymentStatus[] {
+function computeStatuses(...inputs: StatusInput[]): DeploymentStatus[] {
   return callEach(
     deploymentStatus,
-    moments.map(({ wish = ten, own, olds = [], before, at = 0, created }) => {
+    inputs.map(({ options = tenReplicas, own: newSet, olds = [], before, at = 0, created }) => {
       const deployment: Deployment = before
-        ? { status: before, ...createDeployment(wish) }
-        : createDeployment(wish);
-      const told = [deployment, own, olds, startMs + at * 1000];
-      return created === undefined ? told : [...told, created];
+        ? { status: before, ...createDeployment(options) }
+        : createDeployment(options);
+      const args = [deployment, newSet, olds, startMs + at * 1000];
+      return created === undefined ? args : [...args, created];
     }),
   );
 }
 
-function found(status: DeploymentStatus | undefined, type: string) {
+function findCondition(status: DeploymentStatus | undefined, type: string) {
   return status?.conditions?.find((each) => each.type === type);
 }
 
-/** `True ReplicaSetUpdated`, and for how many seconds after the start its times stand. */
+/**
+ * Returns a condition's status and reason (`True ReplicaSetUpdated`), then its update and
+ * transition times in seconds since `startMs`.
+ */
 function told(condition: DeploymentCondition | undefined): unknown[] {
   if (!condition) return ['none'];
   const { status, reason, lastUpdateTime, lastTransitionTime } = condition;
@@ -48,12 +54,12 @@ function told(condition: DeploymentCondition | undefined): unknown[] {
   return [`${status} ${reason}`, seconds(lastUpdateTime), seconds(lastTransitionTime)];
 }
 
-/** What `Progressing` says at each moment. */
-const progress = (...moments: Moment[]) =>
-  statuses(...moments).map((status) => told(found(status, 'Progressing')));
+/** Summarizes the `Progressing` condition for each input. */
+const summarizeProgress = (...inputs: StatusInput[]) =>
+  computeStatuses(...inputs).map((status) => told(findCondition(status, 'Progressing')));
 
-/** The status of a rollout half way: so many new, so many old, so many available of all. */
-function halfway(
+/** Builds a mid-rollout status from the numbers of updated, old and available Pods. */
+function midRolloutStatus(
   updated: number,
   old: number,
   available: number,
@@ -63,14 +69,14 @@ function halfway(
   return { conditions, ...counts, readyReplicas: available, availableReplicas: available };
 }
 
-describe('Status', () => {
-  it('counts the Pods of all ReplicaSets, and those of the new one', () => {
-    const own = createReplicaSet('new', 5, { running: 4, ready: 3, available: 2 });
+describe('deploymentStatus', () => {
+  it("counts the Pods of all ReplicaSets, and the new ReplicaSet's Pods as updated", () => {
+    const newSet = createReplicaSet('new', 5, { running: 4, ready: 3, available: 2 });
     const olds = [
       createReplicaSet('a', 8, { available: 7 }),
       createReplicaSet('b', 0, { running: 1, available: 0 }),
     ];
-    const [status] = statuses({ own, olds });
+    const [status] = computeStatuses({ own: newSet, olds });
     const expected = {
       replicas: 13,
       updatedReplicas: 4,
@@ -82,45 +88,53 @@ describe('Status', () => {
     expect(status).toMatchObject(expected);
   });
 
-  it('is available while no more are missing than may be', () => {
+  it('reports Available while at most maxUnavailable Pods are missing', () => {
     const available = (...counts: number[]) =>
-      statuses(
+      computeStatuses(
         ...counts.map((count) => ({ own: createReplicaSet('new', 10, { available: count }) })),
-      ).map((status) => told(found(status, 'Available')));
+      ).map((status) => told(findCondition(status, 'Available')));
     expect(available(10, 8, 7), 'at least 10 - 2').toEqual([
       ['True MinimumReplicasAvailable', 0, 0],
       ['True MinimumReplicasAvailable', 0, 0],
       ['False MinimumReplicasUnavailable', 0, 0],
     ]);
-    const [recreate] = statuses({
-      wish: { replicas: 3, recreate: true },
+    const [recreate] = computeStatuses({
+      options: { replicas: 3, recreate: true },
       own: createReplicaSet('new', 3, { available: 2 }),
     });
-    expect(found(recreate, 'Available')?.status, 'Recreate').toBe('False');
+    expect(findCondition(recreate, 'Available')?.status, 'Recreate').toBe('False');
   });
 
-  it('a condition that says the same keeps its times, one that turns has new ones', () => {
-    const yes = { type: 'Available', status: 'True', reason: 'MinimumReplicasAvailable' };
+  it("updates a condition's timestamps only if the condition changes", () => {
+    const availableCondition = {
+      type: 'Available',
+      status: 'True',
+      reason: 'MinimumReplicasAvailable',
+    };
     const times = { lastUpdateTime: timestampAt(1), lastTransitionTime: timestampAt(1) };
-    const before = { conditions: [{ ...yes, ...times }] };
-    const [same, turned] = statuses(
+    const before = { conditions: [{ ...availableCondition, ...times }] };
+    const [same, changed] = computeStatuses(
       { own: createReplicaSet('new', 10), before, at: 9 },
       { own: createReplicaSet('new', 10, { available: 0 }), before, at: 9 },
     );
-    expect(told(found(same, 'Available'))).toEqual(['True MinimumReplicasAvailable', 1, 1]);
-    expect(told(found(turned, 'Available'))).toEqual(['False MinimumReplicasUnavailable', 9, 9]);
+    expect(told(findCondition(same, 'Available'))).toEqual(['True MinimumReplicasAvailable', 1, 1]);
+    expect(told(findCondition(changed, 'Available'))).toEqual([
+      'False MinimumReplicasUnavailable',
+      9,
+      9,
+    ]);
     expect(same?.conditions?.filter(({ type }) => type === 'Available')).toHaveLength(1);
   });
 
-  it('progress begins when the new ReplicaSet is created, or is found', () => {
-    const own = createReplicaSet('new', 3, { running: 0, available: 0 });
+  it('sets Progressing when the new ReplicaSet is created or found', () => {
+    const newSet = createReplicaSet('new', 3, { running: 0, available: 0 });
     const olds = [createReplicaSet('old', 10)];
-    const over = halfway(10, 0, 10, progressing('True', 'NewReplicaSetAvailable', 0));
+    const completed = midRolloutStatus(10, 0, 10, progressing('True', 'NewReplicaSetAvailable', 0));
     expect(
-      progress(
-        { own, olds, before: over, at: 60, created: true },
-        { own, olds, before: halfway(0, 10, 10), at: 60, created: false },
-        { olds, before: halfway(0, 10, 10), at: 60 },
+      summarizeProgress(
+        { own: newSet, olds, before: completed, at: 60, created: true },
+        { own: newSet, olds, before: midRolloutStatus(0, 10, 10), at: 60, created: false },
+        { olds, before: midRolloutStatus(0, 10, 10), at: 60 },
       ),
       'created; found; neither',
     ).toEqual([
@@ -128,130 +142,140 @@ describe('Status', () => {
       ['True FoundNewReplicaSet', 60, 60],
       ['none'],
     ]);
-    const [without] = statuses({ olds, before: halfway(0, 10, 10) });
-    expect(found(without, 'Available')?.status, 'without Progressing').toBe('True');
+    const [withoutProgressing] = computeStatuses({ olds, before: midRolloutStatus(0, 10, 10) });
+    expect(findCondition(withoutProgressing, 'Available')?.status, 'without Progressing').toBe(
+      'True',
+    );
   });
 
-  it('each kind of progress starts the clock again', () => {
-    const had = (updated: number, old: number, available: number) =>
-      halfway(updated, old, available, progressing('True', 'ReplicaSetUpdated', 10, 5));
-    const own = createReplicaSet('new', 5, { available: 3 });
+  it('resets the progress deadline on any kind of progress', () => {
+    const previousStatus = (updated: number, old: number, available: number) =>
+      midRolloutStatus(updated, old, available, progressing('True', 'ReplicaSetUpdated', 10, 5));
+    const newSet = createReplicaSet('new', 5, { available: 3 });
     const olds = [createReplicaSet('old', 6)];
     const ready = createReplicaSet('new', 5, { ready: 4, available: 3 });
-    const moments: Moment[] = [
-      { before: had(4, 6, 9), own, olds },
-      { before: had(5, 7, 9), own, olds },
-      { before: had(5, 6, 9), own: ready, olds },
-      { before: { ...had(5, 6, 9), availableReplicas: 8 }, own, olds },
+    const inputs: StatusInput[] = [
+      { before: previousStatus(4, 6, 9), own: newSet, olds },
+      { before: previousStatus(5, 7, 9), own: newSet, olds },
+      { before: previousStatus(5, 6, 9), own: ready, olds },
+      { before: { ...previousStatus(5, 6, 9), availableReplicas: 8 }, own: newSet, olds },
     ];
     const renewed = ['True ReplicaSetUpdated', 99, 5];
     expect(
-      progress(...moments.map((moment) => ({ ...moment, at: 99 }))),
+      summarizeProgress(...inputs.map((input) => ({ ...input, at: 99 }))),
       'more new ones, fewer old ones, more ready, more available',
     ).toEqual([renewed, renewed, renewed, renewed]);
   });
 
-  it('fewer new ones or fewer available ones are no progress, nor is standing still', () => {
-    const had = (updated: number, old: number, available: number) =>
-      halfway(updated, old, available, progressing('True', 'ReplicaSetUpdated', 10, 5));
-    const own = createReplicaSet('new', 5, { available: 3 });
+  it("doesn't count unchanged counts, fewer updated Pods or fewer available Pods as progress", () => {
+    const previousStatus = (updated: number, old: number, available: number) =>
+      midRolloutStatus(updated, old, available, progressing('True', 'ReplicaSetUpdated', 10, 5));
+    const newSet = createReplicaSet('new', 5, { available: 3 });
     const olds = [createReplicaSet('old', 6)];
-    const stays = ['True ReplicaSetUpdated', 10, 5];
+    const unchanged = ['True ReplicaSetUpdated', 10, 5];
     expect(
-      progress(
-        { before: had(5, 6, 9), own, olds, at: 99 },
-        { before: had(6, 6, 10), own, olds, at: 99 },
-        { before: had(6, 5, 9), own, olds, at: 99 },
+      summarizeProgress(
+        { before: previousStatus(5, 6, 9), own: newSet, olds, at: 99 },
+        { before: previousStatus(6, 6, 10), own: newSet, olds, at: 99 },
+        { before: previousStatus(6, 5, 9), own: newSet, olds, at: 99 },
       ),
       'the same; fewer new; more old',
-    ).toEqual([stays, stays, stays]);
+    ).toEqual([unchanged, unchanged, unchanged]);
   });
 
-  it('it is complete when all are new and available', () => {
+  it('reports completion when all Pods are updated and available', () => {
     const at = 70;
-    const before = halfway(9, 1, 9, progressing('True', 'ReplicaSetUpdated', 10, 5));
+    const before = midRolloutStatus(9, 1, 9, progressing('True', 'ReplicaSetUpdated', 10, 5));
     const full = createReplicaSet('new', 10);
-    const gone = createReplicaSet('old', 0, { running: 0 });
-    expect(progress({ own: full, olds: [gone], before, at })).toEqual([
+    const emptyOld = createReplicaSet('old', 0, { running: 0 });
+    expect(summarizeProgress({ own: full, olds: [emptyOld], before, at })).toEqual([
       ['True NewReplicaSetAvailable', 70, 5],
     ]);
-    const missing = (own: ReplicaSet, ...olds: ReplicaSet[]): Moment => ({
-      own,
+    const incomplete = (newSet: ReplicaSet, ...olds: ReplicaSet[]): StatusInput => ({
+      own: newSet,
       olds,
       before,
       at,
     });
-    const reasons = progress(
-      missing(full, createReplicaSet('old', 0, { running: 1, available: 0 })),
-      missing(createReplicaSet('new', 10, { available: 9 })),
-      missing(createReplicaSet('new', 9), createReplicaSet('old', 1)),
+    const reasons = summarizeProgress(
+      incomplete(full, createReplicaSet('old', 0, { running: 1, available: 0 })),
+      incomplete(createReplicaSet('new', 10, { available: 9 })),
+      incomplete(createReplicaSet('new', 9), createReplicaSet('old', 1)),
     ).map(([reason]) => reason);
     expect(reasons, 'an old one runs; one is not available; one is old').toEqual([
       'True ReplicaSetUpdated',
       'True ReplicaSetUpdated',
       'True ReplicaSetUpdated',
     ]);
-    const [created] = progress({
-      wish: { replicas: 0 },
+    const [created] = summarizeProgress({
+      options: { replicas: 0 },
       own: createReplicaSet('new', 0),
       created: true,
     });
     expect(created?.[0], '0 replicas').toBe('True NewReplicaSetAvailable');
   });
 
-  it('once complete, Pods that come and go are no rollout', () => {
-    const before = halfway(10, 0, 8, progressing('True', 'NewReplicaSetAvailable', 10, 5));
-    const stays = ['True NewReplicaSetAvailable', 10, 5];
+  it('stays complete when Pods come and go after the rollout', () => {
+    const before = midRolloutStatus(10, 0, 8, progressing('True', 'NewReplicaSetAvailable', 10, 5));
+    const unchanged = ['True NewReplicaSetAvailable', 10, 5];
     expect(
-      progress(
+      summarizeProgress(
         { own: createReplicaSet('new', 10, { available: 9 }), before, at: 5000 },
         { own: createReplicaSet('new', 12), before, at: 5000 },
       ),
-      'the first line',
-    ).toEqual([stays, stays]);
+      'the rollout is already complete',
+    ).toEqual([unchanged, unchanged]);
   });
 
-  it('after a complete rollout the next one has no deadline until it is begun', () => {
-    const before = halfway(10, 0, 10, progressing('True', 'NewReplicaSetAvailable', 10, 5));
-    const moment = {
+  it('applies no deadline after a complete rollout until the next one makes progress', () => {
+    const before = midRolloutStatus(
+      10,
+      0,
+      10,
+      progressing('True', 'NewReplicaSetAvailable', 10, 5),
+    );
+    const input = {
       before,
       own: createReplicaSet('new', 0),
       olds: [createReplicaSet('old', 10)],
       at: 5000,
     };
-    expect(progress(moment), 'no deadline after NewReplicaSetAvailable').toEqual([
+    expect(summarizeProgress(input), 'no deadline after NewReplicaSetAvailable').toEqual([
       ['True NewReplicaSetAvailable', 10, 5],
     ]);
-    const own = createReplicaSet('new', 2, { available: 0 });
+    const newSet = createReplicaSet('new', 2, { available: 0 });
     const fewer = {
       before: { ...before, updatedReplicas: 0 },
-      own,
+      own: newSet,
       olds: [createReplicaSet('old', 10)],
       at: 60,
     };
-    expect(progress(fewer), 'progress after an undo').toEqual([['True ReplicaSetUpdated', 60, 5]]);
+    expect(summarizeProgress(fewer), 'progress after an undo').toEqual([
+      ['True ReplicaSetUpdated', 60, 5],
+    ]);
   });
 
-  it('more than the deadline without progress: exceeded', () => {
-    const own = createReplicaSet('new', 5, { available: 3 });
+  it('reports ProgressDeadlineExceeded once the deadline passes without progress', () => {
+    const newSet = createReplicaSet('new', 5, { available: 3 });
     const olds = [createReplicaSet('old', 6)];
-    const since = (reason: string) => halfway(5, 6, 9, progressing('True', reason, 10, 5));
-    const at = (seconds: number, wish: DeploymentOptions, reason = 'ReplicaSetUpdated') => ({
-      own,
+    const statusWithReason = (reason: string) =>
+      midRolloutStatus(5, 6, 9, progressing('True', reason, 10, 5));
+    const at = (seconds: number, options: DeploymentOptions, reason = 'ReplicaSetUpdated') => ({
+      own: newSet,
       olds,
-      before: since(reason),
+      before: statusWithReason(reason),
       at: seconds,
-      wish: { ...ten, ...wish },
+      wish: { ...tenReplicas, ...options },
     });
     expect(
-      progress(
+      summarizeProgress(
         at(40, { progressDeadlineSeconds: 30 }),
         at(40.001, { progressDeadlineSeconds: 30 }),
         at(610, {}),
         at(611, {}),
         at(611, {}, 'NewReplicaSetCreated'),
       ),
-      '30 s after second 10, not yet and over; 600 s, not yet and over',
+      'at and just past a 30 s deadline, then the same for the default 600 s',
     ).toEqual([
       ['True ReplicaSetUpdated', 10, 5],
       ['False ProgressDeadlineExceeded', 40, 40],
@@ -261,15 +285,15 @@ describe('Status', () => {
     ]);
   });
 
-  it('exceeded, it stays so until there is progress again', () => {
+  it('keeps ProgressDeadlineExceeded until there is progress again', () => {
     const failed = progressing('False', 'ProgressDeadlineExceeded', 611);
-    const own = createReplicaSet('new', 5, { available: 3 });
+    const newSet = createReplicaSet('new', 5, { available: 3 });
     const olds = [createReplicaSet('old', 6)];
     expect(
-      progress(
-        { before: halfway(5, 6, 9, failed), own, olds, at: 9999 },
-        { before: halfway(5, 6, 8, failed), own, olds, at: 9999 },
-        { before: halfway(10, 0, 9, failed), own: createReplicaSet('new', 10), at: 9999 },
+      summarizeProgress(
+        { before: midRolloutStatus(5, 6, 9, failed), own: newSet, olds, at: 9999 },
+        { before: midRolloutStatus(5, 6, 8, failed), own: newSet, olds, at: 9999 },
+        { before: midRolloutStatus(10, 0, 9, failed), own: createReplicaSet('new', 10), at: 9999 },
       ),
       'no progress; progress; complete',
     ).toEqual([
@@ -279,20 +303,20 @@ describe('Status', () => {
     ]);
   });
 
-  it('paused, nobody counts', () => {
-    const own = createReplicaSet('new', 5);
+  it("doesn't track progress or the deadline while paused", () => {
+    const newSet = createReplicaSet('new', 5);
     const olds = [createReplicaSet('old', 6)];
-    const wish = { ...ten, paused: true };
+    const options = { ...tenReplicas, paused: true };
     const paused = progressing('Unknown', 'DeploymentPaused', 20);
     const failed = progressing('False', 'ProgressDeadlineExceeded', 20);
     const running = progressing('True', 'ReplicaSetUpdated', 10, 5);
     expect(
-      progress(
-        { wish, before: halfway(4, 6, 9, running), own, olds, at: 60 },
-        { wish, before: halfway(4, 6, 9, paused), own, olds, at: 9999 },
-        { wish, before: halfway(4, 6, 9, failed), own, olds, at: 60 },
-        { wish, own: createReplicaSet('new', 10), at: 60 },
-        { wish, olds, at: 60 },
+      summarizeProgress(
+        { options, before: midRolloutStatus(4, 6, 9, running), own: newSet, olds, at: 60 },
+        { options, before: midRolloutStatus(4, 6, 9, paused), own: newSet, olds, at: 9999 },
+        { options, before: midRolloutStatus(4, 6, 9, failed), own: newSet, olds, at: 60 },
+        { options, own: createReplicaSet('new', 10), at: 60 },
+        { options, olds, at: 60 },
       ),
       'now paused; already paused; exceeded before; complete; without a new one',
     ).toEqual([
@@ -304,17 +328,17 @@ describe('Status', () => {
     ]);
   });
 
-  it('resumed, the clock starts again', () => {
-    const own = createReplicaSet('new', 5);
+  it('resets the progress deadline on resume', () => {
+    const newSet = createReplicaSet('new', 5);
     const olds = [createReplicaSet('old', 6)];
     const paused = progressing('Unknown', 'DeploymentPaused', 20);
     const resumed = progressing('Unknown', 'DeploymentResumed', 9999, 20);
     expect(
-      progress(
-        { before: halfway(5, 6, 11, paused), own, olds, at: 9999 },
-        { before: halfway(5, 6, 11, resumed), own, olds, at: 10_599 },
-        { before: halfway(5, 6, 11, resumed), own, olds, at: 10_600 },
-        { before: halfway(5, 6, 10, paused), own, olds, at: 9999 },
+      summarizeProgress(
+        { before: midRolloutStatus(5, 6, 11, paused), own: newSet, olds, at: 9999 },
+        { before: midRolloutStatus(5, 6, 11, resumed), own: newSet, olds, at: 10_599 },
+        { before: midRolloutStatus(5, 6, 11, resumed), own: newSet, olds, at: 10_600 },
+        { before: midRolloutStatus(5, 6, 10, paused), own: newSet, olds, at: 9999 },
       ),
       'resumed; 600 s later; one more; resumed with progress',
     ).toEqual([
@@ -325,34 +349,42 @@ describe('Status', () => {
     ]);
   });
 
-  it('tells in words what happens, and why Pods could not be created', () => {
+  it("sets condition messages, including why Pods couldn't be created", () => {
     const message = 'pods "new-" is forbidden: exceeded quota';
     const problem = { type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message };
-    const own = createReplicaSet('new', 10, { available: 2 });
-    const failing = { ...own, status: { ...own.status!, conditions: [problem] } };
-    const [status, later] = statuses({ own: failing }, { own });
+    const newSet = createReplicaSet('new', 10, { available: 2 });
+    const failing = { ...newSet, status: { ...newSet.status!, conditions: [problem] } };
+    const [status, later] = computeStatuses({ own: failing }, { own: newSet });
     expect(status?.conditions?.map(({ type, message }) => [type, message])).toEqual([
       ['Available', 'Deployment does not have minimum availability.'],
       ['Progressing', 'ReplicaSet "new" is progressing.'],
       ['ReplicaFailure', message],
     ]);
-    expect(found(later, 'ReplicaFailure')).toBeUndefined();
+    expect(findCondition(later, 'ReplicaFailure')).toBeUndefined();
   });
 
-  it('a Deployment and its ReplicaSets may be nothing but that', () => {
+  it('accepts an empty Deployment and empty ReplicaSets', () => {
     const status = deploymentStatus({}, {}, [{}], startMs);
     expect(status).toMatchObject({
       observedGeneration: 0,
       unavailableReplicas: 2,
     });
-    expect(told(found(status, 'Available'))).toEqual(['False MinimumReplicasUnavailable', 0, 0]);
-    expect(told(found(status, 'Progressing'))).toEqual(['True FoundNewReplicaSet', 0, 0]);
-    const none = { observedGeneration: 9 };
-    const [again] = statuses({
-      before: none,
+    expect(told(findCondition(status, 'Available'))).toEqual([
+      'False MinimumReplicasUnavailable',
+      0,
+      0,
+    ]);
+    expect(told(findCondition(status, 'Progressing'))).toEqual(['True FoundNewReplicaSet', 0, 0]);
+    const emptyStatus = { observedGeneration: 9 };
+    const [nextStatus] = computeStatuses({
+      before: emptyStatus,
       own: createReplicaSet('new', 0),
-      wish: { replicas: 1 },
+      options: { replicas: 1 },
     });
-    expect(told(found(again, 'Progressing'))).toEqual(['True FoundNewReplicaSet', 0, 0]);
+    expect(told(findCondition(nextStatus, 'Progressing'))).toEqual([
+      'True FoundNewReplicaSet',
+      0,
+      0,
+    ]);
   });
 });

@@ -2,7 +2,14 @@ import { ApiError, apiResources, notFound, type ReplicaSet } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { createReplicaSet, type DeploymentOptions, progressing } from '../objects.ts';
 import { DeploymentController } from '../reference.ts';
-import { type Beginning, imageOf, nameOutcome, owned, podOf, World } from '../world.ts';
+import {
+  describeOutcome,
+  imageOf,
+  ownedByDeployment,
+  podOwnedBy,
+  World,
+  type WorldOptions,
+} from '../world.ts';
 
 const ten: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 };
 const three: DeploymentOptions = { replicas: 3, recreate: true };
@@ -23,15 +30,19 @@ const { old, young } = setsFor(10, 13);
 function openWorld(
   wish: DeploymentOptions,
   sets: readonly ReplicaSet[] = [],
-  beginning: Beginning = {},
+  beginning: WorldOptions = {},
 ): World {
-  return new World(wish, sets, { Part: DeploymentController, revisions: true, ...beginning });
+  return new World(wish, sets, {
+    ControllerClass: DeploymentController,
+    showRevisions: true,
+    ...beginning,
+  });
 }
 
 describe('what a sync does besides the steps of a learner', () => {
   it('a Deployment that is not in the cache is nothing to do', () => {
     const world = openWorld(ten);
-    expect(world.syncAtOnce()).toBeUndefined();
+    expect(world.syncWithStaleCache()).toBeUndefined();
     expect(world.cluster.writes).toEqual([]);
   });
 
@@ -52,7 +63,7 @@ describe('what a sync does besides the steps of a learner', () => {
       kind: 'ReplicaSet',
     });
     expect(world.takeSteps()).toEqual(['the new one is created with size 3 revision 4']);
-    const created = world.sets().find((each) => imageOf(each) === 'v2');
+    const created = world.replicaSets().find((each) => imageOf(each) === 'v2');
     const hash = created?.metadata.labels?.['pod-template-hash'];
     const labels = { app: 'web', 'pod-template-hash': hash };
     expect(created, 'what `#create` of the stub makes').toMatchObject({
@@ -116,9 +127,9 @@ describe('what a sync does besides the steps of a learner', () => {
   it('only ReplicaSets of this Deployment count', () => {
     const world = openWorld({ replicas: 2 });
     const { server } = world.cluster;
-    server.place('replicasets', owned(old(9), 'uid-of-another-web'));
+    server.place('replicasets', ownedByDeployment(old(9), 'uid-of-another-web'));
     server.place('replicasets', young(4, { image: 'v2' }));
-    const elsewhere = owned(createReplicaSet('elsewhere', 5, { revision: 8 }));
+    const elsewhere = ownedByDeployment(createReplicaSet('elsewhere', 5, { revision: 8 }));
     Object.assign(elsewhere.metadata!, { namespace: 'other' });
     server.place('replicasets', elsewhere);
     expect(world.step(), 'another uid, no owner, another namespace').toEqual([
@@ -128,7 +139,7 @@ describe('what a sync does besides the steps of a learner', () => {
 
   it('the status is written, and only when it differs', () => {
     const world = openWorld(ten, [old(8), young(5, { available: 4 })]);
-    world.rest();
+    world.syncUntilStable();
     expect(world.status()).toMatchObject({ replicas: 13, updatedReplicas: 5 });
     world.cluster.takeWrites();
     world.sync();
@@ -139,7 +150,7 @@ describe('what a sync does besides the steps of a learner', () => {
     const wish = { ...ten, revisionHistoryLimit: 1 };
     const olds = [1, 2, 3].map((revision) => createReplicaSet(`r${revision}`, 0, { revision }));
     const world = openWorld(wish, [...olds, young(10, { revision: 4 })]);
-    world.rest();
+    world.syncUntilStable();
     expect(world.takeSteps().sort(), 'the last line').toEqual(['r1 is deleted', 'r2 is deleted']);
     expect(world.condition('Progressing')).toBe('True NewReplicaSetAvailable');
   });
@@ -148,7 +159,7 @@ describe('what a sync does besides the steps of a learner', () => {
     const wish = { ...ten, revisionHistoryLimit: 0 };
     const sets = [createReplicaSet('r1', 0, { revision: 1 }), young(10, { available: 9 })];
     const world = openWorld(wish, sets);
-    world.rest();
+    world.syncUntilStable();
     expect(world.takeSteps()).toEqual([]);
   });
 
@@ -165,16 +176,19 @@ describe('what a sync does besides the steps of a learner', () => {
       nth: 1,
       error: notFound(apiResources.replicasets, 'r1'),
     });
-    expect(nameOutcome(() => world.sync())).toBe('nothing was thrown');
+    expect(describeOutcome(() => world.sync())).toBe('nothing was thrown');
     const [first, ...others] = world.takeSteps();
     expect(first, 'the first is gone already').toMatch(/^r[12] is deleted, refused with 404$/);
     expect(others, 'the other is deleted').toEqual([
       first?.startsWith('r1') ? 'r2 is deleted' : 'r1 is deleted',
     ]);
     cluster.fail({ verb: 'delete', resource: 'replicasets', error: refusal });
-    cluster.server.place('replicasets', owned(createReplicaSet('r0', 0, { revision: 0 })));
+    cluster.server.place(
+      'replicasets',
+      ownedByDeployment(createReplicaSet('r0', 0, { revision: 0 })),
+    );
     expect(
-      nameOutcome(() => world.sync()),
+      describeOutcome(() => world.sync()),
       'any other error comes out',
     ).toBe('500 InternalError');
   });
@@ -184,10 +198,10 @@ describe('what a sync does besides the steps of a learner', () => {
     world.sync();
     world.takeSteps();
     expect(
-      nameOutcome(() => world.syncAtOnce()),
+      describeOutcome(() => world.syncWithStaleCache()),
       '409 of the second create',
     ).toBe('409 AlreadyExists');
-    world.rest();
+    world.syncUntilStable();
     expect(world.sizes(), 'one ReplicaSet').toEqual({ v2: 4 });
   });
 
@@ -196,7 +210,7 @@ describe('what a sync does besides the steps of a learner', () => {
     world.sync();
     world.cluster.deliver('deployments');
     expect(
-      nameOutcome(() => world.syncAtOnce()),
+      describeOutcome(() => world.syncWithStaleCache()),
       '409 of the second update',
     ).toBe('409 Conflict');
     expect(world.sizes()).toEqual({ v1: 8, v2: 5 });
@@ -225,43 +239,43 @@ describe('what a sync does besides the steps of a learner', () => {
 
   it('whatever may matter puts the Deployment into the queue', () => {
     const world = openWorld({ replicas: 3, recreate: true }, [old(0), young(1, { available: 0 })], {
-      handled: true,
+      withHandlers: true,
     });
     const { server } = world.cluster;
     const gone = { gracePeriodSeconds: 0 };
-    const pods = ['p1', 'p2', 'p3'].map((name) => podOf(name, 'old', 'Running'));
+    const pods = ['p1', 'p2', 'p3'].map((name) => podOwnedBy(name, 'old', 'Running'));
     pods[1]!.metadata!.ownerReferences![0]!.uid = 'uid-of-an-earlier-one';
-    const others = [podOf('lost', 'unknown', 'Running'), { metadata: { name: 'free' } }];
+    const others = [podOwnedBy('lost', 'unknown', 'Running'), { metadata: { name: 'free' } }];
     for (const each of [...pods, ...others]) server.place('pods', each);
     const web = ['default/web'];
-    expect(world.woken(), 'the first lists').toEqual(web);
+    expect(world.drainQueue(), 'the first lists').toEqual(web);
     world.edit((spec) => {
       spec.replicas = 4;
     });
-    expect(world.woken(), 'the Deployment has changed').toEqual(web);
-    world.report();
-    expect(world.woken(), 'its ReplicaSets have').toEqual(web);
+    expect(world.drainQueue(), 'the Deployment has changed').toEqual(web);
+    world.updateReplicaSetStatuses();
+    expect(world.drainQueue(), 'its ReplicaSets have').toEqual(web);
     for (const name of ['p2', 'lost', 'free']) server.delete('pods', 'default', name, gone);
-    expect(world.woken(), 'Pods of others are gone').toEqual([]);
+    expect(world.drainQueue(), 'Pods of others are gone').toEqual([]);
     server.delete('pods', 'default', 'p1', gone);
-    expect(world.woken(), 'a Pod of an old ReplicaSet is gone').toEqual(web);
+    expect(world.drainQueue(), 'a Pod of an old ReplicaSet is gone').toEqual(web);
     server.delete('pods', 'default', 'p3', gone);
     world.cluster.informer('pods').relist();
-    expect(world.woken(), 'another is, but nobody saw it go').toEqual(web);
+    expect(world.drainQueue(), 'another is, but nobody saw it go').toEqual(web);
     server.delete('replicasets', 'default', 'old');
-    expect(world.woken(), 'a ReplicaSet is gone').toEqual(web);
+    expect(world.drainQueue(), 'a ReplicaSet is gone').toEqual(web);
     server.delete('replicasets', 'default', 'young');
     world.cluster.informer('replicasets').relist();
-    expect(world.woken(), 'another is, but nobody saw it go').toEqual(web);
+    expect(world.drainQueue(), 'another is, but nobody saw it go').toEqual(web);
     server.place('replicasets', createReplicaSet('free', 1));
-    expect(world.woken(), 'one without an owner has come').toEqual([]);
+    expect(world.drainQueue(), 'one without an owner has come').toEqual([]);
   });
 
   it('a Deployment may be nothing but a name', () => {
     const world = openWorld(ten);
     world.cluster.server.place('deployments', { metadata: { name: 'bare' } });
     expect(world.step('default/bare')).toHaveLength(1);
-    world.report();
+    world.updateReplicaSetStatuses();
     expect(world.step('default/bare')).toEqual([]);
     expect(world.cluster.server.get('deployments', 'default', 'bare').status).toMatchObject({
       availableReplicas: 1,
@@ -271,7 +285,7 @@ describe('what a sync does besides the steps of a learner', () => {
   it('the deadline is that of the last progress, however often it syncs', () => {
     const wish = { ...ten, progressDeadlineSeconds: 30 };
     const world = openWorld(wish, [old(8), young(5, { available: 0 })]);
-    world.rest();
+    world.syncUntilStable();
     const first = world.sync()?.requeueAfterMs;
     world.cluster.clock.advance(12_000);
     expect(world.sync()?.requeueAfterMs, '12 s later').toBe(first! - 12_000);
@@ -294,9 +308,9 @@ describe('what a sync does besides the steps of a learner', () => {
     world.edit((spec) => {
       spec.minReadySeconds = 1;
     });
-    expect(nameOutcome(() => world.syncAtOnce())).toBe('409 Conflict');
+    expect(describeOutcome(() => world.syncWithStaleCache())).toBe('409 Conflict');
     world.cluster.fail({ verb: 'updateStatus', resource: 'deployments', error: refusal });
-    expect(nameOutcome(() => world.sync())).toBe('500 InternalError');
+    expect(describeOutcome(() => world.sync())).toBe('500 InternalError');
   });
 
   it('of several owners of a ReplicaSet only the controller counts', () => {
@@ -309,7 +323,7 @@ describe('what a sync does besides the steps of a learner', () => {
     });
     const placeBoth = (...ownerReferences: ReturnType<typeof reference>[]) => {
       const world = openWorld(ten);
-      const mine = owned(young(10));
+      const mine = ownedByDeployment(young(10));
       const metadata = { ...mine.metadata, ownerReferences };
       world.cluster.server.place('replicasets', { ...mine, metadata });
       return world.step();
@@ -372,13 +386,13 @@ describe('out of turn', () => {
       'old gets size 4 revision 1',
       'young gets size 2 revision 2',
     ]);
-    const annotations = world.sets().map(({ metadata }) => metadata.annotations);
+    const annotations = world.replicaSets().map(({ metadata }) => metadata.annotations);
     for (const each of annotations)
       expect(each, 'the annotations are those of now').toMatchObject({
         'deployment.kubernetes.io/desired-replicas': '6',
         'deployment.kubernetes.io/max-replicas': '6',
       });
-    world.report();
+    world.updateReplicaSetStatuses();
     expect(world.step(), 'then the rollout goes on').toEqual(['old gets size 3 revision 1']);
   });
 
