@@ -2,10 +2,10 @@
 // @seed 600345600
 
 import { testFencePosts } from './groups/fence-posts.ts';
-import { testScalingUp } from './groups/growing.ts';
 import { testRecreate } from './groups/recreate.ts';
-import { testRollingUpdate } from './groups/rolling.ts';
-import { testScalingDown } from './groups/shrinking.ts';
+import { testRollingUpdate } from './groups/rolling-update.ts';
+import { testScalingDown } from './groups/scaling-down.ts';
+import { testScalingUp } from './groups/scaling-up.ts';
 
 testFencePosts();
 testScalingUp();

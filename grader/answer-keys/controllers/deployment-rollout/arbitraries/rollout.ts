@@ -3,7 +3,7 @@ import { newReplicaSetSize, oldReplicaSetSizes } from '#exercise/controllers/dep
 import { callEach } from '../call-each.ts';
 import { createDeployment, createReplicaSet } from '../objects.ts';
 import { getLimits, type ModelReplicaSet, type RollingUpdate, totalSize } from './model.ts';
-import { describeRollingUpdate, hasValidLimits } from './moments.ts';
+import { describeRollingUpdate, hasValidLimits } from './snapshots.ts';
 
 /** The initial state of a rollout and the failures to inject. */
 interface RolloutPlan {

@@ -7,7 +7,7 @@ import {
   describeRecreateCase,
   expectedAction,
   runRecreateCases,
-} from '../arbitraries/recreations.ts';
+} from '../arbitraries/recreate-cases.ts';
 import { createReplicaSet, type DeploymentOptions, progressing, timestampAt } from '../objects.ts';
 import { describeOutcome, imageOf, ownerReferenceTo, podOwnedBy, World } from '../world.ts';
 

@@ -1,7 +1,7 @@
 import type { ReplicaSet } from 'course/kit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anySnapshot, describeSnapshot, replicaSetsOf } from '../arbitraries/moments.ts';
+import { anySnapshot, describeSnapshot, replicaSetsOf } from '../arbitraries/snapshots.ts';
 import {
   applySizes,
   createDeployment,
@@ -9,7 +9,7 @@ import {
   type DeploymentOptions,
 } from '../objects.ts';
 import { resizedSizes } from '../reference.ts';
-import { modelProportionalSizes } from './shares-model.ts';
+import { modelProportionalSizes } from './proportional-scaling-model.ts';
 
 describe('resizedSizes', () => {
   const sizes = (

@@ -10,7 +10,7 @@ import {
   deploymentOf,
   describeSnapshot,
   replicaSetsOf,
-} from '../arbitraries/moments.ts';
+} from '../arbitraries/snapshots.ts';
 import { callEach } from '../call-each.ts';
 import { describeCall, describeDeployment, describeReplicaSet } from '../describe.ts';
 import {
