@@ -31,7 +31,7 @@ async function loadTypes() {
     format: 'esm',
   });
   const code = Buffer.from(outputFiles[0].contents).toString('base64');
-  return (await import(`data:text/javascript;base64,${code}`)).typeTable();
+  return (await import(`data:text/javascript;base64,${code}`)).getTypeTable();
 }
 
 function compareType({ name, fields, onlyJson }) {
