@@ -7,27 +7,38 @@ import {
 } from 'course/kit';
 import { expect } from 'vitest';
 
-interface Found {
+interface RangeResult {
   readonly kvs: readonly KeyValue[];
 }
 
-/** Compares the keys that a range gave, in its order. */
-export function expectKeys(found: Found, keys: string[], what = 'Keys found, in order'): void {
+/** Compares the keys in a range response, in order. */
+export function expectKeys(
+  result: RangeResult,
+  keys: string[],
+  description = 'Keys found, in order',
+): void {
   expect(
-    found.kvs.map(({ key }) => key),
-    what,
+    result.kvs.map(({ key }) => key),
+    description,
   ).toEqual(keys);
 }
 
-/** Compares the values that a range gave, in its order. */
-export function expectValues(found: Found, values: string[], what = 'Values found'): void {
+/** Compares the values in a range response, in order. */
+export function expectValues(
+  result: RangeResult,
+  values: string[],
+  description = 'Values found',
+): void {
   expect(
-    found.kvs.map(({ value }) => value),
-    what,
+    result.kvs.map(({ value }) => value),
+    description,
   ).toEqual(values);
 }
 
-/** The same events, with the deletions of one revision sorted by key: the brief leaves their order open. */
+/**
+ * Sorts consecutive deletions within a revision by key, because the brief doesn't specify their
+ * order.
+ */
 export function sortDeletions(events: readonly KeyValueEvent[]): KeyValueEvent[] {
   const runs: KeyValueEvent[][] = [];
   for (const event of events) {
@@ -43,13 +54,23 @@ export function sortDeletions(events: readonly KeyValueEvent[]): KeyValueEvent[]
   return runs.flatMap((run) => run.sort((a, b) => compareBytes(a.kv.key, b.kv.key)));
 }
 
-/** Expects a refusal and compares codes, because that is what the learner writes. */
-export function expectRefused(request: () => unknown, code: EtcdErrorCode, what: string): void {
-  expect(refusal(request), `${what} must throw EtcdError ${code}`).toBe(code);
+/**
+ * Expects `request` to throw an EtcdError. Compares only the code, because that's what the learner
+ * writes.
+ */
+export function expectEtcdError(
+  request: () => unknown,
+  code: EtcdErrorCode,
+  description: string,
+): void {
+  expect(catchErrorCode(request), `${description} must throw EtcdError ${code}`).toBe(code);
 }
 
-/** The code of the refusal, or `no error`. Other errors are the learner's to see. */
-function refusal(request: () => unknown): string {
+/**
+ * Returns the code of the EtcdError thrown, or `no error`. Other errors propagate so that the
+ * learner sees them.
+ */
+function catchErrorCode(request: () => unknown): string {
   try {
     request();
   } catch (error) {

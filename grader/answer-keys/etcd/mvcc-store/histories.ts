@@ -1,29 +1,36 @@
+// fast-check generators for histories, which are random sequences of store calls.
 import { fromKey } from 'course/kit';
 import fc from 'fast-check';
 import { edgeNumbers, oneOf, withGaps } from '#lifelike';
-import { Model } from './model.ts';
+import { StoreModel } from './model.ts';
 import type { Operation } from './operations.ts';
 
-type Row = readonly string[];
+type KeySet = readonly string[];
 
-const long = 'w'.repeat(253);
+const longKey = 'w'.repeat(253);
 
-/** A history has the keys of one row: few, so that its calls meet; in order and near each other, so that ends of ranges matter. */
-const rows: readonly Row[] = [
+/**
+ * Each history uses one of these key sets. They're small so that calls touch the same keys, and
+ * sorted and similar so that range boundaries matter.
+ */
+const keySets: readonly KeySet[] = [
   ['a', 'a/', 'a/b', 'a0', 'b'],
   ['dev/web', 'dev/web-0', 'dev/web-10', 'dev/web2', 'dev2/web'],
   ['WEB', 'Web', '__proto__', 'constructor', 'web'],
   ['B', 'é', 'Ａ', '😀', '😀a'],
-  [long, `${long}-0`, `${long}2`, `${long}w`, `${long}w2`],
+  [longKey, `${longKey}-0`, `${longKey}2`, `${longKey}w`, `${longKey}w2`],
 ];
 
-/** Which key is meant is known only with the row, and which revisions matter only when the calls before have been made. */
-type Key = (row: Row) => string;
-type Draft = (store: Model, row: Row) => Operation;
+/**
+ * Keys and operations are generated as functions, because a key depends on the chosen key set and
+ * the interesting revisions depend on the earlier calls.
+ */
+type KeySelector = (keySet: KeySet) => string;
+type OperationFactory = (store: StoreModel, keySet: KeySet) => Operation;
 
-const firstKey: Key = (row) => row[0]!;
-const key = oneOf([0, 1, 2, 3, 4]).map((place): Key => {
-  return (row) => row[place]!;
+const firstKey: KeySelector = (keySet) => keySet[0]!;
+const key = oneOf([0, 1, 2, 3, 4]).map((index): KeySelector => {
+  return (keySet) => keySet[index]!;
 });
 const end = fc.oneof(
   key,
@@ -35,44 +42,48 @@ const lease = oneOf(edgeNumbers);
 
 const put = fc
   .tuple(key, value, withGaps({ lease, prevKv: fc.boolean() }))
-  .map(([key, ...args]): Draft => {
-    return (_store, row) => ['put', key(row), ...args];
+  .map(([key, ...args]): OperationFactory => {
+    return (_store, keySet) => ['put', key(keySet), ...args];
   });
 
 const deleteRange = fc
   .tuple(key, withGaps({ end, prevKv: fc.boolean() }))
-  .map(([key, { end, ...options }]): Draft => {
-    return (_store, row) => ['deleteRange', key(row), { ...options, ...endIn(row, end) }];
+  .map(([key, { end, ...options }]): OperationFactory => {
+    return (_store, keySet) => [
+      'deleteRange',
+      key(keySet),
+      { ...options, ...resolveRangeEnd(keySet, end) },
+    ];
   });
 
-/** A revision beside the compacted or the present one, where the rules change, or any other. */
+/** An arbitrary revision, or one near the compacted or current revision, where the rules change. */
 const moment = fc.oneof(
   fc.nat({ max: 16 }).map((revision) => () => revision),
-  near('compactRevision', -1, 0, 0, 1),
-  near('revision', -2, -1, 0, 0, 1),
+  revisionNear('compactRevision', -1, 0, 0, 1),
+  revisionNear('revision', -2, -1, 0, 0, 1),
 );
 
-/** Half of the readings begin at the first of all keys: they find the most. */
+/** Half of the reads start at the lowest key, since those match the most. */
 const range = fc
   .tuple(fc.oneof(key, fc.constant(firstKey)), withGaps({ end, moment }))
-  .map(([key, { end, moment }]): Draft => {
-    return (store, row) => [
+  .map(([key, { end, moment }]): OperationFactory => {
+    return (store, keySet) => [
       'range',
-      key(row),
-      { ...endIn(row, end), ...(moment && { revision: moment(store) }) },
+      key(keySet),
+      { ...resolveRangeEnd(keySet, end), ...(moment && { revision: moment(store) }) },
     ];
   });
 
 const compact = moment.map(
-  (at): Draft =>
-    (store) => ['compact', Math.max(1, at(store))],
+  (getRevision): OperationFactory =>
+    (store) => ['compact', Math.max(1, getRevision(store))],
 );
 const changes = moment.map(
-  (at): Draft =>
-    (store) => ['changes', at(store)],
+  (getRevision): OperationFactory =>
+    (store) => ['changes', getRevision(store)],
 );
 
-const drafts = fc.array(
+const factories = fc.array(
   fc.oneof(
     { weight: 8, arbitrary: put },
     { weight: 8, arbitrary: range },
@@ -83,32 +94,39 @@ const drafts = fc.array(
   { minLength: 1, maxLength: 30, size: 'max' },
 );
 
-/** What a compaction has spoilt is seen when all is read. */
-const ending: readonly Draft[] = [
+/**
+ * Every history ends by compacting and reading all keys, which exposes anything that the compaction
+ * corrupted.
+ */
+const finalOperations: readonly OperationFactory[] = [
   (store) => ['compact', Math.max(1, store.revision - 1)],
-  (store, row) => ['range', firstKey(row), { rangeEnd: fromKey, revision: store.compactRevision }],
-  (_store, row) => ['range', firstKey(row), { rangeEnd: fromKey }],
+  (store, keySet) => [
+    'range',
+    firstKey(keySet),
+    { rangeEnd: fromKey, revision: store.compactRevision },
+  ],
+  (_store, keySet) => ['range', firstKey(keySet), { rangeEnd: fromKey }],
 ];
 
-/** Random calls of a new store, and then a compaction. */
+/** Random calls on a new store, followed by a compaction. */
 export const anyHistory: fc.Arbitrary<Operation[]> = fc
-  .tuple(oneOf(rows), drafts)
-  .map(([row, drafts]) => {
-    const store = new Model();
-    return [...drafts, ...ending].map((draft) => {
-      const operation = draft(store, row);
+  .tuple(oneOf(keySets), factories)
+  .map(([keySet, factories]) => {
+    const store = new StoreModel();
+    return [...factories, ...finalOperations].map((factory) => {
+      const operation = factory(store, keySet);
       store.run(operation);
       return operation;
     });
   });
 
-function endIn(row: Row, end: Key | undefined): { rangeEnd?: string } {
-  return end ? { rangeEnd: end(row) } : {};
+function resolveRangeEnd(keySet: KeySet, end: KeySelector | undefined): { rangeEnd?: string } {
+  return end ? { rangeEnd: end(keySet) } : {};
 }
 
-/** So many steps from one of the store's two revisions. */
-function near(which: 'compactRevision' | 'revision', ...steps: number[]) {
+/** Generates a revision at one of these offsets from the store's compacted or current revision. */
+function revisionNear(base: 'compactRevision' | 'revision', ...offsets: number[]) {
   return fc
-    .constantFrom(...steps)
-    .map((step) => (store: Model) => Math.max(0, store[which] + step));
+    .constantFrom(...offsets)
+    .map((offset) => (store: StoreModel) => Math.max(0, store[base] + offset));
 }

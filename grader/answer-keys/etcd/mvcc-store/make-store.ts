@@ -4,7 +4,7 @@ import type { Operation } from './operations.ts';
 
 export const put = (...args: Parameters<MvccStore['put']>): Operation => ['put', ...args];
 
-/** A put for each key; which value it has does not matter. */
+/** Returns a put for each key, for tests in which the values don't matter. */
 export const putKeys = (...keys: string[]): Operation[] =>
   keys.map((key) => put(key, `value of ${key}`));
 
@@ -15,17 +15,24 @@ export const deleteRange = (...args: Parameters<MvccStore['deleteRange']>): Oper
 
 export const compact = (revision: number): Operation => ['compact', revision];
 
-/** A new store after some calls. What crosses the boundary together is quicker by far. */
-export function makeStore(...calls: Operation[]): MvccStore {
-  const [store] = callAll([{ new: MvccStore }, ...stepsOn(0, calls)]);
+/**
+ * Creates a store and applies the calls to it in one round trip to the sandbox, which is much
+ * faster than making them separately.
+ */
+export function createStore(...calls: Operation[]): MvccStore {
+  const [store] = callAll([{ new: MvccStore }, ...toBatchSteps(0, calls)]);
   return store as MvccStore;
 }
 
-/** Makes calls whose answers do not matter. */
-export function callInRow(on: object, ...calls: Operation[]): void {
-  callAll(stepsOn(on, calls));
+/** Makes the calls in order and ignores their results. */
+export function applyCalls(on: object, ...calls: Operation[]): void {
+  callAll(toBatchSteps(on, calls));
 }
 
-export function stepsOn(on: object | number, calls: readonly Operation[]) {
+/**
+ * Converts calls to batch steps. `on` is the target object, or the index of the step that creates
+ * it.
+ */
+export function toBatchSteps(on: object | number, calls: readonly Operation[]) {
   return calls.map(([method, ...args]) => ({ on, method, args }));
 }

@@ -10,29 +10,35 @@ import {
 } from 'course/kit';
 import type { Operation } from './operations.ts';
 
-type World = ReadonlyMap<string, KeyValue>;
+type Snapshot = ReadonlyMap<string, KeyValue>;
 
-/** The store as one draws it on a blackboard: a full copy of the world for every revision, nothing clever. */
-export class Model {
-  /** The first is revision 1. */
-  private readonly worlds: World[] = [new Map()];
+/**
+ * A deliberately naive store that serves as the test oracle. It keeps a full snapshot of every
+ * revision.
+ */
+export class StoreModel {
+  /** Index 0 holds revision 1. */
+  private readonly snapshots: Snapshot[] = [new Map()];
   private readonly events: KeyValueEvent[] = [];
   compactRevision = 0;
 
   get revision(): number {
-    return this.worlds.length;
+    return this.snapshots.length;
   }
 
-  /** The most changes that the store can still have. It may keep deletions at exactly the compacted revision. */
+  /**
+   * An upper bound on the changes that the store may still hold. It's allowed to keep deletions at
+   * exactly the compacted revision.
+   */
   get versionCount(): number {
-    const r = this.compactRevision;
-    const old = this.worlds[r - 1]?.size ?? 0;
+    const compacted = this.compactRevision;
+    const old = this.snapshots[compacted - 1]?.size ?? 0;
     const isKept = ({ type, kv }: KeyValueEvent) =>
-      kv.modRevision > r || (kv.modRevision === r && type === 'DELETE');
+      kv.modRevision > compacted || (kv.modRevision === compacted && type === 'DELETE');
     return old + this.events.filter(isKept).length;
   }
 
-  /** What the call gives, in the form of `outcome`. */
+  /** Applies an operation and returns its result in the same form as `readOutcome`. */
   run(operation: Operation): unknown {
     switch (operation[0]) {
       case 'put':
@@ -49,9 +55,9 @@ export class Model {
   }
 
   private put(key: string, value: string, options: PutOptions = {}): object {
-    const world = new Map(this.worlds.at(-1));
-    const old = world.get(key);
-    const revision = this.worlds.push(world);
+    const snapshot = new Map(this.snapshots.at(-1));
+    const old = snapshot.get(key);
+    const revision = this.snapshots.push(snapshot);
     const kv: KeyValue = {
       key,
       value,
@@ -60,19 +66,19 @@ export class Model {
       version: old ? old.version + 1 : 1,
       lease: options.lease ?? 0,
     };
-    world.set(key, kv);
+    snapshot.set(key, kv);
     this.events.push({ type: 'PUT', kv });
     return { revision, ...(options.prevKv && old ? { prevKv: old } : {}) };
   }
 
   private delete(key: string, options: DeleteRangeOptions = {}): object {
-    const world = new Map(this.worlds.at(-1));
-    const prevKvs = within(world, key, options.rangeEnd);
-    if (prevKvs.length > 0) this.worlds.push(world);
+    const snapshot = new Map(this.snapshots.at(-1));
+    const prevKvs = findInRange(snapshot, key, options.rangeEnd);
+    if (prevKvs.length > 0) this.snapshots.push(snapshot);
     for (const { key } of prevKvs) {
-      world.delete(key);
-      const numbers = { createRevision: 0, modRevision: this.revision, version: 0, lease: 0 };
-      this.events.push({ type: 'DELETE', kv: { key, value: '', ...numbers } });
+      snapshot.delete(key);
+      const metadata = { createRevision: 0, modRevision: this.revision, version: 0, lease: 0 };
+      this.events.push({ type: 'DELETE', kv: { key, value: '', ...metadata } });
     }
     const { revision } = this;
     return { revision, deleted: prevKvs.length, ...(options.prevKv ? { prevKvs } : {}) };
@@ -82,7 +88,7 @@ export class Model {
     const revision = options.revision || this.revision;
     if (revision > this.revision) return { refused: 'FutureRev' };
     if (revision < this.compactRevision) return { refused: 'Compacted' };
-    const kvs = within(this.worlds[revision - 1]!, key, options.rangeEnd);
+    const kvs = findInRange(this.snapshots[revision - 1]!, key, options.rangeEnd);
     return { revision: this.revision, kvs, count: kvs.length, more: false };
   }
 
@@ -99,15 +105,18 @@ export class Model {
   }
 }
 
-/** What a call gave, or which refusal it met. Other errors are the learner's to see. */
-export function outcome(given: { value: unknown } | { error: Error }): unknown {
-  if ('value' in given) return given.value;
-  if (given.error instanceof EtcdError) return { refused: given.error.code };
-  throw given.error;
+/**
+ * Returns a call's value, or its EtcdError code as `{ refused }`. Other errors are rethrown so that
+ * the learner sees them.
+ */
+export function readOutcome(result: { value: unknown } | { error: Error }): unknown {
+  if ('value' in result) return result.value;
+  if (result.error instanceof EtcdError) return { refused: result.error.code };
+  throw result.error;
 }
 
-function within(world: World, key: string, rangeEnd: string | undefined): KeyValue[] {
-  return [...world.values()]
+function findInRange(snapshot: Snapshot, key: string, rangeEnd: string | undefined): KeyValue[] {
+  return [...snapshot.values()]
     .filter((kv) => (rangeEnd === undefined ? kv.key === key : compareBytes(kv.key, key) >= 0))
     .filter((kv) => !rangeEnd || rangeEnd === fromKey || compareBytes(kv.key, rangeEnd) < 0)
     .sort((a, b) => compareBytes(a.key, b.key));

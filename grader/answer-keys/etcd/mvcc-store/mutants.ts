@@ -1,8 +1,8 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-const remember = 'this.#history.push(...kvs.map((kv) => deletion(kv.key, revision)));';
+const recordDeletions = 'this.#history.push(...kvs.map((kv) => deletion(kv.key, revision)));';
 
-/** Mistakes that people make when they write the store, each as one change to the reference. */
+/** Common mistakes in the MVCC store exercise, each a single change to the reference solution. */
 export const mutants: Mutant[] = [
   {
     name: 'begins-at-revision-0',
@@ -122,7 +122,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'makes-a-revision-for-each-key-of-a-range-delete',
-    find: `const revision = this.#nextRevision();\n      ${remember}`,
+    find: `const revision = this.#nextRevision();\n      ${recordDeletions}`,
     replace: 'for (const kv of kvs) this.#history.push(deletion(kv.key, this.#nextRevision()));',
     fails: [
       'Deleting > deletes everything that range finds, in one revision (rule 7)',
@@ -137,7 +137,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'removes-a-key-from-the-past-too',
-    find: remember,
+    find: recordDeletions,
     replace:
       'this.#history = this.#history.filter((kv) => !kvs.some((gone) => gone.key === kv.key));',
     fails: [

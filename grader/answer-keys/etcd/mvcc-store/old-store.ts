@@ -13,62 +13,68 @@ import type {
 } from 'course/kit';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 
-/** So many revisions are compacted before the first change: more than 32 bits can hold. */
-export const age = 1_000_000_000_000;
+/** The number of revisions compacted before the first change. It doesn't fit in 32 bits. */
+export const revisionOffset = 1_000_000_000_000;
 
-/** A store that has lived for long. It is a new one whose revisions are all higher by `age`. */
+/** Simulates a long-running store by adding `revisionOffset` to every revision of a new one. */
 export class OldStore implements MultiVersionStore {
   readonly #store = new MvccStore();
 
   get revision(): number {
-    return this.#store.revision + age;
+    return this.#store.revision + revisionOffset;
   }
 
   get compactRevision(): number {
-    return this.#store.compactRevision + age;
+    return this.#store.compactRevision + revisionOffset;
   }
 
   put(key: string, value: string, options?: PutOptions): PutResponse {
-    return grow(this.#store.put(key, value, options));
+    return shiftRevisions(this.#store.put(key, value, options));
   }
 
   range(key: string, options?: RangeOptions): RangeResponse {
-    return readOld(this.#store, key, options);
+    return rangeWithOffset(this.#store, key, options);
   }
 
   deleteRange(key: string, options?: DeleteRangeOptions): DeleteRangeResponse {
-    return grow(this.#store.deleteRange(key, options));
+    return shiftRevisions(this.#store.deleteRange(key, options));
   }
 
   compact(revision: number): CompactionResponse {
-    return grow(this.#store.compact(revision - age));
+    return shiftRevisions(this.#store.compact(revision - revisionOffset));
   }
 
   changes(fromRevision: number): readonly KeyValueEvent[] {
-    return grow(this.#store.changes(fromRevision - age));
+    return shiftRevisions(this.#store.changes(fromRevision - revisionOffset));
   }
 
   write(): WriteTxn {
     const txn = this.#store.write();
     return {
-      put: (...args) => grow(txn.put(...args)),
-      range: (...args) => readOld(txn, ...args),
-      deleteRange: (...args) => grow(txn.deleteRange(...args)),
-      end: () => txn.end() + age,
+      put: (...args) => shiftRevisions(txn.put(...args)),
+      range: (...args) => rangeWithOffset(txn, ...args),
+      deleteRange: (...args) => shiftRevisions(txn.deleteRange(...args)),
+      end: () => txn.end() + revisionOffset,
     };
   }
 }
 
-function readOld(store: KeyOperations, key: string, options: RangeOptions = {}): RangeResponse {
+function rangeWithOffset(
+  store: KeyOperations,
+  key: string,
+  options: RangeOptions = {},
+): RangeResponse {
   const { revision } = options;
-  return grow(store.range(key, revision ? { ...options, revision: revision - age } : options));
+  return shiftRevisions(
+    store.range(key, revision ? { ...options, revision: revision - revisionOffset } : options),
+  );
 }
 
-const revisions = ['revision', 'createRevision', 'modRevision'];
+const revisionFields = ['revision', 'createRevision', 'modRevision'];
 
-/** Adds `age` to each revision in an answer. 0 means that there is none. */
-function grow<Answer>(answer: Answer): Answer {
-  return JSON.parse(JSON.stringify(answer), (name, value) =>
-    revisions.includes(name) && value > 0 ? value + age : value,
+/** Adds `revisionOffset` to every revision in a response, except 0, which means none. */
+function shiftRevisions<Result>(response: Result): Result {
+  return JSON.parse(JSON.stringify(response), (name, value) =>
+    revisionFields.includes(name) && value > 0 ? value + revisionOffset : value,
   );
 }

@@ -1,6 +1,6 @@
 import type { DeleteRangeOptions, PutOptions, RangeOptions } from 'course/kit';
 
-/** A call of the store: the method and its arguments. */
+/** A call to the store: the method name followed by its arguments. */
 export type Operation =
   | readonly ['put', string, string, PutOptions?]
   | readonly ['deleteRange', string, DeleteRangeOptions?]
@@ -8,17 +8,17 @@ export type Operation =
   | readonly ['compact', number]
   | readonly ['changes', number];
 
-/** What was asked at `i` and what came before it, as a person would type them. */
-export function told(list: readonly Operation[], i: number): string {
-  const call = typed(list[i]!);
+/** Describes call `i` and the calls before it, for a failure message. */
+export function describeOperation(operations: readonly Operation[], i: number): string {
+  const call = formatOperation(operations[i]!);
   if (i === 0) return `${call} on an empty store`;
-  return `${call} after these calls: ${toldAll(list.slice(0, i))}`;
+  return `${call} after these calls: ${formatOperations(operations.slice(0, i))}`;
 }
 
-export function toldAll(list: readonly Operation[]): string {
-  return list.map(typed).join('; ');
+export function formatOperations(operations: readonly Operation[]): string {
+  return operations.map(formatOperation).join('; ');
 }
 
-function typed([name, ...args]: Operation): string {
+function formatOperation([name, ...args]: Operation): string {
   return `${name}(${args.map((arg) => JSON.stringify(arg)).join(', ')})`;
 }

@@ -1,7 +1,7 @@
 import { fromKey, type RangeOptions, type RequestOp, type SortTarget } from 'course/kit';
 import type { MvccStore } from './reference.ts';
 
-/** A call that both the store and etcd's API can answer. */
+/** A call that both the store and etcd's API support. */
 export type Call =
   | RequestOp
   | { readonly op: 'write'; readonly operations: readonly RequestOp[] }
@@ -18,48 +18,60 @@ export interface Changes {
   readonly fromRevision: number;
 }
 
-/** Go's sort keeps the order of equal elements up to 12 of them, so with 12 keys ties come by key on both sides. */
+/**
+ * Go's sort is stable for up to 12 elements, so with 12 keys both etcd and the store break ties by
+ * key.
+ */
 export const keys = ['\0', 'B', 'a', 'a/', 'a/b', 'a0', 'aa', 'b', 'z', 'é', 'Ａ', '😀'];
 export const values = ['', 'x', 'y', 'a longer value', 'Ａ', '😀'];
-/** Ids of leases that the caller has granted in etcd; ours need no granting. */
+/** Lease ids that the caller must grant in etcd first. The store accepts them without a grant. */
 export const leases = [7, 8];
 const targets: SortTarget[] = ['key', 'version', 'create', 'mod', 'value'];
 
 /**
- * `count` random calls. They are made one by one while `store` answers them, because revisions only make sense near
- * its own.
+ * Yields `count` random calls. The caller must apply each to `store` before taking the next,
+ * because revisions are chosen near the store's own.
  *
- * Left out, as they differ from etcd on purpose or are etcd's quirks: leases that nobody granted (the store asks no
- * questions), `compact(0)` (etcd allows it once), a sort target without an order (etcd then cuts before it sorts),
- * several changes of one key in a write and a write's readings of its own new revision by number (etcd's transactions
- * refuse both, its mvcc package does not), `changes` from the compacted revision itself (etcd 3.4.23 may lose a deletion
- * there), an empty rangeEnd (on the wire it means "from the key on").
+ * Not covered, because the store deliberately differs from etcd or etcd has a quirk:
+ * - Leases that were never granted, which the store doesn't check.
+ * - `compact(0)`, which etcd allows once.
+ * - A sort target without an order, where etcd applies the limit before sorting.
+ * - A write that changes a key several times, or reads its own new revision by number. etcd's
+ *   transactions reject both, but its mvcc package doesn't.
+ * - `changes` from the compacted revision itself, where etcd 3.4.23 may lose a deletion.
+ * - An empty rangeEnd, which on the wire means "from this key on".
  */
 export function* randomCalls(seed: number, count: number, store: MvccStore): Generator<Call> {
   const random = new Random(seed);
-  const start = () => random.between(store.compactRevision + 1, store.revision + 1);
+  const randomStartRevision = () => random.between(store.compactRevision + 1, store.revision + 1);
   for (let i = 0; i < count; i++) {
-    const dice = random.below(200);
-    if (dice < 1) yield { op: 'changes', fromRevision: start() };
-    else if (dice < 2) yield* compaction(random, store);
-    else if (dice < 4) yield emptyKey(random);
-    else if (dice < 80) yield put(random);
-    else if (dice < 160) yield range(random, revisions(random, store));
-    else if (dice < 185) yield deleteRange(random);
-    else yield { op: 'write', operations: operations(random, store) };
+    const roll = random.below(200);
+    if (roll < 1) yield { op: 'changes', fromRevision: randomStartRevision() };
+    else if (roll < 2) yield* randomCompaction(random, store);
+    else if (roll < 4) yield randomEmptyKeyRequest(random);
+    else if (roll < 80) yield randomPut(random);
+    else if (roll < 160) yield randomRange(random, randomRevision(random, store));
+    else if (roll < 185) yield randomDeleteRange(random);
+    else yield { op: 'write', operations: randomOperations(random, store) };
   }
   yield { op: 'changes', fromRevision: store.compactRevision + 1 };
 }
 
-/** Watches what will soon be gone, then compacts; sometimes a revision that may not be compacted. */
-export function* compaction(random: Random, store: MvccStore): Generator<Compaction | Changes> {
+/**
+ * Reads the changes that are about to be discarded, then compacts, sometimes at an invalid
+ * revision.
+ */
+export function* randomCompaction(
+  random: Random,
+  store: MvccStore,
+): Generator<Compaction | Changes> {
   yield { op: 'changes', fromRevision: store.compactRevision + 1 };
-  const last = random.one(3) ? store.compactRevision + 1 : store.revision + 2;
+  const last = random.oneIn(3) ? store.compactRevision + 1 : store.revision + 2;
   const revision = random.between(store.compactRevision - 1, last);
   yield { op: 'compact', revision: Math.max(1, revision) };
 }
 
-function emptyKey(random: Random): RequestOp {
+function randomEmptyKeyRequest(random: Random): RequestOp {
   return random.pick<RequestOp>([
     { op: 'put', key: '', value: 'x' },
     { op: 'range', key: '', rangeEnd: fromKey, revision: 1 },
@@ -67,60 +79,73 @@ function emptyKey(random: Random): RequestOp {
   ]);
 }
 
-export function put(random: Random): RequestOp {
-  const lease = random.one(4) ? random.pick(leases) : 0;
+export function randomPut(random: Random): RequestOp {
+  const lease = random.oneIn(4) ? random.pick(leases) : 0;
   return {
     op: 'put',
     key: random.pick(keys),
     value: random.pick(values),
     lease,
-    prevKv: random.one(3),
+    prevKv: random.oneIn(3),
   };
 }
 
-export function deleteRange(random: Random): RequestOp {
-  return { op: 'deleteRange', key: random.pick(keys), ...end(random), prevKv: random.one(2) };
+export function randomDeleteRange(random: Random): RequestOp {
+  return {
+    op: 'deleteRange',
+    key: random.pick(keys),
+    ...randomRangeEnd(random),
+    prevKv: random.oneIn(2),
+  };
 }
 
-export function range(random: Random, past: RangeOptions): RequestOp {
+export function randomRange(random: Random, past: RangeOptions): RequestOp {
   return {
     op: 'range',
     key: random.pick(keys),
-    ...end(random),
+    ...randomRangeEnd(random),
     ...past,
     limit: random.below(5),
-    keysOnly: random.one(4),
-    countOnly: random.one(6),
-    ...(random.one(2) && {
+    keysOnly: random.oneIn(4),
+    countOnly: random.oneIn(6),
+    ...(random.oneIn(2) && {
       sort: { target: random.pick(targets), order: random.pick(['ascend', 'descend'] as const) },
     }),
   };
 }
 
-function end(random: Random): { rangeEnd?: string } {
-  if (random.one(3)) return {};
-  return { rangeEnd: random.one(3) ? fromKey : random.pick(keys.slice(1)) };
+function randomRangeEnd(random: Random): { rangeEnd?: string } {
+  if (random.oneIn(3)) return {};
+  return { rangeEnd: random.oneIn(3) ? fromKey : random.pick(keys.slice(1)) };
 }
 
-/** Now, or some revision from the one below the compacted to one above the present. */
-function revisions(random: Random, store: MvccStore): RangeOptions {
-  if (random.one(2)) return {};
+/**
+ * Selects the current revision, or a random one from just below the compacted revision to just
+ * above the current one.
+ */
+function randomRevision(random: Random, store: MvccStore): RangeOptions {
+  if (random.oneIn(2)) return {};
   return { revision: Math.max(0, random.between(store.compactRevision - 1, store.revision + 1)) };
 }
 
-/** What one transaction may hold: readings of the present or the readable past, and no key changed twice. */
-function operations(random: Random, store: MvccStore): RequestOp[] {
-  const free = new Set(keys);
+/**
+ * Returns operations that are valid in one transaction: reads use uncompacted revisions, and no key
+ * changes twice.
+ */
+function randomOperations(random: Random, store: MvccStore): RequestOp[] {
+  const unusedKeys = new Set(keys);
   const past = { revision: random.between(Math.max(1, store.compactRevision), store.revision) };
   return Array.from({ length: random.between(0, 5) }, () => {
     const key = random.pick(keys);
-    if (!free.delete(key)) return range(random, random.one(2) ? past : {});
-    if (random.one(3)) return { op: 'deleteRange', key, prevKv: random.one(2) };
-    return { ...put(random), key } as RequestOp;
+    if (!unusedKeys.delete(key)) return randomRange(random, random.oneIn(2) ? past : {});
+    if (random.oneIn(3)) return { op: 'deleteRange', key, prevKv: random.oneIn(2) };
+    return { ...randomPut(random), key } as RequestOp;
   });
 }
 
-/** Seeded dice (mulberry32): the same calls on every machine. */
+/**
+ * A seeded random number generator (mulberry32), so that every machine generates the same calls.
+ */
 export class Random {
   constructor(private state: number) {}
 
@@ -135,8 +160,8 @@ export class Random {
     return first + this.below(last - first + 1);
   }
 
-  /** True once in `times`. */
-  one(times: number): boolean {
+  /** Returns true with a probability of 1 in `times`. */
+  oneIn(times: number): boolean {
     return this.below(times) === 0;
   }
 

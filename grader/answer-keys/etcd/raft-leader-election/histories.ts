@@ -1,11 +1,18 @@
 import type { LogEnd, Message } from 'course/kit';
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { expectLives, type Lived } from './lives.ts';
+import { checkScripts, type ScriptResult } from './lives.ts';
 import { FollowerModel } from './model.ts';
-import { append, granted, heartbeat, otherAnswers, refused, voteRequest } from './nodes.ts';
+import {
+  append,
+  heartbeat,
+  nonVoteResponses,
+  voteGranted,
+  voteRejected,
+  voteRequest,
+} from './nodes.ts';
 
-/** The log of a new node, and the messages that then arrive; no tick passes. */
+/** A new node's log and the messages that it then receives, with no ticks in between. */
 export interface History {
   readonly log: LogEnd;
   readonly messages: readonly Message[];
@@ -21,35 +28,35 @@ const term = fc.integer({ min: 1, max: 4 });
 const from = fc.constantFrom(2, 3);
 
 const message: fc.Arbitrary<Message> = fc.oneof(
-  { weight: 5, arbitrary: fc.tuple(from, term, log).map((drawn) => voteRequest(...drawn)) },
-  { weight: 2, arbitrary: fc.tuple(from, term).map((drawn) => heartbeat(...drawn)) },
-  { weight: 1, arbitrary: fc.tuple(from, term).map((drawn) => append(...drawn)) },
-  { weight: 1, arbitrary: fc.tuple(from, term).map((drawn) => granted(...drawn)) },
-  { weight: 1, arbitrary: fc.tuple(from, term).map((drawn) => refused(...drawn)) },
-  { weight: 1, arbitrary: fc.tuple(from, term).map((drawn) => otherAnswers(...drawn)[0]!) },
+  { weight: 5, arbitrary: fc.tuple(from, term, log).map((args) => voteRequest(...args)) },
+  { weight: 2, arbitrary: fc.tuple(from, term).map((args) => heartbeat(...args)) },
+  { weight: 1, arbitrary: fc.tuple(from, term).map((args) => append(...args)) },
+  { weight: 1, arbitrary: fc.tuple(from, term).map((args) => voteGranted(...args)) },
+  { weight: 1, arbitrary: fc.tuple(from, term).map((args) => voteRejected(...args)) },
+  { weight: 1, arbitrary: fc.tuple(from, term).map((args) => nonVoteResponses(...args)[0]!) },
 );
 
-/** Random messages to a new node of three. */
+/** Random messages to a new node in a three-node cluster. */
 export const history: fc.Arbitrary<History> = fc.record({
   log,
   messages: fc.array(message, { minLength: 1, maxLength: 12 }),
 });
 
-/** Compares each answer, and what the nodes say of themselves in the end, with the model. */
-export function expectModels(histories: readonly History[]): void {
-  const lives = histories.map(({ log, messages }) => ({ options: { log }, calls: messages }));
-  expectLives(lives, (lived, i) => expectModel(histories[i]!, lived));
+/** Compares each response, and each node's final state, with the model. */
+export function expectHistoriesToMatchModel(histories: readonly History[]): void {
+  const scripts = histories.map(({ log, messages }) => ({ options: { log }, calls: messages }));
+  checkScripts(scripts, (result, i) => expectToMatchModel(histories[i]!, result));
 }
 
-function expectModel({ log, messages }: History, lived: Lived): void {
+function expectToMatchModel({ log, messages }: History, result: ScriptResult): void {
   const model = new FollowerModel(log);
   for (const [i, message] of messages.entries()) {
-    const gave = lived.gave[i]!;
-    const [given] = gave;
-    const expected = model.step(message, given && 'reject' in given ? given.reject : null);
-    const what = `The response to message ${i + 1}, a ${message.type} from node ${message.from} in term ${message.term}`;
-    const envelope = { from: 1, to: message.from, term: model.standing.term };
-    expect(gave, what).toMatchObject(expected ? [{ ...envelope, ...expected }] : []);
+    const sent = result.sent[i]!;
+    const [response] = sent;
+    const expected = model.step(message, response && 'reject' in response ? response.reject : null);
+    const description = `The response to message ${i + 1}, a ${message.type} from node ${message.from} in term ${message.term}`;
+    const envelope = { from: 1, to: message.from, term: model.state.term };
+    expect(sent, description).toMatchObject(expected ? [{ ...envelope, ...expected }] : []);
   }
-  expect(lived.standing, `After ${messages.length} messages`).toEqual(model.standing);
+  expect(result.state, `After ${messages.length} messages`).toEqual(model.state);
 }

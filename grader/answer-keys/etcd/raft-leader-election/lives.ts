@@ -2,94 +2,100 @@ import type { ElectionConfig, Message } from 'course/kit';
 import { Election } from '#exercise/etcd/raft-leader-election';
 import { batchAll } from '#suite';
 import {
+  applyCalls,
   type Call,
-  callsOn,
-  configOf,
-  give,
-  granted,
-  pass,
-  patience,
-  type Standing,
-  standing,
-  standingOf,
-  start,
-  valuesOf,
+  createConfig,
+  createNode,
+  maxTimeoutTicks,
+  type NodeState,
+  readState,
+  repeatTick,
+  stateFields,
+  toBatchSteps,
+  unwrapOutcomes,
+  voteGranted,
   voteRequest,
 } from './nodes.ts';
 
-/** A node's life: how it starts, and the calls on it. */
-export interface Life {
+/** A script for one node: its configuration, and the ticks and messages that it receives. */
+export interface NodeScript {
   readonly options?: Partial<ElectionConfig>;
   readonly calls: readonly Call[];
 }
 
-/** How a life went: what the node gave for each call, and what it says of itself in the end. */
-export interface Lived {
-  readonly gave: readonly Message[][];
-  readonly standing: Standing;
+/** The messages that the node returned for each call, and its final state. */
+export interface ScriptResult {
+  readonly sent: readonly Message[][];
+  readonly state: NodeState;
 }
 
-/** Many lives of nodes in one crossing. */
-export function live(lives: readonly Life[]): Lived[] {
+/** Runs several scripts, each on a new node, in one round trip to the sandbox. */
+export function runScripts(nodeScripts: readonly NodeScript[]): ScriptResult[] {
   let length = 0;
-  const scripts = lives.map((life) => {
-    const script = scriptOf(life, length);
-    length += script.length;
-    return script;
+  const stepLists = nodeScripts.map((nodeScript) => {
+    const steps = toScriptSteps(nodeScript, length);
+    length += steps.length;
+    return steps;
   });
-  const values = valuesOf<unknown>(batchAll(scripts.flat()));
-  return lives.map((_, i) => livedOf(values.splice(0, scripts[i]!.length)));
+  const values = unwrapOutcomes<unknown>(batchAll(stepLists.flat()));
+  return nodeScripts.map((_, i) => toScriptResult(values.splice(0, stepLists[i]!.length)));
 }
 
-/** Checks how each life goes. The one that fails is lived once more by itself, so that a learner sees its calls. */
-export function expectLives(
-  lives: readonly Life[],
-  check: (lived: Lived, number: number) => void,
+/**
+ * Runs the scripts and checks each result. A failing script is rerun by itself, so that the learner
+ * sees only its calls.
+ */
+export function checkScripts(
+  nodeScripts: readonly NodeScript[],
+  check: (result: ScriptResult, index: number) => void,
 ): void {
-  for (const [i, lived] of live(lives).entries()) {
+  for (const [i, result] of runScripts(nodeScripts).entries()) {
     try {
-      check(lived, i);
+      check(result, i);
     } catch (failure) {
-      check(liveAlone(lives[i]!), i);
+      check(runScript(nodeScripts[i]!), i);
       throw failure;
     }
   }
 }
 
-function liveAlone({ options, calls }: Life): Lived {
-  const node = start(options);
-  return { gave: give(node, ...calls), standing: standing(node) };
+function runScript({ options, calls }: NodeScript): ScriptResult {
+  const node = createNode(options);
+  return { sent: applyCalls(node, ...calls), state: readState(node) };
 }
 
-/** The steps of a life, of which the first is number `first` of its batch. */
-function scriptOf({ options, calls }: Life, first: number) {
+/** Converts a script to batch steps. `first` is the index of its first step within the batch. */
+function toScriptSteps({ options, calls }: NodeScript, first: number) {
   return [
-    { new: Election, args: [configOf(options)] },
-    ...callsOn(first, calls),
-    ...standingOf.map((get) => ({ on: first, get })),
+    { new: Election, args: [createConfig(options)] },
+    ...toBatchSteps(first, calls),
+    ...stateFields.map((get) => ({ on: first, get })),
   ];
 }
 
-function livedOf(values: readonly unknown[]): Lived {
-  const gave = values.slice(1, -standingOf.length) as Message[][];
-  const end = values.slice(-standingOf.length);
-  const said = Object.fromEntries(standingOf.map((get, i) => [get, end[i]]));
-  return { gave, standing: said as unknown as Standing };
+function toScriptResult(values: readonly unknown[]): ScriptResult {
+  const sent = values.slice(1, -stateFields.length) as Message[][];
+  const stateValues = values.slice(-stateFields.length);
+  const state = Object.fromEntries(stateFields.map((get, i) => [get, stateValues[i]]));
+  return { sent, state: state as unknown as NodeState };
 }
 
-/** A node in each of the three roles, in `term`, to which `messages` arrive; the follower has voted for node 3. */
-export function inEachRole(
+/**
+ * Returns scripts that deliver `messages` to a follower, a candidate and a leader in `term`. The
+ * follower has voted for node 3.
+ */
+export function scriptsForEachRole(
   term: number,
   messages: readonly Message[],
-  more: Partial<ElectionConfig> = {},
-): [string, Life][] {
-  const options = { hardState: { term: term - 1, vote: 0 }, ...more };
-  const given = voteRequest(3, term, more.log);
-  const votes = [granted(2, term), granted(3, term)];
-  const lost = pass(patience);
+  overrides: Partial<ElectionConfig> = {},
+): [string, NodeScript][] {
+  const options = { hardState: { term: term - 1, vote: 0 }, ...overrides };
+  const request = voteRequest(3, term, overrides.log);
+  const votes = [voteGranted(2, term), voteGranted(3, term)];
+  const timeout = repeatTick(maxTimeoutTicks);
   return [
-    ['follower', { options, calls: [given, ...messages] }],
-    ['candidate', { options, calls: [...lost, ...messages] }],
-    ['leader', { options, calls: [...lost, ...votes, ...messages] }],
+    ['follower', { options, calls: [request, ...messages] }],
+    ['candidate', { options, calls: [...timeout, ...messages] }],
+    ['leader', { options, calls: [...timeout, ...votes, ...messages] }],
   ];
 }

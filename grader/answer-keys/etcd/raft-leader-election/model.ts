@@ -1,41 +1,44 @@
 import type { LogEnd, Message } from 'course/kit';
-import type { Standing } from './nodes.ts';
+import type { NodeState } from './nodes.ts';
 
 /**
- * A follower that no timer ever wakes, written down from the rules: what it answers and what it then is.
- * Where the rules leave a choice it takes the answer that was given.
+ * A model of a follower whose election timer never fires, derived from the brief's rules. Where the
+ * rules allow either response, it adopts the learner's.
  */
 export class FollowerModel {
-  standing: Standing = { role: 'follower', term: 0, vote: 0, leader: 0 };
+  state: NodeState = { role: 'follower', term: 0, vote: 0, leader: 0 };
 
   constructor(private readonly log: LogEnd) {}
 
-  /** The answer to a message: null for none, otherwise whether it rejects. */
-  step(message: Message, given: boolean | null): { type: string; reject: boolean } | null {
-    const asksForVote = message.type === 'MsgVote';
-    const speaksAsLeader = message.type === 'MsgApp' || message.type === 'MsgHeartbeat';
-    if (message.term < this.standing.term) {
-      if (asksForVote) return { type: 'MsgVoteResp', reject: true };
-      return speaksAsLeader ? { type: 'MsgAppResp', reject: true } : null;
+  /**
+   * Returns the expected response, or null if there is none. `actualReject` is the `reject` field
+   * of the learner's response, if it has one.
+   */
+  step(message: Message, actualReject: boolean | null): { type: string; reject: boolean } | null {
+    const isVoteRequest = message.type === 'MsgVote';
+    const isFromLeader = message.type === 'MsgApp' || message.type === 'MsgHeartbeat';
+    if (message.term < this.state.term) {
+      if (isVoteRequest) return { type: 'MsgVoteResp', reject: true };
+      return isFromLeader ? { type: 'MsgAppResp', reject: true } : null;
     }
-    if (message.term > this.standing.term)
-      this.standing = { role: 'follower', term: message.term, vote: 0, leader: 0 };
-    if (speaksAsLeader) this.standing = { ...this.standing, leader: message.from };
-    if (!asksForVote) return null;
-    const grants = this.grants(message, given);
-    if (grants) this.standing = { ...this.standing, vote: message.from };
-    return { type: 'MsgVoteResp', reject: !grants };
+    if (message.term > this.state.term)
+      this.state = { role: 'follower', term: message.term, vote: 0, leader: 0 };
+    if (isFromLeader) this.state = { ...this.state, leader: message.from };
+    if (!isVoteRequest) return null;
+    const isGranted = this.shouldGrant(message, actualReject);
+    if (isGranted) this.state = { ...this.state, vote: message.from };
+    return { type: 'MsgVoteResp', reject: !isGranted };
   }
 
-  private grants(
+  private shouldGrant(
     { from, index, logTerm }: Message & { type: 'MsgVote' },
-    given: boolean | null,
+    actualReject: boolean | null,
   ): boolean {
-    const { vote, leader } = this.standing;
-    const behind =
+    const { vote, leader } = this.state;
+    const isBehind =
       logTerm < this.log.lastTerm || (logTerm === this.log.lastTerm && index < this.log.lastIndex);
-    if (behind) return false;
+    if (isBehind) return false;
     if (vote !== 0) return vote === from;
-    return leader === 0 || given === false;
+    return leader === 0 || actualReject === false;
   }
 }

@@ -1,25 +1,25 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-const free = 'const free = this.vote === 0 || this.vote === from;';
+const canVote = 'const free = this.vote === 0 || this.vote === from;';
 const upToDate = 'return logTerm > lastTerm || (logTerm === lastTerm && index >= lastIndex);';
-const newer = 'if (message.term > this.term) this.#enterTerm(message.term);';
-const drawn = 'electionTick + this.#random.intn(electionTick)';
+const enterNewerTerm = 'if (message.term > this.term) this.#enterTerm(message.term);';
+const randomTimeout = 'electionTick + this.#random.intn(electionTick)';
 const majority = 'return this.#votes.size > this.config.voters.length / 2;';
 
 const oneLeader =
   'Terms > allows one vote per node and one leader per term, despite network faults and crashes';
 
-/** Wrong elections as people write them, each as one change to the reference. */
+/** Common mistakes in leader election, each a single change to the reference solution. */
 export const mutants: Mutant[] = [
   {
     name: 'votes-for-everyone-who-asks',
-    find: free,
+    find: canVote,
     replace: 'const free = true;',
     fails: ['Votes > rejects every other candidate in that term (rule 4)', oneLeader],
   },
   {
     name: 'refuses-the-same-candidate-the-second-time',
-    find: free,
+    find: canVote,
     replace: 'const free = this.vote === 0;',
     fails: [
       'Votes > grants its vote to the same candidate again, in case the first response was lost (rule 4)',
@@ -162,13 +162,13 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'draws-its-timeout-once-for-all-elections',
-    find: `this.#timeout = ${drawn};`,
-    replace: `this.#timeout ||= ${drawn};`,
+    find: `this.#timeout = ${randomTimeout};`,
+    replace: `this.#timeout ||= ${randomTimeout};`,
     fails: ['Waiting for a leader > picks a new timeout for each election (rule 3)'],
   },
   {
     name: 'waits-the-same-time-as-everybody',
-    find: drawn,
+    find: randomTimeout,
     replace: 'electionTick',
     fails: [
       'Waiting for a leader > picks a timeout from electionTick up to, but not including, twice that (rule 3)',
@@ -176,7 +176,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'may-wait-a-tick-too-long',
-    find: drawn,
+    find: randomTimeout,
     replace: 'electionTick + this.#random.intn(electionTick + 1)',
     fails: [
       'Waiting for a leader > picks a timeout from electionTick up to, but not including, twice that (rule 3)',
@@ -351,18 +351,18 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'ignores-a-newer-term-in-answers',
-    find: newer,
+    find: enterNewerTerm,
     replace: `const asks = ['MsgVote', 'MsgApp', 'MsgHeartbeat'].includes(message.type);
     if (message.term > this.term && !asks) return [];
-    ${newer}`,
+    ${enterNewerTerm}`,
     fails: ['Terms > becomes a follower in a newer term that it sees in a response (rule 13)'],
   },
   {
     name: 'enters-a-newer-term-only-to-vote-for-it',
-    find: newer,
+    find: enterNewerTerm,
     replace: `if (message.type === 'MsgVote' && message.term > this.term && !isUpToDate(message, this.config.log))
       return this.#refuseOld(message);
-    ${newer}`,
+    ${enterNewerTerm}`,
     fails: [
       'Terms > adopts a newer term from a vote request even when it rejects the request (rule 13)',
     ],

@@ -2,13 +2,13 @@ import type { Compare, RequestOp, TxnRequest } from 'course/kit';
 import {
   type Changes,
   type Compaction,
-  compaction,
-  deleteRange,
   keys,
   leases,
-  put,
   Random,
-  range,
+  randomCompaction,
+  randomDeleteRange,
+  randomPut,
+  randomRange,
   values,
 } from '../mvcc-store/random-calls.ts';
 import type { MvccStore } from '../mvcc-store/reference.ts';
@@ -36,7 +36,7 @@ export function* randomTransactions(
   for (let i = 0; i < count; i++) {
     const dice = random.below(200);
     if (dice < 1) yield { op: 'changes', fromRevision: store.compactRevision + 1 };
-    else if (dice < 2) yield* compaction(random, store);
+    else if (dice < 2) yield* randomCompaction(random, store);
     else yield { op: 'txn', request: transaction(random, store) };
   }
   yield { op: 'changes', fromRevision: store.compactRevision + 1 };
@@ -48,12 +48,12 @@ function transaction(random: Random, store: MvccStore): TxnRequest {
     success: branch(random, store),
     failure: branch(random, store),
   };
-  return random.one(40) ? spoiled(random, request) : request;
+  return random.oneIn(40) ? spoiled(random, request) : request;
 }
 
 /** Mostly few operations on keys of their own, sometimes any: then double writes are likely. */
 function branch(random: Random, store: MvccStore): RequestOp[] {
-  const free = random.one(5) ? undefined : new Set(keys);
+  const free = random.oneIn(5) ? undefined : new Set(keys);
   return some(random, 6, () => operation(random, store)).filter(
     ({ op, key }) => op !== 'put' || !free || free.delete(key),
   );
@@ -61,9 +61,9 @@ function branch(random: Random, store: MvccStore): RequestOp[] {
 
 function operation(random: Random, store: MvccStore): RequestOp {
   const dice = random.below(20);
-  if (dice < 8) return put(random);
-  if (dice < 11) return deleteRange(random);
-  return range(random, random.one(3) ? past(random, store) : {});
+  if (dice < 8) return randomPut(random);
+  if (dice < 11) return randomDeleteRange(random);
+  return randomRange(random, random.oneIn(3) ? past(random, store) : {});
 }
 
 /** A revision anywhere in the past, or just where the readable ones begin and end. */
@@ -81,7 +81,7 @@ function condition(random: Random, store: MvccStore): Compare {
   const result = random.pick(['=', '!=', '>', '<'] as const);
   const target = random.pick(['version', 'create', 'mod', 'lease', 'value'] as const);
   if (target === 'value') {
-    const than = kv && random.one(2) ? kv.value : random.pick(values);
+    const than = kv && random.oneIn(2) ? kv.value : random.pick(values);
     return { key, target, result, than };
   }
   const { version = 0, createRevision = 0, modRevision = 0, lease = 0 } = kv ?? {};
@@ -93,7 +93,7 @@ function condition(random: Random, store: MvccStore): Compare {
 /** One list too long, or an empty key somewhere; as it comes also where another fault is. */
 function spoiled(random: Random, request: TxnRequest): TxnRequest {
   const list = random.pick(['compare', 'success', 'failure'] as const);
-  const key = random.one(2) ? '' : 'a';
+  const key = random.oneIn(2) ? '' : 'a';
   const entry =
     list === 'compare'
       ? ({ key, target: 'mod', result: '=', than: 0 } as const)

@@ -1,20 +1,20 @@
 import { fromKey, prefixEnd } from 'course/kit';
 import { expect, it } from 'vitest';
 import { attachCalls, batch } from '#suite';
-import { expectKeys, expectRefused } from '../expectations.ts';
-import { callInRow, deleteRange, makeStore, put, putKeys } from '../make-store.ts';
+import { expectEtcdError, expectKeys } from '../expectations.ts';
+import { applyCalls, createStore, deleteRange, put, putKeys } from '../make-store.ts';
 
-/** Rules 7 to 9. */
+/** Covers rules 7 to 9 of the brief. */
 export function testDeleting(): void {
   it('deletes a key and creates one new revision (rule 7)', () => {
-    const store = makeStore(...putKeys('a', 'b'));
+    const store = createStore(...putKeys('a', 'b'));
     expect(store.deleteRange('a')).toEqual({ revision: 4, deleted: 1 });
     expect(store.range('a'), 'Rule 8').toEqual({ revision: 4, kvs: [], count: 0, more: false });
     expectKeys(store.range('a', { rangeEnd: fromKey }), ['b'], 'Remaining keys');
   });
 
   it('deletes everything that range finds, in one revision (rule 7)', () => {
-    const store = makeStore(...putKeys('a', 'b', 'c', 'd', '😀'));
+    const store = createStore(...putKeys('a', 'b', 'c', 'd', '😀'));
     expect(store.deleteRange('b', { rangeEnd: 'd' })).toEqual({ revision: 7, deleted: 2 });
     expectKeys(store.range('a', { rangeEnd: fromKey }), ['a', 'd', '😀'], 'Remaining keys');
     expect(store.deleteRange('b', { rangeEnd: fromKey })).toEqual({ revision: 8, deleted: 2 });
@@ -22,7 +22,7 @@ export function testDeleting(): void {
   });
 
   it('deletes every key in a large range (rule 7)', () => {
-    const store = makeStore();
+    const store = createStore();
     const keys = Array.from({ length: 1100 }, (_, number) => `key ${number}`);
     batch(
       store,
@@ -41,14 +41,18 @@ export function testDeleting(): void {
       'put(path + "b", path)',
       'deleteRange(path + "a")',
     ]);
-    const store = makeStore(put(`${path}a`, path), put(`${path}b`, path), deleteRange(`${path}a`));
+    const store = createStore(
+      put(`${path}a`, path),
+      put(`${path}b`, path),
+      deleteRange(`${path}a`),
+    );
     const { kvs } = store.range(path, { rangeEnd: fromKey });
     const lengths = kvs.map(({ key, value }) => [key.length, value.length]);
     expect(lengths, 'Lengths of the remaining key and its value').toEqual([[1251, 1250]]);
   });
 
   it('creates no revision when there is nothing to delete (rule 7)', () => {
-    const store = makeStore(put('a', 'x'));
+    const store = createStore(put('a', 'x'));
     expect(store.deleteRange('b')).toEqual({ revision: 2, deleted: 0 });
     store.deleteRange('a');
     const again = store.deleteRange('a');
@@ -57,18 +61,18 @@ export function testDeleting(): void {
   });
 
   it('deletes only the key itself when there is no rangeEnd (rule 7)', () => {
-    const store = makeStore(...putKeys('a', 'a/', 'a/b', 'A'), deleteRange('a'));
+    const store = createStore(...putKeys('a', 'a/', 'a/b', 'A'), deleteRange('a'));
     expectKeys(store.range('A', { rangeEnd: fromKey }), ['A', 'a/', 'a/b'], 'Remaining keys');
   });
 
   it("deletes nothing if rangeEnd isn't after the key (rule 7)", () => {
-    const store = makeStore(...putKeys('a', 'b'));
+    const store = createStore(...putKeys('a', 'b'));
     for (const rangeEnd of ['a', 'b'])
       expect(store.deleteRange('b', { rangeEnd })).toEqual({ revision: 3, deleted: 0 });
   });
 
   it('counts each key in a range once, and only if it currently exists (rules 7 and 9)', () => {
-    const store = makeStore(put('a', 'old'), put('a', ''), put('b', 'x'), deleteRange('b'));
+    const store = createStore(put('a', 'old'), put('a', ''), put('b', 'x'), deleteRange('b'));
     expect(store.deleteRange('a', { rangeEnd: 'c', prevKv: true })).toMatchObject({
       revision: 6,
       deleted: 1,
@@ -77,7 +81,7 @@ export function testDeleting(): void {
   });
 
   it('reads a key correctly before, between and after its deletions (rule 8)', () => {
-    const store = makeStore(
+    const store = createStore(
       put('a', 'x'),
       deleteRange('a'),
       put('b', 'x'),
@@ -85,31 +89,31 @@ export function testDeleting(): void {
       put('a', 'z'),
       deleteRange('a'),
     );
-    const at = (revision: number) => store.range('a', { revision }).kvs;
-    expect(at(2), 'Key "a" before its first deletion').toMatchObject([
+    const readAt = (revision: number) => store.range('a', { revision }).kvs;
+    expect(readAt(2), 'Key "a" before its first deletion').toMatchObject([
       { value: 'x', createRevision: 2 },
     ]);
-    expect(at(4), 'Key "a" while it is deleted').toEqual([]);
-    expect(at(6), 'Key "a" after it is recreated').toMatchObject([
+    expect(readAt(4), 'Key "a" while it is deleted').toEqual([]);
+    expect(readAt(6), 'Key "a" after it is recreated').toMatchObject([
       { value: 'z', createRevision: 5, version: 2 },
     ]);
-    expect(at(7), 'Key "a" after its second deletion').toEqual([]);
+    expect(readAt(7), 'Key "a" after its second deletion').toEqual([]);
   });
 
   it('finds a key one revision before its deletion, but not at it (rule 8)', () => {
-    const store = makeStore(
+    const store = createStore(
       ...putKeys('a', 'b'),
       deleteRange('a', { rangeEnd: fromKey }),
       put('a', 'new'),
     );
-    const at = (revision: number) => store.range('a', { rangeEnd: fromKey, revision });
-    expectKeys(at(3), ['a', 'b'], 'Keys at revision 3, just before the deletion');
-    expectKeys(at(4), [], 'Keys at revision 4, where the deletion happened');
-    expectKeys(at(5), ['a'], 'Keys at revision 5, where the new put happened');
+    const readAt = (revision: number) => store.range('a', { rangeEnd: fromKey, revision });
+    expectKeys(readAt(3), ['a', 'b'], 'Keys at revision 3, just before the deletion');
+    expectKeys(readAt(4), [], 'Keys at revision 4, where the deletion happened');
+    expectKeys(readAt(5), ['a'], 'Keys at revision 5, where the new put happened');
   });
 
   it('recreates a key that is put after its deletion (rule 8)', () => {
-    const store = makeStore(put('a', 'x'), put('a', 'y'), deleteRange('a'));
+    const store = createStore(put('a', 'x'), put('a', 'y'), deleteRange('a'));
     const again = store.put('a', 'z', { prevKv: true });
     expect(again, 'A put after the deletion replaces nothing, so there is no prevKv').toEqual({
       revision: 5,
@@ -120,14 +124,14 @@ export function testDeleting(): void {
   });
 
   it('returns the deleted key-values, sorted by key, only when asked (rule 9)', () => {
-    const store = makeStore(put('b', 'y'), put('a', 'x', { lease: 7 }));
+    const store = createStore(put('b', 'y'), put('a', 'x', { lease: 7 }));
     const a = { key: 'a', value: 'x', createRevision: 3, modRevision: 3, version: 1, lease: 7 };
     const b = { key: 'b', value: 'y', createRevision: 2, modRevision: 2, version: 1, lease: 0 };
     const all = { rangeEnd: fromKey, prevKv: true };
     expect(store.deleteRange('a', all)).toEqual({ revision: 4, deleted: 2, prevKvs: [a, b] });
-    const nothing = { revision: 4, deleted: 0, prevKvs: [] };
+    const emptyResponse = { revision: 4, deleted: 0, prevKvs: [] };
     expect(store.deleteRange('a', all), 'The same call again, with nothing left to delete').toEqual(
-      nothing,
+      emptyResponse,
     );
     store.put('a', 'z');
     expect(store.deleteRange('a', { prevKv: false }), "prevKvs wasn't requested").toEqual({
@@ -137,39 +141,39 @@ export function testDeleting(): void {
   });
 
   it('returns prevKvs in the same order as range (rule 9)', () => {
-    const store = makeStore(...putKeys('😀', 'a', 'Ａ', 'B'));
+    const store = createStore(...putKeys('😀', 'a', 'Ａ', 'B'));
     const { prevKvs = [] } = store.deleteRange('A', { rangeEnd: fromKey, prevKv: true });
     expectKeys({ kvs: prevKvs }, ['B', 'a', 'Ａ', '😀'], 'Keys in prevKvs, in order, rule 9');
   });
 
   it('rejects a deleteRange with an empty key (rule 4)', () => {
-    const store = makeStore(put('a', 'x'));
+    const store = createStore(put('a', 'x'));
     const all = () => store.deleteRange('', { rangeEnd: fromKey });
-    expectRefused(all, 'EmptyKey', 'A deleteRange with an empty key');
+    expectEtcdError(all, 'EmptyKey', 'A deleteRange with an empty key');
     expect(store.revision, 'Revision after the rejected deleteRange').toBe(2);
   });
 
   it('gives a deletion and a put in the same write one revision (rule 7)', () => {
-    const store = makeStore(put('a', 'x'));
+    const store = createStore(put('a', 'x'));
     const txn = store.write();
     expect(txn.deleteRange('a')).toEqual({ revision: 3, deleted: 1 });
     expect(txn.put('a', 'y')).toEqual({ revision: 3 });
     expect(txn.end()).toBe(3);
-    const anew = { value: 'y', createRevision: 3, modRevision: 3, version: 1 };
-    expect(store.range('a').kvs).toMatchObject([anew]);
+    const recreated = { value: 'y', createRevision: 3, modRevision: 3, version: 1 };
+    expect(store.range('a').kvs).toMatchObject([recreated]);
   });
 
   it('lets a write see its own changes, and keeps them afterward (rule 7)', () => {
-    const store = makeStore(put('a', 'x'), put('b', 'y'));
+    const store = createStore(put('a', 'x'), put('b', 'y'));
     const txn = store.write();
     const versions = () => txn.range('a', { rangeEnd: fromKey }).kvs.map(({ version }) => version);
     expect(versions(), 'Versions of a and b at the start of the write').toEqual([1, 1]);
-    callInRow(txn, put('a', 'x'));
+    applyCalls(txn, put('a', 'x'));
     expect(versions(), 'Versions of a and b after a put to a').toEqual([2, 1]);
-    callInRow(txn, put('a', 'x'), deleteRange('b'));
+    applyCalls(txn, put('a', 'x'), deleteRange('b'));
     expect(versions(), 'Versions after another put to a and the deletion of b').toEqual([3]);
     txn.end();
-    callInRow(store, put('a', 'x'), put('b', 'y'));
+    applyCalls(store, put('a', 'x'), put('b', 'y'));
     expect(
       store.range('a', { rangeEnd: fromKey }).kvs,
       'Keys a and b, put after the write',
@@ -180,7 +184,7 @@ export function testDeleting(): void {
   });
 
   it('lets a client restore accidentally deleted keys from the history (rule 8)', () => {
-    const store = makeStore(
+    const store = createStore(
       put('config/colour', 'blue'),
       put('config/size', '10'),
       put('config/colour', 'red'),

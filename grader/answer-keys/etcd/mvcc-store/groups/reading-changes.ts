@@ -4,24 +4,24 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { MvccStore } from '#exercise/etcd/mvcc-store';
 import { batch, batchAll } from '#suite';
-import { expectRefused, sortDeletions } from '../expectations.ts';
+import { expectEtcdError, sortDeletions } from '../expectations.ts';
 import { anyHistory } from '../histories.ts';
 import {
-  callInRow,
+  applyCalls,
   compact,
+  createStore,
   deleteRange,
-  makeStore,
   put,
   putKeys,
-  stepsOn,
+  toBatchSteps,
 } from '../make-store.ts';
-import { Model, outcome } from '../model.ts';
-import { type Operation, told, toldAll } from '../operations.ts';
+import { readOutcome, StoreModel } from '../model.ts';
+import { describeOperation, formatOperations, type Operation } from '../operations.ts';
 
-/** Rules 13 and 14, and then all rules together. */
+/** Covers rules 13 and 14 of the brief, then checks all the rules together on random histories. */
 export function testReadingChanges(): void {
   it('returns the changes from the given revision on, in order (rule 13)', () => {
-    const store = makeStore(put('b', 'x'), put('a', 'y', { lease: 7 }), put('b', 'z'));
+    const store = createStore(put('b', 'x'), put('a', 'y', { lease: 7 }), put('b', 'z'));
     expect(store.changes(3)).toEqual([
       {
         type: 'PUT',
@@ -36,21 +36,21 @@ export function testReadingChanges(): void {
   });
 
   it('reports only the key and revision of a deletion (rule 13)', () => {
-    const store = makeStore(
+    const store = createStore(
       ...[put('b', 'x', { lease: 7 }), put('a', 'y')],
       deleteRange('a', { rangeEnd: fromKey }),
     );
-    const gone = { value: '', createRevision: 0, modRevision: 4, version: 0, lease: 0 };
+    const tombstone = { value: '', createRevision: 0, modRevision: 4, version: 0, lease: 0 };
     expect(sortDeletions(store.changes(4)), 'The changes, in any order').toEqual([
-      { type: 'DELETE', kv: { key: 'a', ...gone } },
-      { type: 'DELETE', kv: { key: 'b', ...gone } },
+      { type: 'DELETE', kv: { key: 'a', ...tombstone } },
+      { type: 'DELETE', kv: { key: 'b', ...tombstone } },
     ]);
   });
 
   it('returns the changes within a revision in the order they were made (rule 13)', () => {
-    const store = makeStore();
+    const store = createStore();
     const txn = store.write();
-    callInRow(txn, put('b', 'x'), put('a', 'y'), deleteRange('b'));
+    applyCalls(txn, put('b', 'x'), put('a', 'y'), deleteRange('b'));
     expect(store.changes(2), 'Changes before the write ends').toEqual([]);
     txn.end();
     store.compact(1);
@@ -62,9 +62,9 @@ export function testReadingChanges(): void {
   });
 
   it('returns every change when one write changes a key several times (rule 13)', () => {
-    const store = makeStore();
+    const store = createStore();
     const txn = store.write();
-    callInRow(txn, put('a', 'x'), put('a', 'y'));
+    applyCalls(txn, put('a', 'x'), put('a', 'y'));
     txn.end();
     expect(store.changes(2), 'Changes from a write that put "a" twice').toMatchObject([
       { type: 'PUT', kv: { key: 'a', value: 'x', modRevision: 2, version: 1 } },
@@ -73,12 +73,12 @@ export function testReadingChanges(): void {
   });
 
   it("doesn't report a put of an empty value as a deletion (rule 13)", () => {
-    const store = makeStore(put('a', ''));
+    const store = createStore(put('a', ''));
     expect(store.changes(1)).toMatchObject([{ type: 'PUT', kv: { key: 'a', version: 1 } }]);
   });
 
   it("records no deletion for a key that doesn't exist (rules 7 and 13)", () => {
-    const store = makeStore(
+    const store = createStore(
       ...putKeys('a', 'b'),
       deleteRange('a'),
       deleteRange('a', { rangeEnd: 'c' }),
@@ -87,7 +87,12 @@ export function testReadingChanges(): void {
   });
 
   it('keeps the changes after a compaction, in order (rules 12 and 13)', () => {
-    const store = makeStore(...putKeys('a', 'b', 'b'), deleteRange('a'), put('b', 'y'), compact(3));
+    const store = createStore(
+      ...putKeys('a', 'b', 'b'),
+      deleteRange('a'),
+      put('b', 'y'),
+      compact(3),
+    );
     expect(store.changes(4)).toMatchObject([
       { type: 'PUT', kv: { key: 'b', modRevision: 4 } },
       { type: 'DELETE', kv: { key: 'a', modRevision: 5 } },
@@ -96,26 +101,26 @@ export function testReadingChanges(): void {
   });
 
   it('returns no changes for a future revision (rule 13)', () => {
-    const store = makeStore(put('a', 'x'));
+    const store = createStore(put('a', 'x'));
     expect(store.changes(3), 'Changes from the next revision on').toEqual([]);
     expect(store.changes(9), 'Changes from revision 9 on, with the store at 2').toEqual([]);
   });
 
   it('rejects requests for changes at or below the compacted revision (rule 14)', () => {
-    const store = makeStore();
-    expectRefused(() => store.changes(0), 'Compacted', 'changes(0) before any compaction');
-    callInRow(store, ...putKeys('a', 'a', 'a'), compact(3));
-    expectRefused(() => store.changes(2), 'Compacted', 'changes starting below compactRevision');
-    expectRefused(() => store.changes(3), 'Compacted', 'changes starting at compactRevision');
+    const store = createStore();
+    expectEtcdError(() => store.changes(0), 'Compacted', 'changes(0) before any compaction');
+    applyCalls(store, ...putKeys('a', 'a', 'a'), compact(3));
+    expectEtcdError(() => store.changes(2), 'Compacted', 'changes starting below compactRevision');
+    expectEtcdError(() => store.changes(3), 'Compacted', 'changes starting at compactRevision');
     expect(store.changes(4), 'Changes after compactRevision').toMatchObject([
       { type: 'PUT', kv: { key: 'a', version: 3 } },
     ]);
   });
 
   it('returns new changes to a reader that asks again, even after a compaction (rule 13)', () => {
-    const store = makeStore(...putKeys('a', 'a'));
+    const store = createStore(...putKeys('a', 'a'));
     expect(store.changes(4), 'Changes from the next revision on').toEqual([]);
-    callInRow(store, put('b', 'new'), compact(3));
+    applyCalls(store, put('b', 'new'), compact(3));
     expect(
       store.changes(4),
       'The same call after a put to b and compact(3), rule 13',
@@ -123,7 +128,7 @@ export function testReadingChanges(): void {
   });
 
   it('reads and compacts all of a long history (rule 13)', () => {
-    const store = makeStore();
+    const store = createStore();
     batch(store, Array(1100).fill(['put', 'a', 'same']));
     store.compact(3);
     expect(store.changes(4).length, 'Number of changes after 1,100 puts and compact(3)').toBe(1098);
@@ -132,9 +137,9 @@ export function testReadingChanges(): void {
   });
 
   it('lets a reader that fell behind relist and continue from there (rule 14)', () => {
-    const store = makeStore(...putKeys('a', 'b', 'a', 'c'), deleteRange('b'), compact(5));
-    const next = 'changes(3), from a reader at revision 2 of a store compacted at 5,';
-    expectRefused(() => store.changes(3), 'Compacted', next);
+    const store = createStore(...putKeys('a', 'b', 'a', 'c'), deleteRange('b'), compact(5));
+    const description = 'changes(3), from a reader at revision 2 of a store compacted at 5,';
+    expectEtcdError(() => store.changes(3), 'Compacted', description);
 
     const { kvs, revision } = store.range('a', { rangeEnd: fromKey });
     const versions = kvs.map(({ key, version }) => [key, version]);
@@ -150,29 +155,32 @@ export function testReadingChanges(): void {
 
   it('matches a model that copies every revision, for random calls', () => {
     const property = fc.property(casesOf(anyHistory, 25), (histories) => {
-      for (const history of histories) expectModelAnswers(history);
+      for (const history of histories) expectToMatchModel(history);
     });
     fc.assert(property, { numRuns: 1 });
   });
 }
 
-/** Compares all answers at once, which is quick; if they differ, the first wrong one, with the calls that led to it. */
-function expectModelAnswers(history: readonly Operation[]): void {
-  const model = new Model();
-  const steps = [{ new: MvccStore }, ...stepsOn(0, history), { on: 0, get: 'versionCount' }];
-  const answers = batchAll(steps)
+/**
+ * Compares all results with the model at once, which is fast. On a mismatch, reports the first
+ * wrong result and the calls that led to it.
+ */
+function expectToMatchModel(history: readonly Operation[]): void {
+  const model = new StoreModel();
+  const steps = [{ new: MvccStore }, ...toBatchSteps(0, history), { on: 0, get: 'versionCount' }];
+  const results = batchAll(steps)
     .slice(1)
-    .map(outcome)
-    .map((answer) => (Array.isArray(answer) ? sortDeletions(answer) : answer));
-  const count = answers.pop();
+    .map(readOutcome)
+    .map((result) => (Array.isArray(result) ? sortDeletions(result) : result));
+  const count = results.pop();
   const expected = history.map((operation) => model.run(operation));
   try {
-    expect(answers).toEqual(expected);
+    expect(results).toEqual(expected);
   } catch (error) {
-    for (const [i, answer] of answers.entries())
-      expect(answer, `Call: ${told(history, i)}`).toEqual(expected[i]);
+    for (const [i, result] of results.entries())
+      expect(result, `Call: ${describeOperation(history, i)}`).toEqual(expected[i]);
     throw error;
   }
-  const after = `versionCount after these calls: ${toldAll(history)}`;
-  expect(count, after).toBeLessThanOrEqual(model.versionCount);
+  const message = `versionCount after these calls: ${formatOperations(history)}`;
+  expect(count, message).toBeLessThanOrEqual(model.versionCount);
 }

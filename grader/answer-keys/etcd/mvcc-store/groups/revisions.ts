@@ -1,13 +1,13 @@
 import { fromKey, type RangeResponse } from 'course/kit';
 import { expect, it } from 'vitest';
 import { callAll } from '#suite';
-import { expectKeys, expectRefused } from '../expectations.ts';
-import { callInRow, makeStore, put, putKeys } from '../make-store.ts';
+import { expectEtcdError, expectKeys } from '../expectations.ts';
+import { applyCalls, createStore, put, putKeys } from '../make-store.ts';
 
-/** Rules 1 to 4. */
+/** Covers rules 1 to 4 of the brief. */
 export function testRevisions(): void {
   it('starts at revision 1, and creates the next revision on each put (rule 1)', () => {
-    const store = makeStore();
+    const store = createStore();
     expect(store.revision).toBe(1);
     expect(store.put('a', 'x')).toEqual({ revision: 2 });
     expect(store.put('b', 'y')).toEqual({ revision: 3 });
@@ -16,7 +16,7 @@ export function testRevisions(): void {
   });
 
   it("gives a new key version 1, and its put's revision as createRevision and modRevision (rule 2)", () => {
-    const store = makeStore(put('a', 'x'), put('b', 'y'));
+    const store = createStore(put('a', 'x'), put('b', 'y'));
     expect(store.range('b')).toEqual({
       revision: 3,
       kvs: [{ key: 'b', value: 'y', createRevision: 3, modRevision: 3, version: 1, lease: 0 }],
@@ -26,7 +26,7 @@ export function testRevisions(): void {
   });
 
   it('updates modRevision and version but not createRevision on another put, even of the same value (rule 2)', () => {
-    const store = makeStore(put('a', 'x'), put('b', 'y'));
+    const store = createStore(put('a', 'x'), put('b', 'y'));
     expect(store.put('a', 'x')).toEqual({ revision: 4 });
     expect(store.range('a').kvs).toEqual([
       { key: 'a', value: 'x', createRevision: 2, modRevision: 4, version: 2, lease: 0 },
@@ -36,7 +36,7 @@ export function testRevisions(): void {
   });
 
   it('gives a key the lease from its latest put, or none (rule 2)', () => {
-    const store = makeStore(put('a', 'x', { lease: 7 }));
+    const store = createStore(put('a', 'x', { lease: 7 }));
     expect(store.range('a').kvs[0]?.lease, 'Lease of "a" after a put with lease 7').toBe(7);
     store.put('a', 'y');
     expect(store.range('a').kvs[0]?.lease, 'Lease of "a" after a put without a lease').toBe(0);
@@ -48,7 +48,7 @@ export function testRevisions(): void {
   });
 
   it('returns the replaced key-value when asked, if there was one (rule 3)', () => {
-    const store = makeStore();
+    const store = createStore();
     expect(
       store.put('a', 'x', { lease: 7, prevKv: true }),
       'Putting a new key replaces nothing, so there is no prevKv',
@@ -67,7 +67,7 @@ export function testRevisions(): void {
   });
 
   it('accepts an empty value (rule 4)', () => {
-    const store = makeStore(put('a', ''));
+    const store = createStore(put('a', ''));
     expect(store.range('a')).toMatchObject({ count: 1, kvs: [{ key: 'a', value: '' }] });
     expect(
       store.put('a', 'x', { prevKv: true }).prevKv,
@@ -76,13 +76,13 @@ export function testRevisions(): void {
   });
 
   it('rejects a put with an empty key, and creates no revision (rule 4)', () => {
-    const store = makeStore();
-    expectRefused(() => store.put('', 'x'), 'EmptyKey', 'A put with an empty key');
+    const store = createStore();
+    expectEtcdError(() => store.put('', 'x'), 'EmptyKey', 'A put with an empty key');
     expect(store.revision, 'Revision after the rejected put').toBe(1);
   });
 
   it('handles keys that share a prefix or are named constructor', () => {
-    const store = makeStore(...putKeys('constructor', 'a', 'ab', '__proto__'));
+    const store = createStore(...putKeys('constructor', 'a', 'ab', '__proto__'));
     expect(store.range('a').kvs, 'Result for "a"').toMatchObject([{ key: 'a', version: 1 }]);
     expect(store.range('b').kvs, 'Result for "b", which was never put').toEqual([]);
     const all = store.range('\0', { rangeEnd: fromKey });
@@ -96,24 +96,24 @@ export function testRevisions(): void {
   });
 
   it('treats similar strings as different keys, and stores values unchanged', () => {
-    const texts = ['key', 'Key', ' key', 'key ', 'key\n', 'key\0', ' ', 'k\u00e9y', 'ke\u0301y'];
-    const store = makeStore(...texts.map((text) => put(text, text)));
-    const found = callAll(texts.map((text) => ({ on: store, method: 'range', args: [text] })));
-    for (const [i, text] of texts.entries())
-      expect((found[i] as RangeResponse).kvs, `Result for ${JSON.stringify(text)}`).toMatchObject([
-        { key: text, value: text, version: 1 },
-      ]);
+    const strings = ['key', 'Key', ' key', 'key ', 'key\n', 'key\0', ' ', 'k\u00e9y', 'ke\u0301y'];
+    const store = createStore(...strings.map((text) => put(text, text)));
+    const results = callAll(strings.map((text) => ({ on: store, method: 'range', args: [text] })));
+    for (const [i, text] of strings.entries())
+      expect((results[i] as RangeResponse).kvs, `Result for ${JSON.stringify(text)}`).toMatchObject(
+        [{ key: text, value: text, version: 1 }],
+      );
   });
 
   it('gives all the puts in one write the same revision (rule 1)', () => {
-    const store = makeStore(put('a', 'x'));
+    const store = createStore(put('a', 'x'));
     const txn = store.write();
     expect(txn.put('a', 'y'), 'The first put in the write').toEqual({ revision: 3 });
     expect(txn.put('a', 'z', { prevKv: true }), 'The second put in the write').toMatchObject({
       revision: 3,
       prevKv: { value: 'y', version: 2 },
     });
-    callInRow(txn, put('b', 'x'));
+    applyCalls(txn, put('b', 'x'));
     expect(store.revision, "The store's revision before the write ends").toBe(2);
     expect(txn.end(), 'The result of end()').toBe(3);
     expect(store.range('a', { rangeEnd: fromKey }).kvs).toMatchObject([

@@ -3,36 +3,36 @@ import { calm, seededRandom } from 'course/kit';
 import { expect, it } from 'vitest';
 import { seed } from '#suite';
 import {
-  expectFollowed,
+  expectLeaderKnown,
   expectSafe,
-  hasty,
-  lately,
-  run,
-  runStorm,
-  runUntilLed,
+  fastTimers,
+  formatRecentEvents,
+  type ObservedCluster,
+  runClusters,
+  runUntilElected,
+  runWithFaults,
   startClusters,
-  type Watched,
 } from '../clusters.ts';
-import { emptyLog, votersOf } from '../nodes.ts';
+import { emptyLog, voterIds } from '../nodes.ts';
 
 const sizes = [3, 4, 5, 3, 4, 5];
-const plans = () => sizes.map((size, i) => ({ size, seed: seed() * 100 + i, timers: hasty }));
+const plans = () => sizes.map((size, i) => ({ size, seed: seed() * 100 + i, timers: fastTimers }));
 
 /** Ends of logs among which a majority is not always ahead of the rest. */
 function randomLogs(size: number, dice: { intn(n: number): number }): LogEnd[] {
-  return votersOf(size).map(() => {
+  return voterIds(size).map(() => {
     const lastTerm = dice.intn(3);
     return lastTerm === 0 ? emptyLog : { lastTerm, lastIndex: 1 + dice.intn(4) };
   });
 }
 
 /** A leader was chosen by a majority, so its log is at least as up to date as those of a majority. */
-function expectComplete(one: Watched, id: number, logs: readonly LogEnd[]): void {
+function expectComplete(one: ObservedCluster, id: number, logs: readonly LogEnd[]): void {
   const rank = ({ lastTerm, lastIndex }: LogEnd) => 10 * lastTerm + lastIndex;
   const own = logs[id - 1]!;
   const behind = logs.filter((log) => rank(log) <= rank(own)).length;
   const enough = behind > logs.length / 2 ? 'a majority' : `only ${behind}`;
-  const what = `Leader ${id}'s log ends with entry ${own.lastIndex} of term ${own.lastTerm}. How many of the ${logs.length} logs are no more up to date than that? ${lately(one)}`;
+  const what = `Leader ${id}'s log ends with entry ${own.lastIndex} of term ${own.lastTerm}. How many of the ${logs.length} logs are no more up to date than that? ${formatRecentEvents(one)}`;
   expect(enough, what).toBe('a majority');
 }
 
@@ -42,7 +42,7 @@ export function clusters(): void {
     const all = startClusters(plans());
     for (const { cluster } of all)
       cluster.network.weather = { loss: 0.05, duplication: 0.1, delay: [1, 3] };
-    runStorm(all, 20, { restart: 0.4, stop: 0.03, start: 0.2, part: 0.03, mend: 0.1 });
+    runWithFaults(all, 20, { restart: 0.4, stop: 0.03, start: 0.2, part: 0.03, mend: 0.1 });
     for (const one of all) expectSafe(one);
   });
 
@@ -52,7 +52,7 @@ export function clusters(): void {
     const all = startClusters(ended);
     for (const { cluster } of all)
       cluster.network.weather = { loss: 0.1, duplication: 0, delay: [1, 2] };
-    run(all, 20, (one, i) => {
+    runClusters(all, 20, (one, i) => {
       for (const id of one.leaders.keys()) expectComplete(one, id, ended[i]!.logs);
     });
   });
@@ -60,15 +60,16 @@ export function clusters(): void {
   it('settles on a single stable leader once the cluster is healthy', () => {
     const all = startClusters(plans().slice(0, 4));
     const rates = { restart: 0, stop: 0.2, start: 0.1, part: 0.2, mend: 0.1 };
-    runStorm(all, 8, rates);
+    runWithFaults(all, 8, rates);
     for (const { cluster } of all) calm(cluster);
-    runUntilLed(all);
-    for (const one of all) expectFollowed(one);
+    runUntilElected(all);
+    for (const one of all) expectLeaderKnown(one);
     const elected = all.map(({ leaders }) => [...leaders]);
-    run(all, 2 * hasty.electionTick);
+    runClusters(all, 2 * fastTimers.electionTick);
     for (const [i, one] of all.entries())
-      expect([...one.leaders], `The leader and its term, 2 timeouts later. ${lately(one)}`).toEqual(
-        elected[i],
-      );
+      expect(
+        [...one.leaders],
+        `The leader and its term, 2 timeouts later. ${formatRecentEvents(one)}`,
+      ).toEqual(elected[i]);
   });
 }

@@ -3,39 +3,39 @@ import { expect, it } from 'vitest';
 import { Election } from '#exercise/etcd/raft-leader-election';
 import { batchAll, callAll, seed } from '#suite';
 import {
-  expectFollowed,
+  expectLeaderKnown,
   expectSafe,
-  hasty,
-  lately,
-  leaderOf,
-  run,
-  runUntilLed,
+  fastTimers,
+  formatRecentEvents,
+  getLeader,
+  type ObservedCluster,
+  runClusters,
+  runUntilElected,
   startClusters,
-  type Watched,
 } from '../clusters.ts';
 import {
+  applyCalls,
   type Call,
-  callsOn,
-  configOf,
-  expectStanding,
-  give,
-  pass,
-  patience,
-  valuesOf,
-  votersOf,
+  createConfig,
+  expectState,
+  maxTimeoutTicks,
+  repeatTick,
+  toBatchSteps,
+  unwrapOutcomes,
+  voterIds,
 } from '../nodes.ts';
 
-const begin = (size: number, logs?: readonly LogEnd[]): Watched =>
-  startClusters([{ size, seed: seed(), timers: hasty, ...(logs && { logs }) }])[0]!;
-const elect = (one: Watched): { id: number; term: number } => {
-  runUntilLed([one]);
-  const id = leaderOf(one);
+const begin = (size: number, logs?: readonly LogEnd[]): ObservedCluster =>
+  startClusters([{ size, seed: seed(), timers: fastTimers, ...(logs && { logs }) }])[0]!;
+const elect = (one: ObservedCluster): { id: number; term: number } => {
+  runUntilElected([one]);
+  const id = getLeader(one);
   return { id, term: one.leaders.get(id)! };
 };
 
-const expectLater = (term: number, before: number, one: Watched) => {
+const expectLater = (term: number, before: number, one: ObservedCluster) => {
   const is = term > before ? 'later' : `not later: ${before} before, ${term} now`;
-  expect(is, `The term of the new leader. ${lately(one)}`).toBe('later');
+  expect(is, `The term of the new leader. ${formatRecentEvents(one)}`).toBe('later');
 };
 
 /** What happens in a data center. */
@@ -48,11 +48,11 @@ export function stories(): void {
     const next = elect(one);
     expectLater(next.term, old.term, one);
     cluster.start(old.id);
-    run([one], 4);
-    expectStanding(
+    runClusters([one], 4);
+    expectState(
       cluster.node(old.id),
       { role: 'follower', leader: next.id, term: next.term },
-      `The old leader, after rejoining. ${lately(one)}`,
+      `The old leader, after rejoining. ${formatRecentEvents(one)}`,
     );
     expectSafe(one);
   });
@@ -65,32 +65,34 @@ export function stories(): void {
       [old.id],
       cluster.ids.filter((id) => id !== old.id),
     );
-    runUntilLed([one], 2);
-    expect(one.leaders.get(old.id), `The term of the partitioned node. ${lately(one)}`).toBe(
-      old.term,
-    );
+    runUntilElected([one], 2);
+    expect(
+      one.leaders.get(old.id),
+      `The term of the partitioned node. ${formatRecentEvents(one)}`,
+    ).toBe(old.term);
     cluster.network.mendAll();
     const next = elect(one);
-    const what = `The leader, which must not be the partitioned node ${old.id}. ${lately(one)}`;
+    const what = `The leader, which must not be the partitioned node ${old.id}. ${formatRecentEvents(one)}`;
     expect(next.id, what).not.toBe(old.id);
-    expectFollowed(one);
+    expectLeaderKnown(one);
     expectSafe(one);
   });
 
   it('elects nobody until the next term when two of four nodes split the vote', () => {
     const nodeSteps = (id: number, calls: readonly Call[], at: number) => [
-      { new: Election, args: [configOf({ id, voters: votersOf(4), seed: id })] },
-      ...callsOn(at, calls),
+      { new: Election, args: [createConfig({ id, voters: voterIds(4), seed: id })] },
+      ...toBatchSteps(at, calls),
     ];
-    const lost = pass(patience);
+    const lost = repeatTick(maxTimeoutTicks);
     const made = callAll([
       ...nodeSteps(1, lost, 0),
-      ...nodeSteps(2, lost, 1 + patience),
+      ...nodeSteps(2, lost, 1 + maxTimeoutTicks),
       ...nodeSteps(3, [], 0),
       ...nodeSteps(4, [], 0),
     ]);
-    const firstTick = (at: number) => (made.slice(at + 1, at + 1 + patience) as Message[][]).flat();
-    const nodes = [0, 1 + patience, 2 + 2 * patience, 3 + 2 * patience].map(
+    const firstTick = (at: number) =>
+      (made.slice(at + 1, at + 1 + maxTimeoutTicks) as Message[][]).flat();
+    const nodes = [0, 1 + maxTimeoutTicks, 2 + 2 * maxTimeoutTicks, 3 + 2 * maxTimeoutTicks].map(
       (at) => made[at] as Election,
     );
     const one = nodes[0]!;
@@ -102,7 +104,7 @@ export function stories(): void {
           args: [message],
         })),
       ).flat() as Message[];
-    const [first, second] = [firstTick(0), firstTick(1 + patience)];
+    const [first, second] = [firstTick(0), firstTick(1 + maxTimeoutTicks)];
     const to = (id: number, messages: readonly Message[]) =>
       messages.filter((message) => message.to === id);
     arrive(
@@ -115,14 +117,14 @@ export function stories(): void {
         ...to(1, second),
       ]),
     );
-    const roles = valuesOf(batchAll(nodes.slice(0, 2).map((on) => ({ on, get: 'role' }))));
+    const roles = unwrapOutcomes(batchAll(nodes.slice(0, 2).map((on) => ({ on, get: 'role' }))));
     expect(
       roles.map((role) => (role === 'leader' ? 'leader' : 'no leader')),
       'Roles of nodes 1 and 2, each with two of the four votes',
     ).toEqual(['no leader', 'no leader']);
-    const again = give(one, ...lost).flat();
+    const again = applyCalls(one, ...lost).flat();
     arrive(arrive([...to(3, again), ...to(4, again)]));
-    expectStanding(
+    expectState(
       one,
       { role: 'leader', term: 2 },
       'Node 1, with votes from nodes 3 and 4 in term 2',
@@ -135,10 +137,10 @@ export function stories(): void {
     one.cluster.stop(2);
     const three = elect(one);
     one.cluster.stop(three.id);
-    run([one], 12);
+    runClusters([one], 12);
     expect(
       one.leaders.size,
-      `Number of leaders among the last two of five nodes. ${lately(one)}`,
+      `Number of leaders among the last two of five nodes. ${formatRecentEvents(one)}`,
     ).toBe(0);
     one.cluster.start(1);
     elect(one);
@@ -151,13 +153,16 @@ export function stories(): void {
     const { cluster } = one;
     cluster.network.part([1], [2, 3]);
     const before = elect(one);
-    run([one], 4 * hasty.electionTick);
+    runClusters([one], 4 * fastTimers.electionTick);
     cluster.network.mendAll();
-    run([one], 2 * hasty.electionTick);
+    runClusters([one], 2 * fastTimers.electionTick);
     const after = elect(one);
-    expect(after.id, `The leader (node 1 is missing entries 3 to 5). ${lately(one)}`).not.toBe(1);
+    expect(
+      after.id,
+      `The leader (node 1 is missing entries 3 to 5). ${formatRecentEvents(one)}`,
+    ).not.toBe(1);
     expectLater(after.term, before.term, one);
-    expectFollowed(one);
+    expectLeaderKnown(one);
     expectSafe(one);
   });
 }

@@ -1,22 +1,22 @@
 import type { LogEnd } from 'course/kit';
 import { expect, it } from 'vitest';
-import { expectLives } from '../lives.ts';
+import { checkScripts } from '../lives.ts';
 import {
-  answer,
-  candidate,
+  createCandidate,
+  createFollower,
+  createNode,
+  createNodeWithCalls,
   emptyLog,
-  expectStanding,
-  follower,
+  expectState,
   GrowingLog,
-  nodeAfter,
-  pass,
-  patience,
-  standing,
-  start,
+  maxTimeoutTicks,
+  readState,
+  repeatTick,
   ticksWith,
   voteRequest,
+  voteResponse,
 } from '../nodes.ts';
-import { expectNewWait, expectOldWait } from '../waits.ts';
+import { expectTimerNotReset, expectTimerReset } from '../waits.ts';
 
 const mine = { lastIndex: 4, lastTerm: 3 };
 
@@ -35,9 +35,9 @@ function expectVotes(wanted: boolean): void {
   const chosen = ends.filter(([, , up]) => up === wanted);
   const options = { log: mine, hardState: { term: 5, vote: 0 } };
   const lives = chosen.map(([, end]) => ({ options, calls: [voteRequest(2, 5, end)] }));
-  expectLives(lives, ({ gave, standing: { vote } }, i) => {
+  checkScripts(lives, ({ sent, state: { vote } }, i) => {
     const told = `A candidate with ${chosen[i]![0]} asks a node whose log ends with entry 4 of term 3`;
-    expect(gave, told).toEqual([[answer(2, 5, !wanted)]]);
+    expect(sent, told).toEqual([[voteResponse(2, 5, !wanted)]]);
     expect(vote, `The vote afterward. ${told}`).toBe(wanted ? 2 : 0);
   });
 }
@@ -45,42 +45,42 @@ function expectVotes(wanted: boolean): void {
 /** Rules 4 to 6, and what a restart (rule 1) has to do with them. */
 export function votes(): void {
   it('grants its vote to the first candidate that asks (rule 4)', () => {
-    const node = follower();
-    expect(node.step(voteRequest(3, 1))).toEqual([answer(3, 1, false)]);
-    expectStanding(node, { role: 'follower', vote: 3 }, 'After voting for node 3');
+    const node = createFollower();
+    expect(node.step(voteRequest(3, 1))).toEqual([voteResponse(3, 1, false)]);
+    expectState(node, { role: 'follower', vote: 3 }, 'After voting for node 3');
   });
 
   it('rejects every other candidate in that term (rule 4)', () => {
-    const node = follower({}, voteRequest(3, 1));
+    const node = createFollower({}, voteRequest(3, 1));
     expect(node.step(voteRequest(2, 1)), 'The response to node 2 after a vote for node 3').toEqual([
-      answer(2, 1, true),
+      voteResponse(2, 1, true),
     ]);
-    expectStanding(node, { vote: 3 }, 'The vote stays with node 3');
+    expectState(node, { vote: 3 }, 'The vote stays with node 3');
   });
 
   it('grants its vote to the same candidate again, in case the first response was lost (rule 4)', () => {
-    const node = follower({}, voteRequest(3, 1));
+    const node = createFollower({}, voteRequest(3, 1));
     expect(
       node.step(voteRequest(3, 1)),
       'The response to a second request from node 3, which already has the vote',
-    ).toEqual([answer(3, 1, false)]);
+    ).toEqual([voteResponse(3, 1, false)]);
   });
 
   it('rejects other candidates as a candidate, having voted for itself (rule 4)', () => {
-    const node = candidate();
+    const node = createCandidate();
     const request = voteRequest(2, 1, { lastIndex: 9, lastTerm: 1 });
     const what = 'The response from a candidate in term 1 to a node with a longer log';
-    expect(node.step(request), what).toEqual([answer(2, 1, true)]);
-    expectStanding(node, { role: 'candidate', vote: 1 }, 'After rejecting node 2');
+    expect(node.step(request), what).toEqual([voteResponse(2, 1, true)]);
+    expectState(node, { role: 'candidate', vote: 1 }, 'After rejecting node 2');
   });
 
   it("doesn't treat the candidate it voted for as the leader (rule 4)", () => {
-    expectStanding(follower({}, voteRequest(3, 1)), { leader: 0 }, 'After voting for node 3');
+    expectState(createFollower({}, voteRequest(3, 1)), { leader: 0 }, 'After voting for node 3');
   });
 
   it('votes for a candidate with entries when its own log is empty (rule 5)', () => {
     const request = voteRequest(3, 1, { lastIndex: 2, lastTerm: 1 });
-    expect(follower().step(request), 'rule 5').toEqual([answer(3, 1, false)]);
+    expect(createFollower().step(request), 'rule 5').toEqual([voteResponse(3, 1, false)]);
   });
 
   it('votes for a candidate whose log is at least as up to date, by last term and then length (rule 5)', () => {
@@ -102,80 +102,85 @@ export function votes(): void {
       { lastIndex: 5_000_000, lastTerm: 8 },
     ];
     const lives = requests.map((end) => ({ options, calls: [voteRequest(2, term, end)] }));
-    expectLives(lives, ({ gave }, i) => {
+    checkScripts(lives, ({ sent }, i) => {
       const { lastIndex, lastTerm } = requests[i]!;
       const what = `The candidate's log ends with entry ${lastIndex} of term ${lastTerm}, and the voter's with entry 9 of term 9`;
-      expect(gave, what).toEqual([[answer(2, term, lastTerm < 9)]]);
+      expect(sent, what).toEqual([[voteResponse(2, term, lastTerm < 9)]]);
     });
   });
 
   it('compares against its log as it is when the request arrives (rules 4 and 5)', () => {
     const log = new GrowingLog();
-    const node = start({ log, hardState: { term: 5, vote: 0 } });
+    const node = createNode({ log, hardState: { term: 5, vote: 0 } });
     log.end = mine;
     const what =
       "The voter's log was empty at startup, and now ends with entry 4 of term 3. The candidate has";
-    expect(node.step(voteRequest(2, 5)), `${what} an empty log`).toEqual([answer(2, 5, true)]);
+    expect(node.step(voteRequest(2, 5)), `${what} an empty log`).toEqual([
+      voteResponse(2, 5, true),
+    ]);
     expect(node.step(voteRequest(3, 5, mine)), `${what} the same log`).toEqual([
-      answer(3, 5, false),
+      voteResponse(3, 5, false),
     ]);
     log.end = { lastIndex: 5, lastTerm: 5 };
     const late =
       "The voter's log has grown to entry 5 of term 5. The candidate asks again with entry 4 of term 3, rule 4";
-    expect(node.step(voteRequest(3, 5, mine)), late).toEqual([answer(3, 5, true)]);
+    expect(node.step(voteRequest(3, 5, mine)), late).toEqual([voteResponse(3, 5, true)]);
   });
 
   it('can still vote for another candidate after rejecting one whose log is behind (rule 4)', () => {
-    const node = nodeAfter({ log: mine, hardState: { term: 5, vote: 0 } }, voteRequest(2, 5));
+    const node = createNodeWithCalls(
+      { log: mine, hardState: { term: 5, vote: 0 } },
+      voteRequest(2, 5),
+    );
     expect(
       node.step(voteRequest(3, 5, mine)),
       'The response to node 3, after node 2 was rejected',
-    ).toEqual([answer(3, 5, false)]);
+    ).toEqual([voteResponse(3, 5, false)]);
   });
 
   it("doesn't vote for another candidate after restarting right after a vote (rules 1 and 4)", () => {
-    const { term, vote } = standing(follower({}, voteRequest(3, 1)));
-    const again = start({ hardState: { term, vote } });
+    const { term, vote } = readState(createFollower({}, voteRequest(3, 1)));
+    const again = createNode({ hardState: { term, vote } });
     const what = 'The node voted for node 3 before the restart. Its response to node';
-    expect(again.step(voteRequest(2, 1)), `${what} 2`).toEqual([answer(2, 1, true)]);
-    expect(again.step(voteRequest(3, 1)), `${what} 3`).toEqual([answer(3, 1, false)]);
+    expect(again.step(voteRequest(2, 1)), `${what} 2`).toEqual([voteResponse(2, 1, true)]);
+    expect(again.step(voteRequest(3, 1)), `${what} 3`).toEqual([voteResponse(3, 1, false)]);
   });
 
   it('keeps a vote for a node with a long id intact, even after a restart (rules 1 and 4)', () => {
     const long = 2 ** 32 + 2;
     const voters = [1, 2, long];
-    const { term, vote } = standing(follower({ voters }, voteRequest(long, 1)));
+    const { term, vote } = readState(createFollower({ voters }, voteRequest(long, 1)));
     expect(vote, 'The vote, rule 4').toBe(long);
-    const again = start({ voters, hardState: { term, vote } });
-    expectStanding(again, { vote: long }, 'After a restart, rule 1');
+    const again = createNode({ voters, hardState: { term, vote } });
+    expectState(again, { vote: long }, 'After a restart, rule 1');
   });
 
   it('restarts as a follower after being a candidate, and keeps its vote for itself (rules 1 and 4)', () => {
-    const { term, vote } = standing(candidate());
-    const again = start({ hardState: { term, vote } });
+    const { term, vote } = readState(createCandidate());
+    const again = createNode({ hardState: { term, vote } });
     const now = { role: 'follower', term: 1, vote: 1, leader: 0 } as const;
-    expectStanding(again, now, 'After a candidate in term 1 restarts');
+    expectState(again, now, 'After a candidate in term 1 restarts');
     expect(again.step(voteRequest(2, 1)), 'Its response to node 2 after the restart').toEqual([
-      answer(2, 1, true),
+      voteResponse(2, 1, true),
     ]);
   });
 
   const termOne = { hardState: { term: 1, vote: 0 } };
 
   it('resets the election timer when it grants its vote (rule 6)', () => {
-    const calls = [...pass(4), voteRequest(2, 1)];
-    expectNewWait({ options: termOne, calls }, 'a node granted its vote');
+    const calls = [...repeatTick(4), voteRequest(2, 1)];
+    expectTimerReset({ options: termOne, calls }, 'a node granted its vote');
   });
 
   it('resets the election timer when it votes for the same candidate again (rule 6)', () => {
-    const calls = [voteRequest(2, 1), ...pass(4), voteRequest(2, 1)];
-    expectNewWait({ options: termOne, calls }, 'a node voted for the same candidate again');
+    const calls = [voteRequest(2, 1), ...repeatTick(4), voteRequest(2, 1)];
+    expectTimerReset({ options: termOne, calls }, 'a node voted for the same candidate again');
   });
 
   it("doesn't reset the election timer when it rejects a candidate (rules 4 and 6)", () => {
     const log = { lastIndex: 4, lastTerm: 1 };
-    const refusals = ticksWith(patience, voteRequest(2, 1));
-    expectOldWait(
+    const refusals = ticksWith(maxTimeoutTicks, voteRequest(2, 1));
+    expectTimerNotReset(
       [
         [
           'a node that has voted for node 3 and rejects node 2',

@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
-import { live } from '../lives.ts';
+import { runScripts } from '../lives.ts';
 import {
-  candidate,
+  applyCalls,
+  createCandidate,
+  createNode,
   electionTick,
-  expectStanding,
+  expectState,
   GrowingLog,
-  give,
-  pass,
-  patience,
-  standing,
-  start,
-  votersOf,
+  maxTimeoutTicks,
+  readState,
+  repeatTick,
+  voterIds,
 } from '../nodes.ts';
-import { byReceiver, ticksOf, waitsBetween } from '../sent.ts';
-import { leaveAlone } from '../waits.ts';
+import { getIntervals, getSendingTicks, sortByRecipient } from '../sent.ts';
+import { tickInIsolation } from '../waits.ts';
 
 const spread = Array.from({ length: electionTick }, (_, i) => electionTick + i);
 
@@ -24,20 +24,25 @@ function inOrder(numbers: Iterable<number>): number[] {
 /** Rules 1 to 3. */
 export function waiting(): void {
   it('requests votes from all other nodes when it hears from no leader (rule 2)', () => {
-    const node = start();
-    const asked = byReceiver(give(node, ...pass(patience)).flat());
+    const node = createNode();
+    const asked = sortByRecipient(applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat());
     const request = { type: 'MsgVote', from: 1, term: 1, index: 0, logTerm: 0 };
-    expect(asked, `All messages in the first ${patience} ticks (electionTick is 5)`).toEqual([
-      { ...request, to: 2 },
-      { ...request, to: 3 },
-    ]);
-    const large = give(start({ voters: votersOf(9) }), ...pass(patience)).flat();
+    expect(asked, `All messages in the first ${maxTimeoutTicks} ticks (electionTick is 5)`).toEqual(
+      [
+        { ...request, to: 2 },
+        { ...request, to: 3 },
+      ],
+    );
+    const large = applyCalls(
+      createNode({ voters: voterIds(9) }),
+      ...repeatTick(maxTimeoutTicks),
+    ).flat();
     expect(large.length, 'Messages from one node in a cluster of nine').toBe(8);
   });
 
   it('becomes a candidate in the next term and votes for itself after a timeout (rule 2)', () => {
-    expectStanding(
-      candidate(),
+    expectState(
+      createCandidate(),
       { role: 'candidate', term: 1, vote: 1, leader: 0 },
       'After an election timeout in term 0',
     );
@@ -45,46 +50,50 @@ export function waiting(): void {
 
   it('starts as a follower in term 0, with no vote and no leader (rule 1)', () => {
     const fresh = { role: 'follower', term: 0, vote: 0, leader: 0 };
-    expect(standing(start()), 'The state of a new node').toEqual(fresh);
+    expect(readState(createNode()), 'The state of a new node').toEqual(fresh);
   });
 
   it('requests votes and votes for itself, whatever its id (rule 2)', () => {
-    const node = start({ id: 2 });
-    const asked = byReceiver(give(node, ...pass(patience)).flat());
+    const node = createNode({ id: 2 });
+    const asked = sortByRecipient(applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat());
     expect(asked, 'The requests from node 2, rule 2').toMatchObject([
       { from: 2, to: 1 },
       { from: 2, to: 3 },
     ]);
-    expectStanding(node, { role: 'candidate', vote: 2 }, 'Node 2 after its election timeout');
+    expectState(node, { role: 'candidate', vote: 2 }, 'Node 2 after its election timeout');
   });
 
   it('restores its term and vote after a restart, and continues with the next term (rules 1 and 2)', () => {
     const hardState = { term: 4, vote: 3 };
     const now = { role: 'follower', term: 4, vote: 3, leader: 0 };
-    expect(standing(start({ hardState })), 'After a restart with term 4 and vote 3').toEqual(now);
+    expect(readState(createNode({ hardState })), 'After a restart with term 4 and vote 3').toEqual(
+      now,
+    );
     const next = { role: 'candidate', term: 5, vote: 1 } as const;
-    expectStanding(candidate({ hardState }), next, 'After its next election timeout');
+    expectState(createCandidate({ hardState }), next, 'After its next election timeout');
   });
 
   it('reports the current end of its log in a vote request (rule 2)', () => {
     const log = new GrowingLog();
-    const node = start({ log, hardState: { term: 3, vote: 0 } });
+    const node = createNode({ log, hardState: { term: 3, vote: 0 } });
     log.end = { lastIndex: 9, lastTerm: 2 };
     expect(
-      give(node, ...pass(patience)).flat()[0],
+      applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat()[0],
       'The log was empty at startup, and ended with entry 9 of term 2 when the node requested votes',
     ).toMatchObject({ type: 'MsgVote', index: 9, logTerm: 2 });
     log.end = { lastIndex: 7, lastTerm: 3 };
     expect(
-      give(node, ...pass(patience)).flat()[0],
+      applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat()[0],
       'The log shrank before the next election, and now ends with entry 7 of term 3, rule 2',
     ).toMatchObject({ type: 'MsgVote', index: 7, logTerm: 3 });
   });
 
   it('picks a timeout from electionTick up to, but not including, twice that (rule 3)', () => {
     const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
-    const first = leaveAlone(seeds, patience + 1).map((gave) => ticksOf(gave)[0] ?? 0);
-    const what = `Ticks at which ${seeds.length} nodes with different seeds first requested votes (electionTick is 5, and 0 means not within ${patience + 1} ticks)`;
+    const first = tickInIsolation(seeds, maxTimeoutTicks + 1).map(
+      (gave) => getSendingTicks(gave)[0] ?? 0,
+    );
+    const what = `Ticks at which ${seeds.length} nodes with different seeds first requested votes (electionTick is 5, and 0 means not within ${maxTimeoutTicks + 1} ticks)`;
     const seen = inOrder(first);
     // Chance may leave out one or two of the five: the next test sees to it that none is missing.
     const right = seen.length >= 3 && seen.every((tick) => spread.includes(tick));
@@ -92,27 +101,30 @@ export function waiting(): void {
   });
 
   it('uses the configured electionTick (rule 3)', () => {
-    const node = start({ electionTick: 20 });
-    expect(give(node, ...pass(19)).flat(), 'Sent in 19 ticks, with electionTick 20').toEqual([]);
-    const asked = give(node, ...pass(20)).flat().length;
+    const node = createNode({ electionTick: 20 });
+    expect(
+      applyCalls(node, ...repeatTick(19)).flat(),
+      'Sent in 19 ticks, with electionTick 20',
+    ).toEqual([]);
+    const asked = applyCalls(node, ...repeatTick(20)).flat().length;
     expect(asked, 'Vote requests in the next 20 ticks').toBe(2);
     const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
-    const lives = live(
-      seeds.map((seed) => ({ options: { seed, electionTick: 20 }, calls: pass(29) })),
+    const lives = runScripts(
+      seeds.map((seed) => ({ options: { seed, electionTick: 20 }, calls: repeatTick(29) })),
     );
-    const patient = lives.some(({ gave }) => gave.flat().length === 0);
+    const patient = lives.some(({ sent }) => sent.flat().length === 0);
     const what = 'Did any of 20 such nodes stay silent for 29 ticks? A timeout can be up to 39';
     expect(patient, what).toBe(true);
   });
 
   it('picks a new timeout for each election (rule 3)', () => {
-    const [gave] = leaveAlone([8], 560);
+    const [gave] = tickInIsolation([8], 560);
     const what = 'How many ticks one node waited before each of its elections, over 560 ticks';
-    expect(inOrder(waitsBetween(ticksOf(gave!))), what).toEqual(spread);
+    expect(inOrder(getIntervals(getSendingTicks(gave!))), what).toEqual(spread);
   });
 
   it('picks the same timeouts for the same seed, and different ones for another seed (rule 3)', () => {
-    const [one, same, ...others] = leaveAlone([41, 41, 42, 43, 44], 60).map(ticksOf);
+    const [one, same, ...others] = tickInIsolation([41, 41, 42, 43, 44], 60).map(getSendingTicks);
     const ticks = 'Which of its first 60 ticks a node requested votes on';
     expect(same, `${ticks}. The expected ticks are from another node with the same seed`).toEqual(
       one,

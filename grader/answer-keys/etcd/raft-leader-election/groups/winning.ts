@@ -1,23 +1,23 @@
 import { expect, it } from 'vitest';
-import { expectLives } from '../lives.ts';
+import { checkScripts } from '../lives.ts';
 import {
-  candidate,
-  expectStanding,
-  follower,
-  give,
-  granted,
-  nodeAfter,
-  otherAnswers,
-  pass,
-  patience,
-  refused,
-  standing,
-  start,
+  applyCalls,
+  createCandidate,
+  createFollower,
+  createNode,
+  createNodeWithCalls,
+  expectState,
+  maxTimeoutTicks,
+  nonVoteResponses,
+  readState,
+  repeatTick,
   ticksWith,
-  votersOf,
+  voteGranted,
+  voteRejected,
+  voterIds,
 } from '../nodes.ts';
-import { byReceiver, kindsOf } from '../sent.ts';
-import { expectOldWait } from '../waits.ts';
+import { getMessageKinds, sortByRecipient } from '../sent.ts';
+import { expectTimerNotReset } from '../waits.ts';
 
 /** How many nodes, who grants, who refuses, and whether that makes a leader. */
 type Poll = readonly [number, readonly number[], readonly number[], boolean];
@@ -45,14 +45,14 @@ const even: readonly Poll[] = [
 ];
 const expectPolls = (polls: readonly Poll[]) => {
   const lives = polls.map(([size, grants, refusals]) => ({
-    options: { voters: votersOf(size) },
+    options: { voters: voterIds(size) },
     calls: [
-      ...pass(patience),
-      ...refusals.map((id) => refused(id, 1)),
-      ...grants.map((id) => granted(id, 1)),
+      ...repeatTick(maxTimeoutTicks),
+      ...refusals.map((id) => voteRejected(id, 1)),
+      ...grants.map((id) => voteGranted(id, 1)),
     ],
   }));
-  expectLives(lives, ({ standing: { role } }, i) => {
+  checkScripts(lives, ({ state: { role } }, i) => {
     const [size, grants, refusals, wins] = polls[i]!;
     const votes = `its own vote, ${grants.length} more and ${refusals.length} rejections`;
     const majority = Math.floor(size / 2) + 1;
@@ -66,13 +66,16 @@ const expectPolls = (polls: readonly Poll[]) => {
 /** Rules 7 to 10. */
 export function winning(): void {
   it('becomes the leader on the deciding vote, and tells all other nodes immediately (rule 7)', () => {
-    const node = candidate();
-    expect(byReceiver(node.step(granted(3, 1))), 'Messages sent after the deciding vote').toEqual([
+    const node = createCandidate();
+    expect(
+      sortByRecipient(node.step(voteGranted(3, 1))),
+      'Messages sent after the deciding vote',
+    ).toEqual([
       { type: 'MsgHeartbeat', from: 1, to: 2, term: 1, commit: 0 },
       { type: 'MsgHeartbeat', from: 1, to: 3, term: 1, commit: 0 },
     ]);
     const now = { role: 'leader', term: 1, leader: 1 } as const;
-    expectStanding(node, now, 'After the deciding vote');
+    expectState(node, now, 'After the deciding vote');
   });
 
   it('wins with votes from more than half of all nodes, counting its own (rule 7)', () => {
@@ -84,36 +87,41 @@ export function winning(): void {
   });
 
   it("does nothing on a vote that isn't the deciding one (rule 7)", () => {
-    const node = candidate({ voters: votersOf(5) });
-    expect(node.step(granted(2, 1)), 'The second of three votes needed').toEqual([]);
+    const node = createCandidate({ voters: voterIds(5) });
+    expect(node.step(voteGranted(2, 1)), 'The second of three votes needed').toEqual([]);
   });
 
   it('counts repeated responses from one node as one vote (rule 8)', () => {
-    const node = candidate({ voters: votersOf(5) }, granted(2, 1), granted(2, 1), granted(2, 1));
+    const node = createCandidate(
+      { voters: voterIds(5) },
+      voteGranted(2, 1),
+      voteGranted(2, 1),
+      voteGranted(2, 1),
+    );
     expect(node.role, "Role after its own vote and three copies of node 2's").toBe('candidate');
   });
 
   it('counts only votes from voters (rule 8)', () => {
-    const node = candidate();
+    const node = createCandidate();
     expect(
-      node.step(granted(8, 1)),
+      node.step(voteGranted(8, 1)),
       'Messages sent after a vote from node 8, in a cluster of nodes 1 to 3',
     ).toEqual([]);
     expect(node.role, 'Role afterward').toBe('candidate');
   });
 
   it('supports arbitrary node ids (rules 7 and 8)', () => {
-    const node = candidate({ voters: [1, 4, 30] }, granted(2, 1), granted(3, 1));
+    const node = createCandidate({ voters: [1, 4, 30] }, voteGranted(2, 1), voteGranted(3, 1));
     const what = 'Role of one node in the cluster 1, 4, 30, after votes from nodes';
     expect(node.role, `${what} 2 and 3`).toBe('candidate');
-    const beats = byReceiver(node.step(granted(30, 1)));
+    const beats = sortByRecipient(node.step(voteGranted(30, 1)));
     expect(node.role, `${what} 2, 3 and 30`).toBe('leader');
     expect(beats, 'Its first heartbeats').toMatchObject([{ to: 4 }, { to: 30 }]);
   });
 
   it('counts a node with a long id as a separate voter (rule 7)', () => {
     const long = 2 ** 32 + 1;
-    const node = candidate({ voters: [1, 2, long] }, granted(long, 1));
+    const node = createCandidate({ voters: [1, 2, long] }, voteGranted(long, 1));
     expect(
       node.role,
       `Role of node 1, in a cluster of three, after a vote from node ${long}, rule 7`,
@@ -121,85 +129,97 @@ export function winning(): void {
   });
 
   it('wins the same way whatever its id (rule 7)', () => {
-    const node = candidate({ id: 2 }, { ...granted(1, 1), to: 2 });
-    expectStanding(node, { role: 'leader', leader: 2 }, 'Node 2 after a vote from node 1, rule 7');
+    const node = createCandidate({ id: 2 }, { ...voteGranted(1, 1), to: 2 });
+    expectState(node, { role: 'leader', leader: 2 }, 'Node 2 after a vote from node 1, rule 7');
   });
 
   it("doesn't carry votes over to the next election (rule 9)", () => {
-    const node = candidate({ voters: votersOf(5) }, granted(2, 1), ...pass(patience));
-    const { term } = standing(node);
-    node.step(granted(3, term));
+    const node = createCandidate(
+      { voters: voterIds(5) },
+      voteGranted(2, 1),
+      ...repeatTick(maxTimeoutTicks),
+    );
+    const { term } = readState(node);
+    node.step(voteGranted(3, term));
     expect(
       node.role,
       `Role in term ${term} after votes from node 2 in term 1 and node 3 in term ${term}`,
     ).toBe('candidate');
-    node.step(granted(4, term));
+    node.step(voteGranted(4, term));
     expect(node.role, `Role in term ${term} with votes from nodes 1, 3 and 4 in that term`).toBe(
       'leader',
     );
   });
 
   it('ignores votes that arrive after it has won (rule 8)', () => {
-    const node = candidate({}, granted(2, 1));
-    expect(node.step(granted(3, 1)), 'Messages sent after the third of three votes').toEqual([]);
+    const node = createCandidate({}, voteGranted(2, 1));
+    expect(node.step(voteGranted(3, 1)), 'Messages sent after the third of three votes').toEqual(
+      [],
+    );
     expect(node.role, 'Role afterward').toBe('leader');
   });
 
   it('ignores a rejection that arrives after it has won (rule 8)', () => {
-    const node = candidate({}, granted(2, 1));
+    const node = createCandidate({}, voteGranted(2, 1));
     expect(
-      node.step(refused(3, 1)),
+      node.step(voteRejected(3, 1)),
       'Messages that the leader sent after a late rejection',
     ).toEqual([]);
-    expectStanding(node, { role: 'leader', leader: 1 }, 'After a late rejection');
+    expectState(node, { role: 'leader', leader: 1 }, 'After a late rejection');
   });
 
   it("doesn't win as a follower, whatever responses it gets (rule 8)", () => {
-    const node = follower();
-    const gave = give(node, granted(2, 1), granted(3, 1));
+    const node = createFollower();
+    const gave = applyCalls(node, voteGranted(2, 1), voteGranted(3, 1));
     expect(gave.flat(), 'Messages that a follower sent after two votes').toEqual([]);
     expect(node.role, 'Role of a follower that got two votes').toBe('follower');
   });
 
   it('tries again in the next term if nobody responds (rule 9)', () => {
-    const node = candidate();
-    const asked = give(node, ...pass(patience)).flat();
-    expect(kindsOf(asked), 'Messages from a candidate in term 1 over 9 more ticks').toEqual([
-      'MsgVote of term 2',
-    ]);
-    expectStanding(node, { role: 'candidate', term: 2 }, 'After the second timeout');
+    const node = createCandidate();
+    const asked = applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat();
+    expect(getMessageKinds(asked), 'Messages from a candidate in term 1 over 9 more ticks').toEqual(
+      ['MsgVote of term 2'],
+    );
+    expectState(node, { role: 'candidate', term: 2 }, 'After the second timeout');
   });
 
   it('never stops starting new elections as a candidate (rule 9)', () => {
-    const node = nodeAfter({ electionTick: 1 }, ...pass(120));
+    const node = createNodeWithCalls({ electionTick: 1 }, ...repeatTick(120));
     const what = 'After 120 ticks with electionTick 1, where each timeout is one tick, rule 9';
-    expectStanding(node, { role: 'candidate', term: 120 }, what);
+    expectState(node, { role: 'candidate', term: 120 }, what);
   });
 
   it('elects itself in a single-node cluster, and sends nothing (rule 10)', () => {
-    const node = start({ voters: [1] });
-    expect(give(node, ...pass(patience)).flat(), 'Messages in a single-node cluster').toEqual([]);
-    expectStanding(node, { role: 'leader', term: 1, leader: 1 }, 'After its first timeout');
-    const again = candidate({ voters: [1], hardState: { term: 1, vote: 1 } });
-    expectStanding(again, { role: 'leader', term: 2, leader: 1 }, 'The same after a restart');
+    const node = createNode({ voters: [1] });
+    expect(
+      applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat(),
+      'Messages in a single-node cluster',
+    ).toEqual([]);
+    expectState(node, { role: 'leader', term: 1, leader: 1 }, 'After its first timeout');
+    const again = createCandidate({ voters: [1], hardState: { term: 1, vote: 1 } });
+    expectState(again, { role: 'leader', term: 2, leader: 1 }, 'The same after a restart');
   });
 
   it("doesn't reset the election timer on a vote response, as a follower or a candidate (rules 2 and 9)", () => {
     const termOne = { hardState: { term: 1, vote: 0 } };
-    const answers = [granted(3, 1), refused(3, 1), ...otherAnswers(3, 1)];
-    expectOldWait(
+    const answers = [voteGranted(3, 1), voteRejected(3, 1), ...nonVoteResponses(3, 1)];
+    expectTimerNotReset(
       answers.map((message) => [
         `a follower that receives a ${message.type}`,
-        { options: termOne, calls: ticksWith(patience, message) },
+        { options: termOne, calls: ticksWith(maxTimeoutTicks, message) },
       ]),
       'MsgVote of term 2',
     );
-    const calls = [...pass(patience), ...ticksWith(patience, refused(2, 1))];
-    expectOldWait(
+    const calls = [
+      ...repeatTick(maxTimeoutTicks),
+      ...ticksWith(maxTimeoutTicks, voteRejected(2, 1)),
+    ];
+    expectTimerNotReset(
       [
         [
           'a candidate in term 1 that is rejected by node 2',
-          { options: { voters: votersOf(5) }, calls },
+          { options: { voters: voterIds(5) }, calls },
         ],
       ],
       'MsgVote of term 2',

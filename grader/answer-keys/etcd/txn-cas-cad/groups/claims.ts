@@ -9,7 +9,7 @@ import {
   whileHeld,
 } from '#exercise/etcd/txn-cas-cad';
 import * as reference from '#reference/etcd/txn-cas-cad';
-import { age, OldStore } from '../../mvcc-store/old-store.ts';
+import { OldStore, revisionOffset } from '../../mvcc-store/old-store.ts';
 import { get, keysOf, put, valueIn } from '../requests.ts';
 import { Server } from '../server.ts';
 
@@ -149,9 +149,9 @@ export function testClaims(): void {
     server = new Server(acquire, new OldStore());
     const anna = acquire(server.etcd, 'jobs', 'anna');
     const ben = acquire(server.etcd, 'jobs', 'ben');
-    expect(ben.waitFor?.startRevision, 'startRevision for ben').toBe(age + 4);
+    expect(ben.waitFor?.startRevision, 'startRevision for ben').toBe(revisionOffset + 4);
     const swap = compareAndSwap(server.etcd, 'jobs/anna', anna.createRevision, 'busy');
-    expect(swap, "anna's swap").toEqual({ succeeded: true, revision: age + 4 });
+    expect(swap, "anna's swap").toEqual({ succeeded: true, revision: revisionOffset + 4 });
     expect(whileHeld(server.etcd, anna, []).succeeded, "Is anna's claim valid?").toBe(true);
     expect(release(server.etcd, anna), "anna's release").toBe(true);
   });

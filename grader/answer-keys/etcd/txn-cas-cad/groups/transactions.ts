@@ -2,7 +2,7 @@ import { type Compare, type EtcdErrorCode, fromKey, type TxnRequest } from 'cour
 import { beforeEach, expect, it } from 'vitest';
 import { txn } from '#exercise/etcd/txn-cas-cad';
 import { shown } from '#suite';
-import { expectRefused } from '../../mvcc-store/expectations.ts';
+import { expectEtcdError } from '../../mvcc-store/expectations.ts';
 import { absent, all, del, get, keysOf, present, put, request, typed } from '../requests.ts';
 import { CountingStore } from '../server.ts';
 
@@ -19,7 +19,7 @@ export function testTransactions(): void {
   /** A refused request has left nothing behind, neither to see now nor to come up later. */
   function expectRefusedWhole(asked: TxnRequest, code: EtcdErrorCode, what: string): void {
     const before = hidden.range('\0', all);
-    expectRefused(() => txn(hidden, asked), code, what);
+    expectEtcdError(() => txn(hidden, asked), code, what);
     expect(hidden.left(), 'Writes that were opened but never ended').toBe(0);
     expect(hidden.range('\0', all), 'All keys after the rejected transaction').toEqual(before);
     store.put('later', 'y');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { WatchHub } from '#exercise/etcd/watch';
 import { attachCalls, batch, shown } from '#suite';
-import { age, OldStore } from '../../mvcc-store/old-store.ts';
+import { OldStore, revisionOffset } from '../../mvcc-store/old-store.ts';
 import { allEvents, expectTold, lineWithPrevious } from '../expectations.ts';
 import { StoreWindow } from '../store-window.ts';
 import { expectNews, makeHub, putTimes, writeTogether } from './make-hub.ts';
@@ -14,14 +14,22 @@ export function checkLargeStores(): void {
     shown(window, 'store', hub);
     const store = shown(hidden, 'store', hub);
     store.put('a', 'x');
-    const past = hub.watch('a', { startRevision: age + 2, prevKv: true });
+    const past = hub.watch('a', { startRevision: revisionOffset + 2, prevKv: true });
     const present = hub.watch('a');
     store.put('a', 'y');
-    const news = [`PUT a=x at ${age + 2}`, `PUT a=y at ${age + 3}, with prevKv a=x at ${age + 2}`];
+    const news = [
+      `PUT a=x at ${revisionOffset + 2}`,
+      `PUT a=y at ${revisionOffset + 3}, with prevKv a=x at ${revisionOffset + 2}`,
+    ];
     expectTold(hub.drain(past), news, 'The watcher with startRevision', lineWithPrevious);
-    expectNews(hub, present, [`PUT a=y at ${age + 3}`], 'The watcher without options');
+    expectNews(hub, present, [`PUT a=y at ${revisionOffset + 3}`], 'The watcher without options');
     store.put('a', 'z');
-    expectNews(hub, present, [`PUT a=z at ${age + 4}`], 'The same watcher, after one more put');
+    expectNews(
+      hub,
+      present,
+      [`PUT a=z at ${revisionOffset + 4}`],
+      'The same watcher, after one more put',
+    );
   });
 
   it('distinguishes long keys that differ only in their last character', () => {
