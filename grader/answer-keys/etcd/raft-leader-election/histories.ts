@@ -1,8 +1,8 @@
 import type { LogEnd, Message } from 'course/kit';
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { checkScripts, type ScriptResult } from './lives.ts';
 import { FollowerModel } from './model.ts';
+import { checkScripts, type ScriptResult } from './node-scripts.ts';
 import {
   append,
   heartbeat,

@@ -1,7 +1,7 @@
 import { fromKey } from 'course/kit';
 import { expect, it } from 'vitest';
 import { expectEtcdError, expectKeys, expectValues } from '../expectations.ts';
-import { applyCalls, compact, createStore, deleteRange, put, putKeys } from '../make-store.ts';
+import { applyCalls, compact, createStore, deleteRange, put, putKeys } from '../harness.ts';
 
 /** Covers rules 10 to 12 of the brief. */
 export function testCompaction(): void {

@@ -2,7 +2,7 @@ import { fromKey, prefixEnd } from 'course/kit';
 import { expect, it } from 'vitest';
 import { attachCalls, batch } from '#suite';
 import { expectEtcdError, expectKeys } from '../expectations.ts';
-import { applyCalls, createStore, deleteRange, put, putKeys } from '../make-store.ts';
+import { applyCalls, createStore, deleteRange, put, putKeys } from '../harness.ts';
 
 /** Covers rules 7 to 9 of the brief. */
 export function testDeleting(): void {

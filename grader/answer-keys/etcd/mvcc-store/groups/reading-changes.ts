@@ -5,7 +5,6 @@ import { casesOf } from '#cases';
 import { MvccStore } from '#exercise/etcd/mvcc-store';
 import { batch, batchAll } from '#suite';
 import { expectEtcdError, sortDeletions } from '../expectations.ts';
-import { anyHistory } from '../histories.ts';
 import {
   applyCalls,
   compact,
@@ -14,7 +13,8 @@ import {
   put,
   putKeys,
   toBatchSteps,
-} from '../make-store.ts';
+} from '../harness.ts';
+import { anyHistory } from '../histories.ts';
 import { readOutcome, StoreModel } from '../model.ts';
 import { describeOperation, formatOperations, type Operation } from '../operations.ts';
 

@@ -2,7 +2,7 @@ import { answerRange, fromKey, prefixEnd, type RangeOptions } from 'course/kit';
 import { expect, it } from 'vitest';
 import { batch } from '#suite';
 import { expectEtcdError, expectKeys, expectValues } from '../expectations.ts';
-import { applyCalls, createStore, put, putKeys } from '../make-store.ts';
+import { applyCalls, createStore, put, putKeys } from '../harness.ts';
 
 const targets = ['key', 'version', 'create', 'mod', 'value'] as const;
 const sorts: RangeOptions['sort'][] = targets.flatMap((target) => [

@@ -2,7 +2,7 @@ import { fromKey, type RangeResponse } from 'course/kit';
 import { expect, it } from 'vitest';
 import { callAll } from '#suite';
 import { expectEtcdError, expectKeys } from '../expectations.ts';
-import { applyCalls, createStore, put, putKeys } from '../make-store.ts';
+import { applyCalls, createStore, put, putKeys } from '../harness.ts';
 
 /** Covers rules 1 to 4 of the brief. */
 export function testRevisions(): void {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { expectTimerReset } from '../election-timer.ts';
 import {
   append,
   applyCalls,
@@ -16,8 +17,7 @@ import {
   voteResponse,
   voterIds,
 } from '../nodes.ts';
-import { getMessageKinds, getSendingTicks, sortByRecipient } from '../sent.ts';
-import { expectTimerReset } from '../waits.ts';
+import { getMessageKinds, getSendingTicks, sortByRecipient } from '../sent-messages.ts';
 
 const signs = [
   ['MsgHeartbeat', heartbeat],

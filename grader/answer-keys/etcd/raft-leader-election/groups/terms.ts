@@ -2,8 +2,9 @@ import type { Message } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
+import { expectTimerNotReset, expectTimerReset } from '../election-timer.ts';
 import { expectHistoriesToMatchModel, history } from '../histories.ts';
-import { checkScripts, runScripts, scriptsForEachRole } from '../lives.ts';
+import { checkScripts, runScripts, scriptsForEachRole } from '../node-scripts.ts';
 import {
   append,
   applyCalls,
@@ -23,8 +24,7 @@ import {
   voteResponse,
   voterIds,
 } from '../nodes.ts';
-import { getMessageKinds } from '../sent.ts';
-import { expectTimerNotReset, expectTimerReset } from '../waits.ts';
+import { getMessageKinds } from '../sent-messages.ts';
 
 const log = { lastIndex: 4, lastTerm: 1 };
 

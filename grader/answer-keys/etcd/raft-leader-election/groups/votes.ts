@@ -1,6 +1,7 @@
 import type { LogEnd } from 'course/kit';
 import { expect, it } from 'vitest';
-import { checkScripts } from '../lives.ts';
+import { expectTimerNotReset, expectTimerReset } from '../election-timer.ts';
+import { checkScripts } from '../node-scripts.ts';
 import {
   createCandidate,
   createFollower,
@@ -16,7 +17,6 @@ import {
   voteRequest,
   voteResponse,
 } from '../nodes.ts';
-import { expectTimerNotReset, expectTimerReset } from '../waits.ts';
 
 const mine = { lastIndex: 4, lastTerm: 3 };
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { runScripts } from '../lives.ts';
+import { tickInIsolation } from '../election-timer.ts';
+import { runScripts } from '../node-scripts.ts';
 import {
   applyCalls,
   createCandidate,
@@ -12,8 +13,7 @@ import {
   repeatTick,
   voterIds,
 } from '../nodes.ts';
-import { getIntervals, getSendingTicks, sortByRecipient } from '../sent.ts';
-import { tickInIsolation } from '../waits.ts';
+import { getIntervals, getSendingTicks, sortByRecipient } from '../sent-messages.ts';
 
 const spread = Array.from({ length: electionTick }, (_, i) => electionTick + i);
 

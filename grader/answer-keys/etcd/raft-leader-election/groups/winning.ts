@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { checkScripts } from '../lives.ts';
+import { expectTimerNotReset } from '../election-timer.ts';
+import { checkScripts } from '../node-scripts.ts';
 import {
   applyCalls,
   createCandidate,
@@ -16,8 +17,7 @@ import {
   voteRejected,
   voterIds,
 } from '../nodes.ts';
-import { getMessageKinds, sortByRecipient } from '../sent.ts';
-import { expectTimerNotReset } from '../waits.ts';
+import { getMessageKinds, sortByRecipient } from '../sent-messages.ts';
 
 /** How many nodes, who grants, who refuses, and whether that makes a leader. */
 type Poll = readonly [number, readonly number[], readonly number[], boolean];

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { checkScripts, type NodeScript, runScripts, type ScriptResult } from './lives.ts';
+import { checkScripts, type NodeScript, runScripts, type ScriptResult } from './node-scripts.ts';
 import { type Call, electionTick, maxTimeoutTicks, repeatTick } from './nodes.ts';
-import { getMessageKinds, getVoteRequests } from './sent.ts';
+import { getMessageKinds, getVoteRequests } from './sent-messages.ts';
 
 /** Different seeds produce different timeouts. These include the shortest and the longest. */
 const seeds = [1, 2, 3, 4, 5, 6];
