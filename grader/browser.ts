@@ -1,12 +1,17 @@
 // The entry point for running the grader in a browser, where workers replace sandboxed processes.
 
-export { answerer, type Frame } from './boundary/box-answers.ts';
-export { capturePrinting, printedStream } from './boundary/box-console.ts';
-export { boxModules } from './boundary/box-modules.ts';
-export { answer, type Host, type Received, type Way } from './boundary/channel.ts';
+export { createRequestHandler, type ParsedFrame } from './boundary/box-answers.ts';
+export { captureOutput, outputStream } from './boundary/box-console.ts';
+export { createModuleLoader } from './boundary/box-modules.ts';
+export {
+  handleQuery,
+  type QueryHost,
+  type ReceivedFrame,
+  type SessionChannel,
+} from './boundary/channel.ts';
 export type { DeclaredExports } from './boundary/declared/declared-type.ts';
 export { ChannelClosed } from './boundary/frame.ts';
-export { BoxLost, BoxRefused, type Loss } from './boundary/lost.ts';
+export { type SandboxLoss, SandboxLostError, SandboxUnavailableError } from './boundary/lost.ts';
 export type { ModuleAnswer, ModuleFile, Question, Reply } from './boundary/protocol.ts';
 export { timers } from './boundary/realm/inside/timers.ts';
 export type { Compiled } from './boundary/realm/outside.ts';

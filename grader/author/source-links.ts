@@ -10,7 +10,7 @@ interface SourceLink {
   readonly repository: string;
   readonly tag: string;
   readonly path: string;
-  /** The link's line and the three lines above it, with URLs removed. */
+  /** The text around the link: its line and the three lines above, with URLs removed. */
   readonly around: string;
 }
 

@@ -7,7 +7,7 @@ import { findTypeErrors } from '../type-check.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 
 /**
- * Passed to the grader as a generous allowance for waiting. An author's hundreds of grading runs
+ * Lets a test take this multiple of its time limit in wall-clock time. An author's hundreds of grading runs
  * share the machine with other work, and no verdict may depend on that load.
  */
 const patience = 200;

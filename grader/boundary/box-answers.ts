@@ -1,38 +1,42 @@
-import { boxModules } from './box-modules.ts';
-import { CallWatch } from './box-watch.ts';
-import { missingExport, missingFunction } from './missing-part.ts';
+import { createModuleLoader } from './box-modules.ts';
+import { CallWatcher } from './box-watch.ts';
+import { missingExportError, missingFunctionError } from './missing-part.ts';
 import type { ModuleFile, Outcome, Question, Request, Step, Target } from './protocol.ts';
 import type { Outside } from './realm/outside.ts';
 import { Side } from './side.ts';
 import { Tag, tagged, type Wire, WireError } from './wire.ts';
 
-// Taken before a learner's file loads and can replace it.
+// Captured before a learner's file loads and can replace them.
 const { stringify } = JSON;
 const { captureStackTrace = () => {} } = Error;
 
-const mostClasses = 1000;
+const maxClasses = 1000;
 
 type Callable = (...args: unknown[]) => unknown;
-/** What a step of a batch gave, here where it stays what it is. */
-type Gave = { readonly value: unknown } | { readonly error: unknown };
+/** The result of one step of a batch, before it's encoded. */
+type StepResult = { readonly value: unknown } | { readonly error: unknown };
 type Constructor = new (...args: unknown[]) => object;
 
-/** A frame that came. If it `isPlain`, all of its values stand for themselves; the trusted side has seen to their size. */
-export interface Frame {
+/**
+ * A parsed frame. If `isPlain` is true, its values need no decoding, and the trusted side has
+ * already checked their size.
+ */
+export interface ParsedFrame {
   readonly frame: object;
   readonly isPlain: boolean;
 }
 
 /**
- * Serves requests on the learner's file; `ask` puts a question to the trusted side and waits for its answer. An outcome is given as
- * JSON text, because what it tells of may be changed by the next call.
+ * Creates the function that runs the trusted side's requests against the learner's file, inside the
+ * sandbox. `query` sends a query to the trusted side and blocks until the response. The handler
+ * returns its outcome as JSON text, because the next call may mutate the values in it.
  */
-export function answerer(
-  ask: (question: Question) => Frame,
+export function createRequestHandler(
+  query: (message: Question) => ParsedFrame,
   compile: Outside['compile'],
 ): (request: Request, isPlain: boolean) => string {
-  const file = new LearnerFile(ask, compile);
-  return (request, isPlain) => file.answer(request, isPlain);
+  const file = new LearnerFile(query, compile);
+  return (request, isPlain) => file.handleRequest(request, isPlain);
 }
 
 class LearnerFile {
@@ -40,19 +44,19 @@ class LearnerFile {
   private readonly side: Side;
   private exported: Record<string, unknown> = {};
   private classes: Constructor[] = [];
-  private watch: CallWatch | undefined;
-  /** The file, where it is loaded anew before each use. */
-  private forgotten: ModuleFile | undefined;
+  private watcher: CallWatcher | undefined;
+  /** Set if the file must be reloaded before each use of an export. */
+  private fileToReload: ModuleFile | undefined;
 
   constructor(
-    private readonly ask: (question: Question) => Frame,
+    private readonly query: (message: Question) => ParsedFrame,
     private readonly compile: Outside['compile'],
   ) {
-    this.modules = this.makeModules();
+    this.modules = this.createLoader();
     this.side = new Side({
       call: (ref, method, args) =>
-        this.settle(this.ask({ ask: 'call', ref, method, args: this.side.encode(args) })),
-      read: (ref, key) => this.settle(this.ask({ ask: 'read', ref, key })),
+        this.unwrapOutcome(this.query({ ask: 'call', ref, method, args: this.side.encode(args) })),
+      read: (ref, key) => this.unwrapOutcome(this.query({ ask: 'read', ref, key })),
       instance: () => {
         throw new WireError('the sandbox has no instances from the trusted side');
       },
@@ -61,50 +65,50 @@ class LearnerFile {
     });
   }
 
-  answer(request: Request, isPlain: boolean): string {
+  handleRequest(request: Request, isPlain: boolean): string {
     switch (request.do) {
       case 'load':
-        if (request.watching) this.watch = new CallWatch();
-        if (request.watching === 'forgetting') this.forgotten = request;
+        if (request.watching) this.watcher = new CallWatcher();
+        if (request.watching === 'forgetting') this.fileToReload = request;
         return this.outcomeOf(() => this.load(request));
       case 'report':
-        return this.outcomeOf(() => this.watch?.watched);
+        return this.outcomeOf(() => this.watcher?.report);
       case 'batch':
-        return `{"value":[${this.doAll(request.steps, isPlain).join()}]}`;
+        return `{"value":[${this.runBatch(request.steps, isPlain).join()}]}`;
       default:
-        return this.outcomeOf(() => this.doOne(request, [], isPlain));
+        return this.outcomeOf(() => this.runStep(request, [], isPlain));
     }
   }
 
-  private doAll(steps: readonly Step[], isPlain: boolean): string[] {
-    const gave: Gave[] = [];
+  private runBatch(steps: readonly Step[], isPlain: boolean): string[] {
+    const results: StepResult[] = [];
     return steps.map((step, i) =>
       this.outcomeOf(() => {
         try {
-          const value = this.doOne(step, gave, isPlain);
-          gave[i] = { value };
+          const value = this.runStep(step, results, isPlain);
+          results[i] = { value };
           return value;
         } catch (error) {
-          gave[i] = { error };
+          results[i] = { error };
           throw error;
         }
       }),
     );
   }
 
-  private doOne(step: Step, gave: readonly Gave[], isPlain: boolean): unknown {
-    const target = this.target(step.on, gave);
+  private runStep(step: Step, results: readonly StepResult[], isPlain: boolean): unknown {
+    const target = this.resolveTarget(step.on, results);
     switch (step.do) {
       case 'construct': {
         const args = this.decode(step.args, isPlain) as unknown[];
         const construct = () => new (target as Constructor)(...args);
-        return this.watch ? this.watch.around(step, args, construct) : construct();
+        return this.watcher ? this.watcher.watchCall(step, args, construct) : construct();
       }
       case 'call': {
         const args = this.decode(step.args, isPlain) as unknown[];
-        const value = this.watch
-          ? this.watch.around(step, args, () => call(target, step, args))
-          : call(target, step, args);
+        const value = this.watcher
+          ? this.watcher.watchCall(step, args, () => callTarget(target, step, args))
+          : callTarget(target, step, args);
         return step.copyBack ? { value, args } : value;
       }
       case 'read':
@@ -121,30 +125,36 @@ class LearnerFile {
     return Object.keys(this.exported);
   }
 
-  private makeModules(): ReturnType<typeof boxModules> {
-    return boxModules((question) => this.ask(question).frame, this.compile);
+  private createLoader(): ReturnType<typeof createModuleLoader> {
+    return createModuleLoader((message) => this.query(message).frame, this.compile);
   }
 
-  /** The objects that were made until now stay instances of the learner's classes. */
-  private forget(): void {
-    if (!this.forgotten || this.watch?.isInCall) return;
+  /**
+   * Reloads the file to discard its module-level state. Objects created earlier still count as
+   * instances of the learner's classes.
+   */
+  private reloadIfNeeded(): void {
+    if (!this.fileToReload || this.watcher?.isInCall) return;
     const { classes } = this;
-    this.modules = this.makeModules();
-    this.load(this.forgotten);
-    this.classes.push(...classes.slice(0, mostClasses));
+    this.modules = this.createLoader();
+    this.load(this.fileToReload);
+    this.classes.push(...classes.slice(0, maxClasses));
   }
 
-  /** `gave` holds what the steps before this one gave; one that failed fails those that are aimed at it. */
-  private target(on: Target, gave: readonly Gave[]): unknown {
-    if ('ref' in on) return this.side.findKept(on.ref);
+  /**
+   * Resolves a step's target. `results` holds the results of the batch's earlier steps. Targeting a
+   * step that failed rethrows its error.
+   */
+  private resolveTarget(on: Target, results: readonly StepResult[]): unknown {
+    if ('ref' in on) return this.side.getLocal(on.ref);
     if ('step' in on) {
-      const before = gave[on.step];
-      if (!before) throw new ReferenceError(`step ${on.step} of this batch returned nothing`);
-      if ('error' in before) throw before.error;
-      return before.value;
+      const earlier = results[on.step];
+      if (!earlier) throw new ReferenceError(`step ${on.step} of this batch returned nothing`);
+      if ('error' in earlier) throw earlier.error;
+      return earlier.value;
     }
-    this.forget();
-    if (!(on.export in this.exported)) throw missingExport(on.export, this.exported);
+    this.reloadIfNeeded();
+    if (!(on.export in this.exported)) throw missingExportError(on.export, this.exported);
     return this.exported[on.export];
   }
 
@@ -152,9 +162,9 @@ class LearnerFile {
     return isPlain ? wire : this.side.decode(wire);
   }
 
-  private settle({ frame, isPlain }: Frame): unknown {
+  private unwrapOutcome({ frame, isPlain }: ParsedFrame): unknown {
     const outcome = frame as Outcome;
-    if ('threw' in outcome) throw markCall(this.decode(outcome.threw, isPlain));
+    if ('threw' in outcome) throw attachCallerStack(this.decode(outcome.threw, isPlain));
     return this.decode(outcome.value, isPlain);
   }
 
@@ -162,29 +172,32 @@ class LearnerFile {
     try {
       return stringify({ value: this.side.encode(work()) });
     } catch (error) {
-      return this.describeThrown(error);
+      return this.encodeThrown(error);
     }
   }
 
-  private describeThrown(error: unknown): string {
+  private encodeThrown(error: unknown): string {
     try {
       return stringify({ threw: this.side.encode(error) });
     } catch {
-      const said = "the thrown value can't be displayed";
-      return stringify({ threw: tagged(Tag.error, 'Error', said, '', {}) });
+      const message = "the thrown value can't be displayed";
+      return stringify({ threw: tagged(Tag.error, 'Error', message, '', {}) });
     }
   }
 }
 
-/** An error of the trusted side comes without a stack. It gets that of the learner's call, which says where it was made. */
-function markCall(thrown: unknown): unknown {
+/**
+ * Errors from the trusted side arrive without a stack. Attaches the current one, which shows where
+ * the learner's code made the call.
+ */
+function attachCallerStack(thrown: unknown): unknown {
   if (thrown instanceof Error) captureStackTrace(thrown);
   return thrown;
 }
 
-function call(target: unknown, { method }: Step & { do: 'call' }, args: unknown[]): unknown {
+function callTarget(target: unknown, { method }: Step & { do: 'call' }, args: unknown[]): unknown {
   const callable = method === null ? target : (target as Record<string, unknown>)[method];
-  if (typeof callable !== 'function') throw missingFunction(target, method);
+  if (typeof callable !== 'function') throw missingFunctionError(target, method);
   return (callable as Callable).apply(method === null ? undefined : target, args);
 }
 

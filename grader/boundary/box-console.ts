@@ -1,18 +1,24 @@
 import { caps } from './wire.ts';
 
-const printers = [
+const consoleMethods = [
   ...(['log', 'info', 'warn', 'error', 'debug', 'dir', 'dirxml', 'table', 'assert'] as const),
   ...(['group', 'groupCollapsed', 'groupEnd', 'count', 'countReset'] as const),
   ...(['time', 'timeLog', 'timeEnd'] as const),
 ];
 
-/** So many pieces of output are told at once, between two answers; the rest comes with the answer. */
-const toldAtOnce = 20;
+/**
+ * How many writes per request are sent immediately. Later ones are buffered and sent with the
+ * reply.
+ */
+const maxImmediateWrites = 20;
 
 let print: (text: string) => void = () => {};
 
-/** `process.stdout` and `process.stderr` of a learner's file. They wait here until the file first uses its `process`. */
-export const printedStream = {
+/**
+ * Serves as `process.stdout` and `process.stderr` for a learner's file. It's defined here because
+ * `process` is only created on first use.
+ */
+export const outputStream = {
   isTTY: false,
   write(text: unknown): boolean {
     print(`${text}`);
@@ -21,31 +27,32 @@ export const printedStream = {
 };
 
 /**
- * Redirects console and `printedStream` into memory, capped; returns a function that takes what was printed since the last call.
- * The first pieces go to `tell` at once: code that never comes back is when its output is needed most.
+ * Redirects the console and `outputStream` into a size-limited buffer. Returns a function that
+ * drains the buffer. The first few writes go straight to `sendNow`, because output matters most
+ * when the code never returns.
  */
-export function capturePrinting(
+export function captureOutput(
   format: (method: string, items: readonly unknown[]) => string,
-  tell: (text: string) => void,
+  sendNow: (text: string) => void,
 ): () => string {
-  let printed = '';
-  let told = 0;
+  let buffered = '';
+  let writeCount = 0;
   print = (text) => {
-    told += 1;
-    if (told <= toldAtOnce) tell(text.slice(0, caps.textBytes));
-    else if (printed.length < caps.textBytes) printed += text.slice(0, caps.textBytes);
+    writeCount += 1;
+    if (writeCount <= maxImmediateWrites) sendNow(text.slice(0, caps.textBytes));
+    else if (buffered.length < caps.textBytes) buffered += text.slice(0, caps.textBytes);
   };
-  for (const printer of printers)
-    console[printer] = (...items: unknown[]) => {
-      const text = format(printer, items);
+  for (const method of consoleMethods)
+    console[method] = (...items: unknown[]) => {
+      const text = format(method, items);
       if (text !== '') print(text);
     };
-  // Its stack would name places in the JavaScript, which the learner has never seen.
+  // A stack trace would point into the compiled JavaScript, which the learner has never seen.
   console.trace = console.log;
   return () => {
-    const taken = printed.slice(0, caps.textBytes);
-    printed = '';
-    told = 0;
-    return taken;
+    const output = buffered.slice(0, caps.textBytes);
+    buffered = '';
+    writeCount = 0;
+    return output;
   };
 }

@@ -1,5 +1,8 @@
-/** Ways from `process` to node's own modules and to other processes. Nothing in an exercise needs them. */
-const ways = [
+/**
+ * Members of `process` that give access to Node's built-in modules or to other processes. No
+ * exercise needs them.
+ */
+const unsafeProcessMembers = [
   'getBuiltinModule',
   'mainModule',
   'binding',
@@ -18,16 +21,23 @@ const ways = [
   'setUncaughtExceptionCaptureCallback',
 ];
 
-/** Globals that reach the network. */
-const network = ['fetch', 'WebSocket', 'EventSource', 'Request', 'Response', 'FormData', 'Headers'];
+const networkGlobals = [
+  'fetch',
+  'WebSocket',
+  'EventSource',
+  'Request',
+  'Response',
+  'FormData',
+  'Headers',
+];
 
 /**
- * Takes away what a learner's file has no use for. This is depth behind the wall, never the wall:
- * it makes a mistake fail early and an attack laborious.
+ * Removes the APIs that a learner's file has no use for. This is defense in depth, not the security
+ * boundary: it makes mistakes fail early and attacks harder.
  */
 export function lockDown(): void {
-  for (const name of ways) remove(process, name);
-  for (const name of network) remove(globalThis, name);
+  for (const name of unsafeProcessMembers) remove(process, name);
+  for (const name of networkGlobals) remove(globalThis, name);
 }
 
 function remove(from: object, name: string): void {

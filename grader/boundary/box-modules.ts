@@ -5,19 +5,22 @@ import type { Outside } from './realm/outside.ts';
 
 type Exports = Record<string, unknown>;
 
-/** A module gives each of its parts by a getter; an object is quicker. */
+/** A plain copy is faster than the module namespace, which has a getter for each export. */
 const kit = Object.freeze({ ...kitModule });
 
 type Compile = Outside['compile'];
 
-/** A learner's import that leads nowhere or out of the submission. */
+/** Thrown when a learner's import can't be resolved or points outside the submission. */
 class ImportError extends Error {
   override readonly name = 'ImportError';
 }
 
-/** The learner's modules: CommonJS code compiled under its own file name; other files are asked for one by one. */
-export function boxModules(
-  ask: (question: Question) => unknown,
+/**
+ * Creates a CommonJS loader for the learner's files. Each is compiled under its own file name, and
+ * imported files are requested from the trusted side one at a time.
+ */
+export function createModuleLoader(
+  query: (message: Question) => unknown,
   compile: Compile,
 ): {
   load(file: ModuleFile): Exports;
@@ -30,8 +33,8 @@ export function boxModules(
   }
 
   function run(file: string, code: string): Exports {
-    const known = loaded.get(file);
-    if (known) return known.exports;
+    const cached = loaded.get(file);
+    if (cached) return cached.exports;
     const module = { exports: {} as Exports };
     loaded.set(file, module);
     const body = compile(code, file, ['exports', 'require', 'module']);
@@ -46,9 +49,9 @@ export function boxModules(
 
   function requireFrom(from: string, specifier: string): unknown {
     if (specifier === 'course/kit') return kit;
-    const answer = ask({ ask: 'module', from, specifier }) as ModuleAnswer;
-    if ('refused' in answer) throw new ImportError(answer.refused);
-    return load(answer);
+    const response = query({ ask: 'module', from, specifier }) as ModuleAnswer;
+    if ('refused' in response) throw new ImportError(response.refused);
+    return load(response);
   }
 
   return { load };

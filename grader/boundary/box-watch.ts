@@ -4,73 +4,78 @@ import { shapeOf } from './shape.ts';
 
 type Call = Step & { readonly do: 'call' | 'construct' };
 
-/** A list, object, map or set of an argument, with what it held before the call. */
-interface Held {
-  readonly holder: object;
+/** A shallow copy of an array, object, map or set inside an argument, taken before the call. */
+interface Snapshot {
+  readonly container: object;
   readonly argument: number;
   readonly path: string;
   readonly entries: readonly Entry[];
 }
 type Entry = readonly [key: unknown, value: unknown];
 
-const mostErrors = 500;
-const longestText = 200;
+const maxErrors = 500;
+const maxTextLength = 200;
 
-/** Watches the calls of a test that is run again to find why it failed: what they do to their arguments, and their errors. */
-export class CallWatch {
+/**
+ * Records the errors and argument mutations of calls into the learner's code. Used when a failed
+ * test is rerun to find the cause.
+ */
+export class CallWatcher {
   private calls = 0;
   private depth = 0;
   private changed: ChangedArgument | null = null;
   private readonly errors: ErrorOfCall[] = [];
 
-  /** Is the learner's code at work? */
+  /** True while the learner's code is running. */
   get isInCall(): boolean {
     return this.depth > 0;
   }
 
-  get watched(): Watched {
+  get report(): Watched {
     return { calls: this.calls, changed: this.changed, errors: this.errors };
   }
 
-  /** Makes a call. One that the suite makes in the midst of another is not watched. */
-  around(step: Call, args: readonly unknown[], work: () => unknown): unknown {
+  /**
+   * Runs and records a call. Nested calls that the suite makes during another call aren't recorded.
+   */
+  watchCall(step: Call, args: readonly unknown[], work: () => unknown): unknown {
     if (this.isInCall) return work();
     this.calls += 1;
     const method = step.do === 'call' ? step.method : null;
     const callee = method ?? ('export' in step.on ? step.on.export : 'the returned function');
-    const held = holdAll(args);
+    const snapshots = snapshotArguments(args);
     this.depth += 1;
     try {
       const value = work();
-      if (value instanceof Error) this.noteError(callee, 'returned', value);
+      if (value instanceof Error) this.recordError(callee, 'returned', value);
       return value;
     } catch (error) {
-      this.noteError(callee, 'threw', error);
+      this.recordError(callee, 'threw', error);
       throw error;
     } finally {
       this.depth -= 1;
-      this.noteChange(step, callee, held);
+      this.recordChange(step, callee, snapshots);
     }
   }
 
-  private noteError(callee: string, how: ErrorOfCall['how'], error: unknown): void {
-    if (this.errors.length >= mostErrors) return;
+  private recordError(callee: string, how: ErrorOfCall['how'], error: unknown): void {
+    if (this.errors.length >= maxErrors) return;
     const isError = error instanceof Error;
     const { code } = (isError ? error : {}) as { code?: unknown };
     this.errors.push({
       call: this.calls,
       callee,
       how,
-      name: isError ? String(error.name).slice(0, longestText) : null,
+      name: isError ? String(error.name).slice(0, maxTextLength) : null,
       isOfKit: isError && isKitError(error.name),
-      message: isError ? String(error.message).slice(0, longestText) : nameValue(error),
+      message: isError ? String(error.message).slice(0, maxTextLength) : describeValue(error),
       code: typeof code === 'string' || typeof code === 'number' ? String(code) : null,
     });
   }
 
-  private noteChange(step: Call, callee: string, held: readonly Held[]): void {
-    for (const { holder, argument, path, entries } of held) {
-      const change = findChange(holder, entries);
+  private recordChange(step: Call, callee: string, snapshots: readonly Snapshot[]): void {
+    for (const { container, argument, path, entries } of snapshots) {
+      const change = findChange(container, entries);
       if (!change) continue;
       this.changed = {
         call: this.calls,
@@ -85,64 +90,72 @@ export class CallWatch {
   }
 }
 
-function nameValue(value: unknown): string {
-  if (typeof value === 'string') return `the string ${JSON.stringify(value.slice(0, longestText))}`;
+function describeValue(value: unknown): string {
+  if (typeof value === 'string')
+    return `the string ${JSON.stringify(value.slice(0, maxTextLength))}`;
   return typeof value === 'object' && value !== null ? 'an object' : String(value);
 }
 
-/** All data in the arguments, the outer parts first. */
-function holdAll(args: readonly unknown[]): Held[] {
-  const held: Held[] = [];
+/** Snapshots every data container in the arguments, outermost first. */
+function snapshotArguments(args: readonly unknown[]): Snapshot[] {
+  const snapshots: Snapshot[] = [];
   const seen = new Set<unknown>();
-  const hold = (holder: unknown, argument: number, path: string) => {
-    if (!isData(holder) || seen.has(holder)) return;
-    seen.add(holder);
-    held.push({ holder, argument, path, entries: entriesOf(holder) });
+  const addSnapshot = (container: unknown, argument: number, path: string) => {
+    if (!isData(container) || seen.has(container)) return;
+    seen.add(container);
+    snapshots.push({ container, argument, path, entries: entriesOf(container) });
   };
-  for (const [i, arg] of args.entries()) hold(arg, i, '');
-  for (const { holder, argument, path, entries } of held)
-    for (const [key, value] of entries) hold(value, argument, path + stepTo(holder, key));
-  return held;
+  for (const [i, arg] of args.entries()) addSnapshot(arg, i, '');
+  for (const { container, argument, path, entries } of snapshots)
+    for (const [key, value] of entries)
+      addSnapshot(value, argument, path + formatAccessor(container, key));
+  return snapshots;
 }
 
-/** An object with methods is not: it changes itself when they are called. An object of Kubernetes always is. */
+/**
+ * Returns whether a value is plain data. An object with methods isn't, since its methods are
+ * expected to mutate it, but a Kubernetes object always is.
+ */
 function isData(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false;
   if (isCollection(value) || Object.hasOwn(value, 'metadata')) return true;
   const { methods, getters } = shapeOf(value);
-  const hasOwn = Object.values(value).some((item) => typeof item === 'function');
-  return !hasOwn && methods.length + getters.length === 0;
+  const hasOwnMethod = Object.values(value).some((item) => typeof item === 'function');
+  return !hasOwnMethod && methods.length + getters.length === 0;
 }
 
 function isCollection(value: object): value is unknown[] | Map<unknown, unknown> | Set<unknown> {
   return Array.isArray(value) || value instanceof Map || value instanceof Set;
 }
 
-function entriesOf(holder: object): Entry[] {
-  return isCollection(holder) ? [...holder.entries()] : Object.entries(holder);
+function entriesOf(container: object): Entry[] {
+  return isCollection(container) ? [...container.entries()] : Object.entries(container);
 }
 
-/** As code: `.name`, `[2]`. */
-function stepTo(holder: object, key: unknown): string {
-  const written =
+/** Formats a key as an accessor, such as `.name` or `[2]`. */
+function formatAccessor(container: object, key: unknown): string {
+  const keyText =
     typeof key === 'string' ? JSON.stringify(key) : typeof key === 'number' ? key : '...';
-  if (holder instanceof Map) return `.get(${written})`;
-  return typeof key === 'string' && /^[A-Za-z_$][\w$]*$/.test(key) ? `.${key}` : `[${written}]`;
+  if (container instanceof Map) return `.get(${keyText})`;
+  return typeof key === 'string' && /^[A-Za-z_$][\w$]*$/.test(key) ? `.${key}` : `[${keyText}]`;
 }
 
 function findChange(
-  holder: object,
+  container: object,
   before: readonly Entry[],
 ): { how: ChangedArgument['how']; at: string } | null {
-  const after = entriesOf(holder);
-  if (isCollection(holder) && after.length !== before.length)
+  const after = entriesOf(container);
+  if (isCollection(container) && after.length !== before.length)
     return { how: after.length > before.length ? 'added' : 'removed', at: '' };
-  const [was, is] = [new Map(before), new Map(after)];
-  const set = after.find(([key, value]) => !was.has(key) || !Object.is(was.get(key), value));
-  if (set && Array.isArray(holder) && haveSameValues(was, is)) return { how: 'ordered', at: '' };
-  if (set) return { how: 'set', at: stepTo(holder, set[0]) };
-  const deleted = before.find(([key]) => !is.has(key));
-  return deleted ? { how: 'deleted', at: stepTo(holder, deleted[0]) } : null;
+  const [oldEntries, newEntries] = [new Map(before), new Map(after)];
+  const assigned = after.find(
+    ([key, value]) => !oldEntries.has(key) || !Object.is(oldEntries.get(key), value),
+  );
+  if (assigned && Array.isArray(container) && haveSameValues(oldEntries, newEntries))
+    return { how: 'ordered', at: '' };
+  if (assigned) return { how: 'set', at: formatAccessor(container, assigned[0]) };
+  const deleted = before.find(([key]) => !newEntries.has(key));
+  return deleted ? { how: 'deleted', at: formatAccessor(container, deleted[0]) } : null;
 }
 
 function haveSameValues(a: Map<unknown, unknown>, b: Map<unknown, unknown>): boolean {

@@ -1,15 +1,15 @@
-// The program of a box.
+// Entry point of the sandbox process, in which learner code runs. Built as dist/box.cjs.
 import { compileFunction } from 'node:vm';
-import { closeProgram } from './close-program.ts';
-import { Frames } from './frame.ts';
+import { closeScriptDescriptor } from './close-program.ts';
+import { FrameStream } from './frame.ts';
 import type { Compiled } from './realm/outside.ts';
 import { serveFiles } from './serve-files.ts';
 
 const channel = { read: 3, write: 5 };
 
-closeProgram();
+closeScriptDescriptor();
 serveFiles(
-  new Frames(channel),
+  new FrameStream(channel),
   (realm, code, file, names) =>
     compileFunction(code, [...names], { filename: file, parsingContext: realm }) as Compiled,
 );

@@ -1,12 +1,12 @@
 import { base64, fromBase64 } from 'course/kit';
 import { WireError } from './wire.ts';
 
-/** Bytes as text, the same in a realm, which has no Buffer to begin with. */
+/** Encodes bytes as base64 without Buffer, which a new realm doesn't have. */
 export function encodeBytes(bytes: Uint8Array): string {
   return base64(bytes);
 }
 
-/** Undoes it. Throws WireError for any other text. */
+/** Decodes base64. Throws WireError if the input is invalid. */
 export function decodeBytes(text: string): Uint8Array {
   try {
     return fromBase64(text);

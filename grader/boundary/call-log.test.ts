@@ -10,13 +10,13 @@ const names = {
   learners: () => 'store',
   suites: (id: number) => (id === 1 ? 'the callback' : undefined),
 };
-interface Told {
+interface TestCall {
   readonly by?: LoggedCall['by'];
   readonly label?: string;
   readonly args?: Wire[];
   readonly outcome?: Outcome;
 }
-const print = ({ by = 'test', label = 'f', args, outcome }: Told) =>
+const print = ({ by = 'test', label = 'f', args, outcome }: TestCall) =>
   printCall(
     { by, label, args: args ? () => args : null, outcome: outcome ? () => outcome : null },
     printBriefly,
@@ -24,25 +24,25 @@ const print = ({ by = 'test', label = 'f', args, outcome }: Told) =>
     360,
   );
 
-it('a call reads as a person would write it', () => {
+it('formats a call like source code, followed by its result', () => {
   const args = ['a', { rev: 2 }, tagged(Tag.undefined)];
   expect(print({ label: 'store.put', args, outcome: { value: [1] } })).toBe(
     'store.put("a", { rev: 2 }, undefined) -> [1]',
   );
 });
 
-it('a call that gives nothing shows no result, a property no brackets', () => {
+it('omits an undefined result, and the parentheses for a property', () => {
   expect(print({ args: [], outcome: { value: tagged(Tag.undefined) } })).toBe('f()');
   expect(print({ label: 'store.size', outcome: { value: 3 } })).toBe('store.size -> 3');
   expect(print({ label: 'store.size =', args: [3] })).toBe('store.size = 3');
 });
 
-it('an error shows its name and message', () => {
+it('shows the name and message of a thrown error', () => {
   const threw = tagged(Tag.error, 'EtcdError', 'compacted', 'stack', {});
   expect(print({ args: [], outcome: { threw } })).toBe('f() -> threw EtcdError: compacted');
 });
 
-it('what stayed on the other side is shown by its name', () => {
+it('shows remote objects and functions by name', () => {
   const args = [tagged(Tag.yours, 1), tagged(Tag.mine, 1, 'function', 'onEvent', [], [])];
   expect(print({ args })).toBe('f(store, function onEvent)');
   expect(print({ by: 'learner', label: 'notify', args: [tagged(Tag.yours, 1)] })).toBe(
@@ -50,14 +50,14 @@ it('what stayed on the other side is shown by its name', () => {
   );
 });
 
-it("something of the suite's own is shown by its name, if it has one", () => {
+it('shows an object from the suite by its name, if it has one', () => {
   const object = (id: number) => tagged(Tag.object, id, {}, ['write'], []);
   expect(print({ label: 'new Lessor', args: [object(1), object(2)] })).toBe(
     'new Lessor(the callback, {})',
   );
 });
 
-it('a call that gives nothing but methods shows no result', () => {
+it('omits a result that has only methods', () => {
   const object = (data: object) => tagged(Tag.object, 2, { ...data }, ['put'], []);
   const write = { label: 'store.write', args: [] };
   expect(print({ ...write, outcome: { value: object({}) } })).toBe('store.write()');
@@ -66,7 +66,7 @@ it('a call that gives nothing but methods shows no result', () => {
   );
 });
 
-it('what happens before an answer stands before the answer', () => {
+it('indents a callback, the calls made during it, and its result', () => {
   const args = ['a'];
   expect(print({ by: 'learner', label: 'txn', args })).toBe('  your code called txn("a")');
   expect(print({ by: 'meanwhile', label: 'store.put', args, outcome: { value: 3 } })).toBe(
@@ -77,14 +77,14 @@ it('what happens before an answer stands before the answer', () => {
   );
 });
 
-it('an answer of its own is not counted among the calls left out', () => {
+it("doesn't count a callback's result line as an omitted call", () => {
   const log = new CallLog(({ label }) => label);
   const add = (by: 'learner' | 'answer') => log.add({ by, label: by, args: null, outcome: null });
   for (let i = 1; i <= 10; i++) for (const by of ['learner', 'answer'] as const) add(by);
   expect(log.read()[4]).toBe('... 4 more calls ...');
 });
 
-it('the first and the last calls of many are kept', () => {
+it('keeps only the first and last calls of a long log', () => {
   const log = new CallLog(({ label }) => label);
   for (let i = 1; i <= 20; i++) log.add({ by: 'test', label: `${i}`, args: null, outcome: null });
   expect(log.read()).toEqual([
@@ -106,7 +106,7 @@ it('the first and the last calls of many are kept', () => {
   expect(log.read()).toEqual([]);
 });
 
-it('of calls that were made at once as if one by one, those behind the wrong answer are not told', () => {
+it('omits batched calls after the last result that the suite read', () => {
   const log = new CallLog(({ label }) => label);
   const call = (label: string): LoggedCall => ({ by: 'test', label, args: null, outcome: null });
   const addSteps = (lookedAt: number, ...labels: string[]) => {
@@ -122,11 +122,11 @@ it('of calls that were made at once as if one by one, those behind the wrong ans
   log.clear();
   addSteps(1, 'a', 'b', 'c');
   log.add(call('d'));
-  expect(log.read(), 'The suite was content, and went on').toEqual(['a', 'b', 'c', 'd']);
+  expect(log.read(), 'The test continued after the batch').toEqual(['a', 'b', 'c', 'd']);
 });
 
-it('the fewer the calls, the more is told of each; the most of the last one', () => {
-  const log = new CallLog((_, room) => String(room));
+it('gives each call more characters when there are fewer calls, and the last call the most', () => {
+  const log = new CallLog((_, maxChars) => String(maxChars));
   const add = () => log.add({ by: 'test', label: 'a.f', args: null, outcome: null });
   add();
   expect(log.read()).toEqual(['1600']);
@@ -136,15 +136,15 @@ it('the fewer the calls, the more is told of each; the most of the last one', ()
   expect(log.read()[0]).toBe('360 (4 times)');
 });
 
-it('a call whose values cannot be read is shown without them', () => {
+it("shows a call without its values if they can't be decoded", () => {
   const log = new CallLog((call) => printCall(call, printBriefly, names, 360));
   log.add({ by: 'learner', label: 'notify', args: () => [tagged(99)], outcome: null });
   expect(log.read()).toEqual(['notify(...)']);
 });
 
-it('for a trace many are kept, and the short form stays what it was', () => {
+it('keeps many calls for a trace without changing the short form', () => {
   const log = new CallLog(({ label }) => label);
-  log.keepMany();
+  log.enableTrace();
   const add = (label: string) => log.add({ by: 'test', label, args: null, outcome: null });
   for (let number = 1; number <= 20; number += 1) add(String(number));
   expect(log.readAll()).toHaveLength(20);

@@ -1,153 +1,183 @@
-import { leaveOutEarlierInsides, leaveOutMiddle, leaveOutRightCalls } from './leave-out-calls.ts';
-import type { Failing, LoggedCall } from './logged-call.ts';
+import { omitCorrectCalls, omitEarlierCallbacks, omitMiddleCalls } from './leave-out-calls.ts';
+import type { FailureFocus, LoggedCall } from './logged-call.ts';
 import { openLastBatch, spreadSteps } from './open-batch.ts';
 import type { Wire } from './wire.ts';
 
-/** How a call is told. */
-export interface Telling {
-  /** What a failure is about. */
-  readonly points: ReadonlySet<string>;
-  /** It is the test's last call, whose answer is always told. */
+/** Options for formatting one logged call. */
+export interface CallFormatOptions {
+  /** Field names and values that the failure is about, which must survive truncation. */
+  readonly highlights: ReadonlySet<string>;
+  /** True for the test's last call, whose result is always shown. */
   readonly isLast: boolean;
-  /** Only among the calls of a failure, not in a trace: what printing one call leaves for the next ones, by name. */
-  readonly known?: Map<string, unknown>;
+  /**
+   * Objects that earlier calls have printed, by name, so that later calls can refer to them. Set
+   * for failure output, but not for traces.
+   */
+  readonly seenObjects?: Map<string, unknown>;
 }
 
-type PrintLogged = (call: LoggedCall, room: number, told: Telling) => string;
+type CallFormatter = (call: LoggedCall, maxChars: number, options: CallFormatOptions) => string;
 
-/** What a test did to the learner's code; keeps the first few calls and the last few, or many for a trace. */
+/**
+ * Records a test's calls into the learner's code, to show them if the test fails. Keeps the first
+ * and last few calls, or several hundred for a trace.
+ */
 export class CallLog {
   private calls: LoggedCall[] = [];
-  private kept = keptLast;
+  private tailLimit = tailCalls;
 
-  /** `print` is told how many characters there are for all values of the call. */
-  constructor(private readonly print: PrintLogged) {}
+  /** `print` receives a budget in characters for all the values of a call. */
+  constructor(private readonly print: CallFormatter) {}
 
-  /** Starts afresh, for the next test. */
+  /** Clears the log for the next test. */
   clear(): void {
     this.calls = [];
   }
 
-  /** Keeps what is logged; what this gives puts it back. */
-  keep(): () => void {
+  /** Takes a snapshot of the log and returns a function that restores it. */
+  snapshot(): () => void {
     const calls = [...this.calls];
     return () => {
       this.calls = [...calls];
     };
   }
 
-  /** From now on enough is kept to tell a whole test. */
-  keepMany(): void {
-    this.kept = many - keptFirst;
+  /** Raises the limit so that the log can hold a whole test. */
+  enableTrace(): void {
+    this.tailLimit = maxTraceCalls - headCalls;
   }
 
   add(call: LoggedCall): void {
     this.calls.push(call);
-    if (this.calls.length > 4 * this.kept)
-      this.calls = leaveOutMiddle(this.calls, keptFirst, this.kept);
+    if (this.calls.length > 4 * this.tailLimit)
+      this.calls = omitMiddleCalls(this.calls, headCalls, this.tailLimit);
   }
 
-  /** The last part of the suite's that the learner's code called and that threw this error; undefined if none did. */
+  /**
+   * Returns the label of the last suite callback that threw this error when the learner's code
+   * called it, or undefined if there is none.
+   */
   findThrower({ name, message }: Error): string | undefined {
-    const isThrown = ({ by, outcome }: LoggedCall) => {
+    const threwError = ({ by, outcome }: LoggedCall) => {
       if (by !== 'learner' && by !== 'answer') return false;
-      const ended = outcome?.();
-      const threw = ended && 'threw' in ended ? (ended.threw as Wire[]) : [];
-      return threw[errorName] === name && threw[errorName + 1] === message;
+      const result = outcome?.();
+      const thrown = result && 'threw' in result ? (result.threw as Wire[]) : [];
+      return thrown[errorNameIndex] === name && thrown[errorNameIndex + 1] === message;
     };
-    return this.calls.findLast(isThrown)?.label;
+    return this.calls.findLast(threwError)?.label;
   }
 
-  /** What the test's last call gave, or what the suite looked at last of a batch; undefined when no call gave anything. */
-  readLastAnswer(): { label: string; value: string } | undefined {
-    const last = this.open(aboutNothing).findLast(({ by }) => by === 'test');
+  /**
+   * Returns the result of the test's last call or, for a batch, the result that the suite read
+   * last. Returns undefined if there is none.
+   */
+  readLastResult(): { label: string; value: string } | undefined {
+    const last = this.expandCalls(noFailure).findLast(({ by }) => by === 'test');
     if (!last?.outcome) return undefined;
     const { label, outcome } = last;
-    const told = { points: new Set(['undefined']), isLast: true };
-    const line = this.line({ by: 'test', label, args: null, outcome }, roomOfAnswer, told);
+    const options = { points: new Set(['undefined']), isLast: true };
+    const line = this.line({ by: 'test', label, args: null, outcome }, maxResultChars, options);
     return { label, value: line.slice(`${label} -> `.length) };
   }
 
-  /** One text a call: the first few, the last few and the test's last one, with texts that count those left out. */
-  read(failing: Failing = aboutNothing): string[] {
-    const telling = leaveOutEarlierInsides(leaveOutRightCalls(this.open(failing), failing));
-    const tell = (first: number, last: number) =>
-      countRepeats(
-        this.lines(leaveOutMiddle(telling, first, last), {
-          points: failing.points,
-          known: new Map(),
+  /**
+   * Formats the calls for a failure, one string each: the first few, the last few and the test's
+   * last call, with counts of the omitted ones.
+   */
+  read(failure: FailureFocus = noFailure): string[] {
+    const relevant = omitEarlierCallbacks(omitCorrectCalls(this.expandCalls(failure), failure));
+    const format = (first: number, last: number) =>
+      collapseRepeats(
+        this.formatCalls(omitMiddleCalls(relevant, first, last), {
+          highlights: failure.highlights,
+          seenObjects: new Map(),
         }),
       );
-    const told = tell(keptFirst, keptLast);
-    if (told.join('\n').split('\n').length <= mostLines) return told;
-    const fewer = tell(keptFirst / 2, keptLast / 2);
-    // An error in an earlier call can be the cause, and says which step a test waits for.
-    return fewer.filter(threw).length === told.filter(threw).length ? fewer : told;
+    const full = format(headCalls, tailCalls);
+    if (full.join('\n').split('\n').length <= maxLines) return full;
+    const shortened = format(headCalls / 2, tailCalls / 2);
+    // Never drop a call that threw. Its error may be the cause, and it shows which step the test
+    // depends on.
+    return shortened.filter(isThrowLine).length === full.filter(isThrowLine).length
+      ? shortened
+      : full;
   }
 
-  /** One line for each call that is kept, with one that counts those that are not. */
+  /** Formats every retained call on one line, plus a line that counts the dropped ones. */
   readAll(): string[] {
-    const calls = spreadSteps(leaveOutMiddle(this.calls, keptFirst, this.kept));
-    return this.lines(calls, { points: aboutNothing.points });
+    const calls = spreadSteps(omitMiddleCalls(this.calls, headCalls, this.tailLimit));
+    return this.formatCalls(calls, { highlights: noFailure.highlights });
   }
 
-  private open(failing: Failing): LoggedCall[] {
-    return openLastBatch(spreadSteps(this.calls), failing);
+  private expandCalls(failure: FailureFocus): LoggedCall[] {
+    return openLastBatch(spreadSteps(this.calls), failure);
   }
 
-  private lines(calls: readonly LoggedCall[], told: Omit<Telling, 'isLast'>): string[] {
+  private formatCalls(
+    calls: readonly LoggedCall[],
+    options: Omit<CallFormatOptions, 'isLast'>,
+  ): string[] {
     const last = calls.findLast(({ by }) => by === 'test');
-    const room = roomOfACall(calls.length);
+    const maxChars = getCharsPerCall(calls.length);
     return calls.map((call) =>
       call.count === undefined
-        ? this.line(call, call === last ? roomOfACall(1) : room, { ...told, isLast: call === last })
-        : tellGap(call.count),
+        ? this.line(call, call === last ? getCharsPerCall(1) : maxChars, {
+            ...options,
+            isLast: call === last,
+          })
+        : formatGap(call.count),
     );
   }
 
-  /** What a box sent may not be readable at all. */
-  private line(...[call, room, told]: Parameters<PrintLogged>): string {
+  /** Formats one call. Its values come from the sandbox and may be malformed. */
+  private line(...[call, maxChars, options]: Parameters<CallFormatter>): string {
     try {
-      return this.print(call, room, told);
+      return this.print(call, maxChars, options);
     } catch {
       return `${call.label}(...)`;
     }
   }
 }
 
-const aboutNothing: Failing = { points: new Set(), wrongOf: () => [] };
+const noFailure: FailureFocus = { highlights: new Set(), getWrongIndexes: () => [] };
 
-/** Where an encoded error has its name; its message follows. */
-const errorName = 2;
-const roomOfAnswer = 200;
-const keptFirst = 4;
-const keptLast = 8;
-const many = 400;
-/** Of calls that need more lines, half as many are told. */
-const mostLines = 32;
+/** Index of the name in an encoded error. The message comes next. */
+const errorNameIndex = 2;
+const maxResultChars = 200;
+const headCalls = 4;
+const tailCalls = 8;
+const maxTraceCalls = 400;
+/** If the calls need more lines than this, only half as many calls are shown. */
+const maxLines = 32;
 
-/** The fewer the calls, the more of each is told: what decides is often deep in an argument. */
-function roomOfACall(calls: number): number {
-  const [least, all, most] = [360, 4000, 1600];
-  return Math.min(most, Math.max(least, Math.floor(all / calls)));
+/**
+ * Returns the character budget per call. Fewer calls get more each, since the decisive detail is
+ * often deep inside an argument.
+ */
+function getCharsPerCall(calls: number): number {
+  const [min, total, max] = [360, 4000, 1600];
+  return Math.min(max, Math.max(min, Math.floor(total / calls)));
 }
 
-/** Calls in a row that read the same are told once. The last call keeps its own line, as the failure is about it. */
-function countRepeats(texts: readonly string[]): string[] {
-  const repeats = (i: number) =>
-    i < texts.length - 1 && texts[i] === texts[i - 1] && !threw(texts[i]!);
+/**
+ * Collapses consecutive identical calls into one with a count. The last call keeps its own line,
+ * because the failure is about it.
+ */
+function collapseRepeats(texts: readonly string[]): string[] {
+  const isRepeat = (i: number) =>
+    i < texts.length - 1 && texts[i] === texts[i - 1] && !isThrowLine(texts[i]!);
   return texts.flatMap((text, i) => {
-    if (repeats(i)) return [];
+    if (isRepeat(i)) return [];
     let count = 1;
-    while (repeats(i + count)) count += 1;
+    while (isRepeat(i + count)) count += 1;
     return count === 1 ? text : text.replace(/$/m, ` (${count} times)`);
   });
 }
 
-function threw(text: string): boolean {
+function isThrowLine(text: string): boolean {
   return text.includes(' -> threw ');
 }
 
-function tellGap(count: number): string {
+function formatGap(count: number): string {
   return `... ${count} more ${count === 1 ? 'call' : 'calls'} ...`;
 }

@@ -1,97 +1,109 @@
-import { ChannelClosed, type Ends, Frames } from './frame.ts';
+import { ChannelClosed, type ChannelDescriptors, FrameStream } from './frame.ts';
 import type { ModuleAnswer, Outcome, Question, Renewal, Reply } from './protocol.ts';
 import type { Wire } from './wire.ts';
 import { caps, WireError } from './wire.ts';
 
-/** A frame that the box sent, and its text. */
-export interface Received<Frame = Record<string, Wire>> {
+/** A frame from the sandbox, both parsed and as raw text. */
+export interface ReceivedFrame<Frame = Record<string, Wire>> {
   readonly frame: Frame;
   readonly text: string;
 }
 
-/** Serves what the box asks while a request runs. What `call` and `read` give is an Outcome as JSON text. */
-export interface Host {
+/**
+ * Handles the queries that the sandbox sends while a request is running. `call` and `read` return
+ * an Outcome as JSON text.
+ */
+export interface QueryHost {
   call(ref: number, method: string | null, args: Wire, text: string): string;
   read(ref: number, key: string): string;
   module(from: string, specifier: string): ModuleAnswer;
-  /** The learner's code printed something. */
-  said(text: string): void;
+  /** Called when the learner's code prints something. */
+  onOutput(text: string): void;
 }
 
-/** The box broke the rules of the channel; it is of no further use. */
+/** Thrown when the sandbox violates the protocol. The sandbox can't be used after that. */
 export class ChannelBroken extends Error {
   override readonly name = 'ChannelBroken';
 }
 
 const { stringify, parse } = JSON;
 
-/** A test may bring this much out of the box, all frames together. */
-const bytesPerTest = 256 * 1024 * 1024;
+/** The limit on all frames received during one test. */
+const maxBytesPerTest = 256 * 1024 * 1024;
 
-/** Told before and after the trusted side waits for the box. */
-export type Waiting = (forBox: boolean) => void;
+/** Called with true before the trusted side waits for the sandbox, and with false afterward. */
+export type WaitListener = (isWaiting: boolean) => void;
 
-/** What a session needs of a channel. */
-export type Way = Pick<Channel, 'awaitReady' | 'renew' | 'startTest' | 'request'>;
+/** The part of Channel that a session uses. */
+export type SessionChannel = Pick<Channel, 'awaitReady' | 'reset' | 'startTest' | 'request'>;
 
-/** The trusted side's way to one box: requests out, replies in, questions served in between. */
+/**
+ * The trusted side's connection to one sandbox. It sends requests, receives replies, and handles
+ * the sandbox's queries in between.
+ */
 export class Channel {
-  private readonly frames: Frames;
-  private bytesBefore = 0;
+  private readonly frames: FrameStream;
+  private bytesAtTestStart = 0;
 
   constructor(
-    ends: Ends,
-    private readonly waiting: Waiting,
+    descriptors: ChannelDescriptors,
+    private readonly onWait: WaitListener,
   ) {
-    this.frames = new Frames(ends);
+    this.frames = new FrameStream(descriptors);
   }
 
-  /** Blocks until the box says that it is ready. Throws ChannelClosed or ChannelBroken. */
+  /** Blocks until the sandbox reports that it's ready. Throws ChannelClosed or ChannelBroken. */
   awaitReady(): void {
     try {
       let { frame } = this.receive();
-      // What a file printed late, after its last answer, belongs to nobody now.
+      // Discard output that the previous file printed after its last reply.
       while ('said' in frame) frame = this.receive().frame;
       if (!('ready' in frame)) throw new WireError('the sandbox never reported that it was ready');
     } catch (error) {
-      throw toBreach(error);
+      throw toChannelBroken(error);
     }
   }
 
-  /** Has the box forget the file that it holds; who takes it next waits until it is ready. Throws ChannelClosed. */
-  renew(): void {
+  /**
+   * Tells the sandbox to unload its file. The next user must call `awaitReady`. Throws
+   * ChannelClosed.
+   */
+  reset(): void {
     this.send(stringify({ do: 'renew' } satisfies Renewal));
   }
 
-  /** The next test starts with an empty account of bytes. */
+  /** Resets the byte count for the next test. */
   startTest(): void {
-    this.bytesBefore = this.frames.received;
+    this.bytesAtTestStart = this.frames.bytesReceived;
   }
 
-  /** Sends one request, as JSON, and blocks until its reply, serving questions meanwhile. Throws ChannelClosed or ChannelBroken. */
-  request(message: string, host: Host): Received<Reply> {
+  /**
+   * Sends a JSON request and blocks until the reply, handling queries in the meantime. Throws
+   * ChannelClosed or ChannelBroken.
+   */
+  request(message: string, host: QueryHost): ReceivedFrame<Reply> {
     try {
       for (let next = message; ; ) {
         const { frame, text } = this.exchange(next, host);
-        if (!('ask' in frame)) return { frame: reply(frame), text };
-        next = answer(frame, text, host);
+        if (!('ask' in frame)) return { frame: parseReply(frame), text };
+        next = handleQuery(frame, text, host);
       }
     } catch (error) {
-      throw toBreach(error);
+      throw toChannelBroken(error);
     }
   }
 
-  private exchange(message: string, host: Host): Received {
-    this.waiting(true);
+  private exchange(message: string, host: QueryHost): ReceivedFrame {
+    this.onWait(true);
     try {
       this.send(message);
       for (;;) {
         const received = this.receive();
         if (!('said' in received.frame)) return received;
-        host.said(String(received.frame.said).slice(0, caps.textBytes));
+        host.onOutput(String(received.frame.said).slice(0, caps.textBytes));
       }
     } finally {
-      this.waiting(false);
+      this.onWait(false);
     }
   }
 
@@ -106,11 +118,11 @@ export class Channel {
   }
 
   /** Throws ChannelClosed or WireError. */
-  private receive(): Received {
+  private receive(): ReceivedFrame {
     const text = this.frames.receive();
-    if (this.frames.received - this.bytesBefore > bytesPerTest)
-      throw new WireError(`it sent more than ${bytesPerTest} bytes`);
-    return { frame: record(parseFrame(text)), text };
+    if (this.frames.bytesReceived - this.bytesAtTestStart > maxBytesPerTest)
+      throw new WireError(`it sent more than ${maxBytesPerTest} bytes`);
+    return { frame: requireObject(parseFrame(text)), text };
   }
 }
 
@@ -123,46 +135,52 @@ function parseFrame(text: string): unknown {
   }
 }
 
-/** What the box sent is not of its form: nothing that it sends after that can be believed. */
-function toBreach(error: unknown): unknown {
+/**
+ * Converts a WireError to ChannelBroken. After one malformed frame, nothing that the sandbox sends
+ * can be trusted.
+ */
+function toChannelBroken(error: unknown): unknown {
   return error instanceof WireError ? new ChannelBroken(error.message) : error;
 }
 
-function reply(frame: Record<string, Wire>): Reply {
+function parseReply(frame: Record<string, Wire>): Reply {
   const printed = typeof frame.printed === 'string' ? frame.printed.slice(0, caps.textBytes) : '';
-  const ended = outcome(frame);
-  return 'value' in ended ? { value: ended.value, printed } : { threw: ended.threw, printed };
+  const result = parseOutcome(frame);
+  return 'value' in result ? { value: result.value, printed } : { threw: result.threw, printed };
 }
 
-/** Checks that a value from the box is an outcome. Throws WireError. */
-export function outcome(value: Wire | undefined): Outcome {
-  const frame = record(value);
+/** Validates that a value from the sandbox is an Outcome. Throws WireError otherwise. */
+export function parseOutcome(value: Wire | undefined): Outcome {
+  const frame = requireObject(value);
   if (frame.threw !== undefined) return { threw: frame.threw };
   if (frame.value !== undefined) return { value: frame.value };
   throw new WireError('a frame is neither a response nor a request');
 }
 
-/** What the host says to a question of the box. Throws WireError. */
-export function answer(frame: Record<string, Wire>, text: string, host: Host): string {
-  const question = frame as unknown as Question;
-  switch (question.ask) {
+/**
+ * Dispatches a query from the sandbox to the host and returns the response as JSON text. Throws
+ * WireError.
+ */
+export function handleQuery(frame: Record<string, Wire>, text: string, host: QueryHost): string {
+  const query = frame as unknown as Question;
+  switch (query.ask) {
     case 'call':
-      return host.call(question.ref, methodName(question.method), question.args, text);
+      return host.call(query.ref, parseMethodName(query.method), query.args, text);
     case 'read':
-      return host.read(question.ref, String(question.key));
+      return host.read(query.ref, String(query.key));
     case 'module':
-      return stringify(host.module(String(question.from), String(question.specifier)));
+      return stringify(host.module(String(query.from), String(query.specifier)));
     default:
       throw new WireError('unknown kind of request');
   }
 }
 
-function methodName(name: unknown): string | null {
+function parseMethodName(name: unknown): string | null {
   if (name !== null && typeof name !== 'string') throw new WireError('a method has no name');
   return name;
 }
 
-function record(frame: unknown): Record<string, Wire> {
+function requireObject(frame: unknown): Record<string, Wire> {
   if (typeof frame !== 'object' || frame === null || Array.isArray(frame))
     throw new WireError('a frame is not an object');
   return frame as Record<string, Wire>;

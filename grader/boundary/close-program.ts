@@ -1,7 +1,10 @@
 import { closeSync } from 'node:fs';
 
-/** The box's program may have come as an open file; with a sandbox around, that number is something of node's own. */
-export function closeProgram(): void {
+/**
+ * Closes the file descriptor that the sandbox's script was loaded from, if it was passed as one.
+ * Otherwise, as under bubblewrap, that descriptor number belongs to Node and must stay open.
+ */
+export function closeScriptDescriptor(): void {
   const [, descriptor] = /^\/(?:proc\/self|dev)\/fd\/(\d+)$/.exec(process.argv[1] ?? '') ?? [];
   if (descriptor) closeSync(Number(descriptor));
 }

@@ -22,8 +22,8 @@ const plainData = fc.anything({
   maxDepth: 4,
 });
 
-describe('a value that crosses the boundary', () => {
-  it('arrives as it was sent', () => {
+describe('a value sent across the sandbox boundary', () => {
+  it('round-trips unchanged', () => {
     fc.assert(
       fc.property(plainData, (value) => {
         expect(isDeepStrictEqual(roundTrip(value), value)).toBe(true);
@@ -33,32 +33,32 @@ describe('a value that crosses the boundary', () => {
   });
 
   it.each([
-    ['minus zero', -0],
-    ['not a number', Number.NaN],
+    ['negative zero', -0],
+    ['NaN', Number.NaN],
     ['infinity', Number.NEGATIVE_INFINITY],
     ['undefined', undefined],
     ['a big integer', -(2n ** 70n)],
     ['bytes', new Uint8Array([0, 255, 128])],
-    ['half a character', 'a\ud800b'],
+    ['a lone surrogate', 'a\ud800b'],
     ['an invalid date', new Date(Number.NaN)],
     ['an undefined property', { a: undefined }],
     ['nested maps', new Map([[{ a: 1 }, new Set([new Map()])]])],
-  ])('keeps %s', (_, value) => {
+  ])('preserves %s', (_, value) => {
     expect(roundTrip(value)).toStrictEqual(value);
     expect(Object.is(roundTrip(-0), -0)).toBe(true);
   });
 
-  it('keeps __proto__ as an ordinary key and pollutes nothing', () => {
+  it('treats __proto__ as an ordinary key, without prototype pollution', () => {
     const hostile = JSON.parse(
       '{"__proto__": {"polluted": true}, "constructor": {"prototype": 1}}',
     );
-    const arrived = roundTrip(hostile) as object;
-    expect(Object.getPrototypeOf(arrived)).toBe(Object.prototype);
-    expect(Object.keys(arrived)).toEqual(['__proto__', 'constructor']);
+    const received = roundTrip(hostile) as object;
+    expect(Object.getPrototypeOf(received)).toBe(Object.prototype);
+    expect(Object.keys(received)).toEqual(['__proto__', 'constructor']);
     expect('polluted' in {}).toBe(false);
   });
 
-  it('keeps a list that begins like something else', () => {
+  it('preserves an array that starts with the tag marker', () => {
     expect(roundTrip([mark, 1, [mark], { [mark]: mark }])).toEqual([
       mark,
       1,
@@ -67,19 +67,19 @@ describe('a value that crosses the boundary', () => {
     ]);
   });
 
-  it('turns holes of an array into undefined', () => {
+  it('turns array holes into undefined', () => {
     // biome-ignore lint/suspicious/noSparseArray: holes are the point
     expect(roundTrip([1, , 3])).toStrictEqual([1, undefined, 3]);
   });
 
-  it('says what cannot cross', () => {
+  it('replaces promises and symbols with a description', () => {
     expect(roundTrip([Promise.resolve(), Symbol('x')])).toEqual([
       new Opaque('a Promise'),
       new Opaque('a symbol'),
     ]);
   });
 
-  it('must not contain itself, nest too deeply or have too many parts', () => {
+  it("is rejected if it's circular, too deep or too large", () => {
     const cyclic: unknown[] = [];
     cyclic.push(cyclic);
     expect(() => roundTrip(cyclic)).toThrow(/is circular/);
@@ -90,7 +90,7 @@ describe('a value that crosses the boundary', () => {
     expect(() => roundTrip(10n ** 5000n)).toThrow(/digits/);
   });
 
-  it('is refused early when it is one part many times over', () => {
+  it('is rejected early if shared references or holes make it huge', () => {
     let doubling: unknown = 'x';
     for (let i = 0; i < 60; i++) doubling = [doubling, doubling];
     expect(() => roundTrip(doubling)).toThrow(WireError);
@@ -98,27 +98,27 @@ describe('a value that crosses the boundary', () => {
   });
 });
 
-describe('an error that crosses', () => {
-  it('keeps name, message and own data, and never its stack', () => {
+describe('an error sent across the sandbox boundary', () => {
+  it('keeps its name, message and own properties, but not its stack', () => {
     const error = Object.assign(new RangeError('too far'), { limit: 3, stack: 'secret place' });
-    const arrived = roundTrip(error) as Error;
-    expect(arrived).toMatchObject({ name: 'RangeError', message: 'too far', limit: 3 });
-    expect(arrived.stack).toBe('RangeError: too far');
+    const received = roundTrip(error) as Error;
+    expect(received).toMatchObject({ name: 'RangeError', message: 'too far', limit: 3 });
+    expect(received.stack).toBe('RangeError: too far');
   });
 
-  it('is of the class that course/kit knows by its name', () => {
-    const arrived = roundTrip(new NotImplemented('step 1'));
-    expect(arrived).toBeInstanceOf(NotImplemented);
-    expect(arrived).toEqual(new NotImplemented('step 1'));
-    expect(Object.prototype.toString.call(arrived)).toBe('[object Error]');
+  it('becomes an instance of the course/kit class with the same name', () => {
+    const received = roundTrip(new NotImplemented('step 1'));
+    expect(received).toBeInstanceOf(NotImplemented);
+    expect(received).toEqual(new NotImplemented('step 1'));
+    expect(Object.prototype.toString.call(received)).toBe('[object Error]');
     expect(EtcdError.prototype).toBeInstanceOf(Error);
   });
 
-  it('has texts for name and message whatever its sender says', () => {
+  it('has a string name and message, whatever the sender claims', () => {
     const { trusted } = twoSides();
     const data = { message: { toString: 1 }, name: [1], stack: 1 };
-    const arrived = receive(trusted, tagged(Tag.error, 'E', 'm', '', data)) as Error;
-    expect([arrived.name, arrived.message, arrived.stack]).toEqual(['E', 'm', 'E: m']);
+    const received = receive(trusted, tagged(Tag.error, 'E', 'm', '', data)) as Error;
+    expect([received.name, received.message, received.stack]).toEqual(['E', 'm', 'E: m']);
   });
 });
 
@@ -137,7 +137,7 @@ describe('the decoder', () => {
     ),
   }));
 
-  it('never fails on hostile input but with a WireError', () => {
+  it('throws nothing but WireError on hostile input', () => {
     fc.assert(
       fc.property(wire, (hostile) => {
         const { trusted } = twoSides();
@@ -154,17 +154,17 @@ describe('the decoder', () => {
   it.each<[string, Wire]>([
     ['an unknown tag', tagged(99)],
     ['an unknown reference', tagged(Tag.yours, 7)],
-    ['an id that is no whole number', tagged(Tag.mine, 1.5, 'function', 'f', [], [])],
+    ['a non-integer id', tagged(Tag.mine, 1.5, 'function', 'f', [], [])],
     ['a date that is an object', tagged(Tag.date, { valueOf: 1 })],
-    ['a number in words', tagged(Tag.number, '0x10')],
+    ['an unknown special number', tagged(Tag.number, '0x10')],
     ['a missing value', tagged(Tag.date)],
-    ['a pair of three', tagged(Tag.map, [1, 2, 3])],
+    ['a map entry with three items', tagged(Tag.map, [1, 2, 3])],
     ['too many method names', tagged(Tag.object, 1, {}, new Array(caps.names + 1).fill('m'), [])],
-  ])('refuses %s', (_, hostile) => {
+  ])('rejects %s', (_, hostile) => {
     expect(() => receive(twoSides().trusted, hostile)).toThrow(WireError);
   });
 
-  it('refuses more depth or more parts than the encoder makes', () => {
+  it("enforces the encoder's limits on depth and size", () => {
     let deep: Wire = 0;
     for (let i = 0; i <= caps.depth; i++) deep = [deep];
     expect(() => receive(twoSides().trusted, deep)).toThrow(WireError);

@@ -7,26 +7,27 @@ import { hiddenMarkers } from '../engine/testing/markers.ts';
 import { Workspace } from '../engine/testing/workspace.ts';
 import { BoxSupply } from '../sandbox/box-supply.ts';
 
-// What if the learner's code took over its process altogether? These programs stand in the box's place
-// and say on the channel whatever they like. They can only ever produce values.
+// These tests assume that learner code has taken over its whole process. Each one replaces the
+// sandbox with a script that sends whatever it likes over the channel. Such a script must never be
+// able to do more than return values.
 
 const folder = mkdtempSync(join(tmpdir(), 'compromised-'));
 const workspace = new Workspace();
 const path = join(folder, 'program.cjs');
 
-/** A box that is started ahead would run the program of the test before. */
-class LateSupply extends BoxSupply {
+/** Doesn't start sandboxes in advance, since they would run the previous test's script. */
+class OnDemandSupply extends BoxSupply {
   override prepare(): void {}
 }
 
-const grader = Grader.open('auto', new LateSupply('auto', () => path));
+const grader = Grader.open('auto', new OnDemandSupply('auto', () => path));
 afterAll(async () => {
   await grader.close();
   rmSync(folder, { recursive: true });
   workspace.remove();
 });
 
-const channel = `
+const scriptPrelude = `
 const { readSync, writeSync, closeSync } = require('node:fs');
 function send(message) { raw(Buffer.from(typeof message === 'string' ? message : JSON.stringify(message))); }
 function raw(body, length = body.length) {
@@ -40,9 +41,9 @@ function take(count) {
   return bytes;
 }
 const receive = () => JSON.parse(take(take(4).readUInt32BE(0)));
-/** Answers each request, for ever. */
+/** Replies to every request, forever. */
 function serve(answer) { for (;;) send(answer(receive())); }
-/** As a box that knows its place, with a notebook instance and one function of the suite's kept. */
+/** Replies like a well-behaved sandbox that holds one Notebook instance. */
 const instance = ['\\0', 9, 1, 'instance', 'Notebook', ['write', 'read', 'watch'], ['size']];
 const polite = (request) =>
   request.do === 'construct' ? { value: instance }
@@ -51,17 +52,17 @@ const polite = (request) =>
   : { value: ['\\0', 1] };
 `;
 
-/** Grades with `program` in the box's place. */
+/** Runs a grading with `program` in place of the sandbox's script. */
 function gradeWithProgram(program: string, timeLimitMs = 300) {
-  writeFileSync(path, `${channel}\n${program}`);
+  writeFileSync(path, `${scriptPrelude}\n${program}`);
   return workspace.grade(grader, '', { timeLimitMs, patience: 200 });
 }
 
-const messages = ({ tests, problem }: Awaited<ReturnType<typeof gradeWithProgram>>) =>
+const getMessages = ({ tests, problem }: Awaited<ReturnType<typeof gradeWithProgram>>) =>
   [problem?.message, ...tests.map(({ message }) => message)].join('\n');
 
-describe('a box in the hands of its code', () => {
-  it('that answers politely but wrongly fails, and stays the same box', async () => {
+describe('a compromised sandbox', () => {
+  it('fails without being replaced if its replies are well-formed but wrong', async () => {
     const record = await gradeWithProgram('send({ ready: 1 }); serve(polite);');
     expect(record).toMatchObject({ status: 'failed', points: 0 });
     expect(record.tests.map(({ status }) => status)).not.toContain('not-run');
@@ -74,44 +75,44 @@ describe('a box in the hands of its code', () => {
       '{ "$$typeof": ["\\\\u0000", 9, 5, "function", "m", [], []], "asymmetricMatch": ["\\\\u0000", 9, 6, "function", "m", [], []] }',
     ],
     [
-      'a matcher by its methods',
+      'an object with matcher methods',
       '["\\\\u0000", 11, 7, {}, ["asymmetricMatch", "$$typeof", "then", "constructor"], ["asymmetricMatch"]]',
     ],
-    ['an endless list', '{ "length": 4294967295 }'],
+    ['a huge array-like object', '{ "length": 4294967295 }'],
     ['a promise', '["\\\\u0000", 9, 8, "instance", "Promise", ["then"], []]'],
-    ['itself', '["\\\\u0000", 10, 1]'],
-  ])('that always answers %s fails', async (_, value) => {
+    ['a reference to a trusted object', '["\\\\u0000", 10, 1]'],
+  ])('fails if it always returns %s', async (_, value) => {
     const record = await gradeWithProgram(`send({ ready: 1 }); serve(() => '{"value":${value}}');`);
     expect(['failed', 'error']).toContain(record.status);
     expect(record.points).toBe(0);
   });
 
   it.each([
-    ['is no JSON', `'{"value":'`],
-    ['is no object', `'[]'`],
-    ['is neither answer nor question', `'{}'`],
-    ['is a question of an unknown kind', `'{"ask":"secrets"}'`],
-    ['is a value of no form', `'{"value":["\\\\u0000",77]}'`],
-    ['names what was never given', `'{"value":["\\\\u0000",10,4711]}'`],
-    ['calls what was never given', `'{"ask":"call","ref":4711,"method":null,"args":[]}'`],
+    ["isn't JSON", `'{"value":'`],
+    ["isn't an object", `'[]'`],
+    ['is neither a reply nor a query', `'{}'`],
+    ['is an unknown kind of query', `'{"ask":"secrets"}'`],
+    ['has an unknown tag', `'{"value":["\\\\u0000",77]}'`],
+    ['refers to an unknown id', `'{"value":["\\\\u0000",10,4711]}'`],
+    ['calls an unknown id', `'{"ask":"call","ref":4711,"method":null,"args":[]}'`],
     ['calls a method that has no name', `'{"ask":"call","ref":1,"method":{},"args":[]}'`],
-  ])('whose frame %s is not believed any more', async (_, frame) => {
+  ])('is no longer trusted after a frame that %s', async (_, frame) => {
     const record = await gradeWithProgram(
       `send({ ready: 1 }); send(polite(receive())); serve(() => ${frame});`,
     );
     expect(record).toMatchObject({ status: 'failed', points: 0 });
-    expect(messages(record)).toContain("Your code returned a value that the grader can't read");
+    expect(getMessages(record)).toContain("Your code returned a value that the grader can't read");
   });
 
-  it('that announces more than a frame may hold is not believed', async () => {
+  it('is rejected if it announces an oversized frame', async () => {
     const record = await gradeWithProgram(
       'send({ ready: 1 }); receive(); raw(Buffer.alloc(10), 0x7fffffff); for (;;);',
     );
-    expect(messages(record)).toContain('a frame of 2147483647 bytes exceeds the limit of');
+    expect(getMessages(record)).toContain('a frame of 2147483647 bytes exceeds the limit of');
   });
 
-  it('cannot reach the trusted side through what it was given', async () => {
-    const reach = `
+  it("can't reach the trusted side through a callback's properties", async () => {
+    const script = `
       send({ ready: 1 });
       const found = [];
       serve((request) => {
@@ -126,14 +127,14 @@ describe('a box in the hands of its code', () => {
         ]) { send(ask); found.push(receive()); }
         return { value: ['\\0', 1], printed: JSON.stringify(found) };
       });`;
-    const record = await gradeWithProgram(reach);
-    expect(messages(record)).toContain('no function is registered');
+    const record = await gradeWithProgram(script);
+    expect(getMessages(record)).toContain('no function is registered');
     expect(record.tests.map(({ output }) => output).join('')).toBe('');
     expect(record.points).toBe(0);
   });
 
-  it('learns nothing of what a callback expects', async () => {
-    const listen = `
+  it("can't learn what a callback expects", async () => {
+    const script = `
       send({ ready: 1 });
       let heard = '';
       serve((request) => {
@@ -143,39 +144,39 @@ describe('a box in the hands of its code', () => {
         for (let frame; (frame = receive()), heard += JSON.stringify(frame), 'do' in frame; ) send({ value: 'wrong' });
         return { value: ['\\0', 1], printed: heard };
       });`;
-    const record = await gradeWithProgram(listen);
+    const record = await gradeWithProgram(script);
     const printed = record.tests.map(({ output }) => output).join('');
     expect(printed).toContain('the test has failed');
     for (const marker of hiddenMarkers) expect(printed).not.toContain(marker);
   });
 
   it.each([
-    ['with nothing', '[]'],
-    ['with one answer too few', 'r.steps.slice(1).map(() => ({ value: true }))'],
-    ['with one answer too many', '[...r.steps, 1].map(() => ({ value: true }))'],
-    ['with a list that is longer than it is', '{ length: r.steps.length }'],
-  ])('that answers a batch %s has not answered it', async (_, answers) => {
+    ['with no results', '[]'],
+    ['with one result too few', 'r.steps.slice(1).map(() => ({ value: true }))'],
+    ['with one result too many', '[...r.steps, 1].map(() => ({ value: true }))'],
+    ['with an array-like object', '{ length: r.steps.length }'],
+  ])('is rejected if it replies to a batch %s', async (_, results) => {
     const record = await gradeWithProgram(
-      `send({ ready: 1 }); serve((r) => (r.do === 'batch' ? { value: ${answers} } : polite(r)));`,
+      `send({ ready: 1 }); serve((r) => (r.do === 'batch' ? { value: ${results} } : polite(r)));`,
     );
-    expect(messages(record)).toContain('a batch returned the wrong number of results');
+    expect(getMessages(record)).toContain('a batch returned the wrong number of results');
   });
 
-  it('whose batch holds an answer of no form is not believed any more', async () => {
+  it('is no longer trusted after a malformed result in a batch', async () => {
     const record = await gradeWithProgram(
       "send({ ready: 1 }); serve((r) => (r.do === 'batch' ? { value: r.steps.map(() => ({})) } : polite(r)));",
     );
-    expect(messages(record)).toContain('a frame is neither a response nor a request');
+    expect(getMessages(record)).toContain('a frame is neither a response nor a request');
   });
 
-  it('that gives no arguments back has not given them', async () => {
+  it("is rejected if it doesn't send the arguments back", async () => {
     const record = await gradeWithProgram(
       'send({ ready: 1 }); serve((r) => (r.copyBack ? { value: { value: 1, args: [] } } : polite(r)));',
     );
-    expect(messages(record)).toContain("a call didn't send its arguments back");
+    expect(getMessages(record)).toContain("a call didn't send its arguments back");
   });
 
-  it('that writes without ever reading is stopped in time, though both sides then wait', async () => {
+  it('times out if it writes without reading and both sides block', async () => {
     const flood = `
       send({ ready: 1 });
       const question = JSON.stringify({ ask: 'module', from: 'x'.repeat(3000), specifier: './none' });
@@ -183,29 +184,29 @@ describe('a box in the hands of its code', () => {
     expect(await gradeWithProgram(flood)).toMatchObject({ status: 'timed-out', points: 0 });
   });
 
-  it('that sends half a frame and sleeps is stopped in time', async () => {
-    const half = `send({ ready: 1 }); receive(); writeSync(5, Buffer.from([0, 0]));
+  it('times out if it sends half a frame and sleeps', async () => {
+    const script = `send({ ready: 1 }); receive(); writeSync(5, Buffer.from([0, 0]));
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);`;
-    expect(await gradeWithProgram(half)).toMatchObject({ status: 'timed-out', points: 0 });
+    expect(await gradeWithProgram(script)).toMatchObject({ status: 'timed-out', points: 0 });
   });
 
-  it('that closes the channel and lives on is ended', async () => {
+  it('is killed if it closes the channel and keeps running', async () => {
     const close = 'send({ ready: 1 }); receive(); closeSync(5); for (;;);';
-    // Its time must not be over before the suite has noticed the channel.
+    // A long time limit, so that the suite notices the closed channel first.
     const record = await gradeWithProgram(close, 10_000);
     expect(record).toMatchObject({ status: 'failed', points: 0 });
-    expect(messages(record)).toMatch(/your code terminated its own process/i);
+    expect(getMessages(record)).toMatch(/your code terminated its own process/i);
   });
 
-  it('that prints without end fills no record', async () => {
+  it("can't bloat the record with endless output", async () => {
     const record = await gradeWithProgram(
       "send({ ready: 1 }); serve((r) => ({ ...polite(r), printed: 'x'.repeat(3e6) }));",
     );
     expect(JSON.stringify(record).length).toBeLessThan(1_000_000);
   });
 
-  it('that calls back for ever is stopped', async () => {
-    const again = `
+  it('is stopped if it calls back forever', async () => {
+    const script = `
       send({ ready: 1 });
       function answer(request) {
         if (request.method !== 'watch' && request.method !== 'write') return polite(request);
@@ -216,10 +217,10 @@ describe('a box in the hands of its code', () => {
         return { value: ['\\0', 1] };
       }
       serve(answer);`;
-    expect(await gradeWithProgram(again)).toMatchObject({ points: 0 });
+    expect(await gradeWithProgram(script)).toMatchObject({ points: 0 });
   });
 
-  it('that never was a box is our trouble, not the learner’s zero', async () => {
+  it("counts as a grader problem, not the learner's failure, if it never becomes ready", async () => {
     expect(await gradeWithProgram('process.exit(1);')).toMatchObject({
       status: 'not-gradable',
       points: 0,

@@ -2,67 +2,75 @@ import { decodeBytes } from './bytes.ts';
 import { isPlainData } from './plain-data.ts';
 import { caps, mark, markInText, type Reference, Tag, type Wire, WireError } from './wire.ts';
 
-/** What the decoder asks of its side of the boundary. */
-export interface Incoming {
-  /** A stand-in for something that stayed on the other side. */
-  standIn(reference: Reference): unknown;
-  /** The data object that came with methods, made callable. */
-  withMethods(data: object, reference: Reference): object;
-  /** What was kept here under `id`. Throws WireError for an unknown id. */
-  findKept(id: number): unknown;
-  /** An error with the given name, message and data. */
-  error(name: string, message: string, stack: string, data: Record<string, unknown>): unknown;
-  /** False for a property that must never hold a function on this side. */
+/** The hooks that the decoder needs from its side of the boundary. */
+export interface DecodeHooks {
+  /** Returns a proxy for a function or instance that lives on the other side. */
+  getProxy(remote: Reference): unknown;
+  /** Adds remote methods and getters to a decoded data object. */
+  withMethods(data: object, remote: Reference): object;
+  /**
+   * Returns the local object that was registered under `id`. Throws WireError for an unknown id.
+   */
+  getLocal(requireId: number): unknown;
+  /** Creates an error with the given name, message and properties. */
+  createError(name: string, message: string, stack: string, data: Record<string, unknown>): unknown;
+  /** Returns false for a property that must never hold a function on this side. */
   mayBeCallable(key: string): boolean;
 }
 
-/** Stands for a value that cannot cross, such as a promise; `what` says what it was. */
+/**
+ * A placeholder for a value that can't cross the boundary, such as a promise. `what` describes the
+ * value.
+ */
 export class Opaque {
   constructor(readonly what: string) {}
 }
 
 /**
- * Makes a value from its wire form, in place: of `wire`, which nobody else may hold, becomes the value. `text` is the JSON that
- * it came in, if that is at hand. Throws WireError for anything that is not of that form.
+ * Decodes a value from its wire form. This mutates `wire`, so the caller must own it. Pass the
+ * source JSON as `text`, if available, to enable a fast path. Throws WireError for malformed input.
  */
-export function decode(wire: Wire, incoming: Incoming, text?: string): unknown {
-  if (text && text.length < smallText && !text.includes(markInText)) return present(wire);
-  return isPlainData(wire) ? wire : decodeAll(wire, incoming);
+export function decode(wire: Wire, hooks: DecodeHooks, text?: string): unknown {
+  if (text && text.length < shortTextLength && !text.includes(markInText))
+    return requireValue(wire);
+  return isPlainData(wire) ? wire : decodeAll(wire, hooks);
 }
 
-/** The same, part by part. */
-export function decodeAll(wire: Wire, incoming: Incoming): unknown {
-  return new Decoder(incoming).value(wire, 0);
+/** Like `decode`, but without the fast paths. */
+export function decodeAll(wire: Wire, hooks: DecodeHooks): unknown {
+  return new Decoder(hooks).decodeValue(wire, 0);
 }
 
-/** In fewer characters nothing is too deep or has too many parts. */
-const smallText = 2 * caps.depth;
+/** JSON shorter than this can't exceed the limits on depth or size. */
+const shortTextLength = 2 * caps.depth;
 
 const { keys, defineProperty } = Object;
 const { isArray } = Array;
 
 class Decoder {
   private nodes = 0;
-  constructor(private readonly incoming: Incoming) {}
+  constructor(private readonly hooks: DecodeHooks) {}
 
-  value(wire: Wire | undefined, depth: number): unknown {
+  decodeValue(wire: Wire | undefined, depth: number): unknown {
     if (++this.nodes > caps.nodes || depth > caps.depth)
       throw new WireError('the value is too large');
-    if (typeof wire !== 'object' || wire === null) return present(wire);
-    if (!isArray(wire)) return this.data(wire, depth + 1);
-    return wire[0] === mark ? this.decodeTagged(wire, depth + 1) : this.list(wire, depth + 1);
+    if (typeof wire !== 'object' || wire === null) return requireValue(wire);
+    if (!isArray(wire)) return this.decodeFields(wire, depth + 1);
+    return wire[0] === mark
+      ? this.decodeTagged(wire, depth + 1)
+      : this.decodeArray(wire, depth + 1);
   }
 
-  private data(wire: { [key: string]: Wire }, depth: number): Record<string, unknown> {
+  private decodeFields(wire: { [key: string]: Wire }, depth: number): Record<string, unknown> {
     const data = wire as Record<string, unknown>;
     const names = keys(wire);
     for (let i = 0; i < names.length; i++) {
       const key = names[i]!;
       const item = wire[key];
-      const value = this.value(item, depth);
+      const value = this.decodeValue(item, depth);
       if (value === item) continue;
-      const isRefused = typeof value === 'function' && !this.incoming.mayBeCallable(key);
-      setOwn(data, key, isRefused ? new Opaque('a function') : value);
+      const isForbidden = typeof value === 'function' && !this.hooks.mayBeCallable(key);
+      setOwn(data, key, isForbidden ? new Opaque('a function') : value);
     }
     return data;
   }
@@ -71,75 +79,80 @@ class Decoder {
     const [, tag, first] = wire;
     switch (tag) {
       case Tag.array:
-        return this.list(wire.slice(2), depth);
+        return this.decodeArray(wire.slice(2), depth);
       case Tag.undefined:
         return undefined;
       case Tag.number:
-        return number(first);
+        return decodeSpecialNumber(first);
       case Tag.bigint:
-        return bigint(string(first));
+        return decodeBigint(requireString(first));
       case Tag.map:
-        return new Map(wire.slice(2).map((pair) => this.pair(pair, depth)));
+        return new Map(wire.slice(2).map((pair) => this.decodePair(pair, depth)));
       case Tag.set:
-        return new Set(this.list(wire.slice(2), depth));
+        return new Set(this.decodeArray(wire.slice(2), depth));
       case Tag.date:
-        return new Date(this.time(first, depth));
+        return new Date(this.decodeTime(first, depth));
       case Tag.bytes:
-        return decodeBytes(string(first));
+        return decodeBytes(requireString(first));
       case Tag.error:
-        return this.error(wire, depth);
+        return this.decodeError(wire, depth);
       case Tag.mine:
-        return this.incoming.standIn(reference(wire));
+        return this.hooks.getProxy(decodeReference(wire));
       case Tag.yours:
-        return this.incoming.findKept(id(first));
+        return this.hooks.getLocal(requireId(first));
       case Tag.object:
-        return this.object(wire, depth);
+        return this.decodeObject(wire, depth);
       case Tag.opaque:
-        return new Opaque(string(first).slice(0, 100));
+        return new Opaque(requireString(first).slice(0, 100));
       default:
         throw new WireError(`unknown tag ${JSON.stringify(tag)?.slice(0, 40)}`);
     }
   }
 
-  private list(wire: Wire[], depth: number): unknown[] {
+  private decodeArray(wire: Wire[], depth: number): unknown[] {
     const list = wire as unknown[];
     for (let i = 0; i < wire.length; i++) {
       const item = wire[i];
-      const value = this.value(item, depth);
+      const value = this.decodeValue(item, depth);
       if (value !== item) list[i] = value;
     }
     return list;
   }
 
-  private pair(wire: Wire, depth: number): [unknown, unknown] {
+  private decodePair(wire: Wire, depth: number): [unknown, unknown] {
     if (!Array.isArray(wire) || wire.length !== 2) throw new WireError('a map entry is not a pair');
-    return [this.value(wire[0], depth), this.value(wire[1], depth)];
+    return [this.decodeValue(wire[0], depth), this.decodeValue(wire[1], depth)];
   }
 
-  private time(wire: Wire | undefined, depth: number): number {
-    const time = this.value(wire, depth);
+  private decodeTime(wire: Wire | undefined, depth: number): number {
+    const time = this.decodeValue(wire, depth);
     if (typeof time !== 'number') throw new WireError('a date is not a number');
     return time;
   }
 
-  private error([, , name, message, stack, data]: Wire[], depth: number): unknown {
-    const fields = this.data(object(data), depth);
-    return this.incoming.error(string(name), string(message), string(stack), fields);
+  private decodeError([, , name, message, stack, data]: Wire[], depth: number): unknown {
+    const fields = this.decodeFields(requireObject(data), depth);
+    return this.hooks.createError(
+      requireString(name),
+      requireString(message),
+      requireString(stack),
+      fields,
+    );
   }
 
-  private object([, , ref, data, methods, getters]: Wire[], depth: number): object {
-    const target = this.data(object(data), depth);
-    return this.incoming.withMethods(target, {
-      id: id(ref),
+  private decodeObject([, , ref, data, methods, getters]: Wire[], depth: number): object {
+    const target = this.decodeFields(requireObject(data), depth);
+    return this.hooks.withMethods(target, {
+      id: requireId(ref),
       kind: 'instance',
       name: 'object',
-      methods: strings(methods),
-      getters: strings(getters),
+      methods: requireNames(methods),
+      getters: requireNames(getters),
     });
   }
 }
 
-/** Own data under any name: `__proto__` must not become the prototype. */
+/** Sets an own property. Plain assignment to `__proto__` would change the prototype. */
 function setOwn(data: Record<string, unknown>, key: string, value: unknown): void {
   if (key !== '__proto__') data[key] = value;
   else
@@ -151,40 +164,40 @@ function setOwn(data: Record<string, unknown>, key: string, value: unknown): voi
     });
 }
 
-function present(wire: Wire | undefined): unknown {
+function requireValue(wire: Wire | undefined): unknown {
   if (wire === undefined) throw new WireError('a value is missing');
   return wire;
 }
 
-function reference([, , ref, kind, name, methods, getters]: Wire[]): Reference {
+function decodeReference([, , refId, kind, name, methods, getters]: Wire[]): Reference {
   if (kind !== 'function' && kind !== 'instance') throw new WireError('unknown kind of reference');
   return {
-    id: id(ref),
+    id: requireId(refId),
     kind,
-    name: string(name),
-    methods: strings(methods),
-    getters: strings(getters),
+    name: requireString(name),
+    methods: requireNames(methods),
+    getters: requireNames(getters),
   };
 }
 
-function string(wire: Wire | undefined): string {
+function requireString(wire: Wire | undefined): string {
   if (typeof wire !== 'string') throw new WireError('expected a string');
   return wire;
 }
 
-function id(wire: Wire | undefined): number {
+function requireId(wire: Wire | undefined): number {
   if (typeof wire !== 'number' || !Number.isSafeInteger(wire) || wire < 1)
     throw new WireError('an id is not an integer');
   return wire;
 }
 
-function strings(wire: Wire | undefined): string[] {
+function requireNames(wire: Wire | undefined): string[] {
   if (!Array.isArray(wire) || wire.length > caps.names)
     throw new WireError('expected an array of names');
-  return wire.map(string);
+  return wire.map(requireString);
 }
 
-function object(wire: Wire | undefined): { [key: string]: Wire } {
+function requireObject(wire: Wire | undefined): { [key: string]: Wire } {
   if (typeof wire !== 'object' || wire === null || Array.isArray(wire))
     throw new WireError('expected an object');
   return wire;
@@ -197,13 +210,13 @@ const specialNumbers = new Map([
   ['-0', -0],
 ]);
 
-function number(wire: Wire | undefined): number {
-  const special = specialNumbers.get(string(wire));
+function decodeSpecialNumber(wire: Wire | undefined): number {
+  const special = specialNumbers.get(requireString(wire));
   if (special === undefined) throw new WireError('not a special number');
   return special;
 }
 
-function bigint(digits: string): bigint {
+function decodeBigint(digits: string): bigint {
   if (digits.length > caps.bigintDigits || !/^-?\d+$/.test(digits))
     throw new WireError('not a bigint');
   return BigInt(digits);

@@ -1,27 +1,28 @@
 import * as kit from 'course/kit';
 
 /**
- * An error as it was on the other side: name, message and own data. An error that `course/kit` names is of that class here too.
- * Its stack is not: a stack of the other side says nothing here, and must not be mistaken for one of ours.
+ * Rebuilds an error from the other side, with its name, message and own properties. If `course/kit`
+ * exports an error class of that name, the error gets that class. The remote stack is dropped: it
+ * means nothing here and must not be mistaken for a local one.
  */
-export function errorFrom(name: string, message: string, data: Record<string, unknown>): Error {
-  const error = withoutStack(message);
+export function rebuildError(name: string, message: string, data: Record<string, unknown>): Error {
+  const error = createStacklessError(message);
   const kitClass = kitErrors.get(name);
   if (kitClass) Object.setPrototypeOf(error, kitClass);
   define(error, 'stack', `${name}: ${message}`, false);
   for (const [key, value] of Object.entries(data))
-    if (isField(key, value)) define(error, key, value, true);
+    if (shouldCopyField(key, value)) define(error, key, value, true);
   if (error.name !== name) define(error, 'name', name, false);
   return error;
 }
 
-/** Does `course/kit` export an error class of this name? */
+/** Returns whether `course/kit` exports an error class with this name. */
 export function isKitError(name: string): boolean {
   return kitErrors.has(name);
 }
 
-/** Looking where it was made is the dear part of an error, and says nothing here. */
-function withoutStack(message: string): Error {
+/** Creates an error without capturing a stack, which is expensive and useless here. */
+function createStacklessError(message: string): Error {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 0;
   try {
@@ -41,8 +42,11 @@ const kitErrors = new Map(
     .map((item) => [item.name, item.prototype as Error]),
 );
 
-/** `name` and `message` are texts whatever the other side says: our messages are made of them. */
-function isField(key: string, value: unknown): boolean {
+/**
+ * Returns whether to copy a property. `name` and `message` must be strings, whatever the other side
+ * sends, because our messages are built from them.
+ */
+function shouldCopyField(key: string, value: unknown): boolean {
   return key !== 'stack' && (typeof value === 'string' || (key !== 'name' && key !== 'message'));
 }
 

@@ -1,47 +1,54 @@
 import { readSync, writeSync } from 'node:fs';
 import { caps, WireError } from './wire.ts';
 
-/** The other side is gone: its end of the pipe is closed. */
+/** Thrown when the other side has closed its end of the pipe. */
 export class ChannelClosed extends Error {
   override readonly name = 'ChannelClosed';
 }
 
-/** The descriptors that one side reads from and writes to; they may be the same. */
-export interface Ends {
+/** The file descriptors that one side reads from and writes to. They may be the same. */
+export interface ChannelDescriptors {
   readonly read: number;
   readonly write: number;
 }
 
 const headerBytes = 4;
 
-/** Most frames fit; a larger one gets a buffer of its own. */
-const roomBytes = 64 * 1024;
-/** A unit of a string takes at most so many bytes of UTF-8. */
-const bytesPerUnit = 3;
+/** Most frames fit in this. Larger ones get their own buffer. */
+const bufferBytes = 64 * 1024;
+/** The maximum number of UTF-8 bytes per UTF-16 code unit. */
+const maxBytesPerCodeUnit = 3;
 
 /**
- * Frames over a blocking stream: a length (32 bit, big endian), then text, which is JSON.
- * At most one frame is under way at a time, so that both sides may write large ones without waiting for each other.
+ * Sends and receives frames over a blocking stream. A frame is a 32-bit big-endian length followed
+ * by JSON text. Only one frame is in flight at a time, so both sides can write large frames without
+ * deadlocking.
  */
-export class Frames {
+export class FrameStream {
   /** Bytes received so far. */
-  received = 0;
-  private readonly room = Buffer.allocUnsafeSlow(roomBytes);
-  private readonly header = new DataView(this.room.buffer);
-  private readonly outgoing = Buffer.allocUnsafeSlow(roomBytes);
+  bytesReceived = 0;
+  private readonly readBuffer = Buffer.allocUnsafeSlow(bufferBytes);
+  private readonly header = new DataView(this.readBuffer.buffer);
+  private readonly writeBuffer = Buffer.allocUnsafeSlow(bufferBytes);
   private start = 0;
   private end = 0;
 
-  /** `whileEmpty` is called again and again while a channel that does not block has nothing to read, or takes nothing. */
+  /**
+   * For a non-blocking channel, `onWouldBlock` is called repeatedly while a read or write can't
+   * proceed.
+   */
   constructor(
-    private readonly ends: Ends,
-    private readonly whileEmpty?: () => void,
+    private readonly descriptors: ChannelDescriptors,
+    private readonly onWouldBlock?: () => void,
   ) {}
 
-  /** Sends one frame; blocks until all is taken. Throws ChannelClosed, or WireError when it is above the cap. */
+  /**
+   * Sends one frame and blocks until it's fully written. Throws ChannelClosed, or WireError if the
+   * frame is too large.
+   */
   send(body: string): void {
-    if (headerBytes + body.length * bytesPerUnit > roomBytes) this.sendLarge(body);
-    else this.writeFrame(this.outgoing, this.outgoing.write(body, headerBytes, 'utf8'));
+    if (headerBytes + body.length * maxBytesPerCodeUnit > bufferBytes) this.sendLarge(body);
+    else this.writeFrame(this.writeBuffer, this.writeBuffer.write(body, headerBytes, 'utf8'));
   }
 
   private sendLarge(body: string): void {
@@ -53,74 +60,83 @@ export class Frames {
     this.writeFrame(frame, length);
   }
 
-  /** Writes a body that stands in `frame` behind the room for its header. */
+  /**
+   * Fills in the header and writes the frame. The body must already be in `frame`, after the space
+   * for the header.
+   */
   private writeFrame(frame: Buffer, length: number): void {
     frame.writeUInt32BE(length, 0);
-    const all = headerBytes + length;
-    for (let sent = 0; sent < all; )
+    const totalBytes = headerBytes + length;
+    for (let sent = 0; sent < totalBytes; )
       try {
-        sent += writeSync(this.ends.write, frame, sent, all - sent);
+        sent += writeSync(this.descriptors.write, frame, sent, totalBytes - sent);
       } catch (error) {
-        this.waitAfter(error);
+        this.waitOrThrow(error);
       }
   }
 
-  /** Receives one frame; blocks until it is whole. Throws ChannelClosed at the end, WireError above the cap. */
+  /**
+   * Blocks until a complete frame has arrived and returns it. Throws ChannelClosed at end of
+   * stream, or WireError if the frame is too large.
+   */
   receive(): string {
-    const length = this.header.getUint32(this.take(headerBytes));
+    const length = this.header.getUint32(this.consume(headerBytes));
     if (length > caps.frameBytes)
       throw new WireError(`a frame of ${length} bytes exceeds the limit of ${caps.frameBytes}`);
-    this.received += length;
-    if (length > roomBytes) return this.takeLarge(length).toString('utf8');
-    const at = this.take(length);
-    return this.room.toString('utf8', at, at + length);
+    this.bytesReceived += length;
+    if (length > bufferBytes) return this.consumeLarge(length).toString('utf8');
+    const offset = this.consume(length);
+    return this.readBuffer.toString('utf8', offset, offset + length);
   }
 
-  /** Where the next bytes stand in the room, until the next call. */
-  private take(count: number): number {
+  /**
+   * Consumes `count` bytes and returns their offset in the read buffer. The offset is valid until
+   * the next call.
+   */
+  private consume(count: number): number {
     if (this.start === this.end) this.start = this.end = 0;
-    else if (this.start + count > roomBytes) this.moveToFront();
-    while (this.end - this.start < count) this.end += this.fill(this.room, this.end);
+    else if (this.start + count > bufferBytes) this.moveToFront();
+    while (this.end - this.start < count) this.end += this.readInto(this.readBuffer, this.end);
     this.start += count;
     return this.start - count;
   }
 
-  private takeLarge(count: number): Buffer {
+  private consumeLarge(count: number): Buffer {
     const large = Buffer.allocUnsafe(count);
-    let got = this.room.copy(large, 0, this.start, this.end);
+    let filled = this.readBuffer.copy(large, 0, this.start, this.end);
     this.start = this.end = 0;
-    while (got < count) got += this.fill(large, got);
+    while (filled < count) filled += this.readInto(large, filled);
     return large;
   }
 
   private moveToFront(): void {
-    this.room.copyWithin(0, this.start, this.end);
+    this.readBuffer.copyWithin(0, this.start, this.end);
     this.end -= this.start;
     this.start = 0;
   }
 
-  private fill(into: Buffer, at: number): number {
+  private readInto(buffer: Buffer, offset: number): number {
     for (;;)
       try {
-        const count = readSync(this.ends.read, into, at, into.length - at, null);
+        const count = readSync(this.descriptors.read, buffer, offset, buffer.length - offset, null);
         if (count > 0) return count;
         throw new ChannelClosed();
       } catch (error) {
-        this.waitAfter(error);
+        this.waitOrThrow(error);
       }
   }
 
-  /** Comes back if it can be tried again, and throws otherwise. */
-  private waitAfter(error: unknown): void {
+  /** Waits and returns if the operation can be retried. Throws otherwise. */
+  private waitOrThrow(error: unknown): void {
     const mustWait = (error as NodeJS.ErrnoException).code === 'EAGAIN';
-    if (!mustWait || !this.whileEmpty) throw toChannelError(error);
-    this.whileEmpty();
+    if (!mustWait || !this.onWouldBlock) throw toChannelError(error);
+    this.onWouldBlock();
   }
 }
 
-/** What reading or writing failed with; ChannelClosed where it means that nobody is there any more. */
+/** Converts an I/O error to ChannelClosed if it means that the other side is gone. */
 function toChannelError(error: unknown): unknown {
   const { code } = error as NodeJS.ErrnoException;
-  const gone = ['EPIPE', 'ECONNRESET', 'EBADF', 'EOF'].includes(code ?? '');
-  return gone ? new ChannelClosed() : error;
+  const isClosed = ['EPIPE', 'ECONNRESET', 'EBADF', 'EOF'].includes(code ?? '');
+  return isClosed ? new ChannelClosed() : error;
 }

@@ -1,19 +1,22 @@
 import { isDeepStrictEqual } from 'node:util';
-import { decodeAll, type Incoming } from './decode.ts';
-import type { Failing, LoggedCall } from './logged-call.ts';
+import { type DecodeHooks, decodeAll } from './decode.ts';
+import type { FailureFocus, LoggedCall } from './logged-call.ts';
 import type { Wire } from './wire.ts';
 
-/** So many first and last calls, and the test's last one however much happened in its course. Gaps count the others. */
-export function leaveOutMiddle(
+/**
+ * Keeps the `first` and `last` calls, plus the test's last call no matter how many callbacks it
+ * triggered. Replaces the others with gap entries that count them.
+ */
+export function omitMiddleCalls(
   calls: readonly LoggedCall[],
   first: number,
   last: number,
 ): LoggedCall[] {
-  const lastOfTest = calls.findLastIndex(({ by }) => by === 'test');
+  const lastTestCall = calls.findLastIndex(({ by }) => by === 'test');
   const kept: LoggedCall[] = [];
   for (const [i, call] of calls.entries()) {
-    const stays = i < first || i >= calls.length - last || i === lastOfTest;
-    if (stays && call.by !== 'gap') kept.push(call);
+    const shouldKeep = i < first || i >= calls.length - last || i === lastTestCall;
+    if (shouldKeep && call.by !== 'gap') kept.push(call);
     else {
       const count = countCalls(call) + (kept.at(-1)?.by === 'gap' ? kept.pop()!.count! : 0);
       if (count > 0) kept.push({ by: 'gap', label: '', args: null, outcome: null, count });
@@ -22,96 +25,111 @@ export function leaveOutMiddle(
   return kept;
 }
 
-/** An answer with a line of its own is no call. */
+/** Returns how many calls an entry represents. A callback's result line doesn't count. */
 function countCalls({ by, count, steps }: LoggedCall): number {
   return by === 'answer' ? 0 : (count ?? steps?.size ?? 1);
 }
 
 /**
- * Of the calls by the learner's code, those in the last call of the test. If that is a method's and has none, those in the last
- * call that has any, as an object remembers. In earlier ones they are told only where the suite did something meanwhile.
+ * Omits the callbacks that the learner's code made before the test's last call. If that last call
+ * is a method call without callbacks, keeps those of the last call that had any, since objects have
+ * state. An earlier callback also stays if the suite did something during it.
  */
-export function leaveOutEarlierInsides(calls: readonly LoggedCall[]): LoggedCall[] {
-  const lastInside = calls.findLastIndex(({ by }) => by === 'learner');
+export function omitEarlierCallbacks(calls: readonly LoggedCall[]): LoggedCall[] {
+  const lastCallback = calls.findLastIndex(({ by }) => by === 'learner');
   const isMethod = calls.findLast(({ by }) => by === 'test')?.label.includes('.');
-  const start = calls.findLastIndex(({ by }, i) => by === 'test' && (!isMethod || i < lastInside));
+  const start = calls.findLastIndex(
+    ({ by }, i) => by === 'test' && (!isMethod || i < lastCallback),
+  );
   return calls.filter(
     ({ by }, i) => by !== 'learner' || i > start || calls[i + 1]?.by === 'meanwhile',
   );
 }
 
 /**
- * Where a test has only called one function with data and callbacks, the calls that the failure is about: the one that threw or gave
- * what was compared, or the wrong ones of several that were compared at once. All calls where that is not certain.
+ * If a test only called one function, with data and callbacks, narrows the log to the calls that
+ * the failure is about: the one that threw or returned the compared value, or the wrong ones among
+ * several that were compared at once. Returns all calls when in doubt.
  */
-export function leaveOutRightCalls(
+export function omitCorrectCalls(
   calls: readonly LoggedCall[],
-  failing: Failing,
+  failure: FailureFocus,
 ): readonly LoggedCall[] {
-  const made = calls.filter(({ by }) => by !== 'gap');
-  const label = made.at(-1)?.label ?? '';
-  if (!/^\w+$/.test(label) || made.some((call) => call.by !== 'test' || call.label !== label))
+  const realCalls = calls.filter(({ by }) => by !== 'gap');
+  const label = realCalls.at(-1)?.label ?? '';
+  if (!/^\w+$/.test(label) || realCalls.some((call) => call.by !== 'test' || call.label !== label))
     return calls;
   try {
-    return findWrong(made, failing) ?? calls;
+    return findWrongCalls(realCalls, failure) ?? calls;
   } catch {
     return calls;
   }
 }
 
-/** Throws where a call holds more than that. */
-function findWrong(
+/**
+ * Finds the calls that caused the failure. Throws if a call involves anything but data and
+ * callbacks.
+ */
+function findWrongCalls(
   calls: readonly LoggedCall[],
-  { compared, wrongOf }: Failing,
+  { compared, getWrongIndexes }: FailureFocus,
 ): readonly LoggedCall[] | undefined {
   for (const { args } of calls) readData(args?.() ?? []);
   const outcomes = calls.map(({ outcome }) => outcome?.());
-  const ended = outcomes.at(-1);
-  if (!compared) return !ended || 'threw' in ended ? calls.slice(-1) : undefined;
-  const answers = outcomes.map((each) => (each && 'value' in each ? readData(each.value) : each));
+  const lastOutcome = outcomes.at(-1);
+  if (!compared) return !lastOutcome || 'threw' in lastOutcome ? calls.slice(-1) : undefined;
+  const results = outcomes.map((each) => (each && 'value' in each ? readData(each.value) : each));
   const { expected, actual } = compared;
-  const [answer, earlier] = [answers.at(-1), answers.slice(0, -1)];
-  // The test may hold the last answer against an earlier one.
-  if (isObject(expected) && earlier.some((each) => isDeepStrictEqual(each, expected)))
+  const [result, earlier] = [results.at(-1), results.slice(0, -1)];
+  // The test may be comparing the last result with an earlier one.
+  if (isNonEmptyObject(expected) && earlier.some((each) => isDeepStrictEqual(each, expected)))
     return undefined;
   if (
-    isDeepStrictEqual(answer, actual) ||
-    (holds(answer, actual) && !earlier.some((each) => holds(each, actual)))
+    isDeepStrictEqual(result, actual) ||
+    (containsValue(result, actual) && !earlier.some((each) => containsValue(each, actual)))
   )
     return calls.slice(-1);
-  if (!Array.isArray(actual) || actual.length > answers.length) return undefined;
-  if (!actual.every((each, i) => holds(answers.at(i - actual.length), each))) return undefined;
-  const wrong = wrongOf(actual.length).map((i) => ({
+  if (!Array.isArray(actual) || actual.length > results.length) return undefined;
+  if (!actual.every((each, i) => containsValue(results.at(i - actual.length), each)))
+    return undefined;
+  const wrong = getWrongIndexes(actual.length).map((i) => ({
     ...calls.at(i - actual.length)!,
     note: `call ${i + 1} of ${actual.length}`,
   }));
   return wrong.length > 0 ? wrong : undefined;
 }
 
-/** Is `compared` the answer, or a text or an object in it? A number or a boolean could be there by chance. */
-function holds(answer: unknown, compared: unknown, depth = 4): boolean {
-  if (isDeepStrictEqual(answer, compared)) return true;
-  if (depth === 0 || !isObject(answer) || !(typeof compared === 'string' || isObject(compared)))
+/**
+ * Returns whether `compared` is the result, or a string or object inside it. Nested numbers and
+ * booleans don't count, since they could match by chance.
+ */
+function containsValue(result: unknown, compared: unknown, depth = 4): boolean {
+  if (isDeepStrictEqual(result, compared)) return true;
+  if (
+    depth === 0 ||
+    !isNonEmptyObject(result) ||
+    !(typeof compared === 'string' || isNonEmptyObject(compared))
+  )
     return false;
-  return Object.values(answer).some((part) => holds(part, compared, depth - 1));
+  return Object.values(result).some((part) => containsValue(part, compared, depth - 1));
 }
 
-function isObject(value: unknown): value is object {
+function isNonEmptyObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null && Object.keys(value).length > 0;
 }
 
 function readData(wire: Wire): unknown {
-  return decodeAll(wire, dataOnly);
+  return decodeAll(wire, dataOnlyHooks);
 }
 
-function refuse(): never {
+function rejectStatefulValue(): never {
   throw new Error('an object with methods may keep state from earlier calls');
 }
 
-const dataOnly: Incoming = {
-  standIn: ({ kind }) => (kind === 'function' ? kind : refuse()),
-  withMethods: refuse,
-  findKept: refuse,
-  error: refuse,
+const dataOnlyHooks: DecodeHooks = {
+  getProxy: ({ kind }) => (kind === 'function' ? kind : rejectStatefulValue()),
+  withMethods: rejectStatefulValue,
+  getLocal: rejectStatefulValue,
+  createError: rejectStatefulValue,
   mayBeCallable: () => false,
 };

@@ -1,49 +1,67 @@
 import type { Outcome } from './protocol.ts';
 import type { Wire } from './wire.ts';
 
-/** Reads something from the text of a frame: that is a snapshot, and most are never printed. */
-export type Later<T> = () => T;
+/**
+ * Parses a value from a frame's text on demand. The text serves as a snapshot, and most values are
+ * never printed.
+ */
+export type Lazy<T> = () => T;
 
-/** One call across the boundary, or beside it. */
+/**
+ * One entry in the call log: a call across the sandbox boundary, or one that the suite made on its
+ * own objects.
+ */
 export interface LoggedCall {
   /**
-   * Whose call: the test's, the learner's code's in the middle of such a call, or the suite's on something of its own;
-   * `meanwhile` is one of the suite's made before a call by the learner's code was answered, `answer` is that answer.
-   * A `gap` stands for calls that are left out.
+   * The kind of entry:
+   * - `test`: the test called the learner's code.
+   * - `learner`: the learner's code called back into the suite.
+   * - `suite`: the suite called one of its own objects.
+   * - `meanwhile`: like `suite`, but during a callback.
+   * - `answer`: the result of a callback that had `meanwhile` calls.
+   * - `gap`: a placeholder for omitted calls.
    */
   readonly by: 'test' | 'learner' | 'suite' | 'meanwhile' | 'answer' | 'gap';
-  /** What was called, as a person would write it: `new Store`, `store.put`, `store.size`. */
+  /** The callee, written like source code: `new Store`, `store.put`, `store.size`. */
   readonly label: string;
-  /** The encoded list of arguments; null for a property, whose label says all. */
-  readonly args: Later<Wire> | null;
-  /** How it ended; null when there is nothing to say, as for a batch. */
-  outcome: Later<Outcome> | null;
-  /** Its outcome holds the answer as `value`, beside the arguments as they were afterwards. */
+  /** The encoded arguments, or null for a property read. */
+  readonly args: Lazy<Wire> | null;
+  /** The result or error. Null if there is nothing to show, as for a batch. */
+  outcome: Lazy<Outcome> | null;
+  /**
+   * True if the outcome wraps the result as `value`, next to the arguments as they were after the
+   * call.
+   */
   copiesBack?: boolean;
-  /** Of a batch, its calls. */
+  /** For a batch shown as one line: its calls. */
   batch?: LoggedBatch;
-  /** Of calls that were made at once as if one by one, those that one would have made. */
+  /**
+   * For a batch shown as individual calls: those that would have run if they had been made one at a
+   * time.
+   */
   readonly steps?: LoggedBatch;
-  /** Of a gap, how many calls it stands for. */
+  /** For a gap: the number of omitted calls. */
   readonly count?: number;
-  /** Which call of a batch it is. */
+  /** The call's position in its batch, such as "call 2 of 5". */
   readonly note?: string | undefined;
 }
 
-/** The calls of a batch, which are told by one line unless a failure is about them. */
+/** The calls of a batch. They're summarized on one line unless the failure is about them. */
 export interface LoggedBatch {
   readonly size: number;
-  readonly calls: Later<LoggedCall[]>;
-  /** The number of the answer that the suite looked at last, counted from 0. */
+  readonly calls: Lazy<LoggedCall[]>;
+  /** The 0-based index of the result that the suite read last. */
   lookedAt: number;
 }
 
-/** What a failure is about: its calls are told for that. */
-export interface Failing {
-  /** What a reader looks for in the values; see `printBriefly`. */
-  readonly points: ReadonlySet<string>;
-  /** The numbers of the answers that are wrong, where so many were compared at once. */
-  wrongOf(size: number): readonly number[];
-  /** The two values that were compared, if any were. */
+/** Describes what a test failed on, so that the call log can focus on it. */
+export interface FailureFocus {
+  /**
+   * Field names and values that must stay visible when a value is shortened. See `printBriefly`.
+   */
+  readonly highlights: ReadonlySet<string>;
+  /** Returns the indexes of the wrong results, if `size` results were compared at once. */
+  getWrongIndexes(size: number): readonly number[];
+  /** The two values that were compared, if any. */
   readonly compared?: { readonly expected: unknown; readonly actual: unknown };
 }

@@ -1,41 +1,44 @@
-/** Why a box is gone, as the thread that owns it knows. */
-export interface Loss {
+/** Why a sandbox is gone, as reported by the thread that owns it. */
+export interface SandboxLoss {
   readonly reason: 'timed-out' | 'ended' | 'memory' | 'starved';
-  /** How the process ended, in a few words; empty when there is nothing to add. */
+  /** A few words on how the process exited, or an empty string. */
   readonly detail: string;
-  /** Where the learner's code was, as the box says. */
+  /** Where the learner's code was at the time, as reported by the sandbox. */
   readonly stack?: string;
 }
 
-/** The learner's process is gone in the middle of a request. */
-export class BoxLost extends Error {
+/** Thrown when the sandbox process is lost in the middle of a request. */
+export class SandboxLostError extends Error {
   override readonly name = 'BoxLost';
   constructor(
-    readonly reason: Loss['reason'] | 'broken',
+    readonly reason: SandboxLoss['reason'] | 'broken',
     detail = '',
   ) {
-    super(messages[reason] + (detail && ` (${detail})`));
+    super(lossMessages[reason] + (detail && ` (${detail})`));
   }
 }
 
-/** There is no further box, because the grading is over or because this machine cannot give one: never the learner's fault. */
-export class BoxRefused extends Error {
+/**
+ * Thrown when no new sandbox is available, because grading is over or this machine can't start one.
+ * It's never the learner's fault.
+ */
+export class SandboxUnavailableError extends Error {
   override readonly name = 'BoxRefused';
   constructor(
     message: string,
-    readonly why: 'over' | 'no-box',
+    readonly reason: 'over' | 'no-box',
   ) {
     super(message);
   }
 }
 
-/** What it says, where that stands alone. */
-export function asSentence({ message }: Error): string {
+/** Formats an error's message as a sentence, with a capital letter and final punctuation. */
+export function formatAsSentence({ message }: Error): string {
   const text = `${message[0]?.toUpperCase() ?? ''}${message.slice(1)}`;
   return /[.!?]$/.test(text) ? text : `${text}.`;
 }
 
-const messages = {
+const lossMessages = {
   'timed-out': 'your code timed out because of an infinite loop or far too much work',
   ended: 'your code terminated its own process',
   memory: 'your code crashed, most likely because it ran out of memory',

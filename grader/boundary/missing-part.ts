@@ -1,14 +1,15 @@
-// What a suite asks for and a learner's file does not have. The learner threw nothing, so these errors speak for themselves.
+// Errors for exports and methods that a suite uses but the learner's file doesn't define. The
+// learner's code didn't throw them, so their messages have to stand on their own.
 
-/** The file exports something, but not under this name. */
-export function missingExport(name: string, exported: object): ReferenceError {
+/** Creates the error for a missing export, listing some exports that the file does have. */
+export function missingExportError(name: string, exported: object): ReferenceError {
   const others = Object.keys(exported).slice(0, 5).join(', ');
-  const has = others ? ` (it exports ${others})` : '';
-  return new ReferenceError(`your file exports no member named ${name}${has}`);
+  const hint = others ? ` (it exports ${others})` : '';
+  return new ReferenceError(`your file exports no member named ${name}${hint}`);
 }
 
-/** What should be called is no function: an export, or a method of what the learner's code made. */
-export function missingFunction(target: unknown, method: string | null): ReferenceError {
+/** Creates the error for calling an export or method that isn't a function. */
+export function missingFunctionError(target: unknown, method: string | null): ReferenceError {
   if (method === null)
     return new ReferenceError(
       'your code returned a non-function where the test expects a function',
@@ -18,8 +19,8 @@ export function missingFunction(target: unknown, method: string | null): Referen
   return new ReferenceError(`your ${owner} has no method ${method}`);
 }
 
-/** Does an error stand for a part that a learner's file does not have? */
-export function isMissingPart({ name, message }: Error): boolean {
+/** Returns whether an error was created by one of the functions above. */
+export function isMissingMemberError({ name, message }: Error): boolean {
   return (
     name === 'ReferenceError' && /^your (file exports no|code returned a|\S+ has no) /.test(message)
   );

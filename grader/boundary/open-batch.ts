@@ -1,4 +1,4 @@
-import type { Failing, LoggedBatch, LoggedCall } from './logged-call.ts';
+import type { FailureFocus, LoggedBatch, LoggedCall } from './logged-call.ts';
 
 /** So many calls of a batch are told where none of them is known to be the wrong one. */
 const fewCalls = 4;
@@ -17,7 +17,7 @@ export function spreadSteps(calls: readonly LoggedCall[]): LoggedCall[] {
 }
 
 /** The calls with those of the last batch, which is most likely what a failure is about, in place of its one line. */
-export function openLastBatch(calls: readonly LoggedCall[], failing: Failing): LoggedCall[] {
+export function openLastBatch(calls: readonly LoggedCall[], failing: FailureFocus): LoggedCall[] {
   const place = calls.findLastIndex(({ batch }) => batch);
   const { batch } = calls[place] ?? {};
   if (!batch || !isLastOfTest(calls, place)) return [...calls];
@@ -29,9 +29,13 @@ function isLastOfTest(calls: readonly LoggedCall[], place: number): boolean {
   return !calls.slice(place + 1).some(({ by }) => by === 'test');
 }
 
-function callsOf(whole: LoggedCall, batch: LoggedBatch, { wrongOf }: Failing): LoggedCall[] {
+function callsOf(
+  whole: LoggedCall,
+  batch: LoggedBatch,
+  { getWrongIndexes }: FailureFocus,
+): LoggedCall[] {
   const { size } = batch;
-  const wrong = wrongOf(size).slice(0, fewCalls);
+  const wrong = getWrongIndexes(size).slice(0, fewCalls);
   const calls = readCalls(batch);
   const number = (i: number): LoggedCall[] =>
     calls[i] ? [{ ...calls[i], note: size > 1 ? `call ${i + 1} of ${size}` : undefined }] : [];

@@ -1,5 +1,5 @@
-import type { Telling } from './call-log.ts';
-import { decodeAll, type Incoming, Opaque } from './decode.ts';
+import type { CallFormatOptions } from './call-log.ts';
+import { type DecodeHooks, decodeAll, Opaque } from './decode.ts';
 import type { LoggedCall } from './logged-call.ts';
 import { type Reference, Tag, tagOf, type Wire } from './wire.ts';
 
@@ -27,7 +27,9 @@ export interface SeenCall {
 }
 
 /** With how many characters of each value a call is told, and what is known of the failure. */
-export type Within = { readonly most: number } & Required<Pick<Telling, 'points' | 'known'>>;
+export type Within = { readonly most: number } & Required<
+  Pick<CallFormatOptions, 'highlights' | 'seenObjects'>
+>;
 
 /** Prints a whole call, in as many lines as it needs. */
 export type LayOutCall = (call: SeenCall, within: Within) => string;
@@ -42,17 +44,17 @@ export function printCall(
   names: Names,
   room: number,
   {
-    points = noPoints,
+    highlights = noPoints,
     isLast = false,
-    known,
+    seenObjects,
     layOut,
-  }: Partial<Telling> & { layOut?: LayOutCall | undefined } = {},
+  }: Partial<CallFormatOptions> & { layOut?: LayOutCall | undefined } = {},
 ): string {
   const args = readArgs && listItems(readArgs());
   const outcome = readOutcome?.();
   const large = (args ?? []).filter((item) => Array.isArray(item)).length + 1;
   const most = Math.max(leastOfAValue, Math.floor(room / large));
-  const print = (value: unknown) => printWithin(value, most, points);
+  const print = (value: unknown) => printWithin(value, most, highlights);
   const suites = (id: number) => names.suites(id) ?? 'an object from the test';
   const toBox = makeViewer(names.learners, names.suites);
   const fromBox = makeViewer(suites, () => undefined);
@@ -61,7 +63,8 @@ export function printCall(
   const threw = outcome && 'threw' in outcome;
   const sent = outcome && !threw ? readAnswer(outcome.value, answered) : undefined;
   const value = copiesBack ? (sent as { value?: unknown } | undefined)?.value : sent;
-  const isTold = value !== undefined || (isLast && outcome && !threw && points.has('undefined'));
+  const isTold =
+    value !== undefined || (isLast && outcome && !threw && highlights.has('undefined'));
   const call: SeenCall = {
     before: before[by],
     label,
@@ -70,7 +73,9 @@ export function printCall(
     ending: threw ? ` -> threw ${printThrown(decodeAll(outcome.threw, answered), print)}` : '',
     note: note ? ` (${note})` : '',
   };
-  return layOut && known ? layOut(call, { most, points, known }) : onOneLine(call, print);
+  return layOut && seenObjects
+    ? layOut(call, { most, highlights, seenObjects })
+    : onOneLine(call, print);
 }
 
 function onOneLine(call: SeenCall, print: (value: unknown) => string): string {
@@ -96,7 +101,7 @@ function withArguments(label: string, given: string[] | undefined): string {
   return label.endsWith(' =') ? `${label} ${given.join(', ')}` : `${label}(${given.join(', ')})`;
 }
 
-function readAnswer(wire: Wire, incoming: Incoming): unknown {
+function readAnswer(wire: Wire, incoming: DecodeHooks): unknown {
   return isMethodsAlone(wire) ? undefined : decodeAll(wire, incoming);
 }
 
@@ -109,16 +114,16 @@ function isMethodsAlone(wire: Wire): boolean {
 function makeViewer(
   nameOf: (id: number) => string,
   nameOfSent: (id: number) => string | undefined,
-): Incoming {
+): DecodeHooks {
   return {
-    standIn: ({ kind, name }: Reference) =>
+    getProxy: ({ kind, name }: Reference) =>
       new Opaque(kind === 'function' ? `function ${name || '(anonymous)'}` : `a ${name}`),
     withMethods: (data, { id }) => {
       const name = nameOfSent(id);
       return name === undefined ? data : new Opaque(name);
     },
-    findKept: (id) => new Opaque(nameOf(id)),
-    error: (name, message) => Object.assign(new Error(message), { name }),
+    getLocal: (id) => new Opaque(nameOf(id)),
+    createError: (name, message) => Object.assign(new Error(message), { name }),
     mayBeCallable: () => false,
   };
 }

@@ -1,4 +1,4 @@
-import { BoxLost } from './lost.ts';
+import { SandboxLostError } from './lost.ts';
 import type { Outcome, Step, Target } from './protocol.ts';
 import { type Remote, remoteOf, type Sender } from './remote.ts';
 import { instanceLabel } from './remote-instance.ts';
@@ -130,7 +130,7 @@ function settleStep(outcome: Outcome, text: string, sender: Sender): BatchOutcom
   try {
     return { value: sender.settle(outcome, text) };
   } catch (error) {
-    if (error instanceof BoxLost) throw error;
+    if (error instanceof SandboxLostError) throw error;
     return { error: error as Error };
   }
 }

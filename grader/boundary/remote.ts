@@ -1,4 +1,4 @@
-import type { Received } from './channel.ts';
+import type { ReceivedFrame } from './channel.ts';
 import type { Batch, Outcome, Step, Target } from './protocol.ts';
 import { type Wire, WireError } from './wire.ts';
 
@@ -7,7 +7,7 @@ export interface Sender {
   /** Does a step and gives its value; `label` is for the log. */
   send(step: Step, label: string): unknown;
   /** Sends a batch and gives its outcomes undecoded. */
-  sendBatch(batch: Batch, log: BatchLabels): Received<Outcome[]>;
+  sendBatch(batch: Batch, log: BatchLabels): ReceivedFrame<Outcome[]>;
   settle(outcome: Outcome, text: string): unknown;
   /** Logs a call that did not cross. */
   note(label: string, args: Wire, value: Wire): void;

@@ -1,6 +1,6 @@
 import { constants, createContext, Script } from 'node:vm';
 import { lockDown } from './box-lockdown.ts';
-import { ChannelClosed, type Frames } from './frame.ts';
+import { ChannelClosed, type FrameStream } from './frame.ts';
 import { makeOuterConsole } from './realm/outer-console.ts';
 import { outerTools } from './realm/outer-tools.ts';
 import type { Compiled, Outside } from './realm/outside.ts';
@@ -14,7 +14,7 @@ const exit = process.exit.bind(process);
 const { getBuiltinModule } = process;
 
 /** Gives each learner's file a realm of its own, one after another, and carries text between it and the channel. Never comes back. */
-export function serveFiles(frames: Frames, compileIn: CompileIn): never {
+export function serveFiles(frames: FrameStream, compileIn: CompileIn): never {
   try {
     lockDown();
     // Debuggers take it for a part of node, and do not stop in it.
@@ -26,7 +26,7 @@ export function serveFiles(frames: Frames, compileIn: CompileIn): never {
   }
 }
 
-function serveInRealm(program: Script, frames: Frames, compileIn: CompileIn): void {
+function serveInRealm(program: Script, frames: FrameStream, compileIn: CompileIn): void {
   // Without this, as from Node 22.0 to 22.7, each look at a global takes a hundred times as long.
   const realm = createContext(constants?.DONT_CONTEXTIFY as unknown as undefined);
   const serve = program.runInContext(realm) as (outside: Outside) => void;
@@ -41,7 +41,7 @@ function serveInRealm(program: Script, frames: Frames, compileIn: CompileIn): vo
 }
 
 /** Gives why a frame is too long to be sent, or null. */
-function trySend(frames: Frames, text: string): string | null {
+function trySend(frames: FrameStream, text: string): string | null {
   try {
     frames.send(text);
     return null;

@@ -3,14 +3,14 @@ import {
   Channel,
   ChannelBroken,
   ChannelClosed,
-  outcome as outcomeIn,
-  type Received,
-  type Way,
+  parseOutcome as outcomeIn,
+  type ReceivedFrame,
+  type SessionChannel,
 } from './channel.ts';
 import { Opaque } from './decode.ts';
-import type { Ends } from './frame.ts';
+import type { ChannelDescriptors } from './frame.ts';
 import type { LoggedCall } from './logged-call.ts';
-import { BoxLost, type Loss } from './lost.ts';
+import { type SandboxLoss, SandboxLostError } from './lost.ts';
 import { mayBeCallable } from './ours-to-call.ts';
 import { type LayOutCall, printCall } from './print-call.ts';
 import type {
@@ -35,13 +35,13 @@ const { stringify, parse } = JSON;
 /** What a session needs from the thread that owns the boxes. All of it blocks. */
 export interface BoxKeeper {
   /** A fresh box; `previousFailed` says that the last one did not even start. Throws BoxRefused. */
-  take(previousFailed: boolean): Ends | Way;
+  take(previousFailed: boolean): ChannelDescriptors | SessionChannel;
   /** The box taken last says that it is ready: from now on its time is the learner's. */
   ready(): void;
   /** Told before and after the learner's code is waited for. */
   waiting(forBox: boolean): void;
   /** Why the current box is gone. */
-  whyLost(): Loss;
+  whyLost(): SandboxLoss;
   /** Another file of the submission. */
   module(from: string, specifier: string): ModuleAnswer;
 }
@@ -63,13 +63,13 @@ export class Session implements Sender, CallbackSession {
   losses = 0;
   boxesEnded = 0;
   /** The loss of a box in this test; until the next one there is no other. */
-  lost: BoxLost | undefined;
+  lost: SandboxLostError | undefined;
   /** True when the learner's code gave a promise in this test. */
   sawPromise = false;
   /** False while tests are collected: which tests there are must not depend on the learner's code. */
   mayCall = true;
   side: Side = this.newSide();
-  private channel: Way | undefined;
+  private channel: SessionChannel | undefined;
   private depth = 0;
   /** Calls by the learner's code that are being answered; `amid` when something was told since. */
   private answering: { amid: boolean }[] = [];
@@ -127,7 +127,7 @@ export class Session implements Sender, CallbackSession {
       const { frame } = this.exchange(stringify({ do: 'report' } satisfies Request));
       return 'value' in frame ? frame.value : undefined;
     } catch (error) {
-      if (error instanceof BoxLost) return undefined;
+      if (error instanceof SandboxLostError) return undefined;
       throw error;
     }
   }
@@ -135,7 +135,7 @@ export class Session implements Sender, CallbackSession {
   /** Leaves the box ready for another file; false when there is no box to leave. */
   leaveBox(): boolean {
     try {
-      this.channel?.renew();
+      this.channel?.reset();
       return this.channel !== undefined;
     } catch (error) {
       if (error instanceof ChannelClosed) return false;
@@ -159,7 +159,7 @@ export class Session implements Sender, CallbackSession {
   }
 
   /** Sends a batch and gives its outcomes undecoded, as many as there are steps, with the text that they came in. */
-  sendBatch(batch: Batch, { whole, each, looked }: BatchLabels): Received<Outcome[]> {
+  sendBatch(batch: Batch, { whole, each, looked }: BatchLabels): ReceivedFrame<Outcome[]> {
     const { steps } = batch;
     const message = stringify(batch);
     const line = whole === undefined ? undefined : this.addToLog('test', whole, null);
@@ -189,7 +189,7 @@ export class Session implements Sender, CallbackSession {
   }
 
   name(part: object, label: string): void {
-    this.suiteLabels.set(this.side.keep(part), label);
+    this.suiteLabels.set(this.side.register(part), label);
   }
 
   encode(value: unknown): Wire {
@@ -247,7 +247,7 @@ export class Session implements Sender, CallbackSession {
   }
 
   /** A box that has said that it is ready; nothing of the learner's has run in it, so a failure is ours. */
-  private takeReady(): Way {
+  private takeReady(): SessionChannel {
     for (let previousFailed = false; ; previousFailed = true) {
       const ends = this.keeper.take(previousFailed);
       try {
@@ -262,7 +262,7 @@ export class Session implements Sender, CallbackSession {
     }
   }
 
-  private exchangeOpen(message: string): Received<Reply> {
+  private exchangeOpen(message: string): ReceivedFrame<Reply> {
     if (!this.mayCall) throw new Error('the graded file may only be used inside tests and hooks');
     this.open();
     const reply = this.exchange(message);
@@ -271,7 +271,7 @@ export class Session implements Sender, CallbackSession {
     return reply;
   }
 
-  private exchange(message: string): Received<Reply> {
+  private exchange(message: string): ReceivedFrame<Reply> {
     if (this.depth >= deepest)
       throw new RangeError(`calls are nested more than ${deepest} levels deep`);
     this.depth += 1;
@@ -284,12 +284,16 @@ export class Session implements Sender, CallbackSession {
     }
   }
 
-  private lose({ reason, detail, stack }: Omit<Loss, 'reason'> & Pick<BoxLost, 'reason'>): BoxLost {
+  private lose({
+    reason,
+    detail,
+    stack,
+  }: Omit<SandboxLoss, 'reason'> & Pick<SandboxLostError, 'reason'>): SandboxLostError {
     this.channel = undefined;
     if (!this.lost) {
       this.losses += 1;
       if (reason === 'ended' || reason === 'memory') this.boxesEnded += 1;
-      this.lost = new BoxLost(reason, detail);
+      this.lost = new SandboxLostError(reason, detail);
       if (stack) this.stacks.set(this.lost, stack);
     }
     return this.lost;

@@ -1,6 +1,6 @@
-import { decode, type Incoming } from './decode.ts';
-import { encode, type Outgoing } from './encode.ts';
-import { errorFrom } from './errors.ts';
+import { type DecodeHooks, decode } from './decode.ts';
+import { type EncodeHooks, encode } from './encode.ts';
+import { rebuildError } from './errors.ts';
 import { announce, hasMethod, shapeOf } from './shape.ts';
 import { caps, type Reference, type Wire, WireError } from './wire.ts';
 
@@ -19,7 +19,7 @@ export interface Reach {
 }
 
 /** One side of the boundary: what it keeps for the other, what it holds in the other's place. */
-export class Side implements Outgoing, Incoming {
+export class Side implements EncodeHooks, DecodeHooks {
   private readonly keptById = new Map<number, object>();
   private readonly idOfKept = new WeakMap<object, number>();
   private readonly standIns = new Map<number, object>();
@@ -36,11 +36,11 @@ export class Side implements Outgoing, Incoming {
     return decode(wire, this, text);
   }
 
-  theirs(target: object): number | undefined {
+  getRemoteId(target: object): number | undefined {
     return this.idOfStandIn.get(target);
   }
 
-  staysHere(target: object): boolean {
+  isPassedByReference(target: object): boolean {
     return this.reach.staysHere(target);
   }
 
@@ -48,7 +48,7 @@ export class Side implements Outgoing, Incoming {
     return this.reach.mayBeCallable(key);
   }
 
-  keep(target: object): number {
+  register(target: object): number {
     let id = this.idOfKept.get(target);
     if (id === undefined) {
       id = this.keptById.size + 1;
@@ -60,7 +60,7 @@ export class Side implements Outgoing, Incoming {
     return id;
   }
 
-  findKept(id: number): object {
+  getLocal(id: number): object {
     const target = this.keptById.get(id);
     if (!target) throw new WireError(`no object has the id ${id}`);
     return target;
@@ -71,7 +71,7 @@ export class Side implements Outgoing, Incoming {
    * `constructor` of a kept function would be the key to everything here. Throws WireError.
    */
   callable(id: number, method: string | null): (args: unknown[]) => unknown {
-    const target = this.findKept(id) as Record<string, unknown>;
+    const target = this.getLocal(id) as Record<string, unknown>;
     const announced = typeof target !== 'function' && method !== null && hasMethod(target, method);
     if (typeof target === 'function' && method === null)
       return (args) => Reflect.apply(target, undefined, args);
@@ -81,13 +81,13 @@ export class Side implements Outgoing, Incoming {
 
   /** An announced getter of what is kept under `id`. Throws WireError for any other property. */
   readable(id: number, key: string): () => unknown {
-    const target = this.findKept(id) as Record<string, unknown>;
+    const target = this.getLocal(id) as Record<string, unknown>;
     if (typeof target === 'function' || !shapeOf(target).getters.includes(key))
       throw new WireError(`no getter is registered as ${id}.${key}`);
     return () => target[key];
   }
 
-  standIn(reference: Reference): object {
+  getProxy(reference: Reference): object {
     const known = this.standIns.get(reference.id);
     if (known) return known;
     if (this.standIns.size > caps.nodes)
@@ -114,8 +114,8 @@ export class Side implements Outgoing, Incoming {
     return data;
   }
 
-  error(name: string, message: string, stack: string, data: Record<string, unknown>): Error {
-    const error = errorFrom(name, message, data);
+  createError(name: string, message: string, stack: string, data: Record<string, unknown>): Error {
+    const error = rebuildError(name, message, data);
     this.reach.sawError?.(error, stack);
     return error;
   }

@@ -1,5 +1,5 @@
-import type { Host } from './channel.ts';
-import { BoxLost } from './lost.ts';
+import type { QueryHost } from './channel.ts';
+import { SandboxLostError } from './lost.ts';
 import type { ModuleAnswer, Outcome } from './protocol.ts';
 import { isQuiet } from './quiet.ts';
 import type { Side } from './side.ts';
@@ -17,7 +17,7 @@ export interface CallbackSession {
 }
 
 /** Runs what the suite gave to the learner's code: its functions, and methods and getters of its objects. */
-export class SuiteCallbacks implements Host {
+export class SuiteCallbacks implements QueryHost {
   private failed: unknown;
 
   constructor(private readonly session: CallbackSession) {}
@@ -34,7 +34,7 @@ export class SuiteCallbacks implements Host {
     const callable = side.callable(ref, method);
     const values = side.decode(args, text);
     if (!Array.isArray(values)) throw new WireError('a call has no argument list');
-    const part = side.findKept(ref);
+    const part = side.getLocal(ref);
     const ended = isQuiet(part)
       ? undefined
       : this.session.logCallback(ref, method ?? functionName(part), text);
@@ -51,7 +51,7 @@ export class SuiteCallbacks implements Host {
     return this.session.module(from, specifier);
   }
 
-  said(text: string): void {
+  onOutput(text: string): void {
     this.session.said(text);
   }
 
@@ -60,7 +60,7 @@ export class SuiteCallbacks implements Host {
     try {
       return stringify({ value: this.encodeValue(work()) } satisfies Outcome);
     } catch (error) {
-      if (error instanceof BoxLost) throw error;
+      if (error instanceof SandboxLostError) throw error;
       if (isFailedExpectation(error)) this.failed ??= error;
       return stringify({ threw: this.encodeError(error) } satisfies Outcome);
     }

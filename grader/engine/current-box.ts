@@ -1,5 +1,5 @@
-import type { Ends } from '../boundary/frame.ts';
-import type { Loss } from '../boundary/lost.ts';
+import type { ChannelDescriptors } from '../boundary/frame.ts';
+import type { SandboxLoss } from '../boundary/lost.ts';
 import type { BoxProcess } from '../sandbox/box-process.ts';
 import type { BoxSupply } from '../sandbox/box-supply.ts';
 import { afterOwnTime } from '../sandbox/own-time.ts';
@@ -18,7 +18,7 @@ const lingerMs = 300;
 /** The box that one learner's code runs in at present, as the main thread has it: one after the other, from a supply. */
 export class CurrentBox {
   private box: BoxProcess | undefined;
-  private killedFor: Loss | Promise<Loss> | undefined;
+  private killedFor: SandboxLoss | Promise<SandboxLoss> | undefined;
   private failedStarts = 0;
   private startTimer: NodeJS.Timeout | undefined;
   /** Did one of its boxes hold other files before? */
@@ -46,7 +46,7 @@ export class CurrentBox {
   }
 
   /** Takes another box in the place of this one; `previousFailed` says that this one did not even start. */
-  next(previousFailed: boolean): Ends | SandboxRejection {
+  next(previousFailed: boolean): ChannelDescriptors | SandboxRejection {
     if (this.box && !previousFailed) this.noteLoss();
     this.close();
     if (this.spoiled) return { refused: 'over', message: 'grading is restarting' };
@@ -85,18 +85,18 @@ export class CurrentBox {
   }
 
   /** Ends what runs in it; the first reason counts. */
-  kill(reason?: Loss): void {
+  kill(reason?: SandboxLoss): void {
     this.killedFor ??= reason;
     this.box?.kill();
   }
 
   /** Ends what takes too long, once it has said where it is. */
-  stop(reason: Loss): void {
+  stop(reason: SandboxLoss): void {
     this.killedFor ??= this.box ? askPlace(this.box, reason) : reason;
   }
 
   /** Why it is gone. Its channel is closed, so its process should be too; one that lives on is not waited for. */
-  private async whyGone(): Promise<Loss> {
+  private async whyGone(): Promise<SandboxLoss> {
     const { box } = this;
     if (this.killedFor) return this.killedFor;
     if (!box) return lossOf({ code: null, signal: null });
@@ -123,7 +123,7 @@ export class CurrentBox {
   }
 }
 
-async function askPlace(box: BoxProcess, reason: Loss): Promise<Loss> {
+async function askPlace(box: BoxProcess, reason: SandboxLoss): Promise<SandboxLoss> {
   const stack = await box.interrupt();
   box.kill();
   return { ...reason, stack };

@@ -3,7 +3,7 @@ import { closeSync, openSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { isWindows } from '../../platform/index.ts';
-import type { Ends } from '../boundary/frame.ts';
+import type { ChannelDescriptors } from '../boundary/frame.ts';
 import type { BoxEnd, BoxOptions, BoxWays, Channel } from './box-ways.ts';
 import { channelSocket } from './channel-socket.ts';
 import {
@@ -22,7 +22,7 @@ import { windowsWays } from './windows-box.ts';
 export interface BoxProcess {
   /** Its process; undefined when it could not even be started. */
   readonly pid: number | undefined;
-  readonly ends: Ends;
+  readonly ends: ChannelDescriptors;
   readonly strength: Strength;
   /** Resolves when the child is gone. */
   readonly gone: Promise<BoxEnd>;

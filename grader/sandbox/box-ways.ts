@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Duplex } from 'node:stream';
-import type { Ends } from '../boundary/frame.ts';
+import type { ChannelDescriptors } from '../boundary/frame.ts';
 import type { BoxCommand, Strength } from './command.ts';
 
 /** How a box's process ended. */
@@ -22,7 +22,7 @@ export interface BoxOptions {
 
 /** Our side of the channel to a box. */
 export interface Channel {
-  readonly ends: Ends;
+  readonly ends: ChannelDescriptors;
   close(): void;
 }
 

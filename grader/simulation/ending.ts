@@ -1,4 +1,4 @@
-import { BoxLost, BoxRefused } from '../boundary/lost.ts';
+import { SandboxLostError, SandboxUnavailableError } from '../boundary/lost.ts';
 import type { Part } from './part.ts';
 
 /** Why a simulation with the learner's code cannot go on, as it is told. */
@@ -12,9 +12,9 @@ interface Ending {
 export function endIn(error: Error, parts: readonly Part[]): Ending | null {
   const own = parts.filter((part) => part.own);
   if (own.length === 0) return null;
-  if (error instanceof BoxRefused)
+  if (error instanceof SandboxUnavailableError)
     return { sentences: [`The simulation stopped: ${error.message}.`], stack: null };
-  if (error instanceof BoxLost)
+  if (error instanceof SandboxLostError)
     return {
       sentences: [`The simulation stopped: ${error.message}.`, ...lastCall(own)],
       stack: null,

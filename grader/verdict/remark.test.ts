@@ -1,8 +1,8 @@
 import { EtcdError } from 'course/kit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { BoxLost } from '../boundary/lost.ts';
-import { missingExport, missingFunction } from '../boundary/missing-part.ts';
+import { SandboxLostError } from '../boundary/lost.ts';
+import { missingExportError, missingFunctionError } from '../boundary/missing-part.ts';
 import { PropertyFailure, remarkOn } from './remark.ts';
 
 const byTest = { fromLearner: false, sawPromise: false };
@@ -135,13 +135,13 @@ describe('what is said of an error', () => {
   });
 
   it('that says what the file lacks, which nobody threw', () => {
-    const error = missingExport('chooseNode', { pickNode: fail });
+    const error = missingExportError('chooseNode', { pickNode: fail });
     expect(remarkOn(error, byLearner)).toMatchObject({
       received: null,
       message: 'Your file exports no member named chooseNode (it exports pickNode).',
     });
     class WatchHub {}
-    expect(remarkOn(missingFunction(new WatchHub(), 'drain'), byLearner).message).toBe(
+    expect(remarkOn(missingFunctionError(new WatchHub(), 'drain'), byLearner).message).toBe(
       'Your WatchHub has no method drain.',
     );
   });
@@ -163,8 +163,8 @@ describe('what is said of an error', () => {
   });
 
   it('when the code did not come back', () => {
-    expect(remarkOn(new BoxLost('timed-out'), byTest)).toMatchObject({ timedOut: true });
-    expect(remarkOn(new BoxLost('ended', 'exit code 3'), byTest)).toMatchObject({
+    expect(remarkOn(new SandboxLostError('timed-out'), byTest)).toMatchObject({ timedOut: true });
+    expect(remarkOn(new SandboxLostError('ended', 'exit code 3'), byTest)).toMatchObject({
       timedOut: false,
       message: 'Your code terminated its own process (exit code 3).',
     });

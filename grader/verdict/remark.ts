@@ -1,5 +1,5 @@
-import { asSentence, BoxLost } from '../boundary/lost.ts';
-import { isMissingPart } from '../boundary/missing-part.ts';
+import { formatAsSentence, SandboxLostError } from '../boundary/lost.ts';
+import { isMissingMemberError } from '../boundary/missing-part.ts';
 import { type ToldDifference, tellDifferences } from './difference/tell-differences.ts';
 import { printBriefly } from './print-briefly.ts';
 import { printValue } from './print-value.ts';
@@ -84,8 +84,8 @@ function remarkOnAnything(error: unknown, circumstances: Circumstances): Remark 
 
 function remarkOnError(error: unknown, circumstances: Circumstances): Remark {
   if (error instanceof PropertyFailure) return onProperty(error, circumstances);
-  if (error instanceof BoxLost)
-    return { ...none, message: asSentence(error), timedOut: error.reason === 'timed-out' };
+  if (error instanceof SandboxLostError)
+    return { ...none, message: formatAsSentence(error), timedOut: error.reason === 'timed-out' };
   if (!(error instanceof Error))
     return { ...none, message: `the test threw ${printValue(error, shown)}` };
   if (circumstances.fromLearner) return onThrown(error, circumstances.thrower);
@@ -98,7 +98,7 @@ function remarkOnError(error: unknown, circumstances: Circumstances): Remark {
 }
 
 function onThrown(error: Error, thrower: string | undefined): Remark {
-  if (isMissingPart(error)) return { ...none, message: asSentence(error) };
+  if (isMissingMemberError(error)) return { ...none, message: formatAsSentence(error) };
   const received = `${error.name}: ${error.message}`;
   const who = thrower === undefined ? 'Your code' : `Your code called ${thrower}, which`;
   const message = sentence(`${who} threw ${received}`);

@@ -8,11 +8,11 @@ import type {
 } from '../../grader/browser.ts';
 import {
   addPlace,
-  BoxLost,
   type Cast,
   endOf,
   partsOf,
   placeParts,
+  SandboxLostError,
   SimulationBroke,
   SimulationClosed,
 } from '../../grader/browser.ts';
@@ -111,7 +111,9 @@ export class Simulator implements Pick<InThread, keyof InThread> {
   private giveUp(): Moment[] {
     this.worker?.stop();
     if (this.cast.own.length === 0) throw new SimulationBroke('the simulation never finishes');
-    this.last = endOf(this.last, [`The simulation stopped: ${new BoxLost('timed-out').message}.`]);
+    this.last = endOf(this.last, [
+      `The simulation stopped: ${new SandboxLostError('timed-out').message}.`,
+    ]);
     return [this.last];
   }
 }

@@ -1,16 +1,16 @@
 import { compileFunction } from 'node:vm';
 import type { BoxKeeper, Compiled, Question, Reply } from '../../grader/browser.ts';
 import {
-  answer,
-  answerer,
-  BoxRefused,
   ChannelClosed,
-  capturePrinting,
-  type Frame,
-  type Host,
+  captureOutput,
+  createRequestHandler,
+  handleQuery,
   markInText,
-  type Received,
-  type Way,
+  type ParsedFrame,
+  type QueryHost,
+  type ReceivedFrame,
+  SandboxUnavailableError,
+  type SessionChannel,
 } from '../../grader/browser.ts';
 import { formatPrinted, learnerGlobals } from './learner-globals.ts';
 import { charge, type LearnerTime } from './learner-time.ts';
@@ -24,7 +24,7 @@ const { parse, stringify } = JSON;
 export function makeDirectKeeper(imports: Imports, time: LearnerTime): BoxKeeper {
   return {
     take() {
-      if (time.isUsedUp) throw new BoxRefused('the grading was stopped', 'over');
+      if (time.isUsedUp) throw new SandboxUnavailableError('the grading was stopped', 'over');
       return new DirectBox(time);
     },
     ready() {},
@@ -36,20 +36,20 @@ export function makeDirectKeeper(imports: Imports, time: LearnerTime): BoxKeeper
 }
 
 /** A box that is a function call. The same texts cross as through a channel, but nothing keeps the learner's code from the suite. */
-class DirectBox implements Way {
-  private host: Host | undefined;
+class DirectBox implements SessionChannel {
+  private host: QueryHost | undefined;
   /** What went wrong on the suite's side of a question. The learner's code cannot catch it for good. */
   private failure: unknown;
-  private readonly serve = answerer((question) => this.ask(question), compile);
-  private readonly takePrinted = capturePrinting(formatPrinted, (text) => this.host?.said(text));
+  private readonly serve = createRequestHandler((question) => this.ask(question), compile);
+  private readonly takePrinted = captureOutput(formatPrinted, (text) => this.host?.onOutput(text));
 
   constructor(private readonly time: LearnerTime) {}
 
   awaitReady(): void {}
-  renew(): void {}
+  reset(): void {}
   startTest(): void {}
 
-  request(message: string, host: Host): Received<Reply> {
+  request(message: string, host: QueryHost): ReceivedFrame<Reply> {
     this.host = host;
     this.checkTime();
     const text = charge(this.time, () => this.serve(parse(message), !message.includes(markInText)));
@@ -60,12 +60,12 @@ class DirectBox implements Way {
     return { frame: { ...parse(text), printed: this.takePrinted() }, text };
   }
 
-  private ask(question: Question): Frame {
+  private ask(question: Question): ParsedFrame {
     this.checkTime();
     const asked = stringify(question);
     try {
       const text = charge(undefined, () =>
-        withUsualMethods(() => answer(parse(asked), asked, this.host!)),
+        withUsualMethods(() => handleQuery(parse(asked), asked, this.host!)),
       );
       return { frame: parse(text), isPlain: !text.includes(markInText) };
     } catch (error) {

@@ -1,5 +1,5 @@
 import type { Stage } from '../../cluster/browser.ts';
-import { boxModules, capturePrinting } from '../../grader/browser.ts';
+import { captureOutput, createModuleLoader } from '../../grader/browser.ts';
 import { compile, makeDirectKeeper } from './direct-box.ts';
 import { charge, LearnerTime } from './learner-time.ts';
 import type { CoreOrder, Result } from './protocol.ts';
@@ -27,12 +27,12 @@ export function driveCore({ command, text, load }: CoreOrder): Result {
 
 function loadStage({ entry, imports }: NonNullable<CoreOrder['load']>): Stage {
   // Nobody reads what a part prints.
-  capturePrinting(
+  captureOutput(
     () => '',
     () => {},
   );
   const files = makeDirectKeeper(imports, time);
-  const modules = boxModules(
+  const modules = createModuleLoader(
     (question) => question.ask === 'module' && files.module(question.from, question.specifier),
     compile,
   );

@@ -1,10 +1,10 @@
-import { printedStream, printValue, timers } from '../../grader/browser.ts';
+import { outputStream, printValue, timers } from '../../grader/browser.ts';
 
 /** What a learner's file has in a box, where a worker has something else or nothing. */
 export const learnerGlobals: Readonly<Record<string, unknown>> = {
   ...timers,
   global: globalThis,
-  process: { env: {}, stdout: printedStream, stderr: printedStream },
+  process: { env: {}, stdout: outputStream, stderr: outputStream },
   // Ordinary names in a learner's code, which must not reach the worker's functions when they are not declared.
   close: undefined,
   postMessage: undefined,

@@ -1,4 +1,4 @@
-import type { Loss } from '../../grader/browser.ts';
+import type { SandboxLoss } from '../../grader/browser.ts';
 import { say } from './say.ts';
 
 const now = performance.now.bind(performance);
@@ -15,7 +15,7 @@ let turns = 0;
 /** The time of the learner's code, by the clock on the wall: a browser tells no other. */
 export class LearnerTime {
   /** Why the present box has to end. */
-  loss: Loss | undefined;
+  loss: SandboxLoss | undefined;
   private test = 0;
   private total = 0;
 

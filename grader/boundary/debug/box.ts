@@ -2,8 +2,8 @@
 import { Socket } from 'node:net';
 import { compileFunction, Script } from 'node:vm';
 import { Worker } from 'node:worker_threads';
-import { closeProgram } from '../close-program.ts';
-import { Frames } from '../frame.ts';
+import { closeScriptDescriptor } from '../close-program.ts';
+import { FrameStream } from '../frame.ts';
 import type { Compiled } from '../realm/outside.ts';
 import { serveFiles } from '../serve-files.ts';
 import { entriesName } from './first-call.ts';
@@ -21,7 +21,7 @@ const memory = new SharedArrayBuffer(Object.keys(signals).length * 4);
 const state = new Int32Array(memory);
 const waits = process.argv[2] === 'awaited';
 
-closeProgram();
+closeScriptDescriptor();
 // While the channel blocked, a debugger would get no answer. This makes it one that does not.
 new Socket({ fd: channel.read, readable: false, writable: false });
 const relay = new Worker(relayProgram, {
@@ -30,7 +30,7 @@ const relay = new Worker(relayProgram, {
 });
 
 let entry: string | undefined;
-serveFiles(new Frames(channel, nap), (realm, code, file, names) => {
+serveFiles(new FrameStream(channel, nap), (realm, code, file, names) => {
   // Debuggers cannot stop before the code of `compileFunction` runs, which is good enough for what is not the learner's.
   if (!code.startsWith(functionHead))
     return compileFunction(code, [...names], {

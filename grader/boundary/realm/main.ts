@@ -1,6 +1,6 @@
 // Runs in a fresh realm of the box: holds one learner's file and serves requests until the next file comes.
-import { answerer, type Frame } from '../box-answers.ts';
-import { capturePrinting } from '../box-console.ts';
+import { createRequestHandler, type ParsedFrame } from '../box-answers.ts';
+import { captureOutput } from '../box-console.ts';
 import type { Question, Renewal, Request, Saying } from '../protocol.ts';
 import { markInText, Tag, tagged } from '../wire.ts';
 import { takeCryptoFrom } from './crypto.ts';
@@ -13,19 +13,19 @@ const { stringify, parse } = JSON;
 /** Serves one learner's file; comes back when it is to be forgotten. */
 export function serve(outside: Outside): void {
   installGlobals(outside.tools);
-  const takePrinted = capturePrinting(outside.format, (said) =>
+  const takePrinted = captureOutput(outside.format, (said) =>
     outside.send(stringify({ said } satisfies Saying)),
   );
   takeCryptoFrom(outside.crypto);
-  const answer = answerer(ask, outside.compile);
+  const answer = createRequestHandler(ask, outside.compile);
 
-  function receive(): Frame {
+  function receive(): ParsedFrame {
     const text = outside.receive();
     return { frame: parse(text), isPlain: !text.includes(markInText) };
   }
 
   /** Puts a question to the trusted side; while it is answered there, the suite may call in here again. */
-  function ask(question: Question): Frame {
+  function ask(question: Question): ParsedFrame {
     outside.send(stringify(question));
     for (;;) {
       const { frame, isPlain } = receive();

@@ -40,7 +40,7 @@ export function describeFailure(
   const remark = remarkOn(error, {
     fromLearner,
     thrower: fromLearner ? session.log.findThrower(cause as Error) : undefined,
-    answer: session.log.readLastAnswer(),
+    answer: session.log.readLastResult(),
     suite: suite.code,
     sawPromise: session.sawPromise,
   });

@@ -1,16 +1,19 @@
-import type { Failing } from '../../boundary/logged-call.ts';
+import type { FailureFocus } from '../../boundary/logged-call.ts';
 import type { Difference } from '../../verdict/record.ts';
 
 /**
  * Returns the fields and values that a failure is about, so that they stay visible when the call
  * log is shortened.
  */
-export function getFailureFocus(error: unknown, differences: readonly Difference[] = []): Failing {
+export function getFailureFocus(
+  error: unknown,
+  differences: readonly Difference[] = [],
+): FailureFocus {
   const { expected, actual } = (error ?? {}) as { expected?: unknown; actual?: unknown };
   return {
-    points: new Set(differences.flatMap(getSearchTerms)),
+    highlights: new Set(differences.flatMap(getSearchTerms)),
     ...(differences.length > 0 && { compared: { expected, actual } }),
-    wrongOf: (size) => {
+    getWrongIndexes: (size) => {
       if (!Array.isArray(actual) || actual.length !== size) return [];
       const indexes = differences.map(({ at }) => /^\[(\d+)\]/.exec(at)?.[1] ?? -1);
       return [...new Set(indexes.map(Number))].filter((i) => i >= 0 && i < size);

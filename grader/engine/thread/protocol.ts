@@ -1,5 +1,5 @@
-import type { Ends } from '../../boundary/frame.ts';
-import type { Loss } from '../../boundary/lost.ts';
+import type { ChannelDescriptors } from '../../boundary/frame.ts';
+import type { SandboxLoss } from '../../boundary/lost.ts';
 import type { ModuleAnswer, Watching } from '../../boundary/protocol.ts';
 import type { EntryFile } from '../../boundary/session.ts';
 import type { Bundle } from '../../bundle/bundle-source.ts';
@@ -72,8 +72,8 @@ export interface SandboxRejection {
 
 /** The main thread's response to each kind of request. */
 export interface ThreadResponses {
-  readonly box: Ends | SandboxRejection;
-  readonly 'why-lost': Loss;
+  readonly box: ChannelDescriptors | SandboxRejection;
+  readonly 'why-lost': SandboxLoss;
   readonly module: ModuleAnswer;
 }
 

@@ -1,4 +1,8 @@
-import { asSentence, BoxLost, BoxRefused } from '../../boundary/lost.ts';
+import {
+  formatAsSentence,
+  SandboxLostError,
+  SandboxUnavailableError,
+} from '../../boundary/lost.ts';
 import { PropertyFailure } from '../../verdict/remark.ts';
 import type { RawProblem } from './raw-run.ts';
 
@@ -9,7 +13,7 @@ import type { RawProblem } from './raw-run.ts';
 export function toLoadProblem(error: Error, stack: string | null): RawProblem | null {
   const abort = getAbortReason(error);
   if (abort) return abort.problem;
-  if (!(error instanceof BoxLost))
+  if (!(error instanceof SandboxLostError))
     return { kind: 'load', message: `${error.name}: ${error.message}`, stack };
   const kind = error.reason === 'timed-out' ? 'timed-out' : 'load';
   return { kind, message: error.message, stack };
@@ -21,10 +25,10 @@ export function toLoadProblem(error: Error, stack: string | null): RawProblem | 
  */
 export function getAbortReason(error: unknown): { problem: RawProblem | null } | null {
   const cause = error instanceof PropertyFailure ? error.cause : error;
-  if (cause instanceof BoxRefused)
-    return { problem: cause.why === 'over' ? null : createProblem('no-box', cause.message) };
-  if (cause instanceof BoxLost && cause.reason === 'starved')
-    return { problem: createProblem('overloaded', asSentence(cause)) };
+  if (cause instanceof SandboxUnavailableError)
+    return { problem: cause.reason === 'over' ? null : createProblem('no-box', cause.message) };
+  if (cause instanceof SandboxLostError && cause.reason === 'starved')
+    return { problem: createProblem('overloaded', formatAsSentence(cause)) };
   return null;
 }
 

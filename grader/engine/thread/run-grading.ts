@@ -30,7 +30,7 @@ export async function runGrading(
     trace ? printInTrace : printBriefly,
     (call, within) => layOutCall(call, within, glossary),
   );
-  if (trace) session.log.keepMany();
+  if (trace) session.log.enableTrace();
   const testLog = createTestLog(session);
   const replay = only?.replay ?? undefined;
   const require = await createSuiteRequire(remoteModule(session), suite, seed, testLog, replay);
@@ -56,7 +56,7 @@ export async function runGrading(
 function createTestLog(session: Session): TestLog {
   return {
     snapshot: () => {
-      const restorers = [session.log.keep(), keepAttached()];
+      const restorers = [session.log.snapshot(), keepAttached()];
       return () => {
         for (const restore of restorers) restore();
       };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { BoxRefused } from '../../boundary/lost.ts';
+import { SandboxUnavailableError } from '../../boundary/lost.ts';
 import type { Session } from '../../boundary/session.ts';
 import { hashText } from '../../bundle/hash.ts';
 import { runSuite } from './run-suite.ts';
@@ -19,7 +19,7 @@ function createFakeSession(): Session {
  */
 async function run(source: string, untilFailed?: readonly string[], pointsOnly?: boolean) {
   const failToStart = () => {
-    throw new BoxRefused('no box is left', 'no-box');
+    throw new SandboxUnavailableError('no box is left', 'no-box');
   };
   const code = `const { failToStart } = require('#exercise/x');
     const { afterAll, beforeAll, describe, expect, it } = require('vitest');

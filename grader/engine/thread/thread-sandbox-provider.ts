@@ -1,5 +1,5 @@
 import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
-import { BoxRefused } from '../../boundary/lost.ts';
+import { SandboxUnavailableError } from '../../boundary/lost.ts';
 import type { BoxKeeper } from '../../boundary/session.ts';
 import type { ThreadRequest, ThreadResponses } from './protocol.ts';
 import type { ThreadStatus } from './thread-status.ts';
@@ -22,7 +22,7 @@ export function createThreadSandboxProvider(
   return {
     take: (previousFailed) => {
       const sandbox = send({ ask: 'box', previousFailed });
-      if ('refused' in sandbox) throw new BoxRefused(sandbox.message, sandbox.refused);
+      if ('refused' in sandbox) throw new SandboxUnavailableError(sandbox.message, sandbox.refused);
       return sandbox;
     },
     ready: () => port.postMessage({ say: 'box-ready', ...sender }),

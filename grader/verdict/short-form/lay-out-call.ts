@@ -10,13 +10,17 @@ import type { Glossary } from './glossary.ts';
  */
 export function layOutCall(
   call: SeenCall,
-  { most, points, known }: Within,
+  { most, highlights, seenObjects }: Within,
   glossary: Glossary,
 ): string {
   const { before, label, args, ending, answer, note } = call;
   const names = before === '' ? glossary.parametersOf(label) : undefined;
-  const setting = { points, cutsEncoded: true, noise: findNoise([args, answer], glossary.unnamed) };
-  const ofArguments = before === '' ? { meet: learnInto(known) } : { known };
+  const setting = {
+    points: highlights,
+    cutsEncoded: true,
+    noise: findNoise([args, answer], glossary.unnamed),
+  };
+  const ofArguments = before === '' ? { meet: learnInto(seenObjects) } : { known: seenObjects };
   const given = args?.map((value, i) =>
     sketch(value, most, { ...setting, ...ofArguments, holder: names?.[i] ?? '' }),
   );
@@ -25,7 +29,7 @@ export function layOutCall(
   const heading = breakIntoLines(withLabel(before.trimStart(), head), indent);
   const lines = below.flatMap((form) => breakIntoLines(form, indent + 2));
   const last = heading.pop()!;
-  const result = answer && sketch(answer.value, most, { ...setting, known });
+  const result = answer && sketch(answer.value, most, { ...setting, known: seenObjects });
   const end = result ? ` -> ${onOneLine(result)}` : ending;
   if (!result || (last + end).length <= callWidth)
     return [...heading, last + end + note, ...lines].join('\n');
@@ -39,7 +43,7 @@ export function layOutCall(
 const lonelyBracket = /^(.{1,60}\))\n +-> \[\n/;
 
 /** Starts afresh with the objects of a test's call. A title that has no name, or that two objects share, tells none of them. */
-function learnInto(known: Within['known']): (title: string, object: object) => void {
+function learnInto(known: Within['seenObjects']): (title: string, object: object) => void {
   known.clear();
   return (title, object) => {
     const isClear = title.includes(' ') && (!known.has(title) || known.get(title) === object);

@@ -1,4 +1,4 @@
-import { printedStream } from '../../box-console.ts';
+import { outputStream } from '../../box-console.ts';
 import { bytesOf } from './bytes-of.ts';
 import { outer } from './outer.ts';
 import { doNothing } from './timers.ts';
@@ -9,8 +9,8 @@ export function makeProcess(): object {
   const process = {
     ...JSON.parse(outer.describeProcess()),
     env: {},
-    stdout: printedStream,
-    stderr: printedStream,
+    stdout: outputStream,
+    stderr: outputStream,
     hrtime,
     nextTick: doNothing,
     memoryUsage: () => JSON.parse(outer.memoryUsage()),
