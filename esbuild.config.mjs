@@ -113,7 +113,7 @@ const { buildContent } = await import('./dist/build-content.js');
 const bundles = await Promise.all([
   build({
     ...shared,
-    entryPoints: { box: 'grader/boundary/box.ts', 'debug-box': 'grader/boundary/debug/box.ts' },
+    entryPoints: { box: 'grader/boundary/sandbox.ts', 'debug-box': 'grader/boundary/debug/box.ts' },
     plugins: [realmProgram, relayProgram],
     format: 'cjs',
     outdir: 'dist',

@@ -1,8 +1,5 @@
 // The entry point for running the grader in a browser, where workers replace sandboxed processes.
 
-export { createRequestHandler, type ParsedFrame } from './boundary/box-answers.ts';
-export { captureOutput, outputStream } from './boundary/box-console.ts';
-export { createModuleLoader } from './boundary/box-modules.ts';
 export {
   handleQuery,
   type QueryHost,
@@ -11,12 +8,19 @@ export {
 } from './boundary/channel.ts';
 export type { DeclaredExports } from './boundary/declared/declared-type.ts';
 export { ChannelClosed } from './boundary/frame.ts';
-export { type SandboxLoss, SandboxLostError, SandboxUnavailableError } from './boundary/lost.ts';
 export type { ModuleAnswer, ModuleFile, Question, Reply } from './boundary/protocol.ts';
 export { timers } from './boundary/realm/inside/timers.ts';
 export type { Compiled } from './boundary/realm/outside.ts';
 export { installPolyfills } from './boundary/realm/polyfills/install.ts';
 export { remoteModule } from './boundary/remote-module.ts';
+export { captureOutput, outputStream } from './boundary/sandbox-console.ts';
+export {
+  type SandboxLoss,
+  SandboxLostError,
+  SandboxUnavailableError,
+} from './boundary/sandbox-loss.ts';
+export { createModuleLoader } from './boundary/sandbox-modules.ts';
+export { createRequestHandler, type ParsedFrame } from './boundary/sandbox-requests.ts';
 export { type BoxKeeper, type EntryFile, Session } from './boundary/session.ts';
 export { markInText } from './boundary/wire.ts';
 export { readBuilt } from './bundle/built-file.ts';

@@ -1,5 +1,5 @@
-import { omitCorrectCalls, omitEarlierCallbacks, omitMiddleCalls } from './leave-out-calls.ts';
 import type { FailureFocus, LoggedCall } from './logged-call.ts';
+import { omitCorrectCalls, omitEarlierCallbacks, omitMiddleCalls } from './omit-calls.ts';
 import { openLastBatch, spreadSteps } from './open-batch.ts';
 import type { Wire } from './wire.ts';
 

@@ -1,7 +1,7 @@
-import { SandboxLostError } from './lost.ts';
 import type { Outcome, Step, Target } from './protocol.ts';
 import { type Remote, remoteOf, type Sender } from './remote.ts';
 import { instanceLabel } from './remote-instance.ts';
+import { SandboxLostError } from './sandbox-loss.ts';
 
 /** What a step of a batch is aimed at: something of the learner's, or by its number what an earlier step of the batch gave. */
 type On = object | number;

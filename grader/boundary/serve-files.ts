@@ -1,10 +1,10 @@
 import { constants, createContext, Script } from 'node:vm';
-import { lockDown } from './box-lockdown.ts';
 import { ChannelClosed, type FrameStream } from './frame.ts';
 import { makeOuterConsole } from './realm/outer-console.ts';
 import { outerTools } from './realm/outer-tools.ts';
 import type { Compiled, Outside } from './realm/outside.ts';
 import { realmProgram } from './realm/program.ts';
+import { lockDown } from './sandbox-lockdown.ts';
 import { WireError } from './wire.ts';
 
 /** Makes a function of a realm from its body. */

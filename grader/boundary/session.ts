@@ -10,7 +10,6 @@ import {
 import { Opaque } from './decode.ts';
 import type { ChannelDescriptors } from './frame.ts';
 import type { LoggedCall } from './logged-call.ts';
-import { type SandboxLoss, SandboxLostError } from './lost.ts';
 import { mayBeCallable } from './ours-to-call.ts';
 import { type LayOutCall, printCall } from './print-call.ts';
 import type {
@@ -25,6 +24,7 @@ import type {
 } from './protocol.ts';
 import type { BatchLabels, Sender } from './remote.ts';
 import { instanceLabel, instanceProxy } from './remote-instance.ts';
+import { type SandboxLoss, SandboxLostError } from './sandbox-loss.ts';
 import { Side } from './side.ts';
 import { argumentsIn, countMade, stepCalls } from './step-calls.ts';
 import { type CallbackSession, SuiteCallbacks } from './suite-callbacks.ts';

@@ -1,7 +1,7 @@
 import type { QueryHost } from './channel.ts';
-import { SandboxLostError } from './lost.ts';
 import type { ModuleAnswer, Outcome } from './protocol.ts';
 import { isQuiet } from './quiet.ts';
+import { SandboxLostError } from './sandbox-loss.ts';
 import type { Side } from './side.ts';
 import { Tag, tagged, tagOf, type Wire, WireError } from './wire.ts';
 

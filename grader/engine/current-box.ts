@@ -1,5 +1,5 @@
 import type { ChannelDescriptors } from '../boundary/frame.ts';
-import type { SandboxLoss } from '../boundary/lost.ts';
+import type { SandboxLoss } from '../boundary/sandbox-loss.ts';
 import type { BoxProcess } from '../sandbox/box-process.ts';
 import type { BoxSupply } from '../sandbox/box-supply.ts';
 import { afterOwnTime } from '../sandbox/own-time.ts';

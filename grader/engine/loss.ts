@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import type { SandboxLoss } from '../boundary/lost.ts';
+import type { SandboxLoss } from '../boundary/sandbox-loss.ts';
 import type { BoxEnd } from '../sandbox/box-ways.ts';
 
 /** What the end of a box's process says. Shells and bubblewrap report a signal as 128 and its number. */

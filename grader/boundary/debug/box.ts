@@ -2,7 +2,7 @@
 import { Socket } from 'node:net';
 import { compileFunction, Script } from 'node:vm';
 import { Worker } from 'node:worker_threads';
-import { closeScriptDescriptor } from '../close-program.ts';
+import { closeScriptDescriptor } from '../close-script-descriptor.ts';
 import { FrameStream } from '../frame.ts';
 import type { Compiled } from '../realm/outside.ts';
 import { serveFiles } from '../serve-files.ts';

@@ -1,7 +1,8 @@
 // Runs in a fresh realm of the box: holds one learner's file and serves requests until the next file comes.
-import { createRequestHandler, type ParsedFrame } from '../box-answers.ts';
-import { captureOutput } from '../box-console.ts';
+
 import type { Question, Renewal, Request, Saying } from '../protocol.ts';
+import { captureOutput } from '../sandbox-console.ts';
+import { createRequestHandler, type ParsedFrame } from '../sandbox-requests.ts';
 import { markInText, Tag, tagged } from '../wire.ts';
 import { takeCryptoFrom } from './crypto.ts';
 import { installGlobals } from './globals.ts';

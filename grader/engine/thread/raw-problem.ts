@@ -2,7 +2,7 @@ import {
   formatAsSentence,
   SandboxLostError,
   SandboxUnavailableError,
-} from '../../boundary/lost.ts';
+} from '../../boundary/sandbox-loss.ts';
 import { PropertyFailure } from '../../verdict/remark.ts';
 import type { RawProblem } from './raw-run.ts';
 

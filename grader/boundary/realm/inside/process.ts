@@ -1,4 +1,4 @@
-import { outputStream } from '../../box-console.ts';
+import { outputStream } from '../../sandbox-console.ts';
 import { bytesOf } from './bytes-of.ts';
 import { outer } from './outer.ts';
 import { doNothing } from './timers.ts';

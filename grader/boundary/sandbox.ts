@@ -1,6 +1,6 @@
 // Entry point of the sandbox process, in which learner code runs. Built as dist/box.cjs.
 import { compileFunction } from 'node:vm';
-import { closeScriptDescriptor } from './close-program.ts';
+import { closeScriptDescriptor } from './close-script-descriptor.ts';
 import { FrameStream } from './frame.ts';
 import type { Compiled } from './realm/outside.ts';
 import { serveFiles } from './serve-files.ts';

@@ -1,8 +1,8 @@
-import { createModuleLoader } from './box-modules.ts';
-import { CallWatcher } from './box-watch.ts';
-import { missingExportError, missingFunctionError } from './missing-part.ts';
+import { missingExportError, missingFunctionError } from './missing-member.ts';
 import type { ModuleFile, Outcome, Question, Request, Step, Target } from './protocol.ts';
 import type { Outside } from './realm/outside.ts';
+import { CallWatcher } from './sandbox-call-watcher.ts';
+import { createModuleLoader } from './sandbox-modules.ts';
 import { Side } from './side.ts';
 import { Tag, tagged, type Wire, WireError } from './wire.ts';
 
