@@ -29,5 +29,5 @@ export {
 } from './schema/schema.ts';
 export { getTypeTable } from './schema/type-table.ts';
 export { parseFieldSelector } from './selectors/field-selector.ts';
-export { plainLabelSelectors } from './selectors/plain-label-selectors.ts';
-export { selectObjects } from './selectors/select-objects.ts';
+export { fallbackLabelSelectors } from './selectors/plain-label-selectors.ts';
+export { createObjectMatcher } from './selectors/select-objects.ts';

@@ -1,6 +1,6 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { plainLabelSelectors } from '#apimachinery';
+import { fallbackLabelSelectors } from '#apimachinery';
 import { ClusterFolder } from '../../daemon/cluster-folder.ts';
 import { type Batch, listFiles, pathOf } from './line-store.ts';
 
@@ -36,7 +36,7 @@ const chunkBytes = 1_000_000;
 export class LineReader {
   readonly #folder: string;
   readonly #wish: LineWish;
-  readonly #selector: ReturnType<typeof plainLabelSelectors.parseSelector>;
+  readonly #selector: ReturnType<typeof fallbackLabelSelectors.parseSelector>;
   #file = 0;
   #position = 0;
 
@@ -44,7 +44,7 @@ export class LineReader {
   constructor(root: string, wish: LineWish) {
     this.#folder = join(new ClusterFolder(root).addons, 'log-collector', 'lines');
     this.#wish = wish;
-    this.#selector = plainLabelSelectors.parseSelector(wish.selector ?? '');
+    this.#selector = fallbackLabelSelectors.parseSelector(wish.selector ?? '');
   }
 
   /** In the order in which they were collected. */
@@ -92,7 +92,7 @@ export class LineReader {
       (wish.namespace ?? namespace) === namespace &&
       (wish.pod ?? pod) === pod &&
       (wish.container ?? container) === container &&
-      plainLabelSelectors.matches(this.#selector, labels)
+      fallbackLabelSelectors.matches(this.#selector, labels)
     );
   }
 }

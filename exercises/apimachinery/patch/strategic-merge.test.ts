@@ -17,7 +17,7 @@ const merge = (resource: ResourceName, object: JsonObject, patch: JsonObject) =>
  * Returns a Pod's containers after a patch. In `before`, `'a'` is short for the container
  * `{ name: 'a' }`.
  */
-function containers(before: readonly (string | JsonObject)[], patch: JsonObject): unknown {
+function patchContainers(before: readonly (string | JsonObject)[], patch: JsonObject): unknown {
   const list = before.map((each) => (typeof each === 'string' ? { name: each } : each));
   const { spec } = merge('pods', { spec: { containers: list } }, { spec: patch });
   return (spec as JsonObject).containers;
@@ -116,15 +116,15 @@ describe('a strategic merge patch of a list', () => {
   });
 
   it("adds new elements before the ones that the patch doesn't mention, and drops their nulls", () => {
-    expect(containers(['a'], { containers: [{ name: 'b', image: null }] })).toEqual(
+    expect(patchContainers(['a'], { containers: [{ name: 'b', image: null }] })).toEqual(
       named('b', 'a'),
     );
   });
 
   it('removes all elements with the given name for $patch: delete', () => {
     const patch = { containers: [{ name: 'a', $patch: 'delete' }] };
-    expect(containers(['a', 'b', 'a'], patch)).toEqual(named('b'));
-    expect(containers(['b'], patch)).toEqual(named('b'));
+    expect(patchContainers(['a', 'b', 'a'], patch)).toEqual(named('b'));
+    expect(patchContainers(['b'], patch)).toEqual(named('b'));
   });
 
   it('recreates an element that the same patch deletes and adds', () => {
@@ -134,19 +134,19 @@ describe('a strategic merge patch of a list', () => {
         { name: 'a', image: '2' },
       ],
     };
-    expect(containers([{ name: 'a', tty: true }], patch)).toEqual([{ name: 'a', image: '2' }]);
+    expect(patchContainers([{ name: 'a', tty: true }], patch)).toEqual([{ name: 'a', image: '2' }]);
   });
 
   it('replaces the list if an element has $patch: replace', () => {
-    expect(containers(['a', 'b'], { containers: [{ $patch: 'replace' }, { name: 'c' }] })).toEqual(
-      named('c'),
-    );
-    expect(containers(['a', 'b'], { containers: [{ $patch: 'replace' }] })).toEqual([]);
+    expect(
+      patchContainers(['a', 'b'], { containers: [{ $patch: 'replace' }, { name: 'c' }] }),
+    ).toEqual(named('c'));
+    expect(patchContainers(['a', 'b'], { containers: [{ $patch: 'replace' }] })).toEqual([]);
   });
 
   it('merges an element that has $patch: merge', () => {
     const patch = { containers: [{ name: 'a', image: '1', $patch: 'merge' }] };
-    expect(containers(['a'], patch)).toEqual([{ name: 'a', image: '1' }]);
+    expect(patchContainers(['a'], patch)).toEqual([{ name: 'a', image: '1' }]);
   });
 
   it('removes primitive values with $deleteFromPrimitiveList, without creating a missing list', () => {
@@ -188,7 +188,7 @@ describe('$setElementOrder', () => {
     ['keeps duplicates together', ['a', 'b', 'c', 'b'], ['b', 'a', 'c', 'b'], ['b', 'b', 'a', 'c']],
   ])('%s', (_, before, order, after) => {
     const patch = { '$setElementOrder/containers': named(...order) };
-    expect(containers(before, patch)).toEqual(named(...after));
+    expect(patchContainers(before, patch)).toEqual(named(...after));
   });
 
   it('positions new elements', () => {
@@ -196,7 +196,9 @@ describe('$setElementOrder', () => {
       '$setElementOrder/containers': named('a', 'new', 'b'),
       containers: [{ name: 'new' }],
     };
-    expect(containers(['a', 'b', 'sidecar'], patch)).toEqual(named('a', 'new', 'b', 'sidecar'));
+    expect(patchContainers(['a', 'b', 'sidecar'], patch)).toEqual(
+      named('a', 'new', 'b', 'sidecar'),
+    );
   });
 
   it('orders the remaining elements after a deletion', () => {
@@ -204,13 +206,13 @@ describe('$setElementOrder', () => {
       '$setElementOrder/containers': named('c', 'b'),
       containers: [{ name: 'a', $patch: 'delete' }],
     };
-    expect(containers(['a', 'b', 'c'], patch)).toEqual(named('c', 'b'));
+    expect(patchContainers(['a', 'b', 'c'], patch)).toEqual(named('c', 'b'));
   });
 
   it('rejects a patch whose list has a different order or extra elements', () => {
     for (const order of [named('b', 'a'), named('a')]) {
       const patch = { '$setElementOrder/containers': order, containers: named('a', 'b') };
-      expect(() => containers(['a', 'b'], patch)).toThrow("doesn't match");
+      expect(() => patchContainers(['a', 'b'], patch)).toThrow("doesn't match");
     }
   });
 });

@@ -1,7 +1,7 @@
 import { type KubernetesObject, type Pod, SelectorSyntaxError } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { plainLabelSelectors } from './plain-label-selectors.ts';
-import { selectObjects } from './select-objects.ts';
+import { fallbackLabelSelectors } from './plain-label-selectors.ts';
+import { createObjectMatcher } from './select-objects.ts';
 
 const pods: Pod[] = [
   { metadata: { name: 'a', namespace: 'default', labels: { app: 'web', tier: 'x' } } },
@@ -13,18 +13,19 @@ const pods: Pod[] = [
   { metadata: { name: 'c', namespace: 'default' } },
 ];
 
-/** The names of the Pods that are meant. */
-function names(labelSelector = '', fieldSelector = ''): string {
-  const matches = selectObjects('pods', plainLabelSelectors);
-  const meant = pods.filter((pod) => matches(pod, { labelSelector, fieldSelector }));
-  return meant.map(({ metadata }) => metadata?.name).join(' ');
+/** Returns the names of the matching Pods. */
+function selectPodNames(labelSelector = '', fieldSelector = ''): string {
+  const matches = createObjectMatcher('pods', fallbackLabelSelectors);
+  const selected = pods.filter((pod) => matches(pod, { labelSelector, fieldSelector }));
+  return selected.map(({ metadata }) => metadata?.name).join(' ');
 }
 
-/** Whether an object of a resource is meant. */
-const isMeant = (resource: string, object: object, fieldSelector: string) =>
-  selectObjects(resource, plainLabelSelectors)(object as KubernetesObject, { fieldSelector });
+const matchesFields = (resource: string, object: object, fieldSelector: string) =>
+  createObjectMatcher(resource, fallbackLabelSelectors)(object as KubernetesObject, {
+    fieldSelector,
+  });
 
-describe('labels', () => {
+describe('label selectors', () => {
   it.each([
     ['', 'a b c'],
     [' ', 'a b c'],
@@ -39,11 +40,11 @@ describe('labels', () => {
     ['app=', ''],
     ['constructor', ''],
   ])('"%s" selects the Pods "%s"', (selector, expected) => {
-    expect(names(selector)).toBe(expected);
+    expect(selectPodNames(selector)).toBe(expected);
   });
 
-  it.each(['=x', 'a,,b', 'a,', 'a in (b', 'a b', '!a=b'])('"%s" is refused', (selector) => {
-    expect(() => names(selector)).toThrow(
+  it.each(['=x', 'a,,b', 'a,', 'a in (b', 'a b', '!a=b'])('rejects "%s"', (selector) => {
+    expect(() => selectPodNames(selector)).toThrow(
       expect.objectContaining({
         code: 400,
         message: expect.stringMatching(/^unable to parse requirement: found /),
@@ -51,41 +52,43 @@ describe('labels', () => {
     );
   });
 
-  it('are read by the part that was built for it, once for each text', () => {
-    const read: string[] = [];
-    const matches = selectObjects('pods', {
+  it('uses the injected parser, once per selector string', () => {
+    const parsed: string[] = [];
+    const matches = createObjectMatcher('pods', {
       parseSelector(text) {
-        read.push(text);
+        parsed.push(text);
         return [{ key: text, operator: 'exists', values: [] }];
       },
       matches: ([requirement], labels) => requirement!.key in (labels ?? {}),
     });
-    const meant = pods.filter((pod) => matches(pod, { labelSelector: 'app' }));
-    expect([meant.length, read]).toEqual([2, ['app']]);
+    const selected = pods.filter((pod) => matches(pod, { labelSelector: 'app' }));
+    expect([selected.length, parsed]).toEqual([2, ['app']]);
   });
 
-  it('that the part refuses are a 400, but its bugs are not', () => {
-    const refusing = (error: Error) =>
-      selectObjects('pods', {
-        ...plainLabelSelectors,
+  it('turns syntax errors into a 400 but rethrows other errors from the parser', () => {
+    const createThrowingMatcher = (error: Error) =>
+      createObjectMatcher('pods', {
+        ...fallbackLabelSelectors,
         parseSelector() {
           throw error;
         },
       });
     const selection = { labelSelector: 'x y' };
-    const refused = refusing(new SelectorSyntaxError('x y', 'found y, expected a comma'));
-    expect(() => refused({}, selection)).toThrow(
+    const rejecting = createThrowingMatcher(
+      new SelectorSyntaxError('x y', 'found y, expected a comma'),
+    );
+    expect(() => rejecting({}, selection)).toThrow(
       expect.objectContaining({
         code: 400,
         message: 'unable to parse requirement: found y, expected a comma',
       }),
     );
-    const broken = refusing(new TypeError('x is undefined'));
+    const broken = createThrowingMatcher(new TypeError('x is undefined'));
     expect(() => broken({}, selection)).toThrow(TypeError);
   });
 });
 
-describe('fields', () => {
+describe('field selectors', () => {
   it.each([
     ['metadata.name=a', 'a'],
     ['metadata.namespace!=default', 'b'],
@@ -97,11 +100,11 @@ describe('fields', () => {
     ['status.podIP=10.0.0.1', 'b'],
     ['status.podIPs=10.0.0.1', ''],
   ])('"%s" selects the Pods "%s"', (selector, expected) => {
-    expect(names('', selector)).toBe(expected);
+    expect(selectPodNames('', selector)).toBe(expected);
   });
 
-  it('and labels must both match', () => {
-    expect(names('app', 'metadata.namespace=default')).toBe('a');
+  it('requires both the label and the field selector to match', () => {
+    expect(selectPodNames('app', 'metadata.namespace=default')).toBe('a');
   });
 
   it.each<[string, object, string, string]>([
@@ -125,9 +128,9 @@ describe('fields', () => {
       'spec.signerName=a/b',
       'spec.signerName=a',
     ],
-  ])('of %s: %j is meant by "%s", not by "%s"', (resource, object, yes, no) => {
-    expect(isMeant(resource, object, yes)).toBe(true);
-    expect(isMeant(resource, object, no)).toBe(false);
+  ])('for %s, %j matches "%s" but not "%s"', (resource, object, matching, nonMatching) => {
+    expect(matchesFields(resource, object, matching)).toBe(true);
+    expect(matchesFields(resource, object, nonMatching)).toBe(false);
   });
 
   it.each([
@@ -145,8 +148,8 @@ describe('fields', () => {
       'name=Object',
       '"name" is not a known field selector: only "metadata.name", "metadata.namespace"',
     ],
-  ])('that %s do not have are refused: "%s"', (resource, selector, message) => {
-    expect(() => isMeant(resource, {}, selector)).toThrow(
+  ])('rejects a field that %s don\'t support: "%s"', (resource, selector, message) => {
+    expect(() => matchesFields(resource, {}, selector)).toThrow(
       expect.objectContaining({ code: 400, message }),
     );
   });

@@ -2,26 +2,30 @@ import { badRequest, type ObjectMatcher, SelectorSyntaxError } from 'course/kit'
 import { parseFieldSelector } from './field-selector.ts';
 import { findSelectableField } from './selectable-fields.ts';
 
-/** What selections need of the exercise apiserver/label-selectors. `plainLabelSelectors` can stand in for it. */
+/**
+ * The selector functions from the exercise apiserver/label-selectors. `fallbackLabelSelectors` can
+ * be used in their place.
+ */
 export type LabelSelectors = Pick<
   typeof import('#exercise/apiserver/label-selectors'),
   'parseSelector' | 'matches'
 >;
 
 /**
- * Says which objects of a resource a list, a watch or a deletion of many means. It reads both texts before it looks at the
- * object, so calling it with `{}` finds out whether they make sense. `more` are fields that a definition names.
+ * Creates the matcher that filters a resource's objects for list, watch and deletecollection. The
+ * matcher parses both selectors before it inspects the object, so calling it with `{}` validates
+ * them. `extraFields` are a CRD's selectable fields.
  */
-export function selectObjects(
+export function createObjectMatcher(
   resource: string,
   labels: LabelSelectors,
-  more?: readonly string[],
+  extraFields?: readonly string[],
 ): ObjectMatcher {
-  const readLabels = rememberTexts((text) => parseLabels(text, labels));
-  const readFields = rememberTexts((text) => parseFields(text, resource, more));
+  const parseLabelsCached = memoize((text) => parseLabels(text, labels));
+  const parseFieldsCached = memoize((text) => parseFields(text, resource, extraFields));
   return (object, { labelSelector, fieldSelector }) => {
-    const requirements = labelSelector ? readLabels(labelSelector) : [];
-    const fields = fieldSelector ? readFields(fieldSelector) : [];
+    const requirements = labelSelector ? parseLabelsCached(labelSelector) : [];
+    const fields = fieldSelector ? parseFieldsCached(fieldSelector) : [];
     return (
       fields.every(({ read, value, equals }) => (read(object) === value) === equals) &&
       (requirements.length === 0 || labels.matches(requirements, object.metadata?.labels))
@@ -38,22 +42,25 @@ function parseLabels(text: string, { parseSelector }: LabelSelectors) {
   }
 }
 
-function parseFields(text: string, resource: string, more?: readonly string[]) {
+function parseFields(text: string, resource: string, extraFields?: readonly string[]) {
   return parseFieldSelector(text).map(({ field, ...requirement }) => ({
     ...requirement,
-    read: findSelectableField(resource, field, more),
+    read: findSelectableField(resource, field, extraFields),
   }));
 }
 
-/** A list asks about every object with the same texts, and a learner's part should not read them each time. */
-function rememberTexts<T>(read: (text: string) => T): (text: string) => T {
-  const known = new Map<string, T>();
+/**
+ * Caches parsed selectors. A list matches every object against the same selector, and the learner's
+ * code shouldn't have to parse it each time.
+ */
+function memoize<T>(parse: (text: string) => T): (text: string) => T {
+  const cache = new Map<string, T>();
   return (text) => {
-    const before = known.get(text);
-    if (before !== undefined) return before;
-    const value = read(text);
-    if (known.size >= 100) known.clear();
-    known.set(text, value);
+    const cached = cache.get(text);
+    if (cached !== undefined) return cached;
+    const value = parse(text);
+    if (cache.size >= 100) cache.clear();
+    cache.set(text, value);
     return value;
   };
 }

@@ -1,84 +1,89 @@
 import { badRequest, type KubernetesObject } from 'course/kit';
 
-/** Gives a field of an object as a text, as field selectors compare it. */
-type ReadField = (object: KubernetesObject) => string;
+/** Returns an object's field as the string that field selectors compare against. */
+type FieldReader = (object: KubernetesObject) => string;
 
-type ReadFields = Readonly<Record<string, ReadField>>;
+type FieldReaders = Readonly<Record<string, FieldReader>>;
 
-const metadata = makeReaders('metadata.name', 'metadata.namespace');
-const readComponent = makeReader('source.component');
-const readReporter = makeReader('reportingComponent');
+const metadata = createReaders('metadata.name', 'metadata.namespace');
+const readComponent = createReader('source.component');
+const readReporter = createReader('reportingComponent');
 
 /**
- * By which fields objects can be selected, besides their name and namespace.
- * Upstream: kubernetes pkg/apis/<group>/v1/conversion.go for what is accepted, and by the GetAttrs of each
- * pkg/registry/<group>/<resource>/strategy.go for what is compared.
+ * The fields that can be selected on, for resources that differ from the default of name and
+ * namespace.
+ * Upstream: kubernetes pkg/apis/<group>/v1/conversion.go for the accepted fields, and GetAttrs in
+ * each pkg/registry/<group>/<resource>/strategy.go for their values.
  */
-const fieldsOf: Readonly<Record<string, ReadFields>> = {
+const selectableFields: Readonly<Record<string, FieldReaders>> = {
   pods: {
     ...metadata,
-    ...makeReaders('spec.nodeName', 'spec.restartPolicy', 'spec.schedulerName'),
-    ...makeReaders('spec.serviceAccountName', 'status.phase', 'status.podIP'),
-    ...makeReaders('status.nominatedNodeName'),
-    'spec.hostNetwork': makeReader('spec.hostNetwork', 'false'),
-    'spec.host': makeReader('spec.nodeName'),
-    // Accepted, but upstream forgets to fill it.
+    ...createReaders('spec.nodeName', 'spec.restartPolicy', 'spec.schedulerName'),
+    ...createReaders('spec.serviceAccountName', 'status.phase', 'status.podIP'),
+    ...createReaders('status.nominatedNodeName'),
+    'spec.hostNetwork': createReader('spec.hostNetwork', 'false'),
+    'spec.host': createReader('spec.nodeName'),
+    // Accepted, but upstream never fills it in.
     'status.podIPs': () => '',
   },
   events: {
     ...metadata,
-    ...makeReaders('involvedObject.kind', 'involvedObject.namespace', 'involvedObject.name'),
-    ...makeReaders('involvedObject.uid', 'involvedObject.apiVersion'),
-    ...makeReaders('involvedObject.resourceVersion', 'involvedObject.fieldPath'),
-    ...makeReaders('reason', 'reportingComponent', 'type'),
+    ...createReaders('involvedObject.kind', 'involvedObject.namespace', 'involvedObject.name'),
+    ...createReaders('involvedObject.uid', 'involvedObject.apiVersion'),
+    ...createReaders('involvedObject.resourceVersion', 'involvedObject.fieldPath'),
+    ...createReaders('reason', 'reportingComponent', 'type'),
     source: (event) => readComponent(event) || readReporter(event),
   },
   nodes: {
-    ...makeReaders('metadata.name'),
-    'spec.unschedulable': makeReader('spec.unschedulable', 'false'),
+    ...createReaders('metadata.name'),
+    'spec.unschedulable': createReader('spec.unschedulable', 'false'),
   },
-  namespaces: makeReaders('metadata.name', 'status.phase'),
-  secrets: { ...metadata, ...makeReaders('type') },
-  services: { ...metadata, ...makeReaders('spec.clusterIP', 'spec.type') },
-  replicationcontrollers: { ...metadata, 'status.replicas': makeReader('status.replicas', '0') },
-  jobs: { ...metadata, 'status.successful': makeReader('status.succeeded', '0') },
-  certificatesigningrequests: makeReaders('metadata.name', 'spec.signerName'),
+  namespaces: createReaders('metadata.name', 'status.phase'),
+  secrets: { ...metadata, ...createReaders('type') },
+  services: { ...metadata, ...createReaders('spec.clusterIP', 'spec.type') },
+  replicationcontrollers: { ...metadata, 'status.replicas': createReader('status.replicas', '0') },
+  jobs: { ...metadata, 'status.successful': createReader('status.succeeded', '0') },
+  certificatesigningrequests: createReaders('metadata.name', 'spec.signerName'),
 };
 
 /**
- * How to read a field of a resource's objects. `more` are those by which a definition wants its objects to be selected. Throws
- * ApiError 400 for any other one.
+ * Returns the reader for a selectable field. `extraFields` are a CRD's selectable fields. Throws
+ * ApiError 400 if the field isn't selectable.
  */
 export function findSelectableField(
   resource: string,
   field: string,
-  more: readonly string[] = [],
-): ReadField {
-  if (more.includes(field)) return makeReader(field);
-  const own = Object.hasOwn(fieldsOf, resource) ? fieldsOf[resource] : undefined;
-  const fields = own ?? metadata;
+  extraFields: readonly string[] = [],
+): FieldReader {
+  if (extraFields.includes(field)) return createReader(field);
+  const resourceFields = Object.hasOwn(selectableFields, resource)
+    ? selectableFields[resource]
+    : undefined;
+  const fields = resourceFields ?? metadata;
   if (Object.hasOwn(fields, field)) return fields[field]!;
   const name = JSON.stringify(field);
-  if (!own) {
-    const known = ['metadata.name', 'metadata.namespace', ...more].map((each) => `"${each}"`);
-    throw badRequest(`${name} is not a known field selector: only ${known.join(', ')}`);
+  if (!resourceFields) {
+    const supported = ['metadata.name', 'metadata.namespace', ...extraFields].map(
+      (each) => `"${each}"`,
+    );
+    throw badRequest(`${name} is not a known field selector: only ${supported.join(', ')}`);
   }
   if (resource === 'jobs') throw badRequest(`field label ${name} not supported for Job`);
   throw badRequest(`field label not supported: ${field}`);
 }
 
-function makeReaders(...paths: string[]): ReadFields {
-  return Object.fromEntries(paths.map((path) => [path, makeReader(path)]));
+function createReaders(...paths: string[]): FieldReaders {
+  return Object.fromEntries(paths.map((path) => [path, createReader(path)]));
 }
 
-/** A missing field is compared as `absent`. */
-function makeReader(path: string, absent = ''): ReadField {
+/** Creates a reader for a dotted path. A missing field reads as `fallback`. */
+function createReader(path: string, fallback = ''): FieldReader {
   const names = path.split('.');
   return (object) => {
     const value = names.reduce<unknown>(
-      (at, name) => (at as Record<string, unknown> | null | undefined)?.[name],
+      (parent, name) => (parent as Record<string, unknown> | null | undefined)?.[name],
       object,
     );
-    return String(value ?? absent);
+    return String(value ?? fallback);
   };
 }

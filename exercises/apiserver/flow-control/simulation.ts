@@ -2,7 +2,7 @@ import { seededRandom } from 'course/kit';
 import type { Simulation } from '#simulation';
 import { FloodWorld, type FlowControlPart } from './simulation/flood-world.ts';
 
-/** Three clients, three seats, and a reader who starts a flood. */
+/** Shows three clients sharing three seats, and lets the user start a flood. */
 export const simulation: Simulation<FlowControlPart> = {
   title: 'A flood at the apiserver',
   about:

@@ -11,41 +11,41 @@ import {
 } from '#scene';
 
 const exercise = 'apiserver/registry';
-const [you, stored] = ['your registry', 'web in etcd'];
+const [learnerPartName, storedPartName] = ['your registry', 'web in etcd'];
 const webKey = '/registry/deployments/default/web';
 const clusterCreate = 'Registry.create';
 
-/** As much of a Deployment as the picture shows. */
-interface Web {
+/** The fields of a Deployment that the picture shows. */
+interface WebDeployment {
   readonly metadata?: { readonly name?: string; readonly resourceVersion?: string };
   readonly spec?: { readonly replicas?: number; readonly image?: string };
   readonly status?: { readonly ready?: number };
 }
 
-/** One request, and what must come of it. */
+/** A request and its expected outcome. */
 interface Request {
   readonly client: string;
   readonly method: 'create' | 'update' | 'updateStatus';
-  readonly sent: Web;
+  readonly body: WebDeployment;
   readonly rule: string;
-  /** `version 3`, or the refusal. */
-  readonly answer: string;
-  /** What etcd holds afterwards. */
-  readonly holds: Web;
+  /** The expected response: `version 3`, or the error. */
+  readonly expectedResponse: string;
+  /** The expected contents of etcd afterward. */
+  readonly expectedStored: WebDeployment;
 }
 
-/** Two clients and a controller write one Deployment, and a watcher follows. */
+/** Shows two clients and a controller writing one Deployment while a watcher follows along. */
 export const scene: Scene = {
   listens: { [exercise]: [clusterCreate] },
-  alone,
-  play: async (stage) => (await alone(stage)) ?? createInCluster(stage),
+  alone: playStandalone,
+  play: async (stage) => (await playStandalone(stage)) ?? createInCluster(stage),
 };
 
-function alone(stage: LoneStage): Promise<Mismatch | undefined> {
+function playStandalone(stage: LoneStage): Promise<Mismatch | undefined> {
   const parts = [
     { name: 'client 1' },
-    { name: you, mine: true },
-    { name: stored, note: 'nothing' },
+    { name: learnerPartName, mine: true },
+    { name: storedPartName, note: 'nothing' },
   ];
   return new Board(stage, exercise, parts).play([create, update, race, updateStatus, watch]);
 }
@@ -55,21 +55,21 @@ async function create(board: Board): Promise<Mismatch | undefined> {
     'Step 1: Client 1 creates the Deployment web. Then client 2 tries the same name.',
     'kubectl create deployment web --image=v1',
   );
-  const both = { method: 'create', holds: web(1, 'v1') } as const;
+  const shared = { method: 'create', holds: createWeb(1, 'v1') } as const;
   return (
     (await send(board, {
-      ...both,
+      ...shared,
       client: 'client 1',
-      sent: web(1, 'v1'),
+      body: createWeb(1, 'v1'),
       rule: 'web to be stored, with the revision of its write (step 1)',
-      answer: 'version 2',
+      expectedResponse: 'version 2',
     })) ??
     send(board, {
-      ...both,
+      ...shared,
       client: 'client 2',
-      sent: web(9, 'v9'),
+      body: createWeb(9, 'v9'),
       rule: 'the second web to be rejected (step 1)',
-      answer: 'error AlreadyExists',
+      expectedResponse: 'error AlreadyExists',
     })
   );
 }
@@ -79,21 +79,21 @@ async function update(board: Board): Promise<Mismatch | undefined> {
     'Step 2: Both clients have read version 2. Client 1 sets 3 replicas. Then client 2 sends its stale copy with a new image.',
     'kubectl replace -f web.yaml',
   );
-  const both = { method: 'update', holds: web(3, 'v1') } as const;
+  const shared = { method: 'update', holds: createWeb(3, 'v1') } as const;
   return (
     (await send(board, {
-      ...both,
+      ...shared,
       client: 'client 1',
-      sent: web(3, 'v1', { version: 2 }),
+      body: createWeb(3, 'v1', { version: 2 }),
       rule: "client 1's update to be stored (step 2)",
-      answer: 'version 3',
+      expectedResponse: 'version 3',
     })) ??
     send(board, {
-      ...both,
+      ...shared,
       client: 'client 2',
-      sent: web(1, 'v2', { version: 2 }),
+      body: createWeb(1, 'v2', { version: 2 }),
       rule: 'the stale copy to be rejected, so no update is lost (step 2)',
-      answer: 'error Conflict',
+      expectedResponse: 'error Conflict',
     })
   );
 }
@@ -103,15 +103,15 @@ async function race(board: Board): Promise<Mismatch | undefined> {
     'Client 2 retries without a version. Between your read and your write, a controller writes "ready 1".',
   );
   const [kv] = (await board.ask<RangeResponse>('etcd.range', webKey)).value!.kvs;
-  const faster = { ...JSON.parse(kv!.value), status: { ready: 1 } };
-  await board.ask('etcd.putFirst', webKey, JSON.stringify(faster));
+  const concurrentWrite = { ...JSON.parse(kv!.value), status: { ready: 1 } };
+  await board.ask('etcd.putFirst', webKey, JSON.stringify(concurrentWrite));
   return send(board, {
     client: 'client 2',
     method: 'update',
-    sent: web(3, 'v2'),
+    body: createWeb(3, 'v2'),
     rule: 'both the new image and "ready 1" to be kept (step 2)',
-    answer: 'version 5',
-    holds: web(3, 'v2', { ready: 1 }),
+    expectedResponse: 'version 5',
+    expectedStored: createWeb(3, 'v2', { ready: 1 }),
   });
 }
 
@@ -123,10 +123,10 @@ async function updateStatus(board: Board): Promise<Mismatch | undefined> {
   return send(board, {
     client: 'controller',
     method: 'updateStatus',
-    sent: web(1, 'v1', { ready: 3 }),
+    body: createWeb(1, 'v1', { ready: 3 }),
     rule: 'only the status to change (step 3)',
-    answer: 'version 6',
-    holds: web(3, 'v2', { ready: 3 }),
+    expectedResponse: 'version 6',
+    expectedStored: createWeb(3, 'v2', { ready: 3 }),
   });
 }
 
@@ -139,11 +139,16 @@ async function watch(board: Board): Promise<Mismatch | undefined> {
   board.remove('controller');
   await board.ask('registry.create', { metadata: { name: 'db' } });
   await board.ask('registry.delete', 'default', 'web');
-  const [rule, left] = ['web to be deleted (step 2)', await readStored(board)];
-  const kept = board.compare(stored, { rule, wanted: [], came: left, mine: false });
-  const events = await board.ask<WatchEvent<Web>[]>('watcher.drain');
+  const [rule, remaining] = ['web to be deleted (step 2)', await readStored(board)];
+  const storeMismatch = board.compare(storedPartName, {
+    rule,
+    wanted: [],
+    came: remaining,
+    mine: false,
+  });
+  const events = await board.ask<WatchEvent<WebDeployment>[]>('watcher.drain');
   const came = tellEach(events, ({ type, object }) => {
-    const { name, resourceVersion } = (object as Web | undefined)?.metadata ?? {};
+    const { name, resourceVersion } = (object as WebDeployment | undefined)?.metadata ?? {};
     return `${resourceVersion}: ${type} ${name}`;
   });
   const mismatch = board.compare('watcher', {
@@ -156,39 +161,52 @@ async function watch(board: Board): Promise<Mismatch | undefined> {
     asked: 'watch(after version 5).drain()',
     answered: came.join(', ') || 'no events',
     meaning: '',
-    travels: { from: you, to: 'watcher', label: 'events' },
+    travels: { from: learnerPartName, to: 'watcher', label: 'events' },
   });
-  return kept ?? mismatch;
+  return storeMismatch ?? mismatch;
 }
 
-/** The picture has the client with its answer, and what etcd really holds. */
+/** Sends a request, then checks and draws the client's response and the actual contents of etcd. */
 async function send(board: Board, request: Request): Promise<Mismatch | undefined> {
-  const { client, method, sent, rule, holds } = request;
-  const answer = await board.ask<Web>(`registry.${method}`, sent);
+  const { client, method, body, rule, expectedStored } = request;
+  const answer = await board.ask<WebDeployment>(`registry.${method}`, body);
   const { mine } = answer;
-  const answered = tellAnswer(answer);
-  board.remove('client 1', 'client 2', you, stored);
-  const told = board.compare(client, { rule, wanted: [request.answer], came: [answered], mine });
-  board.set({ name: you, mine: true });
+  const answered = formatResponse(answer);
+  board.remove('client 1', 'client 2', learnerPartName, storedPartName);
+  const responseMismatch = board.compare(client, {
+    rule,
+    wanted: [request.expectedResponse],
+    came: [answered],
+    mine,
+  });
+  board.set({ name: learnerPartName, mine: true });
   const came = await readStored(board);
-  const kept = board.compare(stored, { rule, wanted: tellFields(holds), came, mine });
-  const refusal = answer.refused && { to: client, label: answer.refused };
+  const storeMismatch = board.compare(storedPartName, {
+    rule,
+    wanted: formatFields(expectedStored),
+    came,
+    mine,
+  });
+  const rejection = answer.refused && { to: client, label: answer.refused };
   await board.tell(answer, {
-    asked: `${method}(web: ${tellFields(sent).join(', ')})`,
+    asked: `${method}(web: ${formatFields(body).join(', ')})`,
     answered,
     meaning: '',
-    travels: { from: you, to: stored, label: 'write', ...refusal },
+    travels: { from: learnerPartName, to: storedPartName, label: 'write', ...rejection },
   });
-  return kept ?? told;
+  return storeMismatch ?? responseMismatch;
 }
 
 async function readStored(board: Board): Promise<string[]> {
   const [kv] = (await board.ask<RangeResponse>('etcd.range', webKey)).value!.kvs;
-  return kv ? tellFields({ ...JSON.parse(kv.value), metadata: {} }) : [];
+  return kv ? formatFields({ ...JSON.parse(kv.value), metadata: {} }) : [];
 }
 
 async function createInCluster(stage: Stage): Promise<string> {
-  const board = new Board(stage, exercise, [{ name: you, mine: true }, { name: 'etcd' }]);
+  const board = new Board(stage, exercise, [
+    { name: learnerPartName, mine: true },
+    { name: 'etcd' },
+  ]);
   await stage.step(
     'Now the scene creates a ConfigMap in your cluster.',
     'kubectl create configmap settings',
@@ -201,18 +219,18 @@ async function createInCluster(stage: Stage): Promise<string> {
       name: 'etcd',
       items: [{ text: `settings, ${answered}`, state: 'new', mine: true }],
     });
-    const travels = { from: you, to: 'etcd', label: 'write' };
+    const travels = { from: learnerPartName, to: 'etcd', label: 'write' };
     return { asked: 'create(ConfigMap settings)', answered, meaning: '', travels };
   });
   return 'Every object in your cluster now goes through your registry.';
 }
 
-function web(
+function createWeb(
   replicas: number,
   image: string,
-  more: { version?: number; ready?: number } = {},
-): Web {
-  const { version, ready } = more;
+  options: { version?: number; ready?: number } = {},
+): WebDeployment {
+  const { version, ready } = options;
   return {
     metadata: { name: 'web', ...(version && { resourceVersion: String(version) }) },
     spec: { replicas, image },
@@ -220,12 +238,12 @@ function web(
   };
 }
 
-function tellFields({ metadata, spec, status }: Web): string[] {
+function formatFields({ metadata, spec, status }: WebDeployment): string[] {
   const fields = { ...spec, ready: status?.ready, version: metadata?.resourceVersion };
   return Object.entries(fields).flatMap(([name, value]) => (value ? [`${name} ${value}`] : []));
 }
 
-function tellAnswer({ value, refused }: Answer<Web>): string {
+function formatResponse({ value, refused }: Answer<WebDeployment>): string {
   if (refused) return `error ${refused}`;
   const version = value?.metadata?.resourceVersion;
   return version ? `version ${version}` : 'no version';

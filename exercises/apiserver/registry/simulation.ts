@@ -3,7 +3,10 @@ import type { Simulation } from '#simulation';
 import { ApiWorld } from './simulation/api-world.ts';
 import type { OtherParts, RegistryPart } from './simulation/parts.ts';
 
-/** One request after the other on its way past the guards into etcd, and out to those who watch. */
+/**
+ * Follows one request at a time through authentication, authorization and the registry into etcd,
+ * and from there to the watchers.
+ */
 export const simulation: Simulation<RegistryPart, OtherParts> = {
   title: 'One request, many stages',
   about:

@@ -1,7 +1,7 @@
 import type { Simulation } from '#simulation';
 import { type RequestPart, RequestWorld } from './simulation/request-world.ts';
 
-/** Commands of kubectl, which become paths and then verbs and resources. */
+/** Shows how a kubectl command becomes a URL path, and then a verb and a resource. */
 export const simulation: Simulation<RequestPart> = {
   title: 'From a word to a row',
   about:

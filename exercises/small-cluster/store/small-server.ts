@@ -9,11 +9,11 @@ import {
   type Unstructured,
 } from 'course/kit';
 import {
+  createObjectMatcher,
   createPatcher,
+  fallbackLabelSelectors,
   fallbackMergePatches,
   type MergePatches,
-  plainLabelSelectors,
-  selectObjects,
 } from '#apimachinery';
 import { bindPod } from './binding.ts';
 import { ObjectLog } from './object-log.ts';
@@ -42,7 +42,7 @@ export class SmallServer extends RegistryClient {
     const registryOf = (resource: ResourceName) => {
       const known = registries.get(resource);
       if (known) return known;
-      const matches = selectObjects(resource, plainLabelSelectors);
+      const matches = createObjectMatcher(resource, fallbackLabelSelectors);
       const strategy = strategies[resource] ?? smallStrategy(resource);
       const registry = new ObjectRegistry(strategy, { ...store, matches });
       registries.set(resource, registry);

@@ -13,7 +13,7 @@ import {
   type ResourceStrategy,
   type Unstructured,
 } from 'course/kit';
-import { createPatcher, selectObjects } from '#apimachinery';
+import { createObjectMatcher, createPatcher } from '#apimachinery';
 import { findObject, propagateDeletion } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import type { Admission } from '../admission/admission.ts';
@@ -137,14 +137,14 @@ export class Registries {
   #matcherOf(type: ApiResource): ObjectMatcher {
     const { parts, catalog } = this.#given;
     const labels = parts['apiserver/label-selectors'];
-    if (!isDefined(type)) return selectObjects(type.resource, labels);
+    if (!isDefined(type)) return createObjectMatcher(type.resource, labels);
     // Its definition can change.
     const matchers = new Map<string, ObjectMatcher>();
     return (object, selection) => {
       const paths = catalog.find(type)?.definition?.selectableFields ?? [];
       const fields = paths.map(({ jsonPath }) => jsonPath.replace(/^\./, ''));
       const id = fields.join();
-      const matcher = matchers.get(id) ?? selectObjects(nameDefined(type), labels, fields);
+      const matcher = matchers.get(id) ?? createObjectMatcher(nameDefined(type), labels, fields);
       matchers.set(id, matcher);
       return matcher(object, selection);
     };

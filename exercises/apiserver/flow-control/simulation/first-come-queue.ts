@@ -1,18 +1,18 @@
 import type { FlowDecision, FlowRequest } from 'course/kit';
 
-/** What an apiserver without flow control does: one queue for all, in the order of arrival. */
+/** Behaves like an apiserver without flow control: all requests share one FIFO queue. */
 export class FirstComeQueue {
-  readonly #room: number;
+  readonly #capacity: number;
   readonly #waiting: number[] = [];
   #freeSeats: number;
 
-  constructor(seats: number, room: number) {
+  constructor(seats: number, capacity: number) {
     this.#freeSeats = seats;
-    this.#room = room;
+    this.#capacity = capacity;
   }
 
   arrive({ id }: FlowRequest, _now: number): FlowDecision[] {
-    if (this.#waiting.length === this.#room)
+    if (this.#waiting.length === this.#capacity)
       return [{ id, do: 'refuse', code: 429, headers: { 'Retry-After': '1' } }];
     this.#waiting.push(id);
     return this.#startNext();

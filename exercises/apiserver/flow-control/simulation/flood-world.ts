@@ -5,7 +5,7 @@ import { type Client, drawQueues } from './queue-picture.ts';
 
 type Control = Pick<FirstComeQueue, 'arrive' | 'finish'>;
 
-/** What the simulation needs of the exercise's file. */
+/** The exports of the exercise's module that this simulation uses. */
 export interface FlowControlPart {
   readonly FlowControl: new (limits: FlowLimits) => Control;
 }
@@ -17,17 +17,20 @@ const limits: FlowLimits = {
     { name: 'workload-low', shares: 100, maxWaiting: 12, maxWaitingPerFlow: 12 },
   ],
 };
-const allRoom = limits.levels.reduce((sum, level) => sum + level.maxWaiting, 0);
+const totalQueueLength = limits.levels.reduce((sum, level) => sum + level.maxWaiting, 0);
 const stepMs = 100;
 const floodPerStep = 8;
 
-/** Each request holds its seat for one step. The node and the shop send one request at a time. */
+/**
+ * Simulates three clients competing for the apiserver's seats. Each request holds its seat for one
+ * step. The node and the shop send one request at a time.
+ */
 export class FloodWorld implements SimulationRun {
   readonly #part: FlowControlPart;
   readonly #random: Random;
-  readonly #node: Client = { flow: 'node-1', level: 'node-high', refused: 0 };
-  readonly #shop: Client = { flow: 'shop', level: 'workload-low', refused: 0 };
-  readonly #crawler: Client = { flow: 'crawler', level: 'workload-low', refused: 0 };
+  readonly #node: Client = { flow: 'node-1', level: 'node-high', rejected: 0 };
+  readonly #shop: Client = { flow: 'shop', level: 'workload-low', rejected: 0 };
+  readonly #crawler: Client = { flow: 'crawler', level: 'workload-low', rejected: 0 };
   readonly #clients = [this.#node, this.#shop, this.#crawler];
   readonly #waiting = new Map<number, { client: Client; since: number }>();
   readonly #running = new Map<number, Client>();
@@ -36,7 +39,7 @@ export class FloodWorld implements SimulationRun {
   #isFlooding = false;
   #step = 0;
   #lastId = 0;
-  #said = ['The apiserver has 3 free seats. Each request holds its seat for one step.'];
+  #narration = ['The apiserver has 3 free seats. Each request holds its seat for one step.'];
 
   constructor(part: FlowControlPart, random: Random) {
     this.#part = part;
@@ -46,19 +49,19 @@ export class FloodWorld implements SimulationRun {
 
   step(): void {
     const now = ++this.#step * stepMs;
-    const refusedBefore = this.#crawler.refused;
+    const rejectedBefore = this.#crawler.rejected;
     const senders = this.#pickSenders();
-    this.#said = [];
+    this.#narration = [];
     for (const id of [...this.#running.keys()]) {
       this.#running.delete(id);
-      this.#obey(this.#control.finish(id, now));
+      this.#applyDecisions(this.#control.finish(id, now));
     }
     for (const client of senders) {
       const request = { id: ++this.#lastId, level: client.level, flow: client.flow };
       this.#waiting.set(request.id, { client, since: this.#step });
-      this.#obey(this.#control.arrive(request, now));
+      this.#applyDecisions(this.#control.arrive(request, now));
     }
-    this.#tellWaiting(this.#crawler.refused - refusedBefore);
+    this.#narrateWaiting(this.#crawler.rejected - rejectedBefore);
   }
 
   choices(): Choice[] {
@@ -69,7 +72,7 @@ export class FloodWorld implements SimulationRun {
   }
 
   choose(id: string): void {
-    this.#said = [id === 'flood' ? this.#switchFlood() : this.#swap()];
+    this.#narration = [id === 'flood' ? this.#toggleFlood() : this.#swapQueueing()];
   }
 
   frame(): Frame {
@@ -80,40 +83,40 @@ export class FloodWorld implements SimulationRun {
       waiting: [...this.#waiting.values()].map(({ client }) => client),
       isFirstCome: this.#isFirstCome,
     });
-    return { sentences: this.#said, picture };
+    return { sentences: this.#narration, picture };
   }
 
-  #switchFlood(): string {
+  #toggleFlood(): string {
     this.#isFlooding = !this.#isFlooding;
     return this.#isFlooding
       ? `The crawler now sends ${floodPerStep} requests per step, but only ${limits.seats} can run.`
       : 'The crawler stops flooding.';
   }
 
-  #swap(): string {
+  #swapQueueing(): string {
     this.#isFirstCome = !this.#isFirstCome;
     this.#control = this.#isFirstCome
-      ? new FirstComeQueue(limits.seats, allRoom)
+      ? new FirstComeQueue(limits.seats, totalQueueLength)
       : new this.#part.FlowControl(limits);
     this.#waiting.clear();
     this.#running.clear();
     for (const client of this.#clients) Object.assign(client, { lastWait: undefined, refused: 0 });
     return this.#isFirstCome
-      ? `The apiserver restarts with a single first-come queue that holds ${allRoom} requests.`
+      ? `The apiserver restarts with a single first-come queue that holds ${totalQueueLength} requests.`
       : 'The apiserver restarts with flow control.';
   }
 
-  /** In the order in which their requests arrive. */
+  /** Returns the sender of each request in this step, in order of arrival. */
   #pickSenders(): Client[] {
-    const crawls = this.#isFlooding ? floodPerStep : this.#random.intn(2);
-    const senders = Array<Client>(crawls).fill(this.#crawler);
+    const crawlerRequests = this.#isFlooding ? floodPerStep : this.#random.intn(2);
+    const senders = Array<Client>(crawlerRequests).fill(this.#crawler);
     for (const client of [this.#node, this.#shop])
-      if (this.#waitingOf(client).length === 0 && this.#random.intn(3) > 0)
+      if (this.#getWaiting(client).length === 0 && this.#random.intn(3) > 0)
         senders.splice(this.#random.intn(senders.length + 1), 0, client);
     return senders;
   }
 
-  #obey(decisions: readonly FlowDecision[]): void {
+  #applyDecisions(decisions: readonly FlowDecision[]): void {
     for (const decision of decisions) {
       const { client, since } = this.#waiting.get(decision.id)!;
       this.#waiting.delete(decision.id);
@@ -121,32 +124,33 @@ export class FloodWorld implements SimulationRun {
       if (decision.do === 'start') {
         this.#running.set(decision.id, client);
         client.lastWait = wait;
-      } else client.refused++;
+      } else client.rejected++;
       if (client === this.#crawler) continue;
       const seated = `gets a seat ${wait === 0 ? 'immediately' : `after ${countNoun(wait, 'step')}`}`;
-      this.#tell(client, decision.do === 'start' ? seated : 'is rejected with 429');
+      this.#narrate(client, decision.do === 'start' ? seated : 'is rejected with 429');
     }
   }
 
-  #tellWaiting(refused: number): void {
+  #narrateWaiting(rejected: number): void {
     for (const client of [this.#node, this.#shop])
-      for (const { since } of this.#waitingOf(client))
-        this.#tell(client, since === this.#step ? 'has to wait' : 'is still waiting');
+      for (const { since } of this.#getWaiting(client))
+        this.#narrate(client, since === this.#step ? 'has to wait' : 'is still waiting');
     const seats = [...this.#running.values()].filter((it) => it === this.#crawler).length;
-    const waiting = this.#waitingOf(this.#crawler).length;
-    const lost = refused > 0 ? `, and gets ${countNoun(refused, 'rejection')}` : '';
-    if (seats + waiting + refused > 0)
-      this.#said.push(`The crawler has ${seats} running and ${waiting} waiting${lost}.`);
-    if (this.#said.length === 0) this.#said.push('No client sends a request in this step.');
+    const waiting = this.#getWaiting(this.#crawler).length;
+    const rejections = rejected > 0 ? `, and gets ${countNoun(rejected, 'rejection')}` : '';
+    if (seats + waiting + rejected > 0)
+      this.#narration.push(`The crawler has ${seats} running and ${waiting} waiting${rejections}.`);
+    if (this.#narration.length === 0)
+      this.#narration.push('No client sends a request in this step.');
   }
 
-  #tell(client: Client, what: string): void {
-    this.#said.push(
-      `${client === this.#node ? "The node's lease" : "The shop's request"} ${what}.`,
+  #narrate(client: Client, outcome: string): void {
+    this.#narration.push(
+      `${client === this.#node ? "The node's lease" : "The shop's request"} ${outcome}.`,
     );
   }
 
-  #waitingOf(client: Client): { since: number }[] {
+  #getWaiting(client: Client): { since: number }[] {
     return [...this.#waiting.values()].filter((request) => request.client === client);
   }
 }

@@ -1,15 +1,15 @@
 import { countNoun, type Line, line, span } from '#simulation';
 
-/** A sender, and how it has fared. */
+/** A client and its statistics. */
 export interface Client {
   readonly flow: string;
   readonly level: string;
-  /** Of its last request that started, in steps. */
+  /** How many steps its most recently started request had to wait. */
   lastWait?: number;
-  refused: number;
+  rejected: number;
 }
 
-/** The apiserver at one moment, with a client for each request. */
+/** A snapshot of the apiserver. Each request is represented by its client. */
 export interface Queues {
   readonly clients: readonly Client[];
   readonly seats: readonly (Client | undefined)[];
@@ -18,25 +18,30 @@ export interface Queues {
   readonly isFirstCome: boolean;
 }
 
-/** The seats, and what waits of each flow. A request is the first letter of its flow. */
+/**
+ * Draws the seats and each flow's queue. A waiting request appears as the first letter of its flow.
+ */
 export function drawQueues({ clients, seats, waiting, isFirstCome }: Queues): Line[] {
-  const letters = (all: readonly Client[]) => all.map(({ flow }) => flow[0]).join('');
-  const drawSeat = (it: Client | undefined) =>
-    span(`[${(it?.flow ?? 'free').padEnd(7)}] `, it ? 'accent' : 'dim');
+  const formatInitials = (requests: readonly Client[]) =>
+    requests.map(({ flow }) => flow[0]).join('');
+  const drawSeat = (occupant: Client | undefined) =>
+    span(`[${(occupant?.flow ?? 'free').padEnd(7)}] `, occupant ? 'accent' : 'dim');
   const drawClient = (client: Client) => {
-    const { level, flow, lastWait, refused } = client;
+    const { level, flow, lastWait, rejected } = client;
     const wait = lastWait === undefined ? '-' : countNoun(lastWait, 'step');
     return line(
       `${level.padEnd(14)}${flow.padEnd(9)}`,
-      span(letters(waiting.filter((it) => it === client)).padEnd(20), 'accent'),
+      span(formatInitials(waiting.filter((other) => other === client)).padEnd(20), 'accent'),
       span(wait.padEnd(11), (lastWait ?? 0) > 2 ? 'bad' : 'plain'),
-      span(String(refused), refused > 0 ? 'bad' : 'plain'),
+      span(String(rejected), rejected > 0 ? 'bad' : 'plain'),
     );
   };
   return [
     line('order  ', span(isFirstCome ? 'one first-come queue' : 'flow control', 'strong')),
     line('seats  ', ...seats.map(drawSeat)),
-    isFirstCome ? line('queue  ', span('front ', 'dim'), span(letters(waiting), 'accent')) : line(),
+    isFirstCome
+      ? line('queue  ', span('front ', 'dim'), span(formatInitials(waiting), 'accent'))
+      : line(),
     line(),
     line(span('level         flow     waiting             last wait rejected', 'dim')),
     ...clients.map(drawClient),

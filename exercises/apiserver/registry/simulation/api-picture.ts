@@ -1,82 +1,110 @@
 import { Canvas, type Line, type Tone } from '#simulation';
-import { specText } from './deployments.ts';
-import { type Passage, type Place, places } from './passage.ts';
+import { formatSpec } from './deployments.ts';
+import { type RequestStage, type StageResult, stages } from './passage.ts';
 import type { ApiView } from './reader-choices.ts';
-import { contentOf, names, subjectOf, tokenWords } from './request.ts';
+import { formatContent, formatSubject, names, tokenLabels } from './request.ts';
 
 const columns = 76;
 const noteColumn = 19;
 
-/** What a passage looks like. */
-const marks: Readonly<Record<Passage['outcome'], { readonly sign: string; readonly tone: Tone }>> =
-  {
-    passed: { sign: '✓', tone: 'good' },
-    refused: { sign: '✗', tone: 'bad' },
-    anew: { sign: '↪', tone: 'warn' },
-  };
+/** The symbol and color for each outcome. */
+const marks: Readonly<
+  Record<StageResult['outcome'], { readonly sign: string; readonly tone: Tone }>
+> = {
+  passed: { sign: '✓', tone: 'good' },
+  rejected: { sign: '✗', tone: 'bad' },
+  retried: { sign: '↪', tone: 'warn' },
+};
 
-/** The request, the guards in their order with what they did, the answer, the watchers, and what is stored. */
-export function apiPicture(view: ApiView): Line[] {
+/** Draws the request, each stage's result, the response, the watchers and the stored objects. */
+export function drawApi(view: ApiView): Line[] {
   const canvas = new Canvas();
-  const { request, number, answer } = view;
-  row(
+  const { request, number, response } = view;
+  drawRow(
     canvas,
     0,
     `request ${number}`,
-    `${subjectOf(request)}, with ${tokenWords[request.token]}`,
+    `${formatSubject(request)}, with ${tokenLabels[request.token]}`,
     'strong',
   );
-  put(
+  putTruncated(
     canvas,
     noteColumn,
     1,
-    [contentOf(request), request.rival && 'another client writes first'].filter(Boolean).join('; '),
+    [formatContent(request), request.rival && 'another client writes first']
+      .filter(Boolean)
+      .join('; '),
   );
-  for (const [i, place] of places.entries()) guardRow(canvas, 2 + i, place, view.passages);
-  row(canvas, 9, 'answer', answer ?? '', 'strong');
-  for (const [i, { number, selector, told }] of view.watchers.entries())
-    row(
+  for (const [i, stage] of stages.entries()) drawStageRow(canvas, 2 + i, stage, view.stageResults);
+  drawRow(canvas, 9, 'answer', response ?? '', 'strong');
+  for (const [i, { number, selector, received }] of view.watchers.entries())
+    drawRow(
       canvas,
       10 + i,
       `watcher ${number}`,
-      [`${selector || 'all'}`.padEnd(12), told.join(', ')].join(''),
-      told.length > 0 ? 'accent' : 'dim',
+      [`${selector || 'all'}`.padEnd(12), received.join(', ')].join(''),
+      received.length > 0 ? 'accent' : 'dim',
     );
   for (const [i, name] of names.entries())
-    row(canvas, 13 + i, `stored ${name}`, describeStored(view, name));
+    drawRow(canvas, 13 + i, `stored ${name}`, describeStored(view, name));
   return canvas.lines();
 }
 
-/** The last thing that happened there since the request began anew. */
-function guardRow(canvas: Canvas, at: number, place: Place, passages: readonly Passage[]): void {
-  const anew = passages.findLastIndex(({ outcome }) => outcome === 'anew');
-  const since = passages.filter((each, index) => index >= anew || isBeforeRegistry(each.place));
-  const passage = since.findLast((each) => each.place === place);
-  const { sign, tone } = passage ? marks[passage.outcome] : ({ sign: '·', tone: 'dim' } as const);
-  canvas.put(1, at, sign, tone);
-  canvas.put(3, at, place, passage ? 'plain' : 'dim');
-  put(canvas, noteColumn, at, passage?.note ?? '', passage?.outcome === 'passed' ? 'plain' : tone);
+/** Draws a stage's latest result. The registry's stages show only results since the last retry. */
+function drawStageRow(
+  canvas: Canvas,
+  rowIndex: number,
+  stage: RequestStage,
+  results: readonly StageResult[],
+): void {
+  const lastRetry = results.findLastIndex(({ outcome }) => outcome === 'retried');
+  const current = results.filter(
+    (each, index) => index >= lastRetry || isBeforeRegistry(each.stage),
+  );
+  const result = current.findLast((each) => each.stage === stage);
+  const { sign, tone } = result ? marks[result.outcome] : ({ sign: '·', tone: 'dim' } as const);
+  canvas.put(1, rowIndex, sign, tone);
+  canvas.put(3, rowIndex, stage, result ? 'plain' : 'dim');
+  putTruncated(
+    canvas,
+    noteColumn,
+    rowIndex,
+    result?.note ?? '',
+    result?.outcome === 'passed' ? 'plain' : tone,
+  );
 }
 
-function isBeforeRegistry(place: Place): boolean {
-  return place === 'authentication' || place === 'authorization';
+function isBeforeRegistry(stage: RequestStage): boolean {
+  return stage === 'authentication' || stage === 'authorization';
 }
 
-function describeStored({ shelf }: ApiView, name: string): string {
-  const object = shelf.objects.find(({ metadata }) => metadata.name === name);
+function describeStored({ cache }: ApiView, name: string): string {
+  const object = cache.objects.find(({ metadata }) => metadata.name === name);
   if (!object) return '–';
   const { resourceVersion, generation } = object.metadata;
   const status = object.status === undefined ? '' : ', with a status';
-  return `version ${resourceVersion}, generation ${generation}, ${specText(object)}${status}`;
+  return `version ${resourceVersion}, generation ${generation}, ${formatSpec(object)}${status}`;
 }
 
-function row(canvas: Canvas, at: number, label: string, text: string, tone: Tone = 'plain'): void {
-  canvas.put(3, at, label, 'dim');
-  put(canvas, noteColumn, at, text, tone);
+function drawRow(
+  canvas: Canvas,
+  rowIndex: number,
+  label: string,
+  text: string,
+  tone: Tone = 'plain',
+): void {
+  canvas.put(3, rowIndex, label, 'dim');
+  putTruncated(canvas, noteColumn, rowIndex, text, tone);
 }
 
-/** What does not fit is left out, and said to be. */
-function put(canvas: Canvas, column: number, at: number, text: string, tone: Tone = 'plain'): void {
-  const room = columns - column;
-  canvas.put(column, at, text.length <= room ? text : `${text.slice(0, room - 1)}…`, tone);
+/** Writes text to the canvas, truncating it with an ellipsis if it doesn't fit. */
+function putTruncated(
+  canvas: Canvas,
+  column: number,
+  rowIndex: number,
+  text: string,
+  tone: Tone = 'plain',
+): void {
+  const width = columns - column;
+  canvas.put(column, rowIndex, text.length <= width ? text : `${text.slice(0, width - 1)}…`, tone);
 }

@@ -1,52 +1,55 @@
 import { type KeyValueStore, manualClock, type Random, seededRandom, type User } from 'course/kit';
 import type { Choice, Frame, SimulationRun } from '#simulation';
-import { refusalText, turnBackAt } from './answer.ts';
-import { apiPicture } from './api-picture.ts';
+import { formatApiError, toRejection } from './answer.ts';
+import { drawApi } from './api-picture.ts';
 import { Bindings } from './bindings.ts';
-import { drawRequest, drawSoundRequest } from './draw-request.ts';
-import { Guards, refusalOf, userOf } from './guards.ts';
-import { KnownObjects } from './known-objects.ts';
+import { randomRequest, randomValidRequest } from './draw-request.ts';
+import { AuthStages, requireApiError, userByToken } from './guards.ts';
+import { ObjectCache } from './known-objects.ts';
 import type { OtherParts, RegistryPart } from './parts.ts';
-import { letThrough, type Passage, type Place } from './passage.ts';
-import { type ApiView, changeRequest, nextRole, readerChoices } from './reader-choices.ts';
-import { type ApiRequest, namespace, requestSentence } from './request.ts';
+import { passStage, type RequestStage, type StageResult } from './passage.ts';
+import { type ApiView, changeRequest, listChoices, nextRole } from './reader-choices.ts';
+import { type ApiRequest, describeRequest, namespace } from './request.ts';
 import { type Outcome, TracedRegistry } from './traced-registry.ts';
 import { Watcher } from './watcher.ts';
 
-/** One request after the other, each taken a guard further by each step. */
+/**
+ * Simulates an apiserver that handles one request at a time. Each step advances the request by one
+ * stage.
+ */
 export class ApiWorld implements SimulationRun, ApiView {
   request: ApiRequest;
   number = 1;
-  passages: Passage[] = [];
-  answer?: string;
-  readonly shelf = new KnownObjects();
+  stageResults: StageResult[] = [];
+  response?: string;
+  readonly cache = new ObjectCache();
   readonly bindings = new Bindings();
   readonly watchers: readonly Watcher[];
-  private readonly guards: Guards;
-  private readonly traced: TracedRegistry;
+  private readonly auth: AuthStages;
+  private readonly tracedRegistry: TracedRegistry;
   private readonly random: Random;
-  /** What the coming steps do to the request; none: it is answered. */
-  private ahead: (() => void)[] = [];
+  /** The remaining steps of the current request. Empty once it has a response. */
+  private pendingSteps: (() => void)[] = [];
   private user?: User;
-  private said: string[];
+  private narration: string[];
 
   constructor(registry: RegistryPart, others: OtherParts, etcd: KeyValueStore, seed: number) {
     const clock = manualClock();
     this.random = seededRandom(seed);
-    this.guards = new Guards(
+    this.auth = new AuthStages(
       others['apiserver/authentication'],
       others['apiserver/rbac-authorizer'],
       this.bindings,
       clock,
     );
     const selectors = others['apiserver/label-selectors'];
-    this.traced = new TracedRegistry(registry, selectors, etcd, clock);
+    this.tracedRegistry = new TracedRegistry(registry, selectors, etcd, clock);
     this.watchers = ['', 'tier=front'].map(
-      (selector, index) => new Watcher(index + 1, selector, this.traced.registry),
+      (selector, index) => new Watcher(index + 1, selector, this.tracedRegistry.registry),
     );
-    this.shelf.take(this.traced.registry.list(namespace));
-    this.request = drawSoundRequest(this.random, this.shelf);
-    this.said = [
+    this.cache.take(this.tracedRegistry.registry.list(namespace));
+    this.request = randomValidRequest(this.random, this.cache);
+    this.narration = [
       "An apiserver stores the dev namespace's Deployments in etcd. There aren't any yet. An object's version is the revision of its last write.",
       'Ann is bound to the role editor: get, list, watch, create, update, delete. Bob is bound to viewer: get, list, watch.',
       'Watcher 1 watches all Deployments, and watcher 2 those labeled tier=front.',
@@ -55,37 +58,37 @@ export class ApiWorld implements SimulationRun, ApiView {
   }
 
   step(): void {
-    this.said = [];
-    const next = this.ahead.shift();
+    this.narration = [];
+    const next = this.pendingSteps.shift();
     if (next) next();
-    else this.prepareNext(drawRequest(this.random, this.shelf));
+    else this.prepareNext(randomRequest(this.random, this.cache));
   }
 
   choices(): Choice[] {
-    return readerChoices(this);
+    return listChoices(this);
   }
 
   choose(id: string): void {
-    this.said = [];
+    this.narration = [];
     if (id === 'role') this.bind();
-    if (this.isAnswered) this.prepareNext(changeRequest(id, this));
+    if (this.hasResponse) this.prepareNext(changeRequest(id, this));
     else if (id !== 'role') this.prepare(changeRequest(id, this), true);
   }
 
   frame(): Frame {
-    return { sentences: this.said, picture: apiPicture(this) };
+    return { sentences: this.narration, picture: drawApi(this) };
   }
 
-  get isAnswered(): boolean {
-    return this.ahead.length === 0;
+  get hasResponse(): boolean {
+    return this.pendingSteps.length === 0;
   }
 
-  get isUnderWay(): boolean {
-    return !this.isAnswered && this.passages.length > 0;
+  get isInFlight(): boolean {
+    return !this.hasResponse && this.stageResults.length > 0;
   }
 
   get isPastAuthorization(): boolean {
-    return this.passages.some(({ place }) => place === 'authorization');
+    return this.stageResults.some(({ stage }) => stage === 'authorization');
   }
 
   private prepareNext(request: ApiRequest): void {
@@ -95,19 +98,23 @@ export class ApiWorld implements SimulationRun, ApiView {
 
   private prepare(request: ApiRequest, isChanged = false): void {
     this.request = request;
-    this.passages = [];
-    this.answer = undefined;
-    for (const watcher of this.watchers) watcher.told = [];
-    this.ahead = [() => this.authenticate(), () => this.authorize(), () => this.enter()];
-    const which = `Request ${this.number}${isChanged ? ' is now' : ''}`;
-    this.said.push(`${which}: ${requestSentence(request, this.shelf)}`);
+    this.stageResults = [];
+    this.response = undefined;
+    for (const watcher of this.watchers) watcher.received = [];
+    this.pendingSteps = [
+      () => this.authenticate(),
+      () => this.authorize(),
+      () => this.runRegistry(),
+    ];
+    const prefix = `Request ${this.number}${isChanged ? ' is now' : ''}`;
+    this.narration.push(`${prefix}: ${describeRequest(request, this.cache)}`);
   }
 
   private bind(): void {
-    const user = userOf[this.request.token]!;
+    const user = userByToken[this.request.token]!;
     const role = nextRole(this);
     this.bindings.bind(user, role);
-    this.said.push(
+    this.narration.push(
       role === 'none'
         ? `The user ${user} is no longer bound to a role.`
         : `The user ${user} is now bound to the role ${role}.`,
@@ -115,57 +122,61 @@ export class ApiWorld implements SimulationRun, ApiView {
   }
 
   private authenticate(): void {
-    this.guard('authentication', () => {
-      this.user = this.guards.authenticate(this.request);
+    this.runStage('authentication', () => {
+      this.user = this.auth.authenticate(this.request);
       const { name, groups } = this.user;
       const sentence = `Authentication: the sender is ${name}, in ${groups.join(' and ')}.`;
-      return letThrough('authentication', `${name}, in ${groups.join(' and ')}`, sentence);
+      return passStage('authentication', `${name}, in ${groups.join(' and ')}`, sentence);
     });
   }
 
   private authorize(): void {
-    this.guard('authorization', () => {
-      const reason = this.guards.authorize(this.user!, this.request);
+    this.runStage('authorization', () => {
+      const reason = this.auth.authorize(this.user!, this.request);
       const note = reason.replace('RBAC: allowed by ', '');
-      const what = `${this.user!.name} can ${this.request.verb} Deployments`;
-      return letThrough('authorization', note || what, `Authorization: ${what}. ${reason}.`);
+      const permission = `${this.user!.name} can ${this.request.verb} Deployments`;
+      return passStage(
+        'authorization',
+        note || permission,
+        `Authorization: ${permission}. ${reason}.`,
+      );
     });
   }
 
-  private guard(place: Place, look: () => Passage): void {
+  private runStage(stage: RequestStage, run: () => StageResult): void {
     try {
-      this.show(look());
+      this.show(run());
     } catch (error) {
-      const refusal = refusalOf(error);
-      this.ahead = [];
-      this.answer = refusalText(refusal);
-      this.show(turnBackAt({ place, note: '', sentence: '' }, refusal));
+      const rejection = requireApiError(error);
+      this.pendingSteps = [];
+      this.response = formatApiError(rejection);
+      this.show(toRejection({ stage, note: '', sentence: '' }, rejection));
     }
   }
 
-  /** What the registry did in one go is shown step by step. */
-  private enter(): void {
-    const outcome = this.traced.ask(this.request);
-    const last = outcome.passages.at(-1);
-    this.ahead = outcome.passages.map((passage) => () => {
-      this.show(passage);
-      if (passage === last) this.conclude(outcome);
+  /** Calls the registry, which runs all its stages at once, and replays them one per step. */
+  private runRegistry(): void {
+    const outcome = this.tracedRegistry.handle(this.request);
+    const last = outcome.stageResults.at(-1);
+    this.pendingSteps = outcome.stageResults.map((result) => () => {
+      this.show(result);
+      if (result === last) this.respond(outcome);
     });
-    this.ahead.shift()!();
+    this.pendingSteps.shift()!();
   }
 
-  private show(passage: Passage): void {
-    this.passages.push(passage);
-    this.said.push(passage.sentence);
+  private show(result: StageResult): void {
+    this.stageResults.push(result);
+    this.narration.push(result.sentence);
   }
 
-  private conclude({ answer, isRefused }: Outcome): void {
-    this.answer = answer;
-    if (!isRefused) this.said.push(`The response is ${answer}.`);
-    if (this.shelf.take(this.traced.registry.list(namespace)))
-      this.ahead = [
-        () => void this.said.push(...this.watchers.map((each) => each.listen(this.request))),
+  private respond({ response, isRejected }: Outcome): void {
+    this.response = response;
+    if (!isRejected) this.narration.push(`The response is ${response}.`);
+    if (this.cache.take(this.tracedRegistry.registry.list(namespace)))
+      this.pendingSteps = [
+        () => void this.narration.push(...this.watchers.map((each) => each.receive(this.request))),
       ];
-    else this.said.push('Nothing was written, so no watcher gets an event.');
+    else this.narration.push('Nothing was written, so no watcher gets an event.');
   }
 }

@@ -2,40 +2,40 @@ import type { KubernetesObject, Lister, Role, RoleBinding, Stored } from 'course
 import type { RbacListers } from './parts.ts';
 import { namespace } from './request.ts';
 
-/** What a user can be bound to. */
+/** The roles that a user can be bound to. */
 export const roles = ['editor', 'viewer', 'none'] as const;
 export type RoleName = (typeof roles)[number];
 
-const read = ['get', 'list', 'watch'];
-const verbsOf = { editor: [...read, 'create', 'update', 'delete'], viewer: read };
+const readVerbs = ['get', 'list', 'watch'];
+const verbsByRole = { editor: [...readVerbs, 'create', 'update', 'delete'], viewer: readVerbs };
 
-/** Who is bound to which role. */
+/** Tracks which role each user is bound to. */
 export class Bindings {
-  private readonly bound = new Map<string, RoleName>([
+  private readonly rolesByUser = new Map<string, RoleName>([
     ['ann', 'editor'],
     ['bob', 'viewer'],
   ]);
 
-  roleOf(user: string): RoleName {
-    return this.bound.get(user) ?? 'none';
+  getRole(user: string): RoleName {
+    return this.rolesByUser.get(user) ?? 'none';
   }
 
   bind(user: string, role: RoleName): void {
-    this.bound.set(user, role);
+    this.rolesByUser.set(user, role);
   }
 
-  /** The same as objects of the API, always as they are now. */
+  /** Live listers that expose the bindings as RBAC objects. */
   get listers(): RbacListers {
     return {
-      roles: new ListOf(() => (['editor', 'viewer'] as const).map(roleOf)),
-      roleBindings: new ListOf(() => this.objects),
-      clusterRoles: new ListOf(() => []),
-      clusterRoleBindings: new ListOf(() => []),
+      roles: new LiveLister(() => (['editor', 'viewer'] as const).map(createRole)),
+      roleBindings: new LiveLister(() => this.objects),
+      clusterRoles: new LiveLister(() => []),
+      clusterRoleBindings: new LiveLister(() => []),
     };
   }
 
   private get objects(): RoleBinding[] {
-    return [...this.bound]
+    return [...this.rolesByUser]
       .filter(([, role]) => role !== 'none')
       .map(([user, role]) => ({
         metadata: { name: user, namespace },
@@ -45,23 +45,24 @@ export class Bindings {
   }
 }
 
-/** Gives what is there at each call. */
-class ListOf<T extends KubernetesObject> implements Lister<T> {
-  constructor(private readonly all: () => readonly T[]) {}
+/** A lister that fetches the current objects on every call. */
+class LiveLister<T extends KubernetesObject> implements Lister<T> {
+  constructor(private readonly getAll: () => readonly T[]) {}
 
   get(inNamespace: string, name: string): Stored<T> | undefined {
     return this.list(inNamespace).find(({ metadata }) => metadata.name === name);
   }
 
   list(inNamespace?: string): Stored<T>[] {
-    const isMeant = ({ metadata }: T) => !inNamespace || metadata?.namespace === inNamespace;
-    return this.all().filter(isMeant) as Stored<T>[];
+    const matchesNamespace = ({ metadata }: T) =>
+      !inNamespace || metadata?.namespace === inNamespace;
+    return this.getAll().filter(matchesNamespace) as Stored<T>[];
   }
 }
 
-function roleOf(name: 'editor' | 'viewer'): Role {
+function createRole(name: 'editor' | 'viewer'): Role {
   return {
     metadata: { name, namespace },
-    rules: [{ apiGroups: ['apps'], resources: ['deployments'], verbs: verbsOf[name] }],
+    rules: [{ apiGroups: ['apps'], resources: ['deployments'], verbs: verbsByRole[name] }],
   };
 }

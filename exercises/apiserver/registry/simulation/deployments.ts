@@ -8,77 +8,80 @@ import {
   type Unstructured,
 } from 'course/kit';
 import type { SelectorsPart } from './parts.ts';
-import { letThrough, type Passage } from './passage.ts';
-import { replicasText } from './request.ts';
+import { passStage, type StageResult } from './passage.ts';
+import { formatReplicas } from './request.ts';
 
-const mostReplicas = 10;
+const maxReplicas = 10;
 
-/** What is special about Deployments here; whatever the registry asks is told to `met`. */
-export function deployments(met: (passage: Passage) => void): ResourceStrategy {
+/**
+ * Creates the simulation's strategy for Deployments. Each hook that the registry calls reports to
+ * `onStage`.
+ */
+export function createDeploymentStrategy(onStage: (result: StageResult) => void): ResourceStrategy {
   return {
     resource: apiResources.deployments,
     default(object) {
-      if (replicasOf(object) !== undefined) {
-        met(
-          letThrough('defaulting', 'no fields are missing', 'Defaulting: no fields are missing.'),
+      if (getReplicas(object) !== undefined) {
+        onStage(
+          passStage('defaulting', 'no fields are missing', 'Defaulting: no fields are missing.'),
         );
         return object;
       }
-      const what = 'replicas is missing, so it defaults to 1';
-      met(letThrough('defaulting', what, `Defaulting: ${what}.`));
+      const note = 'replicas is missing, so it defaults to 1';
+      onStage(passStage('defaulting', note, `Defaulting: ${note}.`));
       return { ...object, spec: { ...(object.spec as object), replicas: 1 } };
     },
     admit(object) {
-      const replicas = replicasOf(object) ?? 0;
-      if (replicas > mostReplicas) {
-        met(
-          letThrough(
+      const replicas = getReplicas(object) ?? 0;
+      if (replicas > maxReplicas) {
+        onStage(
+          passStage(
             'admission',
             '',
             "Admission: one of the cluster's webhooks inspects the object.",
           ),
         );
-        throw makeDenial(`at most ${mostReplicas} replicas in dev, not ${replicas}`);
+        throw webhookDeniedError(`at most ${maxReplicas} replicas in dev, not ${replicas}`);
       }
       const labels = { ...object.metadata?.labels, env: 'dev' };
       const isNew = object.metadata?.labels?.env !== 'dev';
-      const what = isNew ? 'adds the label env=dev' : 'finds the label env=dev already set';
-      met(letThrough('admission', what, `Admission ${what}.`));
+      const note = isNew ? 'adds the label env=dev' : 'finds the label env=dev already set';
+      onStage(passStage('admission', note, `Admission ${note}.`));
       return { ...object, metadata: { ...object.metadata, labels } };
     },
     validate(object) {
-      const errors = errorsOf(object);
-      const what = errors.map(fieldErrorText).join(', ') || 'no errors';
-      met(letThrough('validation', what, `Validation: ${what}.`));
+      const errors = validateReplicas(object);
+      const note = errors.map(fieldErrorText).join(', ') || 'no errors';
+      onStage(passStage('validation', note, `Validation: ${note}.`));
       return errors;
     },
   };
 }
 
-/** What selector texts mean, by the part that was built for it. */
-export function matcher({ parseSelector, matches }: SelectorsPart): ObjectMatcher {
+/** Creates an object matcher from the exercise's label selector functions. */
+export function createMatcher({ parseSelector, matches }: SelectorsPart): ObjectMatcher {
   return ({ metadata }, { labelSelector = '' }) =>
     matches(parseSelector(labelSelector), metadata?.labels);
 }
 
-/** `tier=front, replicas 3` */
-export function specText(object: Unstructured): string {
-  return `tier=${object.metadata?.labels?.tier}, ${replicasText(replicasOf(object))}`;
+/** Formats an object as `tier=front, replicas 3`. */
+export function formatSpec(object: Unstructured): string {
+  return `tier=${object.metadata?.labels?.tier}, ${formatReplicas(getReplicas(object))}`;
 }
 
-function replicasOf({ spec }: Unstructured): number | undefined {
+function getReplicas({ spec }: Unstructured): number | undefined {
   return (spec as { replicas?: number } | undefined)?.replicas;
 }
 
-function errorsOf(object: Unstructured): FieldError[] {
-  const badValue = replicasOf(object) ?? 0;
+function validateReplicas(object: Unstructured): FieldError[] {
+  const badValue = getReplicas(object) ?? 0;
   if (badValue >= 0) return [];
   const detail = 'must be greater than or equal to 0';
   return [{ type: 'FieldValueInvalid', field: 'spec.replicas', badValue, detail }];
 }
 
-/** Worded as the apiserver words a webhook's no. */
-function makeDenial(why: string): ApiError {
-  const message = `admission webhook "replicas.example.com" denied the request: ${why}`;
+/** Creates the error with which the apiserver reports a webhook's denial. */
+function webhookDeniedError(reason: string): ApiError {
+  const message = `admission webhook "replicas.example.com" denied the request: ${reason}`;
   return new ApiError({ code: 403, reason: 'Forbidden', message });
 }

@@ -1,39 +1,39 @@
 import type { Random } from 'course/kit';
-import { type ApiRequest, type Known, names, tiers } from './request.ts';
+import { type ApiRequest, names, tiers, type VersionHistory } from './request.ts';
 
-type Flaw = (request: ApiRequest, known: Known) => ApiRequest;
+type Variation = (request: ApiRequest, history: VersionHistory) => ApiRequest;
 
-/** What may be wrong with a request, or special. */
-const flaws: readonly Flaw[] = [
+/** Ways to make a valid request invalid or unusual. */
+const variations: readonly Variation[] = [
   (request) => ({ ...request, token: 'bob' }),
   (request) => ({ ...request, token: 'expired' }),
   (request) => ({ ...request, token: 'none' }),
   (request) => ({ ...request, replicas: -1 }),
   (request) => ({ ...request, replicas: 50 }),
-  (request, known) => withVersion(request, known.former(request.name) ?? request.version),
+  (request, history) => withVersion(request, history.previous(request.name) ?? request.version),
   (request) => ({ ...request, rival: request.verb !== 'list' }),
   (request) => ({ ...withVersion(request, undefined), rival: request.verb !== 'list' }),
 ];
 
-/** The next request that somebody sends: half of them are sound. */
-export function drawRequest(random: Random, known: Known): ApiRequest {
-  const sound = drawSoundRequest(random, known);
-  return random.intn(2) === 0 ? sound : drawOne(random, flaws)(sound, known);
+/** Returns a random request. Half of them are plain, valid requests. */
+export function randomRequest(random: Random, history: VersionHistory): ApiRequest {
+  const valid = randomValidRequest(random, history);
+  return random.intn(2) === 0 ? valid : pick(random, variations)(valid, history);
 }
 
-/** A request that no guard has anything against. */
-export function drawSoundRequest(random: Random, known: Known): ApiRequest {
-  const name = drawOne(random, names);
-  const latest = known.latest(name);
+/** Returns a random request that passes every stage. */
+export function randomValidRequest(random: Random, history: VersionHistory): ApiRequest {
+  const name = pick(random, names);
+  const latest = history.latest(name);
   const request = {
-    ...({ token: 'ann', name, tier: drawOne(random, tiers), rival: false } as const),
-    verb: latest ? drawOne(random, ['update', 'update', 'update', 'delete', 'list']) : 'create',
-    replicas: drawOne(random, [3, 1, undefined]),
+    ...({ token: 'ann', name, tier: pick(random, tiers), rival: false } as const),
+    verb: latest ? pick(random, ['update', 'update', 'update', 'delete', 'list']) : 'create',
+    replicas: pick(random, [3, 1, undefined]),
   } as const;
   return withVersion(request, latest);
 }
 
-/** The request for this version of its object, or for any. */
+/** Returns a copy of the request that specifies the given resourceVersion, or none. */
 export function withVersion(
   { version: _, ...request }: ApiRequest,
   version: string | undefined,
@@ -41,6 +41,6 @@ export function withVersion(
   return version === undefined ? request : { ...request, version };
 }
 
-function drawOne<const T>(random: Random, of: readonly T[]): T {
-  return of[random.intn(of.length)]!;
+function pick<const T>(random: Random, items: readonly T[]): T {
+  return items[random.intn(items.length)]!;
 }

@@ -13,23 +13,23 @@ import type { Bindings } from './bindings.ts';
 import type { AuthenticationPart, RbacPart } from './parts.ts';
 import { type ApiRequest, namespace, type TokenName } from './request.ts';
 
-/** Who a token means; undefined for one that means nobody. */
-export const userOf: Readonly<Record<TokenName, string | undefined>> = {
+/** The user that each token authenticates as, or undefined for an invalid token. */
+export const userByToken: Readonly<Record<TokenName, string | undefined>> = {
   ann: 'ann',
   bob: 'bob',
   expired: undefined,
   none: 'system:anonymous',
 };
 
-const bearer: Readonly<Record<TokenName, string | undefined>> = {
+const bearerTokens: Readonly<Record<TokenName, string | undefined>> = {
   ann: 'token-of-ann',
   bob: 'token-of-bob',
   expired: 'abcdef.0123456789abcdef',
   none: undefined,
 };
 
-/** The two guards that look at the sender: who are you, and may you? */
-export class Guards {
+/** Runs the two stages that check the sender: authentication and authorization. */
+export class AuthStages {
   private readonly authorizer: { readonly authorize: Authorizer };
 
   constructor(
@@ -41,25 +41,27 @@ export class Guards {
     this.authorizer = new RbacAuthorizer(bindings.listers);
   }
 
-  /** Throws ApiError 401. */
+  /** Returns the sender of a request. Throws ApiError 401. */
   authenticate({ token }: ApiRequest): User {
-    const shown = bearer[token];
-    const credentials = { headers: shown ? { authorization: [`Bearer ${shown}`] } : {} };
-    const tokens = [
+    const bearerToken = bearerTokens[token];
+    const credentials = {
+      headers: bearerToken ? { authorization: [`Bearer ${bearerToken}`] } : {},
+    };
+    const tokenAuthenticators = [
       (text: string) => findUser(text),
       (text: string, now: number) =>
-        this.authentication.authenticateBootstrapToken(makeExpiredSecret(now), text, now),
+        this.authentication.authenticateBootstrapToken(createExpiredSecretLookup(now), text, now),
     ];
     const chain = [
-      (asked: typeof credentials, now: number) =>
-        this.authentication.authenticateBearer(tokens, asked, now),
+      (presented: typeof credentials, now: number) =>
+        this.authentication.authenticateBearer(tokenAuthenticators, presented, now),
     ];
     return this.authentication.authenticate(chain, credentials, true, this.clock.now());
   }
 
-  /** Why the user may do this. Throws ApiError 403. */
+  /** Returns the reason why the request is allowed. Throws ApiError 403. */
   authorize(user: User, request: ApiRequest): string {
-    const attributes = attributesOf(user, request);
+    const attributes = toAttributes(user, request);
     const { allowed, reason } = this.authorizer.authorize(attributes);
     if (allowed) return reason;
     throw forbidden(
@@ -71,21 +73,21 @@ export class Guards {
 }
 
 function findUser(token: string): User | undefined {
-  const name = (['ann', 'bob'] as const).find((each) => bearer[each] === token);
+  const name = (['ann', 'bob'] as const).find((each) => bearerTokens[each] === token);
   return name && { name, uid: '', groups: ['devs'], extra: {} };
 }
 
-/** The Secret of a bootstrap token that ended a minute ago. */
-function makeExpiredSecret(now: number) {
+/** Creates a Secret lookup for a bootstrap token that expired a minute ago. */
+function createExpiredSecretLookup(now: number) {
   return (inNamespace: string, name: string): Secret | undefined => {
     if (inNamespace !== 'kube-system' || name !== 'bootstrap-token-abcdef') return undefined;
-    const texts = {
+    const stringData = {
       'token-id': 'abcdef',
       'token-secret': '0123456789abcdef',
       'usage-bootstrap-authentication': 'true',
       expiration: new Date(now - 60_000).toISOString(),
     };
-    const data = Object.entries(texts).map(([key, text]) => [key, base64(text)]);
+    const data = Object.entries(stringData).map(([key, text]) => [key, base64(text)]);
     return {
       type: 'bootstrap.kubernetes.io/token',
       metadata: { name, namespace: inNamespace },
@@ -94,10 +96,10 @@ function makeExpiredSecret(now: number) {
   };
 }
 
-function attributesOf(user: User, { verb, name }: ApiRequest): RequestAttributes {
+function toAttributes(user: User, { verb, name }: ApiRequest): RequestAttributes {
   const { group, version, resource } = apiResources.deployments;
   const path = `/apis/${group}/${version}/namespaces/${namespace}/${resource}`;
-  const named = verb === 'update' || verb === 'delete';
+  const hasName = verb === 'update' || verb === 'delete';
   return {
     user,
     verb,
@@ -108,12 +110,15 @@ function attributesOf(user: User, { verb, name }: ApiRequest): RequestAttributes
     apiPrefix: 'apis',
     apiGroup: group,
     apiVersion: version,
-    ...(named ? { name, path: `${path}/${name}` } : { name: '', path }),
+    ...(hasName ? { name, path: `${path}/${name}` } : { name: '', path }),
   };
 }
 
-/** What a guard, or the registry, throws to turn a request back; anything else goes through. */
-export function refusalOf(error: unknown): ApiError {
+/**
+ * Returns the error if it's an ApiError, which means the request was rejected. Rethrows anything
+ * else.
+ */
+export function requireApiError(error: unknown): ApiError {
   if (error instanceof ApiError) return error;
   throw error;
 }

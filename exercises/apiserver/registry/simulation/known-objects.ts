@@ -1,32 +1,33 @@
 import type { KubernetesList, Stored, Unstructured } from 'course/kit';
-import type { Known } from './request.ts';
+import type { VersionHistory } from './request.ts';
 
-/** What is stored, as the registry last listed it, and which versions were there before. */
-export class KnownObjects implements Known {
+/** Caches the objects from the registry's last list, along with the earlier versions of each. */
+export class ObjectCache implements VersionHistory {
   objects: readonly Stored<Unstructured>[] = [];
   private revision = '';
-  private readonly seen = new Map<string, readonly string[]>();
+  private readonly versionsByName = new Map<string, readonly string[]>();
 
-  /** Takes a new list; true when something has changed since the one before. */
+  /** Replaces the cached list. Returns true if anything changed since the previous one. */
   take({ items, metadata }: KubernetesList<Stored<Unstructured>>): boolean {
-    const isNews = metadata.resourceVersion !== this.revision;
+    const hasChanged = metadata.resourceVersion !== this.revision;
     this.revision = metadata.resourceVersion ?? '';
     this.objects = items;
-    for (const object of items) this.remember(object);
-    return isNews;
+    for (const object of items) this.recordVersion(object);
+    return hasChanged;
   }
 
   latest(name: string): string | undefined {
     return this.objects.find(({ metadata }) => metadata.name === name)?.metadata.resourceVersion;
   }
 
-  former(name: string): string | undefined {
+  previous(name: string): string | undefined {
     const latest = this.latest(name);
-    return this.seen.get(name)?.findLast((version) => version !== latest);
+    return this.versionsByName.get(name)?.findLast((version) => version !== latest);
   }
 
-  private remember({ metadata: { name, resourceVersion } }: Stored<Unstructured>): void {
-    const before = this.seen.get(name) ?? [];
-    if (before.at(-1) !== resourceVersion) this.seen.set(name, [...before, resourceVersion]);
+  private recordVersion({ metadata: { name, resourceVersion } }: Stored<Unstructured>): void {
+    const versions = this.versionsByName.get(name) ?? [];
+    if (versions.at(-1) !== resourceVersion)
+      this.versionsByName.set(name, [...versions, resourceVersion]);
   }
 }

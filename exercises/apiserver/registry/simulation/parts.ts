@@ -23,7 +23,7 @@ import type {
   Watchable,
 } from 'course/kit';
 
-/** What the simulation needs of this exercise's file. */
+/** The exports of the exercise's module that this simulation uses. */
 export interface RegistryPart {
   readonly Registry: new (
     strategy: ResourceStrategy,
@@ -37,7 +37,7 @@ export interface RegistryPart {
   ) => ResourceRegistry;
 }
 
-/** What it needs of apiserver/authentication. */
+/** The exports that it uses from apiserver/authentication. */
 export interface AuthenticationPart {
   authenticate(
     authenticators: readonly Authenticator[],
@@ -57,7 +57,7 @@ export interface AuthenticationPart {
   ): User | undefined;
 }
 
-/** Where the authorizer looks things up. */
+/** The listers that the authorizer reads from. */
 export interface RbacListers {
   readonly roles: Lister<Role>;
   readonly clusterRoles: Lister<ClusterRole>;
@@ -65,18 +65,18 @@ export interface RbacListers {
   readonly clusterRoleBindings: Lister<ClusterRoleBinding>;
 }
 
-/** What it needs of apiserver/rbac-authorizer. */
+/** The exports that it uses from apiserver/rbac-authorizer. */
 export interface RbacPart {
   readonly RbacAuthorizer: new (listers: RbacListers) => { readonly authorize: Authorizer };
 }
 
-/** What it needs of apiserver/label-selectors. */
+/** The exports that it uses from apiserver/label-selectors. */
 export interface SelectorsPart {
   parseSelector(text: string): SelectorRequirement[];
   matches(requirements: readonly SelectorRequirement[], labels: StringMap | undefined): boolean;
 }
 
-/** The guards before the registry, what its selectors mean, and the parts of the etcd below it. */
+/** The modules of the other exercises that the simulation needs, by exercise id. */
 export interface OtherParts {
   readonly 'apiserver/authentication': AuthenticationPart;
   readonly 'apiserver/rbac-authorizer': RbacPart;

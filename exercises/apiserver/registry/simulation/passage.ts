@@ -1,5 +1,5 @@
-/** Where a request comes by, in the order of the picture. */
-export const places = [
+/** The stages that a request goes through, in the order of the picture. */
+export const stages = [
   'authentication',
   'authorization',
   'reading',
@@ -8,18 +8,18 @@ export const places = [
   'validation',
   'writing',
 ] as const;
-export type Place = (typeof places)[number];
+export type RequestStage = (typeof stages)[number];
 
-/** What happened at one place: it let the request pass, turned it back, or sent it back to begin anew. */
-export interface Passage {
-  readonly place: Place;
-  readonly outcome: 'passed' | 'refused' | 'anew';
-  /** A few words for the picture. */
+/** The result of one stage: the request passed, was rejected, or has to be retried. */
+export interface StageResult {
+  readonly stage: RequestStage;
+  readonly outcome: 'passed' | 'rejected' | 'retried';
+  /** A short label for the picture. */
   readonly note: string;
   readonly sentence: string;
 }
 
-/** A request is let through. */
-export function letThrough(place: Place, note: string, sentence: string): Passage {
-  return { place, outcome: 'passed', note, sentence };
+/** Creates the result of a stage that the request passed. */
+export function passStage(stage: RequestStage, note: string, sentence: string): StageResult {
+  return { stage, outcome: 'passed', note, sentence };
 }

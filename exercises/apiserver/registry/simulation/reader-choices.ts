@@ -1,47 +1,50 @@
 import { type Choice, nextAfter, offer } from '#simulation';
 import { type Bindings, type RoleName, roles } from './bindings.ts';
 import { withVersion } from './draw-request.ts';
-import { userOf } from './guards.ts';
-import type { KnownObjects } from './known-objects.ts';
-import type { Passage } from './passage.ts';
+import { userByToken } from './guards.ts';
+import type { ObjectCache } from './known-objects.ts';
+import type { StageResult } from './passage.ts';
 import {
   type ApiRequest,
-  namesVersion,
+  acceptsVersion,
+  formatReplicas,
   replicaCounts,
-  replicasText,
   sendsObject,
   tiers,
+  tokenLabels,
   tokens,
-  tokenWords,
   verbs,
 } from './request.ts';
 import type { Watcher } from './watcher.ts';
 
-/** Everything that the picture and the choices look at. */
+/** The state that the picture and the choices are derived from. */
 export interface ApiView {
   readonly request: ApiRequest;
   readonly number: number;
-  readonly passages: readonly Passage[];
-  readonly answer?: string;
+  readonly stageResults: readonly StageResult[];
+  readonly response?: string;
   readonly watchers: readonly Watcher[];
-  readonly shelf: KnownObjects;
+  readonly cache: ObjectCache;
   readonly bindings: Bindings;
-  readonly isAnswered: boolean;
-  readonly isUnderWay: boolean;
+  readonly hasResponse: boolean;
+  readonly isInFlight: boolean;
   readonly isPastAuthorization: boolean;
 }
 
-/** One thing about a request that the reader may change: to what, in which words, and why not. */
+/**
+ * An edit that the user can make to the request: the resulting request, its label, and the reason
+ * if it's disabled.
+ */
 interface Change {
   readonly next: (view: ApiView) => ApiRequest;
   readonly label: (next: ApiRequest, view: ApiView) => string;
-  readonly why?: (view: ApiView) => string | undefined;
+  readonly disabledReason?: (view: ApiView) => string | undefined;
 }
 
 const changes: Readonly<Record<string, Change>> = {
   token: {
     next: ({ request }) => ({ ...request, token: nextAfter(tokens, request.token) }),
-    label: ({ token }) => `use ${tokenWords[token]}`,
+    label: ({ token }) => `use ${tokenLabels[token]}`,
   },
   verb: {
     next: ({ request }) => ({ ...request, verb: nextAfter(verbs, request.verb) }),
@@ -50,93 +53,99 @@ const changes: Readonly<Record<string, Change>> = {
   tier: {
     next: ({ request }) => ({ ...request, tier: nextAfter(tiers, request.tier) }),
     label: ({ tier }) => `send tier=${tier}`,
-    why: sendsNothing,
+    disabledReason: explainNoBody,
   },
   replicas: {
     next: ({ request }) => ({ ...request, replicas: nextAfter(replicaCounts, request.replicas) }),
-    label: ({ replicas }) => `send ${replicasText(replicas)}`,
-    why: sendsNothing,
+    label: ({ replicas }) => `send ${formatReplicas(replicas)}`,
+    disabledReason: explainNoBody,
   },
   version: {
-    next: (view) => withVersion(view.request, nextAfter(versionsOf(view), view.request.version)),
-    label: ({ version, name }, { shelf }) => versionLabel(version, version === shelf.latest(name)),
-    why: whyNoVersion,
+    next: (view) => withVersion(view.request, nextAfter(listVersions(view), view.request.version)),
+    label: ({ version, name }, { cache }) =>
+      formatVersionLabel(version, version === cache.latest(name)),
+    disabledReason: explainNoVersion,
   },
   rival: {
     next: ({ request }) => ({ ...request, rival: !request.rival }),
     label: ({ rival }) =>
       rival ? 'let another client write first' : "don't let another client write",
-    why: whyNoRival,
+    disabledReason: explainNoRival,
   },
   again: {
     next: ({ request }) => request,
     label: () => 'send the same request again',
-    why: ({ isAnswered }) => (isAnswered ? undefined : "There's no response yet."),
+    disabledReason: ({ hasResponse }) => (hasResponse ? undefined : "There's no response yet."),
   },
 };
 
-/** What the reader may do: to the request that is ready or answered, and to the sender's role. */
-export function readerChoices(view: ApiView): Choice[] {
+/**
+ * Returns the user's choices: edits to a request that is unsent or finished, and changing the
+ * sender's role.
+ */
+export function listChoices(view: ApiView): Choice[] {
   const [token, ...others] = Object.entries(changes).map(([id, change]) =>
-    choiceOf(id, change, view),
+    toChoice(id, change, view),
   );
   return [token!, offerBinding(view), ...others];
 }
 
-/** The request as it is after a choice; a new role changes nothing of it. */
+/**
+ * Returns the request that results from a choice. Changing the role leaves the request as it is.
+ */
 export function changeRequest(id: string, view: ApiView): ApiRequest {
   return changes[id]?.next(view) ?? view.request;
 }
 
-/** The role that the sender would be bound to next. */
+/** Returns the role that the sender would be bound to next. */
 export function nextRole({ bindings, request }: ApiView): RoleName {
-  return nextAfter(roles, bindings.roleOf(userOf[request.token] ?? ''));
+  return nextAfter(roles, bindings.getRole(userByToken[request.token] ?? ''));
 }
 
-function choiceOf(id: string, { next, label, why }: Change, view: ApiView): Choice {
-  const reason = view.isUnderWay
+function toChoice(id: string, { next, label, disabledReason }: Change, view: ApiView): Choice {
+  const reason = view.isInFlight
     ? "There's no response yet. Keep stepping until there is."
-    : why?.(view);
+    : disabledReason?.(view);
   return offer(id, label(next(view), view), reason);
 }
 
 function offerBinding(view: ApiView): Choice {
-  const user = userOf[view.request.token];
+  const user = userByToken[view.request.token];
   const role = nextRole(view);
   const label = role === 'none' ? `unbind ${user}` : `bind ${user} to ${role}`;
-  const past = view.isUnderWay && view.isPastAuthorization;
+  const isTooLate = view.isInFlight && view.isPastAuthorization;
   if (!user)
     return {
       id: 'role',
       label: 'bind the sender to a role',
       why: "The token doesn't belong to a user.",
     };
-  return offer('role', label, past ? 'It has already passed authorization.' : undefined);
+  return offer('role', label, isTooLate ? 'It has already passed authorization.' : undefined);
 }
 
-function sendsNothing({ request }: ApiView): string | undefined {
+function explainNoBody({ request }: ApiView): string | undefined {
   return sendsObject(request) ? undefined : `A ${request.verb} doesn't send an object.`;
 }
 
-function whyNoVersion(view: ApiView): string | undefined {
+function explainNoVersion(view: ApiView): string | undefined {
   const { request } = view;
-  if (!namesVersion(request)) return `A ${request.verb} doesn't specify a version here.`;
-  return versionsOf(view).length > 1 ? undefined : `No version of ${request.name} is known.`;
+  if (!acceptsVersion(request)) return `A ${request.verb} doesn't specify a version here.`;
+  return listVersions(view).length > 1 ? undefined : `No version of ${request.name} is known.`;
 }
 
-function whyNoRival({ request, shelf }: ApiView): string | undefined {
+function explainNoRival({ request, cache }: ApiView): string | undefined {
   if (request.verb === 'list') return "A list doesn't write anything.";
-  if (request.verb === 'create' || shelf.latest(request.name)) return undefined;
+  if (request.verb === 'create' || cache.latest(request.name)) return undefined;
   return `There's no ${request.name} to write.`;
 }
 
-/** None, the latest, and one from before. */
-function versionsOf({ shelf, request: { name } }: ApiView): (string | undefined)[] {
-  const known = [shelf.latest(name), shelf.former(name)].filter((each) => each !== undefined);
+/** Returns the versions to choose from: none, the latest and a stale one. */
+function listVersions({ cache, request: { name } }: ApiView): (string | undefined)[] {
+  const known = [cache.latest(name), cache.previous(name)].filter((each) => each !== undefined);
   return [undefined, ...known];
 }
 
-function versionLabel(version: string | undefined, isLatest: boolean): string {
+function formatVersionLabel(version: string | undefined, isLatest: boolean): string {
   if (version === undefined) return 'specify no version';
   return `specify version ${version} (${isLatest ? 'latest' : 'stale'})`;
 }

@@ -13,18 +13,21 @@ import type {
   WatchOptions,
   WatchResponse,
 } from 'course/kit';
-import { letThrough, type Passage } from './passage.ts';
+import { passStage, type StageResult } from './passage.ts';
 import { namespace } from './request.ts';
 
-/** An etcd that tells `met` what the registry asks of it, and can let somebody else be faster. */
+/**
+ * Wraps etcd to report the registry's reads and writes to `onStage`. It can also inject a competing
+ * write.
+ */
 export class TracedEtcd implements KeyValueStore {
-  /** True: another apiserver writes the same key just before the next transaction. */
+  /** If true, another apiserver writes the same key just before the next transaction. */
   rival = false;
-  private rivals = 0;
+  private rivalWriteCount = 0;
 
   constructor(
     private readonly etcd: KeyValueStore,
-    private readonly met: (passage: Passage) => void,
+    private readonly onStage: (result: StageResult) => void,
   ) {}
 
   put(key: string, value: string, options?: PutOptions): PutResponse {
@@ -33,7 +36,9 @@ export class TracedEtcd implements KeyValueStore {
 
   range(key: string, options: RangeOptions = {}): RangeResponse {
     const response = this.etcd.range(key, options);
-    this.met(options.rangeEnd === undefined ? tellRead(key, response) : tellRange(key, response));
+    this.onStage(
+      options.rangeEnd === undefined ? describeRead(key, response) : describeRange(key, response),
+    );
     return response;
   }
 
@@ -43,10 +48,10 @@ export class TracedEtcd implements KeyValueStore {
 
   txn(request: TxnRequest): TxnResponse {
     const key = request.compare[0]?.key;
-    const before = this.rival && key ? this.writeAsRival(key) : '';
+    const rivalNarration = this.rival && key ? this.writeAsRival(key) : '';
     this.rival = false;
     const response = this.etcd.txn(request);
-    this.met(tellWrite(request, response, before));
+    this.onStage(describeWrite(request, response, rivalNarration));
     return response;
   }
 
@@ -66,27 +71,32 @@ export class TracedEtcd implements KeyValueStore {
     this.etcd.cancel(watchId);
   }
 
-  /** A controller sets a status, or somebody creates what is not there yet. */
+  /**
+   * Makes the competing write: sets the object's status, or creates the object if it doesn't exist.
+   * Returns the narration.
+   */
   private writeAsRival(key: string): string {
-    this.rivals += 1;
+    this.rivalWriteCount += 1;
     const [stored] = this.etcd.range(key).kvs;
     const object = stored
       ? (JSON.parse(stored.value) as Unstructured)
-      : makeRival(key, this.rivals);
-    const next = stored ? { ...object, status: { observed: this.rivals } } : object;
+      : createRivalObject(key, this.rivalWriteCount);
+    const next = stored ? { ...object, status: { observed: this.rivalWriteCount } } : object;
     const { revision } = this.etcd.put(key, JSON.stringify(next));
-    const what = stored ? `sets the status of ${nameIn(key)}` : `creates ${nameIn(key)}`;
-    return `Just then, another apiserver ${what} at revision ${revision}. `;
+    const action = stored
+      ? `sets the status of ${nameFromKey(key)}`
+      : `creates ${nameFromKey(key)}`;
+    return `Just then, another apiserver ${action} at revision ${revision}. `;
   }
 }
 
-function makeRival(key: string, number: number): Unstructured {
+function createRivalObject(key: string, number: number): Unstructured {
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     spec: { replicas: 2 },
     metadata: {
-      name: nameIn(key),
+      name: nameFromKey(key),
       namespace,
       uid: `rival-${number}`,
       generation: 1,
@@ -96,43 +106,50 @@ function makeRival(key: string, number: number): Unstructured {
   };
 }
 
-function tellRead(key: string, { kvs: [kv] }: RangeResponse): Passage {
-  const what = kv
-    ? `${nameIn(key)} is stored at version ${kv.modRevision}`
-    : `no ${nameIn(key)} is stored`;
-  return letThrough('reading', what, `Reading: ${what}.`);
+function describeRead(key: string, { kvs: [kv] }: RangeResponse): StageResult {
+  const note = kv
+    ? `${nameFromKey(key)} is stored at version ${kv.modRevision}`
+    : `no ${nameFromKey(key)} is stored`;
+  return passStage('reading', note, `Reading: ${note}.`);
 }
 
-function tellRange(key: string, { kvs, revision }: RangeResponse): Passage {
-  const what = `${kvs.length} of ${key} at revision ${revision}`;
-  return letThrough('reading', what, `Reading: etcd returns ${what}.`);
+function describeRange(key: string, { kvs, revision }: RangeResponse): StageResult {
+  const note = `${kvs.length} of ${key} at revision ${revision}`;
+  return passStage('reading', note, `Reading: etcd returns ${note}.`);
 }
 
-function tellWrite(request: TxnRequest, response: TxnResponse, before: string): Passage {
+function describeWrite(
+  request: TxnRequest,
+  response: TxnResponse,
+  rivalNarration: string,
+): StageResult {
   const { revision, succeeded } = response;
-  const condition = conditionOf(request);
-  const what = request.success.some(({ op }) => op === 'put') ? 'put' : 'deletion';
-  const asks = `Writing: the registry asks etcd for a ${what}, ${condition}.`;
+  const condition = describeCondition(request);
+  const operation = request.success.some(({ op }) => op === 'put') ? 'put' : 'deletion';
+  const intro = `Writing: the registry asks etcd for a ${operation}, ${condition}.`;
   if (succeeded)
-    return letThrough(
+    return passStage(
       'writing',
-      `${what} at revision ${revision}, ${condition}`,
-      `${before}${asks} It succeeds at revision ${revision}.`,
+      `${operation} at revision ${revision}, ${condition}`,
+      `${rivalNarration}${intro} It succeeds at revision ${revision}.`,
     );
-  const note = `no ${what}: only ${condition}`;
-  const sentence = `${before}${asks} The condition fails, so nothing is written.`;
-  return { place: 'writing', outcome: 'anew', note, sentence };
+  const note = `no ${operation}: only ${condition}`;
+  const sentence = `${rivalNarration}${intro} The condition fails, so nothing is written.`;
+  return { stage: 'writing', outcome: 'retried', note, sentence };
 }
 
-/** Registries ask for one condition: that the key was not written since. */
-function conditionOf({ compare: [first] }: TxnRequest): string {
+/**
+ * Describes a transaction's condition. A registry uses only one: that the key hasn't been written
+ * since it was read.
+ */
+function describeCondition({ compare: [first] }: TxnRequest): string {
   if (first?.target !== 'mod') return 'with a custom condition';
   const { key, than } = first;
   return than === 0
-    ? `if ${nameIn(key)} doesn't exist`
-    : `if ${nameIn(key)} is still at version ${than}`;
+    ? `if ${nameFromKey(key)} doesn't exist`
+    : `if ${nameFromKey(key)} is still at version ${than}`;
 }
 
-function nameIn(key: string): string {
+function nameFromKey(key: string): string {
   return key.slice(key.lastIndexOf('/') + 1);
 }

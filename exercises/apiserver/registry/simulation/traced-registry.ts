@@ -5,26 +5,26 @@ import {
   type ResourceRegistry,
   seededRandom,
 } from 'course/kit';
-import { ask, endTrace, refusalText } from './answer.ts';
-import { deployments, matcher } from './deployments.ts';
-import { refusalOf } from './guards.ts';
+import { callRegistry, completeTrace, formatApiError } from './answer.ts';
+import { createDeploymentStrategy, createMatcher } from './deployments.ts';
+import { requireApiError } from './guards.ts';
 import type { RegistryPart, SelectorsPart } from './parts.ts';
-import type { Passage } from './passage.ts';
+import type { StageResult } from './passage.ts';
 import type { ApiRequest } from './request.ts';
 import { TracedEtcd } from './traced-etcd.ts';
 
-/** What came of a request behind the guards: what it met, and the answer in words. */
+/** The result of a registry call: the stages it went through and the response as text. */
 export interface Outcome {
-  readonly passages: readonly Passage[];
-  readonly answer: string;
-  readonly isRefused: boolean;
+  readonly stageResults: readonly StageResult[];
+  readonly response: string;
+  readonly isRejected: boolean;
 }
 
-/** The registry of Deployments, watched from both sides: what it asks of its hooks, and what of etcd. */
+/** A registry of Deployments that records its calls to the strategy's hooks and to etcd. */
 export class TracedRegistry {
   readonly registry: ResourceRegistry;
   private readonly etcd: TracedEtcd;
-  private trace: Passage[] = [];
+  private trace: StageResult[] = [];
 
   constructor(
     { Registry }: RegistryPart,
@@ -32,36 +32,36 @@ export class TracedRegistry {
     etcd: KeyValueStore,
     clock: Clock,
   ) {
-    const notePassage = (passage: Passage) => void this.trace.push(passage);
+    const recordStage = (result: StageResult) => void this.trace.push(result);
     let uids = 0;
-    this.etcd = new TracedEtcd(etcd, notePassage);
-    this.registry = new Registry(deployments(notePassage), {
+    this.etcd = new TracedEtcd(etcd, recordStage);
+    this.registry = new Registry(createDeploymentStrategy(recordStage), {
       store: this.etcd,
       clock,
       random: seededRandom(1),
       newUid: () => `uid-${++uids}`,
-      matches: matcher(selectors),
+      matches: createMatcher(selectors),
     });
   }
 
-  /** The registry works in one go. */
-  ask(request: ApiRequest): Outcome {
+  /** Runs a request through all of the registry's stages at once. */
+  handle(request: ApiRequest): Outcome {
     this.trace = [];
     this.etcd.rival = request.rival;
-    const { answer, error } = this.askRegistry(request);
+    const { response, error } = this.tryCall(request);
     return {
-      answer,
-      passages: endTrace(this.trace, request, error),
-      isRefused: error !== undefined,
+      response,
+      stageResults: completeTrace(this.trace, request, error),
+      isRejected: error !== undefined,
     };
   }
 
-  private askRegistry(request: ApiRequest): { readonly answer: string; readonly error?: ApiError } {
+  private tryCall(request: ApiRequest): { readonly response: string; readonly error?: ApiError } {
     try {
-      return { answer: ask(this.registry, request) };
+      return { response: callRegistry(this.registry, request) };
     } catch (thrown) {
-      const error = refusalOf(thrown);
-      return { answer: refusalText(error), error };
+      const error = requireApiError(thrown);
+      return { response: formatApiError(error), error };
     }
   }
 }

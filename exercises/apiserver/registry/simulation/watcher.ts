@@ -1,10 +1,10 @@
 import type { ResourceRegistry, Unstructured, Watch, WatchEvent } from 'course/kit';
 import { type ApiRequest, namespace } from './request.ts';
 
-/** A client that follows the Deployments, or those of one tier. */
+/** A client that watches all Deployments, or those of one tier. */
 export class Watcher {
-  /** What it was told of the present request: `MODIFIED web 7`. */
-  told: readonly string[] = [];
+  /** The events that the current request caused: `MODIFIED web at version 7`. */
+  received: readonly string[] = [];
   private readonly watch: Watch<Unstructured>;
 
   constructor(
@@ -19,26 +19,26 @@ export class Watcher {
     return `Watcher ${this.number} (${this.selector || 'all Deployments'})`;
   }
 
-  /** Takes what is new and says it. */
-  listen(request: ApiRequest): string {
+  /** Drains the new events and returns a description of them. */
+  receive(request: ApiRequest): string {
     const events = this.watch.drain();
-    this.told = events.map(eventText);
-    const why = events.map((event) => tellCrossing(event, request)).join('');
+    this.received = events.map(formatEvent);
+    const explanation = events.map((event) => explainSelectorChange(event, request)).join('');
     return events.length > 0
-      ? `${this.name} receives ${this.told.join(' and ')}.${why}`
+      ? `${this.name} receives ${this.received.join(' and ')}.${explanation}`
       : `${this.name} receives nothing.`;
   }
 }
 
-function eventText(event: WatchEvent): string {
+function formatEvent(event: WatchEvent): string {
   if (event.type === 'ERROR') return `ERROR: ${event.object.message}`;
   const { metadata } = event.object;
   const name = 'name' in metadata ? ` ${metadata.name}` : '';
   return `${event.type}${name} at version ${metadata.resourceVersion}`;
 }
 
-/** An update can bring an object into a selection, or out of it. */
-function tellCrossing({ type }: WatchEvent, { verb, name }: ApiRequest): string {
+/** Explains an update that moves an object into or out of the watcher's selector. */
+function explainSelectorChange({ type }: WatchEvent, { verb, name }: ApiRequest): string {
   if (verb !== 'update') return '';
   if (type === 'DELETED')
     return ` To this watcher, ${name} is gone, because its label no longer matches.`;

@@ -1,28 +1,33 @@
-/** A command of kubectl, and the request that it becomes. */
+/** A kubectl command and the request that it sends. */
 export interface Command {
   readonly id: string;
   readonly text: string;
   readonly method: string;
-  /** What kubectl looks for in the table; absent: the reader has written the path. */
-  readonly word?: string;
+  /**
+   * The resource name or alias that kubectl looks up in the resource table. Absent if the command
+   * has a raw path.
+   */
+  readonly resourceArg?: string;
   readonly name: string;
-  /** What kubectl writes behind the path that it finds, or all of the path. */
-  readonly rest: string;
+  /** The suffix that kubectl appends to the resource's path, or the entire raw path. */
+  readonly pathSuffix: string;
 }
 
-function command(text: string, request: string, word?: string, name = ''): Command {
-  const [method = '', rest = ''] = request.split(' ');
+function command(text: string, request: string, resourceArg?: string, name = ''): Command {
+  const [method = '', pathSuffix = ''] = request.split(' ');
   const id = text.toLowerCase().replace(/[^a-z0-9]+/g, '-');
-  return { id, text, method, rest, name, ...(word !== undefined && { word }) };
+  return { id, text, method, pathSuffix, name, ...(resourceArg !== undefined && { resourceArg }) };
 }
 
-const oneName = '?watch=true&fieldSelector=metadata.name%3Dweb';
+const watchByNameQuery = '?watch=true&fieldSelector=metadata.name%3Dweb';
 
-/** All in the namespace `shop`. Some send other requests first; these are the last ones. */
+/**
+ * All run in the namespace `shop`. For commands that send several requests, this is the last one.
+ */
 export const commands: readonly Command[] = [
   command('get po', 'GET', 'po'),
   command('get po web', 'GET', 'po', 'web'),
-  command('get Pod web --watch', `GET ${oneName}`, 'Pod'),
+  command('get Pod web --watch', `GET ${watchByNameQuery}`, 'Pod'),
   command('logs web', 'GET /log', 'pods', 'web'),
   command('scale deploy web --replicas=2', 'PATCH /scale', 'deploy', 'web'),
   command('get no', 'GET', 'no'),

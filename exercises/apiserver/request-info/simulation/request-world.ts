@@ -68,16 +68,20 @@ export class RequestWorld implements SimulationRun {
   }
 
   #findUrl(command: Command): void {
-    const { word, name, rest, method } = command;
-    const path = word === undefined ? '' : this.#part.findPath(lists, word, 'shop', name);
+    const { resourceArg, name, pathSuffix, method } = command;
+    const path =
+      resourceArg === undefined ? '' : this.#part.findPath(lists, resourceArg, 'shop', name);
     if (path === undefined) {
       this.#journey = { command, answer: 'no request' };
-      this.#said = `kubectl can't find the word ${word} in the table, so it sends nothing.`;
+      this.#said = `kubectl can't find the word ${resourceArg} in the table, so it sends nothing.`;
       return;
     }
-    const url = `${path}${rest}`;
+    const url = `${path}${pathSuffix}`;
     this.#journey = { command, url };
-    const how = word === undefined ? 'You supplied the path' : `The word ${word} is in the table`;
+    const how =
+      resourceArg === undefined
+        ? 'You supplied the path'
+        : `The word ${resourceArg} is in the table`;
     this.#said = `${how}, so kubectl sends ${method} ${url}.`;
   }
 
