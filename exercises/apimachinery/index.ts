@@ -28,6 +28,6 @@ export {
   listFields,
 } from './schema/schema.ts';
 export { getTypeTable } from './schema/type-table.ts';
+export { fallbackLabelSelectors } from './selectors/fallback-label-selectors.ts';
 export { parseFieldSelector } from './selectors/field-selector.ts';
-export { fallbackLabelSelectors } from './selectors/plain-label-selectors.ts';
-export { createObjectMatcher } from './selectors/select-objects.ts';
+export { createObjectMatcher } from './selectors/object-matcher.ts';

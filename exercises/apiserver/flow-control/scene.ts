@@ -1,6 +1,6 @@
 import type { FlowLimits } from 'course/kit';
 import type { LoneStage, Mismatch, Scene } from '#scene';
-import { exercise, FakeApiserver, type Flow } from './scene/server.ts';
+import { exercise, FakeApiserver, type Flow } from './scene/fake-apiserver.ts';
 
 /** Larger than the number of requests that rule 8 allows to start ahead of a quiet client. */
 const loudQueueLength = 24;

@@ -1,8 +1,8 @@
 import { Canvas, type Line, type Tone } from '#simulation';
-import { formatSpec } from './deployments.ts';
-import { type RequestStage, type StageResult, stages } from './passage.ts';
-import type { ApiView } from './reader-choices.ts';
+import type { ApiView } from './choices.ts';
+import { formatSpec } from './deployment-strategy.ts';
 import { formatContent, formatSubject, names, tokenLabels } from './request.ts';
+import { type RequestStage, type StageResult, stages } from './stages.ts';
 
 const columns = 76;
 const noteColumn = 19;

@@ -1,15 +1,15 @@
 import { type KeyValueStore, manualClock, type Random, seededRandom, type User } from 'course/kit';
 import type { Choice, Frame, SimulationRun } from '#simulation';
-import { formatApiError, toRejection } from './answer.ts';
 import { drawApi } from './api-picture.ts';
+import { AuthStages, requireApiError, userByToken } from './auth-stages.ts';
 import { Bindings } from './bindings.ts';
-import { randomRequest, randomValidRequest } from './draw-request.ts';
-import { AuthStages, requireApiError, userByToken } from './guards.ts';
-import { ObjectCache } from './known-objects.ts';
+import { type ApiView, changeRequest, listChoices, nextRole } from './choices.ts';
+import { ObjectCache } from './object-cache.ts';
 import type { OtherParts, RegistryPart } from './parts.ts';
-import { passStage, type RequestStage, type StageResult } from './passage.ts';
-import { type ApiView, changeRequest, listChoices, nextRole } from './reader-choices.ts';
+import { randomRequest, randomValidRequest } from './random-request.ts';
 import { type ApiRequest, describeRequest, namespace } from './request.ts';
+import { formatApiError, toRejection } from './response.ts';
+import { passStage, type RequestStage, type StageResult } from './stages.ts';
 import { type Outcome, TracedRegistry } from './traced-registry.ts';
 import { Watcher } from './watcher.ts';
 

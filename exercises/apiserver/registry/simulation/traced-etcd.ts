@@ -13,8 +13,8 @@ import type {
   WatchOptions,
   WatchResponse,
 } from 'course/kit';
-import { passStage, type StageResult } from './passage.ts';
 import { namespace } from './request.ts';
+import { passStage, type StageResult } from './stages.ts';
 
 /**
  * Wraps etcd to report the registry's reads and writes to `onStage`. It can also inject a competing

@@ -5,12 +5,12 @@ import {
   type ResourceRegistry,
   seededRandom,
 } from 'course/kit';
-import { callRegistry, completeTrace, formatApiError } from './answer.ts';
-import { createDeploymentStrategy, createMatcher } from './deployments.ts';
-import { requireApiError } from './guards.ts';
+import { requireApiError } from './auth-stages.ts';
+import { createDeploymentStrategy, createMatcher } from './deployment-strategy.ts';
 import type { RegistryPart, SelectorsPart } from './parts.ts';
-import type { StageResult } from './passage.ts';
 import type { ApiRequest } from './request.ts';
+import { callRegistry, completeTrace, formatApiError } from './response.ts';
+import type { StageResult } from './stages.ts';
 import { TracedEtcd } from './traced-etcd.ts';
 
 /** The result of a registry call: the stages it went through and the response as text. */

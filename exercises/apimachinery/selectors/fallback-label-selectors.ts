@@ -1,5 +1,5 @@
 import { type SelectorRequirement, SelectorSyntaxError } from 'course/kit';
-import type { LabelSelectors } from './select-objects.ts';
+import type { LabelSelectors } from './object-matcher.ts';
 
 const equalityPattern = /^([^\s=!,()]+)\s*(==|=|!=)\s*([^\s=!,()]*)$/;
 const setPattern = /^([^\s=!,()]+)\s+(in|notin)\s*\(([^()]*)\)$/;

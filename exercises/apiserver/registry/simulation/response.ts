@@ -1,6 +1,6 @@
 import type { ApiError, ResourceRegistry } from 'course/kit';
-import { passStage, type StageResult } from './passage.ts';
 import { type ApiRequest, namespace, toObject } from './request.ts';
+import { passStage, type StageResult } from './stages.ts';
 
 /**
  * Sends the request to the registry and returns the response as text. The registry's errors

@@ -8,8 +8,8 @@ import {
   type Unstructured,
 } from 'course/kit';
 import type { SelectorsPart } from './parts.ts';
-import { passStage, type StageResult } from './passage.ts';
 import { formatReplicas } from './request.ts';
+import { passStage, type StageResult } from './stages.ts';
 
 const maxReplicas = 10;
 

@@ -1,9 +1,8 @@
 import { type Choice, nextAfter, offer } from '#simulation';
+import { userByToken } from './auth-stages.ts';
 import { type Bindings, type RoleName, roles } from './bindings.ts';
-import { withVersion } from './draw-request.ts';
-import { userByToken } from './guards.ts';
-import type { ObjectCache } from './known-objects.ts';
-import type { StageResult } from './passage.ts';
+import type { ObjectCache } from './object-cache.ts';
+import { withVersion } from './random-request.ts';
 import {
   type ApiRequest,
   acceptsVersion,
@@ -15,6 +14,7 @@ import {
   tokens,
   verbs,
 } from './request.ts';
+import type { StageResult } from './stages.ts';
 import type { Watcher } from './watcher.ts';
 
 /** The state that the picture and the choices are derived from. */

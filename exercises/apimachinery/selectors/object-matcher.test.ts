@@ -1,7 +1,7 @@
 import { type KubernetesObject, type Pod, SelectorSyntaxError } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { fallbackLabelSelectors } from './plain-label-selectors.ts';
-import { createObjectMatcher } from './select-objects.ts';
+import { fallbackLabelSelectors } from './fallback-label-selectors.ts';
+import { createObjectMatcher } from './object-matcher.ts';
 
 const pods: Pod[] = [
   { metadata: { name: 'a', namespace: 'default', labels: { app: 'web', tier: 'x' } } },
