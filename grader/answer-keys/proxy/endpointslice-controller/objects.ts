@@ -48,7 +48,7 @@ export interface PodOptions {
   readonly ips?: readonly string[];
   readonly ready?: string | undefined;
   readonly phase?: string;
-  readonly leaving?: boolean;
+  readonly terminating?: boolean;
   readonly labels?: StringMap;
   readonly port?: number;
   readonly namespace?: string;
@@ -56,7 +56,7 @@ export interface PodOptions {
 }
 
 export function pod(name: string, options: PodOptions = {}): Stored<Pod> {
-  const { ips = ['10.1.0.1'], phase = 'Running', leaving, labels = { app: 'web' } } = options;
+  const { ips = ['10.1.0.1'], phase = 'Running', terminating, labels = { app: 'web' } } = options;
   const { port = 8080, namespace = 'default', spec } = options;
   const status = 'ready' in options ? options.ready : 'True';
   return {
@@ -65,7 +65,7 @@ export function pod(name: string, options: PodOptions = {}): Stored<Pod> {
       creationTimestamp,
       namespace,
       labels,
-      ...(leaving && { deletionTimestamp: creationTimestamp }),
+      ...(terminating && { deletionTimestamp: creationTimestamp }),
     },
     spec: {
       nodeName: 'n1',
@@ -114,7 +114,7 @@ export interface SliceOptions {
   readonly labels?: StringMap;
   readonly owner?: string;
   readonly family?: string;
-  readonly leaving?: boolean;
+  readonly terminating?: boolean;
 }
 
 /** Creates a stored slice of `web`. Its endpoints may be given as letters. */
@@ -123,13 +123,19 @@ export function slice(
   listed: readonly Endpoint[] | string,
   options: SliceOptions = {},
 ): Stored<EndpointSlice> {
-  const { ports = on8080, labels = webLabels, owner = 'u-web', family = 'IPv4', leaving } = options;
+  const {
+    ports = on8080,
+    labels = webLabels,
+    owner = 'u-web',
+    family = 'IPv4',
+    terminating,
+  } = options;
   return {
     metadata: {
       ...storedMetadata(name),
       creationTimestamp,
       labels,
-      ...(leaving && { deletionTimestamp: creationTimestamp, finalizers: ['x'] }),
+      ...(terminating && { deletionTimestamp: creationTimestamp, finalizers: ['x'] }),
       ownerReferences: [{ apiVersion: 'v1', kind: 'Service', name: 'web', uid: owner }],
     },
     addressType: family,

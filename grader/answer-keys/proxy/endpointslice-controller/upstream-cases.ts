@@ -61,11 +61,11 @@ export const endpointCases: readonly {
   },
   {
     origin: toEndpoint('ready, being deleted'),
-    ...{ pod: { leaving: true }, conditions: [false, true, true] },
+    ...{ pod: { terminating: true }, conditions: [false, true, true] },
   },
   {
     origin: toEndpoint('not ready, being deleted'),
-    ...{ pod: { leaving: true, ready: 'False' }, conditions: [false, false, true] },
+    ...{ pod: { terminating: true, ready: 'False' }, conditions: [false, false, true] },
   },
 ];
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Story } from './story.ts';
+import type { Scenario } from './story.ts';
 
 const anyStep = fc.record({
   what: fc.constantFrom(
@@ -23,7 +23,7 @@ const addresses: Readonly<Record<string, string>> = {
  * Generates a sequence of packets and server changes. A step that picks a real server adds it if
  * it's absent, and otherwise deletes it or changes its weight.
  */
-export const anyScenario: fc.Arbitrary<Story> = fc
+export const anyScenario: fc.Arbitrary<Scenario> = fc
   .array(anyStep, { minLength: 1, maxLength: 40, size: 'max' })
   .map((steps) => {
     const present = new Set<string>();

@@ -1,26 +1,26 @@
 import { type RealServer, type Scheduler, VirtualServer } from '#exercise/proxy/ipvs-balancer';
 import { attachCalls, type BatchStep, callAll } from '#suite';
-import { answersIn, callsOf, countConnections, type Story } from './story.ts';
+import { countConnections, parseScenario, receiveResults, type Scenario } from './story.ts';
 
 /**
  * Runs a scenario on the learner's virtual server and returns the real server chosen for each
  * packet.
  */
-export function runScenario(scheduler: Scheduler, scenario: Story): unknown[] {
+export function runScenario(scheduler: Scheduler, scenario: Scenario): unknown[] {
   return runAndAttachCalls(scheduler, scenario).answers;
 }
 
 /**
  * Runs a scenario and returns each real server's connection counts, such as `1 active, 2 ended`.
  */
-export function connectionsAfter(scenario: Story): ScenarioResult['connections'] {
+export function connectionsAfter(scenario: Scenario): ScenarioResult['connections'] {
   return runAndAttachCalls('rr', scenario, '  realServers').connections;
 }
 
 /** Runs one scenario. A failure message shows its calls, followed by `extraLines`. */
 function runAndAttachCalls(
   scheduler: Scheduler,
-  scenario: Story,
+  scenario: Scenario,
   ...extraLines: string[]
 ): ScenarioResult {
   const [result] = runScenarios(scheduler, [scenario]);
@@ -34,10 +34,13 @@ function runAndAttachCalls(
  * Runs each scenario on its own virtual server, all in one sandbox round trip, and reads the final
  * connection counts.
  */
-export function runScenarios(scheduler: Scheduler, scenarios: readonly Story[]): ScenarioResult[] {
+export function runScenarios(
+  scheduler: Scheduler,
+  scenarios: readonly Scenario[],
+): ScenarioResult[] {
   const steps: BatchStep[] = [];
   const ranges = scenarios.map((scenario) => {
-    const calls = callsOf(scenario);
+    const calls = parseScenario(scenario);
     const on = steps.length;
     steps.push(
       { new: VirtualServer, args: [scheduler] },
@@ -48,7 +51,7 @@ export function runScenarios(scheduler: Scheduler, scenarios: readonly Story[]):
   });
   const values = callAll(steps);
   return ranges.map(({ calls, from, to }) => ({
-    answers: answersIn(calls, values.slice(from, to)),
+    answers: receiveResults(calls, values.slice(from, to)),
     connections: countConnections(values[to] as RealServer[]),
   }));
 }
@@ -61,11 +64,11 @@ interface ScenarioResult {
 /** Formats a scenario as one call per line, with the result for each packet. */
 export function formatCalls(
   scheduler: Scheduler,
-  scenario: Story,
+  scenario: Scenario,
   answers: readonly unknown[],
 ): string {
   const remaining = [...answers];
-  const lines = callsOf(scenario).map(({ method, args }) => {
+  const lines = parseScenario(scenario).map(({ method, args }) => {
     const [first, weight] = args;
     if (method !== 'receive')
       return `${method}('${first}'${weight === undefined ? '' : `, ${weight}`})`;

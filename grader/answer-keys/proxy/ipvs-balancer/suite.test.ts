@@ -1,4 +1,4 @@
-// The groups in the order of the brief. Each is a step.
+// Registers the test groups in the order of the brief's steps.
 // @seed 775613513
 
 import { testConnections } from './groups/connections.ts';

@@ -4,18 +4,19 @@ import { casesOf } from '#cases';
 import type { Connection, Direction, End, Verdict } from '#exercise/proxy/network-policy';
 import * as objects from './objects.ts';
 
-// A small world. The model matches nothing: the tables below write out what each peer and each port means in it.
+// Random policies and connections in a tiny cluster. The model does no selector matching: the
+// tables below spell out what each peer and port matches.
 const { app, team, withPorts, outside, testWeb, testDb } = objects;
 const web = withPorts(objects.web, [{ name: 'http', containerPort: 80 }]);
 const db = withPorts(objects.db, [{ name: 'http', containerPort: 81 }]);
 const ends = [web, db, testWeb, testDb, outside];
-const podsOf: Record<string, End[]> = { shop: [web, db], 'shop-test': [testWeb, testDb] };
+const podsByNamespace: Record<string, End[]> = { shop: [web, db], 'shop-test': [testWeb, testDb] };
 
-/** Each peer, and its ends for a policy in a namespace with these Pods. */
-const peers = new Map<NetworkPolicyPeer, (own: End[]) => End[]>([
-  [{ podSelector: {} }, (own) => own],
-  [{ podSelector: app('web') }, (own) => own.slice(0, 1)],
-  [{ podSelector: app('db') }, (own) => own.slice(1)],
+/** Maps each peer to the ends it matches, given the Pods in the policy's namespace. */
+const peers = new Map<NetworkPolicyPeer, (namespacePods: End[]) => End[]>([
+  [{ podSelector: {} }, (namespacePods) => namespacePods],
+  [{ podSelector: app('web') }, (namespacePods) => namespacePods.slice(0, 1)],
+  [{ podSelector: app('db') }, (namespacePods) => namespacePods.slice(1)],
   [{ namespaceSelector: {} }, () => [web, db, testWeb, testDb]],
   [{ namespaceSelector: team('qa') }, () => [testWeb, testDb]],
   [{ namespaceSelector: team('sales'), podSelector: app('db') }, () => [db]],
@@ -23,7 +24,7 @@ const peers = new Map<NetworkPolicyPeer, (own: End[]) => End[]>([
   [{ ipBlock: { cidr: '0.0.0.0/0', except: ['10.244.2.0/24'] } }, () => [web, testWeb, outside]],
 ]);
 
-/** Each item of `ports`, and what it opens at a destination. */
+/** Maps each `ports` item to the ports it opens on a destination. */
 const ports = new Map<NetworkPolicyPort, (to: End) => string[]>([
   [{ port: 80 }, () => ['TCP 80']],
   [{ port: 81, endPort: 82 }, () => ['TCP 81', 'TCP 82']],
@@ -51,7 +52,9 @@ const anySpec = fc.record(
 
 const anyPolicies = fc
   .array(fc.tuple(anySpec, fc.constantFrom('shop', 'shop', 'shop-test')), { maxLength: 5 })
-  .map((list) => list.map(([spec, at], i) => objects.policy(`p${i + 1}`, spec as object, at)));
+  .map((list) =>
+    list.map(([spec, namespace], i) => objects.policy(`p${i + 1}`, spec as object, namespace)),
+  );
 
 const anyConnection = fc.record({
   from: fc.constantFrom(...ends),
@@ -60,39 +63,46 @@ const anyConnection = fc.record({
   port: fc.constantFrom(80, 81, 82),
 });
 
-/** The arguments of many calls of `decide`. */
+/** Argument lists for `decide`, generated in bulk. */
 export const anyCases: fc.Arbitrary<[NetworkPolicy[], Connection][]> = casesOf(
   fc.tuple(anyPolicies, anyConnection),
   150,
 );
 
-/** The right answer for one of `anyCases`. */
-export function modelVerdict(policies: NetworkPolicy[], asked: Connection): Verdict {
-  if (asked.from === asked.to) return objects.allowed;
-  const refusal = (direction: Direction, own: End, other: End) => {
-    const closing = policies.filter((each) => closedBy(each, direction).includes(own));
-    const opened = closing.flatMap((each) => openedBy(each, direction, asked));
-    if (closing.length === 0 || opened.includes(other)) return undefined;
-    return objects.denied(direction, ...closing.map(({ metadata }) => metadata!.name!));
+/** Returns the expected verdict for one of `anyCases`. */
+export function modelVerdict(policies: NetworkPolicy[], connection: Connection): Verdict {
+  if (connection.from === connection.to) return objects.allowed;
+  const denial = (direction: Direction, podEnd: End, other: End) => {
+    const isolating = policies.filter((each) => isolatedBy(each, direction).includes(podEnd));
+    const allowedEnds = isolating.flatMap((each) => allowedBy(each, direction, connection));
+    if (isolating.length === 0 || allowedEnds.includes(other)) return undefined;
+    return objects.denied(direction, ...isolating.map(({ metadata }) => metadata!.name!));
   };
-  const { from, to } = asked;
-  return refusal('Egress', from, to) ?? refusal('Ingress', to, from) ?? objects.allowed;
+  const { from, to } = connection;
+  return denial('Egress', from, to) ?? denial('Ingress', to, from) ?? objects.allowed;
 }
 
-function closedBy({ metadata, spec }: NetworkPolicy, direction: Direction): End[] {
+function isolatedBy({ metadata, spec }: NetworkPolicy, direction: Direction): End[] {
   const name = spec!.podSelector.matchLabels?.app;
-  const own = spec!.policyTypes!.includes(direction) ? podsOf[metadata!.namespace!]! : [];
-  return own.filter(({ pod }) => !name || pod!.metadata!.name === name);
+  const namespacePods = spec!.policyTypes!.includes(direction)
+    ? podsByNamespace[metadata!.namespace!]!
+    : [];
+  return namespacePods.filter(({ pod }) => !name || pod!.metadata!.name === name);
 }
 
-/** The ends for which a policy opens the port of this connection. */
-function openedBy({ metadata, spec }: NetworkPolicy, direction: Direction, asked: Connection) {
+/** Returns the ends that a policy allows on this connection's port. */
+function allowedBy(
+  { metadata, spec }: NetworkPolicy,
+  direction: Direction,
+  connection: Connection,
+) {
   const rules = (direction === 'Egress' ? spec!.egress : spec!.ingress) ?? [];
   return rules.flatMap((rule) => {
-    const open = rule.ports?.flatMap((item) => ports.get(item)!(asked.to)) ?? [];
-    if (rule.ports?.length && !open.includes(`${asked.protocol} ${asked.port}`)) return [];
+    const openPorts = rule.ports?.flatMap((item) => ports.get(item)!(connection.to)) ?? [];
+    if (rule.ports?.length && !openPorts.includes(`${connection.protocol} ${connection.port}`))
+      return [];
     const listed = ('to' in rule && rule.to) || ('from' in rule && rule.from) || [];
-    const own = podsOf[metadata!.namespace!]!;
-    return listed.length > 0 ? listed.flatMap((peer) => peers.get(peer)!(own)) : ends;
+    const namespacePods = podsByNamespace[metadata!.namespace!]!;
+    return listed.length > 0 ? listed.flatMap((peer) => peers.get(peer)!(namespacePods)) : ends;
   });
 }

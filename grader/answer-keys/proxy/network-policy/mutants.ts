@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with network policies. */
+/** Common mistakes in evaluating network policies. */
 export const mutants: Mutant[] = [
   {
     name: 'isolates-pods-of-all-namespaces',

@@ -7,13 +7,16 @@ import type {
 } from 'course/kit';
 import type { Connection, Direction, End, Verdict } from '#exercise/proxy/network-policy';
 
-/** An end that is a Pod. */
+/** One end of a connection, known to be a Pod. */
 export type PodEnd = End & { readonly pod: Pod };
 
 export const app = (name: string): LabelSelector => ({ matchLabels: { app: name } });
 export const team = (name: string): LabelSelector => ({ matchLabels: { team: name } });
 
-/** The Pod `shop/web` has the label `app=web`. Its namespace has the label `team`. */
+/**
+ * Creates a Pod from a key: `shop/web` gets the label `app=web`, and its namespace gets a `team`
+ * label.
+ */
 function podEnd(key: string, ip: string, teamName: string): PodEnd {
   const [namespace, name] = key.split('/') as [string, string];
   const pod = { metadata: { name, namespace, labels: { app: name } } };
@@ -27,13 +30,13 @@ export const testWeb = podEnd('shop-test/web', '10.244.1.8', 'qa');
 export const testDb = podEnd('shop-test/db', '10.244.2.6', 'qa');
 export const outside: End = { ip: '203.0.113.9' };
 
-/** The same Pod with one container for each list of ports. */
+/** Returns a copy of the Pod with one container per array of ports. */
 export function withPorts(end: PodEnd, ...lists: (ContainerPort[] | undefined)[]): PodEnd {
   const containers = lists.map((ports, i) => ({ name: `c${i + 1}`, ...(ports && { ports }) }));
   return { ...end, pod: { ...end.pod, spec: { containers } } };
 }
 
-/** A policy for all Pods of its namespace, unless `spec` selects some. */
+/** Creates a policy. It selects all Pods in its namespace unless `spec` has a podSelector. */
 export function policy(
   name: string,
   spec: Partial<NetworkPolicySpec> = {},

@@ -1,11 +1,11 @@
 // @seed 618869349
 import { describe } from 'vitest';
-import { checkIsolation } from './groups/isolation.ts';
-import { checkPeers } from './groups/peers.ts';
-import { checkPorts } from './groups/ports.ts';
-import { checkVerdict } from './groups/verdict.ts';
+import { testIsolation } from './groups/isolation.ts';
+import { testPeers } from './groups/peers.ts';
+import { testPorts } from './groups/ports.ts';
+import { testVerdict } from './groups/verdict.ts';
 
-describe('Isolation', checkIsolation);
-describe('Peers', checkPeers);
-describe('Ports', checkPorts);
-describe('The verdict', checkVerdict);
+describe('Isolation', testIsolation);
+describe('Peers', testPeers);
+describe('Ports', testPorts);
+describe('The verdict', testVerdict);

@@ -1,5 +1,6 @@
-// The truth tables of kubernetes, test/e2e/network/netpol/network_policy.go, in our own words and form.
-// Their world has the namespaces x, y and z, each with the Pods a, b and c.
+// The Kubernetes truth tables, restated in our own format. The test cluster has namespaces x, y and
+// z, each with Pods a, b and c.
+// Upstream: test/e2e/network/netpol/network_policy.go.
 import type {
   LabelSelector,
   NetworkPolicy,
@@ -10,104 +11,112 @@ import type {
 } from 'course/kit';
 import { policy } from './objects.ts';
 
-/** One table of nine times nine Pods. A pair is written as `y > x/a`: all Pods of y to one Pod. `*` is every Pod. */
-export interface Table {
+/**
+ * Expected reachability between the nine Pods. The pattern `y > x/a` means from every Pod in y to
+ * the Pod x/a, and `*` matches any Pod.
+ */
+export interface TruthTable {
   readonly about: string;
   readonly policies: readonly NetworkPolicy[];
-  /** 80 if absent. */
+  /** Defaults to 80. */
   readonly port?: number;
-  /** TCP if absent. */
+  /** Defaults to TCP. */
   readonly protocol?: string;
-  /** More labels for a namespace (`y`) or a Pod (`x/b`). */
+  /** Extra labels for a namespace (`y`) or a Pod (`x/b`). */
   readonly labels?: Readonly<Record<string, StringMap>>;
   readonly closed: readonly string[];
-  /** Exceptions from `closed`. */
+  /** Exceptions to `closed`. */
   readonly open?: readonly string[];
 }
 
 export const nameLabel = 'kubernetes.io/metadata.name';
 
-/** `x/b` has 10.244.0.1, and `y/a` has 10.244.1.0. */
+/** Returns a Pod's address: `x/b` has 10.244.0.1, and `y/a` has 10.244.1.0. */
 export function addressOf(key: string): string {
   return `10.244.${'xyz'.indexOf(key[0]!)}.${'abc'.indexOf(key[2]!)}`;
 }
 
-const having = (matchLabels: StringMap): LabelSelector => ({ matchLabels });
-const where = (key: string, operator: string, ...values: string[]): LabelSelector => ({
+const withLabels = (matchLabels: StringMap): LabelSelector => ({ matchLabels });
+const withExpression = (key: string, operator: string, ...values: string[]): LabelSelector => ({
   matchExpressions: [{ key, operator, values }],
 });
-const pod = (name: string) => ({ podSelector: having({ pod: name }) });
-const namespace = (name: string) => ({ namespaceSelector: having({ [nameLabel]: name }) });
-const notNamespace = (name: string) => ({ namespaceSelector: where(nameLabel, 'NotIn', name) });
+const pod = (name: string) => ({ podSelector: withLabels({ pod: name }) });
+const namespace = (name: string) => ({ namespaceSelector: withLabels({ [nameLabel]: name }) });
+const notNamespace = (name: string) => ({
+  namespaceSelector: withExpression(nameLabel, 'NotIn', name),
+});
 
-/** `target` is a namespace or one Pod. */
-function selecting(target: string, spec: object): NetworkPolicy {
-  const [at, name] = target.split('/');
-  return policy('p', { ...(name && pod(name)), ...spec }, at);
+/** Creates a policy for `target`, which is a namespace or a single Pod. */
+function policyFor(target: string, spec: object): NetworkPolicy {
+  const [targetNamespace, name] = target.split('/');
+  return policy('p', { ...(name && pod(name)), ...spec }, targetNamespace);
 }
 
-const into = (target: string, ...ingress: NetworkPolicyIngressRule[]) =>
-  selecting(target, { policyTypes: ['Ingress'], ingress });
-const outOf = (target: string, ...egress: NetworkPolicyEgressRule[]) =>
-  selecting(target, { policyTypes: ['Egress'], egress });
-const on = (port: number | string, protocol?: string) => ({
+const ingressPolicy = (target: string, ...ingress: NetworkPolicyIngressRule[]) =>
+  policyFor(target, { policyTypes: ['Ingress'], ingress });
+const egressPolicy = (target: string, ...egress: NetworkPolicyEgressRule[]) =>
+  policyFor(target, { policyTypes: ['Egress'], egress });
+const onPort = (port: number | string, protocol?: string) => ({
   ports: [{ port, ...(protocol && { protocol }) }],
 });
 
-/** Only these sources reach x/a. */
+/** Expects only these sources to reach x/a. */
 const onlyFrom = (...sources: string[]) => ({
   closed: ['* > x/a'],
   open: sources.map((source) => `${source} > x/a`),
 });
 
-const byPeers = (about: string, from: NetworkPolicyPeer[], ...sources: string[]): Table => ({
+const byPeers = (about: string, from: NetworkPolicyPeer[], ...sources: string[]): TruthTable => ({
   about,
-  policies: [into('x/a', { from })],
+  policies: [ingressPolicy('x/a', { from })],
   ...onlyFrom(...sources),
 });
 
-const selectors: Table[] = [
+const selectors: TruthTable[] = [
   byPeers('a Pod by its label', [pod('b')], 'x/b'),
-  byPeers('a Pod by an expression', [{ podSelector: where('pod', 'In', 'b') }], 'x/b'),
+  byPeers('a Pod by an expression', [{ podSelector: withExpression('pod', 'In', 'b') }], 'x/b'),
   byPeers('two Pods in two peers', [pod('b'), pod('c')], 'x/b', 'x/c'),
-  byPeers('all namespaces', [{ namespaceSelector: having({}) }], '*'),
+  byPeers('all namespaces', [{ namespaceSelector: withLabels({}) }], '*'),
   byPeers('a namespace by its label', [namespace('y')], 'y'),
   byPeers(
     'a namespace by an expression',
-    [{ namespaceSelector: where(nameLabel, 'In', 'y') }],
+    [{ namespaceSelector: withExpression(nameLabel, 'In', 'y') }],
     'y',
   ),
   byPeers('other namespaces or a Pod', [notNamespace('x'), pod('b')], 'y', 'z', 'x/b'),
   byPeers('other namespaces and a Pod', [{ ...notNamespace('x'), ...pod('b') }], 'y/b', 'z/b'),
   byPeers(
     'other namespaces and two Pods',
-    [{ ...notNamespace('x'), podSelector: where('pod', 'In', 'b', 'c') }],
+    [{ ...notNamespace('x'), podSelector: withExpression('pod', 'In', 'b', 'c') }],
     ...['y/b', 'y/c', 'z/b', 'z/c'],
   ),
   {
-    about: 'only the own namespace',
-    policies: [into('x', { from: [{ podSelector: having({}) }] })],
+    about: 'only the same namespace',
+    policies: [ingressPolicy('x', { from: [{ podSelector: withLabels({}) }] })],
     closed: ['y > x', 'z > x'],
   },
   {
     about: 'one Pod is open in a closed namespace',
-    policies: [into('x'), into('x/a', { from: [{ podSelector: {}, namespaceSelector: {} }] })],
+    policies: [
+      ingressPolicy('x'),
+      ingressPolicy('x/a', { from: [{ podSelector: {}, namespaceSelector: {} }] }),
+    ],
     closed: ['* > x/b', '* > x/c'],
   },
 ];
 
-const newNamespace = [{ namespaceSelector: having({ ns2: 'updated' }) }];
-const newPod = [{ podSelector: having({ pod: 'b', pod2: 'updated' }) }];
-const byTarget = [selecting('x', { podSelector: having({ target: 'isolated' }) })];
+const newNamespace = [{ namespaceSelector: withLabels({ ns2: 'updated' }) }];
+const newPod = [{ podSelector: withLabels({ pod: 'b', pod2: 'updated' }) }];
+const byTarget = [policyFor('x', { podSelector: withLabels({ target: 'isolated' }) })];
 
-const changes: Table[] = [
+const changes: TruthTable[] = [
   byPeers('a namespace lacks the label', newNamespace),
-  { ...byPeers('a namespace got the label', newNamespace, 'y'), labels: { y: { ns2: 'updated' } } },
+  { ...byPeers('a namespace has the label', newNamespace, 'y'), labels: { y: { ns2: 'updated' } } },
   byPeers('a source lacks the label', newPod),
-  { ...byPeers('a source got the label', newPod, 'x/b'), labels: { 'x/b': { pod2: 'updated' } } },
+  { ...byPeers('a source has the label', newPod, 'x/b'), labels: { 'x/b': { pod2: 'updated' } } },
   { about: 'a target lacks the label', policies: byTarget, closed: [] },
   {
-    about: 'a target got the label',
+    about: 'a target has the label',
     policies: byTarget,
     labels: { 'x/a': { target: 'isolated' } },
     ...onlyFrom(),
@@ -116,91 +125,130 @@ const changes: Table[] = [
 ];
 
 const fromXA = { from: [{ ...namespace('x'), ...pod('a') }] };
-const toYA = outOf('x/a', { to: [{ ...namespace('y'), ...pod('a') }] });
-const bothWays = [
-  selecting('x/a', {
+const toYA = egressPolicy('x/a', { to: [{ ...namespace('y'), ...pod('a') }] });
+const bothDirections = [
+  policyFor('x/a', {
     policyTypes: ['Egress', 'Ingress'],
     ingress: [{ from: [pod('b')] }],
-    egress: [on(80)],
+    egress: [onPort(80)],
   }),
 ];
 
-const directions: Table[] = [
+const directions: TruthTable[] = [
   {
     about: 'a namespace is closed both ways',
-    policies: [selecting('x', { policyTypes: ['Ingress', 'Egress'] })],
+    policies: [policyFor('x', { policyTypes: ['Ingress', 'Egress'] })],
     closed: ['* > x', 'x > *'],
   },
-  { about: 'an empty rule', policies: [into('x', {})], closed: [] },
-  { about: 'no egress for a Pod', policies: [outOf('x/a')], closed: ['x/a > *'] },
-  { about: 'no egress for a namespace', policies: [outOf('x')], closed: ['x > *'] },
+  { about: 'an empty rule', policies: [ingressPolicy('x', {})], closed: [] },
+  { about: 'no egress for a Pod', policies: [egressPolicy('x/a')], closed: ['x/a > *'] },
+  { about: 'no egress for a namespace', policies: [egressPolicy('x')], closed: ['x > *'] },
   { about: 'egress to one Pod', policies: [toYA], closed: ['x/a > *'], open: ['x/a > y/a'] },
   {
     about: 'egress to all namespaces but one',
-    policies: [outOf('x/a', { to: [notNamespace('y')] })],
+    policies: [egressPolicy('x/a', { to: [notNamespace('y')] })],
     closed: ['x/a > y'],
   },
-  { about: 'both directions, on the open port', policies: bothWays, ...onlyFrom('x/b') },
+  { about: 'both directions, on the open port', policies: bothDirections, ...onlyFrom('x/b') },
   {
     about: 'both directions, on another port',
-    policies: bothWays,
+    policies: bothDirections,
     port: 81,
     closed: ['* > x/a', 'x/a > *'],
     open: ['x/b > x/a'],
   },
   {
-    about: 'the client refuses what the server allows',
-    policies: [toYA, into('y/a', fromXA), into('y/b', fromXA)],
+    about: 'client egress denies what server ingress allows',
+    policies: [toYA, ingressPolicy('y/a', fromXA), ingressPolicy('y/b', fromXA)],
     closed: ['x/a > *', '* > y/a', '* > y/b'],
     open: ['x/a > y/a'],
   },
-  { about: 'all egress', policies: [outOf('x/a', {})], closed: [] },
-  { about: 'all egress and no ingress', policies: [outOf('x/a', {}), into('x/a')], ...onlyFrom() },
+  { about: 'all egress', policies: [egressPolicy('x/a', {})], closed: [] },
+  {
+    about: 'all egress and no ingress',
+    policies: [egressPolicy('x/a', {}), ingressPolicy('x/a')],
+    ...onlyFrom(),
+  },
 ];
 
 const fromY = (port: number | string, protocol = 'TCP') =>
-  into('x/a', { from: [namespace('y')], ...on(port, protocol) });
-const namedIn = [into('x', on('serve-81-tcp'))];
-const namedOut = [outOf('x', on('serve-80-tcp'))];
-const allTcp = [into('x/a', { ports: [{ protocol: 'TCP' }] })];
+  ingressPolicy('x/a', { from: [namespace('y')], ...onPort(port, protocol) });
+const namedIn = [ingressPolicy('x', onPort('serve-81-tcp'))];
+const namedOut = [egressPolicy('x', onPort('serve-80-tcp'))];
+const allTcp = [ingressPolicy('x/a', { ports: [{ protocol: 'TCP' }] })];
 
-const ports: Table[] = [
+const ports: TruthTable[] = [
   { about: 'another port', policies: [fromY(81)], ...onlyFrom() },
   { about: 'a second policy adds a port', policies: [fromY(81), fromY(80)], ...onlyFrom('y') },
   { about: 'a named port', policies: namedIn, port: 81, closed: [] },
-  { about: 'beside a named port', policies: namedIn, closed: ['* > x'] },
+  { about: 'a port other than the named one', policies: namedIn, closed: ['* > x'] },
   { about: 'a named port for a namespace', policies: [fromY('serve-80-tcp')], ...onlyFrom('y') },
   {
-    about: 'beside a named port for a namespace',
+    about: 'a port other than the named one, for a namespace',
     policies: [fromY('serve-80-tcp')],
     port: 81,
     ...onlyFrom(),
   },
   { about: 'egress to a named port', policies: namedOut, closed: [] },
-  { about: 'egress beside a named port', policies: namedOut, port: 81, closed: ['x > *'] },
-  { about: 'a whole protocol', policies: allTcp, closed: [] },
-  { about: 'beside a whole protocol', policies: allTcp, protocol: 'UDP', ...onlyFrom() },
-  { about: 'ingress beside a port', policies: [into('x', on(80))], port: 81, closed: ['* > x'] },
-  { about: 'all ingress wins', policies: [into('x', on(80)), into('x', {})], port: 81, closed: [] },
-  { about: 'egress beside a port', policies: [outOf('x', on(80))], port: 81, closed: ['x > *'] },
+  {
+    about: 'egress to a port other than the named one',
+    policies: namedOut,
+    port: 81,
+    closed: ['x > *'],
+  },
+  { about: 'all ports of a protocol', policies: allTcp, closed: [] },
+  {
+    about: 'a protocol other than the allowed one',
+    policies: allTcp,
+    protocol: 'UDP',
+    ...onlyFrom(),
+  },
+  {
+    about: 'ingress on another port',
+    policies: [ingressPolicy('x', onPort(80))],
+    port: 81,
+    closed: ['* > x'],
+  },
+  {
+    about: 'all ingress wins',
+    policies: [ingressPolicy('x', onPort(80)), ingressPolicy('x', {})],
+    port: 81,
+    closed: [],
+  },
+  {
+    about: 'egress to another port',
+    policies: [egressPolicy('x', onPort(80))],
+    port: 81,
+    closed: ['x > *'],
+  },
   {
     about: 'all egress wins',
-    policies: [outOf('x', on(80)), outOf('x', {})],
+    policies: [egressPolicy('x', onPort(80)), egressPolicy('x', {})],
     port: 81,
     closed: [],
   },
   {
     about: 'SCTP is not TCP',
-    policies: [into('x'), into('x/a', on(81, 'SCTP'))],
+    policies: [ingressPolicy('x'), ingressPolicy('x/a', onPort(81, 'SCTP'))],
     port: 81,
     closed: ['* > x'],
   },
-  { about: 'SCTP isolates', policies: [into('x/a', on(80, 'SCTP'))], port: 81, ...onlyFrom() },
-  { about: 'UDP is not TCP', policies: [into('x/a', on(81, 'UDP'))], port: 81, ...onlyFrom() },
+  {
+    about: 'SCTP isolates',
+    policies: [ingressPolicy('x/a', onPort(80, 'SCTP'))],
+    port: 81,
+    ...onlyFrom(),
+  },
+  {
+    about: 'UDP is not TCP',
+    policies: [ingressPolicy('x/a', onPort(81, 'UDP'))],
+    port: 81,
+    ...onlyFrom(),
+  },
 ];
 
-const protocols = ['TCP', 'UDP', 'SCTP'].flatMap((protocol): Table[] => [
-  { about: `${protocol}: no ingress`, policies: [into('x')], protocol, closed: ['* > x'] },
+const protocols = ['TCP', 'UDP', 'SCTP'].flatMap((protocol): TruthTable[] => [
+  { about: `${protocol}: no ingress`, policies: [ingressPolicy('x')], protocol, closed: ['* > x'] },
   {
     about: `${protocol}: one port`,
     policies: [fromY(81, protocol)],
@@ -215,9 +263,9 @@ const protocols = ['TCP', 'UDP', 'SCTP'].flatMap((protocol): Table[] => [
 ]);
 
 const toBlock = (cidr: string, ...except: string[]) =>
-  outOf('x/a', { to: [{ ipBlock: { cidr, except } }] });
+  egressPolicy('x/a', { to: [{ ipBlock: { cidr, except } }] });
 
-const blocks: Table[] = [
+const blocks: TruthTable[] = [
   {
     about: 'the address of a Pod',
     policies: [toBlock(`${addressOf('y/b')}/32`)],
@@ -237,7 +285,7 @@ const blocks: Table[] = [
   },
 ];
 
-export const tables: readonly Table[] = [
+export const tables: readonly TruthTable[] = [
   selectors,
   changes,
   directions,

@@ -8,42 +8,50 @@ import {
 } from 'course/kit';
 import { iptablesRules } from '#exercise/proxy/service-proxy';
 import { attachCalls } from '#suite';
-import { type Plan, serviceOf, sliceOf, tellPlan } from './objects.ts';
-import { node, port, type Restored } from './packets.ts';
+import { createService, createSlice, formatFixture, type ServiceFixture } from './objects.ts';
+import { node, port, type RestoreResult } from './packets.ts';
 
-type Made = ProxyRules | readonly string[];
+type GeneratedRules = ProxyRules | readonly string[];
 
-/** Calls the learner's code. A failure tells that by `call` and the lines of `given`, then the result by `tell`. */
-export function called<Result>(
+/**
+ * Calls the learner's code. A failure message shows `call`, the `inputs` lines and the formatted
+ * result.
+ */
+export function callLearner<Result>(
   call: string,
-  given: readonly string[],
-  make: () => Result,
-  tell: (result: Result) => readonly string[] = () => [],
+  inputs: readonly string[],
+  run: () => Result,
+  formatResult: (result: Result) => readonly string[] = () => [],
 ): Result {
-  const asked = [call, ...given.map((line) => `  ${line}`)].join('\n');
-  attachCalls(() => [asked]);
-  const result = make();
-  attachCalls(() => [asked, ...tell(result)]);
+  const description = [call, ...inputs.map((line) => `  ${line}`)].join('\n');
+  attachCalls(() => [description]);
+  const result = run();
+  attachCalls(() => [description, ...formatResult(result)]);
   return result;
 }
 
-/** Has rules made; a failure tells them one a line. */
-export function made<Rules extends Made>(
+/** Calls learner code that generates iptables rules. A failure message lists them, one per line. */
+export function generateRules<Rules extends GeneratedRules>(
   call: string,
-  given: readonly string[],
-  make: () => Rules,
+  inputs: readonly string[],
+  run: () => Rules,
 ): Rules {
-  return called(call, given, make, tellRules);
+  return callLearner(call, inputs, run, formatRules);
 }
 
-/** The rules of a whole node. */
-export function rulesFor(...plans: readonly Plan[]): Restored {
-  const make = () => iptablesRules(plans.map(serviceOf), plans.map(sliceOf), node);
+/** Generates and parses the iptables rules for a whole node. */
+export function rulesFor(...plans: readonly ServiceFixture[]): RestoreResult {
+  const run = () => iptablesRules(plans.map(createService), plans.map(createSlice), node);
   const call = 'iptablesRules(services, slices, node)';
-  return restored(called(call, plans.map(tellPlan), make, (text) => tellRules(ownRules(text))));
+  return restoreRules(
+    callLearner(call, plans.map(formatFixture), run, (text) =>
+      formatRules(extractGeneratedRules(text)),
+    ),
+  );
 }
 
-export function restored(rules: ProxyRules | string): Restored {
+/** Parses the rules as iptables-restore would, or returns its error message. */
+export function restoreRules(rules: ProxyRules | string): RestoreResult {
   try {
     return parseIptables(typeof rules === 'string' ? rules : restoreInput(rules));
   } catch (error) {
@@ -52,37 +60,40 @@ export function restored(rules: ProxyRules | string): Restored {
   }
 }
 
-/** A port by what is not as in `port`. */
-export function tellPort(info: ServicePortInfo): string {
-  const usual: Readonly<Record<string, unknown>> = { ...port };
-  const special = Object.entries(info).filter(([key, value]) => usual[key] !== value);
-  const told = special.map(([key, value]) => `${key} ${value}`);
-  return `port: ${[port.name, `${port.clusterIP}:${port.port}`, ...told].join(', ')}`;
+/** Formats a Service port, showing only the fields that differ from the default `port`. */
+export function formatPortInfo(info: ServicePortInfo): string {
+  const defaults: Readonly<Record<string, unknown>> = { ...port };
+  const overrides = Object.entries(info).filter(([key, value]) => defaults[key] !== value);
+  const details = overrides.map(([key, value]) => `${key} ${value}`);
+  return `port: ${[port.name, `${port.clusterIP}:${port.port}`, ...details].join(', ')}`;
 }
 
-/** Endpoints by their addresses. */
-export function tellEndpoints(endpoints: readonly EndpointInfo[]): string {
+/** Formats endpoints as a list of addresses. */
+export function formatEndpoints(endpoints: readonly EndpointInfo[]): string {
   return endpoints.map(({ address }) => address).join(', ') || 'none';
 }
 
-function tellRules(rules: Made): string[] {
-  if (!('nat' in rules)) return [listed('Your iptables rules', rules)];
+function formatRules(rules: GeneratedRules): string[] {
+  if (!('nat' in rules)) return [formatSection('Your iptables rules', rules)];
   return [
-    listed('Your iptables rules in nat', rules.nat),
-    listed('Your iptables rules in filter', rules.filter),
+    formatSection('Your iptables rules in nat', rules.nat),
+    formatSection('Your iptables rules in filter', rules.filter),
   ];
 }
 
-function listed(title: string, rules: readonly string[]): string {
+function formatSection(title: string, rules: readonly string[]): string {
   return rules.length === 0 ? `${title}: none` : [`${title}:`, ...rules].join('\n  ');
 }
 
-/** What is in the text for one node and not the same on all. */
-function ownRules(text: string): ProxyRules {
-  const given = new Set(restoreInput({ nat: [], filter: [] }).split('\n'));
-  const own = (table = '') => {
-    return table.split('\n').filter((line) => line.startsWith('-A') && !given.has(line));
+/**
+ * Extracts the generated rules from iptables-restore input, omitting the boilerplate that every
+ * node has.
+ */
+function extractGeneratedRules(text: string): ProxyRules {
+  const boilerplate = new Set(restoreInput({ nat: [], filter: [] }).split('\n'));
+  const generatedIn = (table = '') => {
+    return table.split('\n').filter((line) => line.startsWith('-A') && !boilerplate.has(line));
   };
   const [filter, nat] = text.split('*nat');
-  return { nat: own(nat), filter: own(filter) };
+  return { nat: generatedIn(nat), filter: generatedIn(filter) };
 }

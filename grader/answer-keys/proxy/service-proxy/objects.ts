@@ -1,28 +1,34 @@
 import type { EndpointSlice, Service } from 'course/kit';
 
-/** One Service with one slice, in short. */
-export interface Plan {
-  /** `ns1`, if there is none. */
+/**
+ * A compact description of a Service with one EndpointSlice. Failure messages print its field
+ * names.
+ */
+export interface ServiceFixture {
+  /** Defaults to `ns1`. */
   readonly namespace?: string;
   readonly name: string;
   readonly clusterIP: string;
-  /** Of the port `p80`. */
+  /** The node port of the default port, `p80`. */
   readonly nodePort?: number;
   readonly externalIPs?: readonly string[];
   readonly balancerIP?: string;
   readonly internal?: 'Cluster' | 'Local';
   readonly external?: 'Cluster' | 'Local';
   readonly affinitySeconds?: number;
-  /** The ports, if not only `p80`. What has no target leads to the same port. */
-  readonly ports?: readonly PlannedPort[];
   /**
-   * Such as `10.180.0.1 here, 10.180.2.1 elsewhere leaving`; `here` is the node `n1`. The states are `ready`, which may
-   * be left out, `leaving` (and still serving), `gone` (leaving, and serving no more), and `sick`.
+   * Defaults to the single port `p80`. A port without a `target` forwards to the same port number.
+   */
+  readonly ports?: readonly PortFixture[];
+  /**
+   * For example, `10.180.0.1 here, 10.180.2.1 elsewhere
+   * leaving`, where `here` means node `n1`. The states are `ready` (the default), `leaving` (terminating but still serving), `gone` (terminating and not serving) and `sick`
+   * (not ready).
    */
   readonly endpoints: string;
 }
 
-export interface PlannedPort {
+export interface PortFixture {
   readonly name: string;
   readonly port: number;
   readonly nodePort?: number;
@@ -30,14 +36,14 @@ export interface PlannedPort {
   readonly target?: number;
 }
 
-export function serviceOf(plan: Plan): Service {
-  const { namespace = 'ns1', name, clusterIP, externalIPs, balancerIP } = plan;
-  const { internal, external, affinitySeconds } = plan;
+export function createService(fixture: ServiceFixture): Service {
+  const { namespace = 'ns1', name, clusterIP, externalIPs, balancerIP } = fixture;
+  const { internal, external, affinitySeconds } = fixture;
   return {
     metadata: { namespace, name },
     spec: {
       clusterIP,
-      ports: portsOf(plan).map(({ target: _, ...port }) => port),
+      ports: getPorts(fixture).map(({ target: _, ...port }) => port),
       ...(balancerIP && { type: 'LoadBalancer' }),
       ...(externalIPs && { externalIPs: [...externalIPs] }),
       ...(internal && { internalTrafficPolicy: internal }),
@@ -51,26 +57,36 @@ export function serviceOf(plan: Plan): Service {
   };
 }
 
-/** A plan as a failure tells it: `svc1 (172.30.0.41), nodePort 30080: 10.180.0.1 here`. */
-export function tellPlan({ name, clusterIP, endpoints, ports, ...wishes }: Plan): string {
-  const told = Object.entries(wishes).map(([key, value]) => `${names[key] ?? key} ${value}`);
-  const all = [`${name} (${clusterIP})`, ...(ports ?? []).map(tellPort), ...told];
-  return `${all.join(', ')}: ${endpoints || 'no endpoints'}`;
+/**
+ * Formats a Service for a failure message: `svc1 (172.30.0.41), nodePort 30080: 10.180.0.1 here`.
+ */
+export function formatFixture({
+  name,
+  clusterIP,
+  endpoints,
+  ports,
+  ...options
+}: ServiceFixture): string {
+  const details = Object.entries(options).map(
+    ([key, value]) => `${fieldLabels[key] ?? key} ${value}`,
+  );
+  const parts = [`${name} (${clusterIP})`, ...(ports ?? []).map(formatPort), ...details];
+  return `${parts.join(', ')}: ${endpoints || 'no endpoints'}`;
 }
 
-/** Such as `port 80, tcp, of the Pod 8080, nodePort 30080`. */
-function tellPort({ port, protocol = 'TCP', target, nodePort }: PlannedPort): string {
-  const ofPod = target ? `, Pod port ${target}` : '';
-  return `port ${port}, ${protocol.toLowerCase()}${ofPod}${nodePort ? `, nodePort ${nodePort}` : ''}`;
+/** Formats a port as `port 80, tcp, Pod port 8080, nodePort 30080`. */
+function formatPort({ port, protocol = 'TCP', target, nodePort }: PortFixture): string {
+  const podPort = target ? `, Pod port ${target}` : '';
+  return `port ${port}, ${protocol.toLowerCase()}${podPort}${nodePort ? `, nodePort ${nodePort}` : ''}`;
 }
 
-const names: Readonly<Record<string, string>> = {
+const fieldLabels: Readonly<Record<string, string>> = {
   internal: 'internalPolicy',
   external: 'externalPolicy',
 };
 
-/** The ports of a Service as they are planned. */
-export function portsOf({ ports, nodePort }: Plan): readonly PlannedPort[] {
+/** Returns a Service's ports, with the default applied. */
+export function getPorts({ ports, nodePort }: ServiceFixture): readonly PortFixture[] {
   return ports ?? [{ name: 'p80', port: 80, ...(nodePort && { nodePort }) }];
 }
 
@@ -81,19 +97,19 @@ const conditions = {
   sick: { ready: false, serving: false, terminating: false },
 };
 
-export function sliceOf(plan: Plan): EndpointSlice {
-  const { namespace = 'ns1', name, endpoints } = plan;
+export function createSlice(fixture: ServiceFixture): EndpointSlice {
+  const { namespace = 'ns1', name, endpoints } = fixture;
   const labels = { 'kubernetes.io/service-name': name };
   return {
     metadata: { namespace, name: `${name}-1`, labels },
     addressType: 'IPv4',
-    ports: portsOf(plan).map(({ name, port, protocol = 'TCP', target = port }) => {
+    ports: getPorts(fixture).map(({ name, port, protocol = 'TCP', target = port }) => {
       return { name, port: target, protocol };
     }),
-    endpoints: endpoints.split(', ').flatMap((each) => {
-      const [ip, where, state = 'ready'] = each.split(' ');
+    endpoints: endpoints.split(', ').flatMap((entry) => {
+      const [ip, location, state = 'ready'] = entry.split(' ');
       if (!ip) return [];
-      const nodeName = where === 'here' ? 'n1' : 'n2';
+      const nodeName = location === 'here' ? 'n1' : 'n2';
       return [
         { addresses: [ip], conditions: conditions[state as keyof typeof conditions], nodeName },
       ];

@@ -10,15 +10,18 @@ import {
 } from 'course/kit';
 import { attachTrace } from '#suite';
 
-/** The node `n1` and its cluster, whose network is none of the sizes that people guess. */
+/** The node `n1`. The cluster CIDR has an unusual size, so that a hard-coded guess fails. */
 export const node = { name: 'n1', clusterCIDR: '10.180.0.0/14' };
 export const host: PacketHost = { addresses: ['192.168.0.2'] };
 
-/** Who sends packets: a Pod beside the endpoints, the node, and a machine that is no Pod, though its address begins like theirs. */
+/**
+ * Source addresses: a Pod that isn't an endpoint, the node, and an external host whose address
+ * looks similar to a Pod's.
+ */
 export const senders = { pod: '10.182.0.9', node: '192.168.0.2', outside: '10.0.0.2' };
 export type Sender = keyof typeof senders;
 
-/** A port with only a cluster IP. */
+/** A Service port that has only a cluster IP. */
 export const port: ServicePortInfo = {
   name: 'ns1/svc1:p80',
   protocol: 'tcp',
@@ -29,7 +32,7 @@ export const port: ServicePortInfo = {
   externalPolicy: 'Cluster',
 };
 
-/** The chains of `port`, and of its endpoint 10.180.0.1:80, as kube-proxy names them. */
+/** kube-proxy's chain names for `port` and its endpoint 10.180.0.1:80. */
 export const chains = {
   svc: 'KUBE-SVC-XPGD46QRK7WJZT7O',
   svl: 'KUBE-SVL-XPGD46QRK7WJZT7O',
@@ -37,87 +40,108 @@ export const chains = {
   sep: 'KUBE-SEP-SXIVWICOYRO3J4NJ',
 };
 
-/** Addresses that stand for a chain in a test without endpoints: what ends there is told as `to SVC`. */
-export const standIns = { SVC: '10.180.9.1:80', SVL: '10.180.9.2:80' };
+/**
+ * Placeholder addresses for chains in tests without endpoints. A packet that ends up at one is
+ * reported as, for example, `to SVC`.
+ */
+export const chainPlaceholders = { SVC: '10.180.9.1:80', SVL: '10.180.9.2:80' };
 
-/** Rules that a packet can meet, or why there are none. */
-export type Restored = IptablesRules | string;
+/** Parsed iptables rules, or the error message if they were rejected. */
+export type RestoreResult = IptablesRules | string;
 
-/** From a Pod to the cluster IP of `port`, unless told otherwise. */
-export interface Way {
+/** By default, a packet goes from a Pod to the cluster IP of `port`. */
+export interface PacketOptions {
   readonly from?: Sender;
   readonly to?: string;
   readonly protocol?: ServicePortInfo['protocol'];
   readonly host?: PacketHost;
 }
 
-/** Every way that one packet can take; none without rules. */
-export function waysOf(rules: Restored, way: Way = {}, source = senders[way.from ?? 'pod']) {
-  const [destination = '', number] = (way.to ?? '172.30.0.41:80').split(':');
-  const packet = { source, destination, port: Number(number), protocol: way.protocol ?? 'tcp' };
-  return typeof rules === 'string' ? [] : tracePacket(rules, packet, way.host ?? host);
+/** Returns every path that a packet can take, or none if the rules were rejected. */
+export function tracePaths(
+  rules: RestoreResult,
+  options: PacketOptions = {},
+  source = senders[options.from ?? 'pod'],
+) {
+  const [destination = '', portText] = (options.to ?? '172.30.0.41:80').split(':');
+  const packet = {
+    source,
+    destination,
+    port: Number(portText),
+    protocol: options.protocol ?? 'tcp',
+  };
+  return typeof rules === 'string' ? [] : tracePacket(rules, packet, options.host ?? host);
 }
 
-/** One packet: the rules that it met, its ways, and where they end in words. */
-export interface Sent {
-  readonly rules: Restored;
-  readonly ways: readonly PacketOutcome[];
-  readonly ends: readonly string[];
+/**
+ * The result of sending a packet: the rules, its possible paths, and a description of each outcome.
+ */
+export interface SentPacket {
+  readonly rules: RestoreResult;
+  readonly paths: readonly PacketOutcome[];
+  readonly outcomes: readonly string[];
 }
 
-/** Sends one packet. */
-export function send(rules: Restored, way?: Way, source?: string): Sent {
-  const ways = waysOf(rules, way, source);
-  return { rules, ways, ends: told(rules, ways) };
+/** Sends a simulated packet through the rules. */
+export function send(rules: RestoreResult, options?: PacketOptions, source?: string): SentPacket {
+  const paths = tracePaths(rules, options, source);
+  return { rules, paths, outcomes: describeOutcomes(rules, paths) };
 }
 
-/** Has the trace of a failure tell the ways of these packets. */
-export function traceWays(...sent: readonly Sent[]): void {
+/** Attaches the paths of these packets to the failure trace. */
+export function attachPaths(...sent: readonly SentPacket[]): void {
   const rules = sent[0]?.rules;
   attachTrace(() =>
-    typeof rules === 'string' ? [rules] : sent.flatMap(({ ways }) => ways.flatMap(walkOf)),
+    typeof rules === 'string' ? [rules] : sent.flatMap(({ paths }) => paths.flatMap(formatPath)),
   );
 }
 
-/** Where one packet can end, however often. */
-export function possibleEndsOf(rules: Restored, way?: Way, source?: string): string[] {
-  const sent = send(rules, way, source);
-  traceWays(sent);
-  return sent.ends.map((end) => end.replace(/^[\d.]+% /, '')).sort();
+/** Returns the possible outcomes for a packet, without their probabilities. */
+export function possibleOutcomes(
+  rules: RestoreResult,
+  options?: PacketOptions,
+  source?: string,
+): string[] {
+  const sent = send(rules, options, source);
+  attachPaths(sent);
+  return sent.outcomes.map((outcome) => outcome.replace(/^[\d.]+% /, '')).sort();
 }
 
-/** The same end for all three. */
-export function all(...ends: string[]): Record<Sender, string[]> {
-  return { pod: ends, node: ends, outside: ends };
+/** Returns the same expected outcomes for all three senders. */
+export function forAllSenders(...outcomes: string[]): Record<Sender, string[]> {
+  return { pod: outcomes, node: outcomes, outside: outcomes };
 }
 
-function told(rules: Restored, ways: readonly PacketOutcome[]): string[] {
+function describeOutcomes(rules: RestoreResult, paths: readonly PacketOutcome[]): string[] {
   if (typeof rules === 'string') return [rules];
-  return tellOutcomes(evened(ways)).map(named);
+  return tellOutcomes(roundEqualShares(paths)).map(replacePlaceholders);
 }
 
-function named(end: string): string {
-  return end.replace(standIns.SVC, 'SVC').replace(standIns.SVL, 'SVL');
+function replacePlaceholders(outcome: string): string {
+  return outcome.replace(chainPlaceholders.SVC, 'SVC').replace(chainPlaceholders.SVL, 'SVL');
 }
 
-/** Rule 4 asks for equal shares to a tenth of a percent: those that are have no other digits. */
-function evened(ways: readonly PacketOutcome[]): readonly PacketOutcome[] {
+/**
+ * Rule 4 of the brief requires equal shares to within 0.1%, so shares within that tolerance are
+ * rounded to exactly equal.
+ */
+function roundEqualShares(paths: readonly PacketOutcome[]): readonly PacketOutcome[] {
   const shares = new Map<string, number>();
-  for (const way of ways) {
-    const end = tellOutcome(way);
-    shares.set(end, (shares.get(end) ?? 0) + way.probability);
+  for (const path of paths) {
+    const outcome = tellOutcome(path);
+    shares.set(outcome, (shares.get(outcome) ?? 0) + path.probability);
   }
-  const even = 1 / shares.size;
-  if ([...shares.values()].some((share) => Math.abs(share - even) > 0.001)) return ways;
-  const ends = new Map(ways.map((way) => [tellOutcome(way), way]));
-  return [...ends.values()].map((way) => ({ ...way, probability: even }));
+  const equalShare = 1 / shares.size;
+  if ([...shares.values()].some((share) => Math.abs(share - equalShare) > 0.001)) return paths;
+  const pathByOutcome = new Map(paths.map((path) => [tellOutcome(path), path]));
+  return [...pathByOutcome.values()].map((path) => ({ ...path, probability: equalShare }));
 }
 
-/** The rules that were carried out on one way. */
-function walkOf(way: PacketOutcome): string[] {
-  const carriedOut = way.steps.filter(({ unmet }) => unmet === undefined);
+/** Formats the outcome of one path and the rules that matched along it. */
+function formatPath(path: PacketOutcome): string[] {
+  const matched = path.steps.filter(({ unmet }) => unmet === undefined);
   return [
-    `Result for a packet from ${way.source}: ${named(tellOutcome(way))}.`,
-    ...carriedOut.map(tellStep),
+    `Result for a packet from ${path.source}: ${replacePlaceholders(tellOutcome(path))}.`,
+    ...matched.map(tellStep),
   ];
 }

@@ -1,4 +1,5 @@
-// The groups in the order of the brief. No text is compared: packets are sent through the rules.
+// Registers the test groups in the order of the brief. The tests send simulated packets through the
+// rules instead of comparing their text.
 // @seed 1832591373
 
 import { testAnyCluster } from './groups/any-cluster.ts';

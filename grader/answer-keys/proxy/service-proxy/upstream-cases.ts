@@ -1,23 +1,24 @@
-// Cases of kubernetes pkg/proxy/iptables/proxier_test.go as data: Services, and where packets to them end.
+// A set of Services and where packets sent to them end up.
+// Upstream: pkg/proxy/iptables/proxier_test.go.
 
-import type { Plan } from './objects.ts';
+import type { ServiceFixture } from './objects.ts';
 
 export interface FlowCase {
-  /** The test, and its case if it has several. */
+  /** The upstream test, and the case name if it has several. */
   readonly origin: string;
-  readonly plans: readonly Plan[];
+  readonly services: readonly ServiceFixture[];
   /**
-   * Who sends a packet where (by TCP, unless the protocol stands first), and where it can end: at endpoints, in a
-   * refusal, or, with '', where it wanted to go.
+   * Maps a flow (`pod to ADDRESS`, TCP unless a protocol comes first) to its possible outcomes:
+   * endpoints, `REJECT`, `DROP`, or an empty string if the destination is unchanged.
    */
   readonly flows: Readonly<Record<string, string>>;
 }
 
-const both = '10.180.0.1:80, 10.180.2.1:80';
+const bothEndpoints = '10.180.0.1:80, 10.180.2.1:80';
 const twoEndpoints = '10.180.0.1 elsewhere, 10.180.2.1 here';
 
 /** A Service with every kind of address. */
-const everyDoor: Plan = {
+const allAddressTypes: ServiceFixture = {
   name: 'svc1',
   clusterIP: '172.30.0.41',
   nodePort: 3001,
@@ -26,7 +27,7 @@ const everyDoor: Plan = {
   endpoints: '',
 };
 
-const general: readonly Plan[] = [
+const generalServices: readonly ServiceFixture[] = [
   {
     name: 'svc1',
     clusterIP: '172.30.0.41',
@@ -47,10 +48,10 @@ const general: readonly Plan[] = [
   },
 ];
 
-const doors: readonly FlowCase[] = [
+const addressCases: readonly FlowCase[] = [
   {
     origin: 'TestNoEndpointsReject',
-    plans: [everyDoor],
+    services: [allAddressTypes],
     flows: {
       'pod to 172.30.0.41:80': 'REJECT',
       'outside to 192.168.99.11:80': 'REJECT',
@@ -62,11 +63,11 @@ const doors: readonly FlowCase[] = [
   },
   {
     origin: 'TestClusterIPGeneral',
-    plans: general,
+    services: generalServices,
     flows: {
       'pod to 172.30.0.41:80': '10.180.0.1:80',
       '10.180.0.1 to 172.30.0.41:80': '10.180.0.1:80 masqueraded',
-      'pod to 172.30.0.42:80': both,
+      'pod to 172.30.0.42:80': bothEndpoints,
       'pod to 172.30.0.42:443': '10.180.0.1:8443, 10.180.2.1:8443',
       'pod to 172.30.0.42:53': '10.180.0.1:5353, 10.180.2.1:5353',
       'udp pod to 172.30.0.42:53': '10.180.0.1:53, 10.180.2.1:53',
@@ -77,39 +78,39 @@ const doors: readonly FlowCase[] = [
   },
   {
     origin: 'TestNodePorts, ipv4, localhost-nodeports disabled',
-    plans: [{ ...everyDoor, externalIPs: [], endpoints: twoEndpoints }],
+    services: [{ ...allAddressTypes, externalIPs: [], endpoints: twoEndpoints }],
     flows: {
-      'pod to 172.30.0.41:80': both,
-      'outside to 192.168.0.2:3001': `${both} masqueraded`,
-      'node to 192.168.0.2:3001': `${both} masqueraded`,
+      'pod to 172.30.0.41:80': bothEndpoints,
+      'outside to 192.168.0.2:3001': `${bothEndpoints} masqueraded`,
+      'node to 192.168.0.2:3001': `${bothEndpoints} masqueraded`,
       '127.0.0.1 to 127.0.0.1:3001': '',
-      'outside to 192.168.1.2:3001': `${both} masqueraded`,
+      'outside to 192.168.1.2:3001': `${bothEndpoints} masqueraded`,
     },
   },
   {
     origin: 'TestExternalTrafficPolicyLocal',
-    plans: [{ ...everyDoor, external: 'Local', endpoints: twoEndpoints }],
+    services: [{ ...allAddressTypes, external: 'Local', endpoints: twoEndpoints }],
     flows: {
-      'pod to 172.30.0.41:80': both,
-      'pod to 192.168.99.11:80': both,
+      'pod to 172.30.0.41:80': bothEndpoints,
+      'pod to 192.168.99.11:80': bothEndpoints,
       'outside to 192.168.99.11:80': '10.180.2.1:80',
-      'pod to 1.2.3.4:80': both,
+      'pod to 1.2.3.4:80': bothEndpoints,
       'outside to 1.2.3.4:80': '10.180.2.1:80',
-      'pod to 192.168.0.2:3001': both,
+      'pod to 192.168.0.2:3001': bothEndpoints,
       'outside to 192.168.0.2:3001': '10.180.2.1:80',
     },
   },
   {
     origin: 'TestExternalTrafficPolicyCluster',
-    plans: [{ ...everyDoor, external: 'Cluster', endpoints: twoEndpoints }],
+    services: [{ ...allAddressTypes, external: 'Cluster', endpoints: twoEndpoints }],
     flows: {
-      'pod to 172.30.0.41:80': both,
-      'pod to 192.168.99.11:80': `${both} masqueraded`,
-      'outside to 192.168.99.11:80': `${both} masqueraded`,
-      'pod to 1.2.3.4:80': `${both} masqueraded`,
-      'outside to 1.2.3.4:80': `${both} masqueraded`,
-      'pod to 192.168.0.2:3001': `${both} masqueraded`,
-      'outside to 192.168.0.2:3001': `${both} masqueraded`,
+      'pod to 172.30.0.41:80': bothEndpoints,
+      'pod to 192.168.99.11:80': `${bothEndpoints} masqueraded`,
+      'outside to 192.168.99.11:80': `${bothEndpoints} masqueraded`,
+      'pod to 1.2.3.4:80': `${bothEndpoints} masqueraded`,
+      'outside to 1.2.3.4:80': `${bothEndpoints} masqueraded`,
+      'pod to 192.168.0.2:3001': `${bothEndpoints} masqueraded`,
+      'outside to 192.168.0.2:3001': `${bothEndpoints} masqueraded`,
     },
   },
 ];
@@ -118,12 +119,12 @@ function internalPolicy(
   origin: string,
   internal: 'Cluster' | 'Local',
   endpoints: string,
-  end: string,
+  outcome: string,
 ): FlowCase {
   return {
     origin: `TestInternalTrafficPolicy, internalTrafficPolicy is ${origin}`,
-    plans: [{ name: 'svc1', clusterIP: '172.30.1.1', internal, endpoints }],
-    flows: { 'pod to 172.30.1.1:80': end },
+    services: [{ name: 'svc1', clusterIP: '172.30.1.1', internal, endpoints }],
+    flows: { 'pod to 172.30.1.1:80': outcome },
   };
 }
 
@@ -155,72 +156,72 @@ const internalPolicies: readonly FlowCase[] = [
   internalPolicy('local, endpoints deleted', 'Local', '', 'REJECT'),
 ];
 
-function leaving(
+function terminatingCase(
   external: 'Cluster' | 'Local',
   origin: string,
   endpoints: string,
   fromPod: string,
   fromOutside: string,
 ): FlowCase {
-  const plan = { name: 'svc1', clusterIP: '172.30.1.1', balancerIP: '1.2.3.4' };
+  const service = { name: 'svc1', clusterIP: '172.30.1.1', balancerIP: '1.2.3.4' };
   return {
     origin: `TestTerminatingEndpointsTrafficPolicy${external}, ${origin}`,
-    plans: [{ ...plan, external, endpoints }],
+    services: [{ ...service, external, endpoints }],
     flows: { 'pod to 172.30.1.1:80': fromPod, 'outside to 1.2.3.4:80': fromOutside },
   };
 }
 
-const leavingEndpoints: readonly FlowCase[] = [
-  leaving(
+const terminatingCases: readonly FlowCase[] = [
+  terminatingCase(
     'Local',
     'ready endpoints exist',
     '10.0.1.1 here, 10.0.1.2 here, 10.0.1.3 here leaving, 10.0.1.4 here gone, 10.0.1.5 elsewhere',
     '10.0.1.1:80, 10.0.1.2:80, 10.0.1.5:80',
     '10.0.1.1:80, 10.0.1.2:80',
   ),
-  leaving(
+  terminatingCase(
     'Local',
     'only terminating endpoints exist',
     '10.0.1.2 here leaving, 10.0.1.3 here leaving, 10.0.1.4 here gone, 10.0.1.5 elsewhere',
     '10.0.1.5:80',
     '10.0.1.2:80, 10.0.1.3:80',
   ),
-  leaving(
+  terminatingCase(
     'Local',
     'terminating endpoints on remote node',
     '10.0.1.5 elsewhere leaving',
     '10.0.1.5:80',
     'DROP',
   ),
-  leaving(
+  terminatingCase(
     'Local',
     'no usable endpoints on any node',
     '10.0.1.5 here gone, 10.0.1.5 elsewhere gone',
     'REJECT',
     'REJECT',
   ),
-  leaving(
+  terminatingCase(
     'Cluster',
     'ready endpoints exist',
     '10.0.1.1 here, 10.0.1.2 here, 10.0.1.3 elsewhere leaving, 10.0.1.4 elsewhere gone, 10.0.1.5 elsewhere',
     '10.0.1.1:80, 10.0.1.2:80, 10.0.1.5:80',
     '10.0.1.1:80, 10.0.1.2:80, 10.0.1.5:80 masqueraded',
   ),
-  leaving(
+  terminatingCase(
     'Cluster',
     'only terminating endpoints exist',
     '10.0.1.2 here leaving, 10.0.1.3 here leaving, 10.0.1.4 elsewhere gone, 10.0.1.5 elsewhere leaving',
     '10.0.1.2:80, 10.0.1.3:80, 10.0.1.5:80',
     '10.0.1.2:80, 10.0.1.3:80, 10.0.1.5:80 masqueraded',
   ),
-  leaving(
+  terminatingCase(
     'Cluster',
     'terminating endpoints on remote node',
     '10.0.1.5 elsewhere leaving',
     '10.0.1.5:80',
     '10.0.1.5:80 masqueraded',
   ),
-  leaving(
+  terminatingCase(
     'Cluster',
     'no usable endpoints on any node',
     '10.0.1.5 here gone, 10.0.1.5 elsewhere gone',
@@ -229,13 +230,13 @@ const leavingEndpoints: readonly FlowCase[] = [
   ),
 ];
 
-const [all1, all2, all3] = [
+const [svc1Endpoints, svc2Endpoints, svc3Endpoints] = [
   '10.180.0.1:80, 10.180.1.1:80',
   '10.180.0.2:80, 10.180.1.2:80',
   '10.180.0.3:80, 10.180.1.3:80',
 ];
 
-const threePolicies: readonly Plan[] = [
+const threePolicies: readonly ServiceFixture[] = [
   {
     name: 'svc1',
     clusterIP: '172.30.0.41',
@@ -263,40 +264,43 @@ const threePolicies: readonly Plan[] = [
 
 const masquerading: FlowCase = {
   origin: 'TestInternalExternalMasquerade, base',
-  plans: threePolicies,
+  services: threePolicies,
   flows: {
-    'pod to 172.30.0.41:80': all1,
-    'pod to 192.168.0.2:3001': `${all1} masqueraded`,
-    'pod to 1.2.3.4:80': `${all1} masqueraded`,
-    'node to 172.30.0.41:80': `${all1} masqueraded`,
-    'node to 192.168.0.2:3001': `${all1} masqueraded`,
-    'node to 1.2.3.4:80': `${all1} masqueraded`,
-    'outside to 172.30.0.41:80': `${all1} masqueraded`,
-    'outside to 192.168.0.2:3001': `${all1} masqueraded`,
-    'outside to 1.2.3.4:80': `${all1} masqueraded`,
-    'pod to 172.30.0.42:80': all2,
-    'pod to 192.168.0.2:3002': all2,
-    'pod to 5.6.7.8:80': all2,
-    'node to 172.30.0.42:80': `${all2} masqueraded`,
-    'node to 5.6.7.8:80': `${all2} masqueraded`,
-    'outside to 172.30.0.42:80': `${all2} masqueraded`,
+    'pod to 172.30.0.41:80': svc1Endpoints,
+    'pod to 192.168.0.2:3001': `${svc1Endpoints} masqueraded`,
+    'pod to 1.2.3.4:80': `${svc1Endpoints} masqueraded`,
+    'node to 172.30.0.41:80': `${svc1Endpoints} masqueraded`,
+    'node to 192.168.0.2:3001': `${svc1Endpoints} masqueraded`,
+    'node to 1.2.3.4:80': `${svc1Endpoints} masqueraded`,
+    'outside to 172.30.0.41:80': `${svc1Endpoints} masqueraded`,
+    'outside to 192.168.0.2:3001': `${svc1Endpoints} masqueraded`,
+    'outside to 1.2.3.4:80': `${svc1Endpoints} masqueraded`,
+    'pod to 172.30.0.42:80': svc2Endpoints,
+    'pod to 192.168.0.2:3002': svc2Endpoints,
+    'pod to 5.6.7.8:80': svc2Endpoints,
+    'node to 172.30.0.42:80': `${svc2Endpoints} masqueraded`,
+    'node to 5.6.7.8:80': `${svc2Endpoints} masqueraded`,
+    'outside to 172.30.0.42:80': `${svc2Endpoints} masqueraded`,
     'outside to 192.168.0.2:3002': '10.180.0.2:80',
     'outside to 5.6.7.8:80': '10.180.0.2:80',
     'pod to 172.30.0.43:80': '10.180.0.3:80',
-    'pod to 192.168.0.2:3003': `${all3} masqueraded`,
-    'pod to 9.10.11.12:80': `${all3} masqueraded`,
+    'pod to 192.168.0.2:3003': `${svc3Endpoints} masqueraded`,
+    'pod to 9.10.11.12:80': `${svc3Endpoints} masqueraded`,
     'node to 172.30.0.43:80': '10.180.0.3:80 masqueraded',
-    'node to 192.168.0.2:3003': `${all3} masqueraded`,
-    'node to 9.10.11.12:80': `${all3} masqueraded`,
+    'node to 192.168.0.2:3003': `${svc3Endpoints} masqueraded`,
+    'node to 9.10.11.12:80': `${svc3Endpoints} masqueraded`,
     'outside to 172.30.0.43:80': '10.180.0.3:80 masqueraded',
-    'outside to 192.168.0.2:3003': `${all3} masqueraded`,
-    'outside to 9.10.11.12:80': `${all3} masqueraded`,
+    'outside to 192.168.0.2:3003': `${svc3Endpoints} masqueraded`,
+    'outside to 9.10.11.12:80': `${svc3Endpoints} masqueraded`,
   },
 };
 
-export const flowCases = [...doors, ...internalPolicies, ...leavingEndpoints, masquerading];
+export const flowCases = [...addressCases, ...internalPolicies, ...terminatingCases, masquerading];
 
-/** The ends of chains' names in TestOverallIPTablesRules: of the port p80 of a Service, and of its endpoints. */
+/**
+ * The chain name suffixes from TestOverallIPTablesRules, for a Service's port p80 and for its
+ * endpoints.
+ */
 export const nameCases: readonly { service: string; address?: string; hash: string }[] = [
   { service: 'ns1/svc1', hash: 'XPGD46QRK7WJZT7O' },
   { service: 'ns2/svc2', hash: 'GNZBNJ2PO5MGZ6GT' },

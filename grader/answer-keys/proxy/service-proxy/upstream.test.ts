@@ -1,26 +1,31 @@
 import { parseIptables, tellOutcomes, tracePacket } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { serviceOf, sliceOf } from './objects.ts';
+import { createService, createSlice } from './objects.ts';
 import { port } from './packets.ts';
 import { chainName, iptablesRules } from './reference.ts';
 import { flowCases, nameCases } from './upstream-cases.ts';
 
-/** The node in upstream's tests with all of its addresses, and who sends packets there. */
+/** The node, its addresses and the packet senders from the upstream tests. */
 const node = { name: 'n1', clusterCIDR: '10.0.0.0/8' };
 const host = { addresses: ['192.168.0.2', '192.168.1.2', '192.168.99.11'] };
 const senders = { pod: '10.0.0.2', node: '192.168.0.2', outside: '203.0.113.2' };
-const flow = /^(?:(udp|sctp) )?(\S+) to (\S+):(\d+)$/;
+const flowPattern = /^(?:(udp|sctp) )?(\S+) to (\S+):(\d+)$/;
 
-describe('the reference agrees with the tests of Kubernetes', () => {
-  for (const { origin, plans, flows } of flowCases) {
-    const rules = parseIptables(iptablesRules(plans.map(serviceOf), plans.map(sliceOf), node));
-    for (const [way, end] of Object.entries(flows))
-      it(`proxier_test.go ${origin}: ${way}`, () => {
-        const [, protocol = 'tcp', from = '', destination = '', number] = flow.exec(way) ?? [];
+describe('the reference solution passes the upstream Kubernetes test cases', () => {
+  for (const { origin, services, flows } of flowCases) {
+    const rules = parseIptables(
+      iptablesRules(services.map(createService), services.map(createSlice), node),
+    );
+    for (const [flow, expected] of Object.entries(flows))
+      it(`proxier_test.go ${origin}: ${flow}`, () => {
+        const [, protocol = 'tcp', from = '', destination = '', portText] =
+          flowPattern.exec(flow) ?? [];
         const source = (senders as Record<string, string>)[from] ?? from;
-        const packet = { source, destination, port: Number(number) };
+        const packet = { source, destination, port: Number(portText) };
         const outcomes = tracePacket(rules, { ...packet, protocol: protocol as 'tcp' }, host);
-        expect(tellOutcomes(outcomes)).toEqual(told(end || `${destination}:${number}`));
+        expect(tellOutcomes(outcomes)).toEqual(
+          formatExpected(expected || `${destination}:${portText}`),
+        );
       });
   }
 
@@ -32,11 +37,14 @@ describe('the reference agrees with the tests of Kubernetes', () => {
     });
 });
 
-/** Upstream's tests know which ends are possible; here each is as probable as the others. */
-function told(end: string): string[] {
-  if (end === 'REJECT' || end === 'DROP') return [end];
-  const [addresses = '', masqueraded] = end.split(/ (?=masqueraded)/);
-  const all = addresses.split(', ');
-  const share = all.length > 1 ? `${Number((100 / all.length).toFixed(1))}% ` : '';
-  return all.map((address) => `${share}to ${address}${masqueraded ? ', masqueraded' : ''}`);
+/**
+ * Formats the expected outcomes. Upstream lists only which are possible; here they must also be
+ * equally likely.
+ */
+function formatExpected(expected: string): string[] {
+  if (expected === 'REJECT' || expected === 'DROP') return [expected];
+  const [addresses = '', masqueraded] = expected.split(/ (?=masqueraded)/);
+  const endpoints = addresses.split(', ');
+  const share = endpoints.length > 1 ? `${Number((100 / endpoints.length).toFixed(1))}% ` : '';
+  return endpoints.map((address) => `${share}to ${address}${masqueraded ? ', masqueraded' : ''}`);
 }

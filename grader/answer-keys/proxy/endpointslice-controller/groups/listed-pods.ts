@@ -31,7 +31,7 @@ export function testListedPods(): void {
     });
 
     it("lists a Pod that isn't ready or is being deleted", () => {
-      const pods = [pod('a', { ready: 'False' }), pod('a', { leaving: true })];
+      const pods = [pod('a', { ready: 'False' }), pod('a', { terminating: true })];
       expect(areListed(...pods), 'Rule 1: not ready; being deleted').toEqual([true, true]);
     });
 
@@ -80,7 +80,7 @@ export function testListedPods(): void {
     });
 
     it('never marks a terminating Pod as ready, though it may be serving', () => {
-      const received = conditions({ leaving: true }, { leaving: true, ready: 'False' });
+      const received = conditions({ terminating: true }, { terminating: true, ready: 'False' });
       expect(received, 'Rule 3: its Ready condition is True; False').toEqual([
         { ready: false, serving: true, terminating: true },
         { ready: false, serving: false, terminating: true },
@@ -91,7 +91,7 @@ export function testListedPods(): void {
       const service = web({ publishNotReadyAddresses: true });
       const received = callEach(endpointOf, [
         [pod('a', { ready: 'False' }), service, 'IPv4'],
-        [pod('a', { leaving: true }), service, 'IPv4'],
+        [pod('a', { terminating: true }), service, 'IPv4'],
         [pod('a', { ready: 'False' }), web({ publishNotReadyAddresses: false }), 'IPv4'],
       ]).map((endpoint) => endpoint.conditions);
       const message =

@@ -22,7 +22,7 @@ describe('sync: selecting Pods and slices', () => {
   });
 
   it('lists unready and terminating Pods as not ready', () => {
-    const pods = [pod('a'), pod('b', { ready: 'False' }), pod('c', { leaving: true })];
+    const pods = [pod('a'), pod('b', { ready: 'False' }), pod('c', { terminating: true })];
     expect(createHarness({ pods }).sync()).toEqual([
       'create a slice with a, b (not ready), c (not ready)',
     ]);
@@ -78,7 +78,7 @@ describe('sync: selecting Pods and slices', () => {
     const slices = [
       slice('a', 'x', withLabel('kubernetes.io/service-name', 'db')),
       slice('b', 'x', withLabel('endpointslice.kubernetes.io/managed-by', 'me')),
-      slice('c', 'x', { leaving: true }),
+      slice('c', 'x', { terminating: true }),
     ];
     expect(createHarness({ slices, pods: [pod('p')] }).sync()).toEqual(['create a slice with p']);
   });

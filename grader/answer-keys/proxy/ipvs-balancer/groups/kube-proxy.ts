@@ -3,20 +3,23 @@ import { syncEndpoints, VirtualServer } from '#exercise/proxy/ipvs-balancer';
 import { attachCalls } from '#suite';
 import { FakeKernel, type RealServerOptions } from '../fake-kernel.ts';
 
-/** What is written if these servers are in the list and these endpoints are wanted. */
+/**
+ * Runs the learner's `syncEndpoints` on a kernel with these real servers and returns its writes.
+ */
 function writesFor(servers: readonly RealServerOptions[], ...endpoints: string[]): string[] {
   const kernel = new FakeKernel(servers);
-  const list = kernel.realServers.map(
+  const serverLines = kernel.realServers.map(
     ({ address, weight, activeConn, inactiveConn }) =>
       `  ${address}: weight ${weight}, activeConn ${activeConn}, inactiveConn ${inactiveConn}`,
   );
   syncEndpoints(kernel, endpoints);
   const call = `syncEndpoints(ipvs, [${endpoints.map((each) => `'${each}'`).join(', ')}])`;
-  attachCalls(() => [[call, ...(list.length > 0 ? list : ['  the list is empty'])].join('\n')]);
+  attachCalls(() => [
+    [call, ...(serverLines.length > 0 ? serverLines : ['  the list is empty'])].join('\n'),
+  ]);
   return kernel.writes;
 }
 
-/** kube-proxy. */
 export function testKubeProxy(): void {
   describe('kube-proxy', () => {
     it('adds new endpoints with weight 1', () => {
@@ -39,8 +42,8 @@ export function testKubeProxy(): void {
     });
 
     it('deletes and re-adds an endpoint that was draining', () => {
-      const leaving = { address: 'b', weight: 0, activeConn: 1 };
-      expect(writesFor([leaving], 'c', 'b', 'a'), 'Rule 10: b has weight 0').toEqual([
+      const draining = { address: 'b', weight: 0, activeConn: 1 };
+      expect(writesFor([draining], 'c', 'b', 'a'), 'Rule 10: b has weight 0').toEqual([
         "addRealServer('a', 1)",
         "deleteRealServer('b')",
         "addRealServer('b', 1)",
@@ -70,11 +73,11 @@ export function testKubeProxy(): void {
     });
 
     it('sets weight 0 on a server with connections, even if they have all ended', () => {
-      const why = 'Rule 12: a has a connection';
-      expect(writesFor([{ address: 'a', activeConn: 1 }]), why).toEqual([
+      const message = 'Rule 12: a has a connection';
+      expect(writesFor([{ address: 'a', activeConn: 1 }]), message).toEqual([
         "updateRealServer('a', 0)",
       ]);
-      expect(writesFor([{ address: 'a', inactiveConn: 1 }]), `${why} that has ended`).toEqual([
+      expect(writesFor([{ address: 'a', inactiveConn: 1 }]), `${message} that has ended`).toEqual([
         "updateRealServer('a', 0)",
       ]);
       const both = writesFor([{ address: 'a', activeConn: 1, inactiveConn: 1 }]);
@@ -95,8 +98,8 @@ export function testKubeProxy(): void {
         "updateRealServer('b', 0)",
         "updateRealServer('c', 0)",
       ];
-      const why = 'Rules 11 and 12: a, b and c have connections, while d and e have none';
-      expect(writesFor(servers).sort(), why).toEqual(expected);
+      const message = 'Rules 11 and 12: a, b and c have connections, while d and e have none';
+      expect(writesFor(servers).sort(), message).toEqual(expected);
     });
 
     it("doesn't set the weight again if it's already 0", () => {

@@ -1,14 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { runScenario } from '../run-scenario.ts';
 
-/** Least connection. */
 export function testLeastConnection(): void {
   describe('Least connection', () => {
-    /** The list is c, b, a. */
-    const three = 'add a 1, add b 1, add c 1';
+    /** New servers go to the front, so the list is c, b, a. */
+    const threeServers = 'add a 1, add b 1, add c 1';
 
     it('picks the server with the fewest connections, or the first in the list in a tie', () => {
-      const received = runScenario('lc', `${three}, SYN 1-4, expire 3, expire 2, SYN 5-6`);
+      const received = runScenario('lc', `${threeServers}, SYN 1-4, expire 3, expire 2, SYN 5-6`);
       expect(received, 'Rule 7: at the end, c has 2 connections, and b and a have none').toEqual([
         'c',
         'b',
@@ -31,7 +30,7 @@ export function testLeastConnection(): void {
     });
 
     it('counts an ended connection as less than an active one', () => {
-      const received = runScenario('lc', `${three}, SYN 1-3, FIN 2, SYN 4`);
+      const received = runScenario('lc', `${threeServers}, SYN 1-3, FIN 2, SYN 4`);
       expect(received, 'Rule 7: b has just one connection, which has ended').toEqual([
         'c',
         'b',
@@ -42,7 +41,7 @@ export function testLeastConnection(): void {
     });
 
     it('counts an ended connection as more than none', () => {
-      const received = runScenario('lc', `${three}, SYN 1-2, FIN 1, FIN 2, SYN 3`);
+      const received = runScenario('lc', `${threeServers}, SYN 1-2, FIN 1, FIN 2, SYN 3`);
       expect(received, 'Rule 7: c and b each have one ended connection, and a has none').toEqual([
         'c',
         'b',
@@ -75,9 +74,9 @@ export function testLeastConnection(): void {
 
     it('counts 256 ended connections as one active one', () => {
       const ended = Array.from({ length: 255 }, (_, i) => `SYN ${i + 1}, FIN ${i + 1}`).join(', ');
-      const story = `add a 1, SYN 999, ${ended}, add b 1, SYN 1000-1002, FIN 1002, SYN 1003`;
-      const why = 'Rule 7: a has one active connection and 255 ended ones, then 256';
-      expect(runScenario('lc', story).slice(-5), why).toEqual(['b', 'b', 'a', 'a', 'b']);
+      const scenario = `add a 1, SYN 999, ${ended}, add b 1, SYN 1000-1002, FIN 1002, SYN 1003`;
+      const message = 'Rule 7: a has one active connection and 255 ended ones, then 256';
+      expect(runScenario('lc', scenario).slice(-5), message).toEqual(['b', 'b', 'a', 'a', 'b']);
     });
   });
 }

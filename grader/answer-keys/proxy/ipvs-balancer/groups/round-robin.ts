@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runScenario } from '../run-scenario.ts';
 
-/** Round robin. */
 export function testRoundRobin(): void {
   describe('Round robin', () => {
     it('picks each server in turn, starting at the front of the list', () => {
@@ -34,8 +33,12 @@ export function testRoundRobin(): void {
     });
 
     it('remembers the last pick if no server can be picked', () => {
-      const none = 'update a 0, update b 0, update c 0, SYN 3, update a 1, update b 1, update c 1';
-      const received = runScenario('rr', `add a 1, add b 1, add c 1, SYN 1-2, ${none}, SYN 4`);
+      const allDrained =
+        'update a 0, update b 0, update c 0, SYN 3, update a 1, update b 1, update c 1';
+      const received = runScenario(
+        'rr',
+        `add a 1, add b 1, add c 1, SYN 1-2, ${allDrained}, SYN 4`,
+      );
       expect(received, 'Rule 2: b was the last pick, so a is next').toEqual([
         'c',
         'b',
@@ -45,46 +48,39 @@ export function testRoundRobin(): void {
     });
 
     it('keeps its place in the rotation as servers come and go', () => {
-      const all = 'add a 1, add b 1, add c 1, add d 1, SYN 1-2';
-      const why = 'Rule 1: the last pick was c';
-      expect(runScenario('rr', `${all}, add e 1, SYN 3-6`), `${why}, and e is new`).toEqual([
-        'd',
-        'c',
-        'b',
-        'a',
-        'e',
-        'd',
-      ]);
-      expect(runScenario('rr', `${all}, delete d, SYN 3`), `${why}, and d is deleted`).toEqual([
-        'd',
-        'c',
-        'b',
-      ]);
-      expect(runScenario('rr', `${all}, delete c, SYN 3`), `${why}, and c is deleted`).toEqual([
-        'd',
-        'c',
-        'b',
-      ]);
-      expect(runScenario('rr', `${all}, update d 0, SYN 3`), `${why}, and d has weight 0`).toEqual([
-        'd',
-        'c',
-        'b',
-      ]);
+      const fourServers = 'add a 1, add b 1, add c 1, add d 1, SYN 1-2';
+      const message = 'Rule 1: the last pick was c';
+      expect(
+        runScenario('rr', `${fourServers}, add e 1, SYN 3-6`),
+        `${message}, and e is new`,
+      ).toEqual(['d', 'c', 'b', 'a', 'e', 'd']);
+      expect(
+        runScenario('rr', `${fourServers}, delete d, SYN 3`),
+        `${message}, and d is deleted`,
+      ).toEqual(['d', 'c', 'b']);
+      expect(
+        runScenario('rr', `${fourServers}, delete c, SYN 3`),
+        `${message}, and c is deleted`,
+      ).toEqual(['d', 'c', 'b']);
+      expect(
+        runScenario('rr', `${fourServers}, update d 0, SYN 3`),
+        `${message}, and d has weight 0`,
+      ).toEqual(['d', 'c', 'b']);
     });
 
     it('keeps its place when the last pick is first in the list, or a later server is deleted', () => {
-      const three = 'add a 1, add b 1, add c 1, SYN 1';
-      const why = 'Rule 1: the last pick was c';
-      expect(runScenario('rr', `${three}, add d 1, SYN 2`), `${why}, and d is new`).toEqual([
-        'c',
-        'b',
-      ]);
-      expect(runScenario('rr', `${three}, delete a, SYN 2`), `${why}, and a is deleted`).toEqual([
-        'c',
-        'b',
-      ]);
+      const threeServers = 'add a 1, add b 1, add c 1, SYN 1';
+      const message = 'Rule 1: the last pick was c';
       expect(
-        runScenario('rr', `${three}, delete c, add d 1, SYN 2`),
+        runScenario('rr', `${threeServers}, add d 1, SYN 2`),
+        `${message}, and d is new`,
+      ).toEqual(['c', 'b']);
+      expect(
+        runScenario('rr', `${threeServers}, delete a, SYN 2`),
+        `${message}, and a is deleted`,
+      ).toEqual(['c', 'b']);
+      expect(
+        runScenario('rr', `${threeServers}, delete c, add d 1, SYN 2`),
         'Rule 1: c is deleted, so the rotation restarts at the front',
       ).toEqual(['c', 'd']);
     });
@@ -110,9 +106,12 @@ export function testRoundRobin(): void {
         'l',
         'a',
       ]);
-      const leaving = letters.slice(1).map((each) => `add ${each} 0`);
-      const why = 'Rule 1: of twelve servers, only the last one has a weight above 0';
-      expect(runScenario('rr', `add l 1, ${leaving.join(', ')}, SYN 1-2`), why).toEqual(['l', 'l']);
+      const draining = letters.slice(1).map((each) => `add ${each} 0`);
+      const message = 'Rule 1: of twelve servers, only the last one has a weight above 0';
+      expect(runScenario('rr', `add l 1, ${draining.join(', ')}, SYN 1-2`), message).toEqual([
+        'l',
+        'l',
+      ]);
     });
   });
 }

@@ -8,8 +8,8 @@ function expectDirections(spec: Partial<NetworkPolicySpec>, ...directions: strin
     expect(isolates(policy('p', spec), db.pod, direction)).toBe(directions.includes(direction));
 }
 
-/** Checks which Pods a policy isolates, and in which directions. */
-export function checkIsolation(): void {
+/** Tests which Pods a policy isolates, and in which directions. */
+export function testIsolation(): void {
   const policyTypes = ['Ingress', 'Egress'];
   const forDb = policy('db', { podSelector: app('db'), policyTypes });
   const forAll = policy('all', { policyTypes });
@@ -29,10 +29,10 @@ export function checkIsolation(): void {
   });
 
   it('selects all Pods with an empty podSelector, even those without labels (rule 1)', () => {
-    const plain = { metadata: { name: 'plain', namespace: 'shop' } };
+    const unlabeled = { metadata: { name: 'plain', namespace: 'shop' } };
     expect(isolates(forAll, web.pod, 'Ingress')).toBe(true);
-    expect(isolates(forAll, plain, 'Ingress')).toBe(true);
-    expect(isolates(forDb, plain, 'Ingress')).toBe(false);
+    expect(isolates(forAll, unlabeled, 'Ingress')).toBe(true);
+    expect(isolates(forDb, unlabeled, 'Ingress')).toBe(false);
   });
 
   it('supports expressions in podSelector (rule 1)', () => {

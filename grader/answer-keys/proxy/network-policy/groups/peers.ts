@@ -10,27 +10,27 @@ function expectPeer(peer: NetworkPolicyPeer, matched: End[], others: End[], name
 
 const addresses = (...ips: string[]): End[] => ips.map((ip) => ({ ip }));
 
-/** Checks which ends one item of `from` or `to` matches. */
-export function checkPeers(): void {
-  const plain = { ip: '10.244.3.3', pod: { metadata: { name: 'plain', namespace: 'shop' } } };
+/** Tests which connection ends a single `from` or `to` item matches. */
+export function testPeers(): void {
+  const unlabeled = { ip: '10.244.3.3', pod: { metadata: { name: 'plain', namespace: 'shop' } } };
 
   it('matches the Pods whose labels fit the podSelector (rule 4)', () => {
-    expectPeer({ podSelector: app('web') }, [web], [db, plain]);
+    expectPeer({ podSelector: app('web') }, [web], [db, unlabeled]);
   });
 
   it("limits a lone podSelector to the policy's namespace (rule 4)", () => {
     expectPeer({ podSelector: app('web') }, [], [testWeb]);
     expectPeer({ podSelector: app('web') }, [testWeb], [web], 'shop-test');
-    expectPeer({ podSelector: {} }, [web, db, plain], [testWeb]);
+    expectPeer({ podSelector: {} }, [web, db, unlabeled], [testWeb]);
   });
 
   it('matches every Pod in the namespaces that a lone namespaceSelector selects (rule 5)', () => {
-    expectPeer({ namespaceSelector: team('qa') }, [testWeb, testDb], [web, plain]);
+    expectPeer({ namespaceSelector: team('qa') }, [testWeb, testDb], [web, unlabeled]);
     expectPeer({ namespaceSelector: team('sales') }, [web], [testWeb]);
   });
 
   it('matches every namespace with an empty namespaceSelector (rule 5)', () => {
-    expectPeer({ namespaceSelector: {} }, [web, testDb, plain], []);
+    expectPeer({ namespaceSelector: {} }, [web, testDb, unlabeled], []);
     expectPeer({ namespaceSelector: {}, podSelector: app('web') }, [web, testWeb], [db, testDb]);
   });
 
@@ -48,8 +48,8 @@ export function checkPeers(): void {
     const not = (key: string, value: string) => ({
       matchExpressions: [{ key, operator: 'NotIn', values: [value] }],
     });
-    expectPeer({ podSelector: not('app', 'db') }, [web, plain], [db]);
-    expectPeer({ namespaceSelector: not('team', 'qa') }, [web, plain], [testWeb]);
+    expectPeer({ podSelector: not('app', 'db') }, [web, unlabeled], [db]);
+    expectPeer({ namespaceSelector: not('team', 'qa') }, [web, unlabeled], [testWeb]);
   });
 
   it('never matches a selector against an end with no Pod (rule 6)', () => {

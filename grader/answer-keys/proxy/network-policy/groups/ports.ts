@@ -3,17 +3,20 @@ import { expect, it } from 'vitest';
 import { type End, matchesPort } from '#exercise/proxy/network-policy';
 import { connection, db, outside, web, withPorts } from '../objects.ts';
 
-/** Ports are written as `TCP 80`. */
+/**
+ * Checks that `item` matches the ports in `matched` and none in `others`. Ports are written as
+ * `TCP 80`.
+ */
 function expectPorts(item: NetworkPolicyPort, matched: string[], others: string[], to: End = db) {
   for (const text of [...matched, ...others]) {
     const [protocol, port] = text.split(' ');
-    const asked = connection(outside, to, Number(port), protocol);
-    expect(matchesPort(item, asked)).toBe(matched.includes(text));
+    const attempt = connection(outside, to, Number(port), protocol);
+    expect(matchesPort(item, attempt)).toBe(matched.includes(text));
   }
 }
 
-/** Checks which connections one item of `ports` matches. */
-export function checkPorts(): void {
+/** Tests which connections a single `ports` item matches. */
+export function testPorts(): void {
   const http = (containerPort: number) => ({ name: 'http', containerPort });
 
   it('matches a port number exactly (rule 9)', () => {

@@ -28,42 +28,48 @@ interface Rule {
 const directions = ['Ingress', 'Egress'] as const;
 const pods = (name: string) => ({ podSelector: app(name) });
 
-/** A policy that isolates the Pod db in one direction. */
+/** Creates a policy that isolates the Pod `db` in one direction. */
 function forDb(name: string, direction: Direction, ...rules: Rule[]): NetworkPolicy {
   const [list, key] = direction === 'Ingress' ? ['ingress', 'from'] : ['egress', 'to'];
-  const written = rules.map(({ peers, ...rest }) => ({ ...(peers && { [key]: peers }), ...rest }));
-  return policy(name, { ...pods('db'), policyTypes: [direction], [list]: written });
+  const specRules = rules.map(({ peers, ...rest }) => ({
+    ...(peers && { [key]: peers }),
+    ...rest,
+  }));
+  return policy(name, { ...pods('db'), policyTypes: [direction], [list]: specRules });
 }
 
 type Probe = readonly [other: End, isAllowed: boolean, port?: number, protocol?: string];
 
-/** Tries the same rules for connections into db, and then out of it. Each list of rules is one policy. */
-function expectBothWays(policyRules: Rule[][], ...probes: Probe[]): void {
+/**
+ * Checks the same rules as ingress to `db` and then as egress from it. Each array of rules becomes
+ * one policy.
+ */
+function expectBothDirections(policyRules: Rule[][], ...probes: Probe[]): void {
   for (const direction of directions) {
     const policies = policyRules.map((rules, i) => forDb(`p${i + 1}`, direction, ...rules));
-    const refusal = denied(direction, ...policies.map(({ metadata }) => metadata!.name!));
+    const denial = denied(direction, ...policies.map(({ metadata }) => metadata!.name!));
     for (const [other, isAllowed, port, protocol] of probes) {
       const [from, to] = direction === 'Ingress' ? [other, db] : [db, other];
-      const asked = connection(from, to, port, protocol);
-      expect(decide(policies, asked)).toEqual(isAllowed ? allowed : refusal);
+      const attempt = connection(from, to, port, protocol);
+      expect(decide(policies, attempt)).toEqual(isAllowed ? allowed : denial);
     }
   }
 }
 
-/** Checks what all policies together say about a connection. */
-export function checkVerdict(): void {
-  checkTwoEnds();
-  checkRules();
-  checkAnswer();
+/** Tests the combined verdict of all policies on a connection. */
+export function testVerdict(): void {
+  testBothEnds();
+  testPolicyRules();
+  testResult();
 }
 
-function checkTwoEnds(): void {
+function testBothEnds(): void {
   it('allows connections until a policy isolates the Pod (rules 11 and 14)', () => {
-    const closed = [forDb('db', 'Ingress')];
+    const isolating = [forDb('db', 'Ingress')];
     expect(decide([], connection(web, db))).toEqual(allowed);
-    expect(decide(closed, connection(web, db))).toEqual(denied('Ingress', 'db'));
-    expect(decide(closed, connection(web, cache))).toEqual(allowed);
-    expect(decide(closed, connection(web, testDb))).toEqual(allowed);
+    expect(decide(isolating, connection(web, db))).toEqual(denied('Ingress', 'db'));
+    expect(decide(isolating, connection(web, cache))).toEqual(allowed);
+    expect(decide(isolating, connection(web, testDb))).toEqual(allowed);
   });
 
   it('leaves the other direction open when one is isolated (rule 11)', () => {
@@ -74,15 +80,15 @@ function checkTwoEnds(): void {
 
   it('requires both ends to allow a connection (rule 11)', () => {
     const out = (egress: object[]) => policy('out', { policyTypes: ['Egress'], egress });
-    const asked = connection(web, db);
-    expect(decide([out([{}]), forDb('in', 'Ingress')], asked)).toEqual(denied('Ingress', 'in'));
-    expect(decide([out([]), forDb('in', 'Ingress', {})], asked)).toEqual(denied('Egress', 'out'));
-    expect(decide([out([{}]), forDb('in', 'Ingress', {})], asked)).toEqual(allowed);
+    const attempt = connection(web, db);
+    expect(decide([out([{}]), forDb('in', 'Ingress')], attempt)).toEqual(denied('Ingress', 'in'));
+    expect(decide([out([]), forDb('in', 'Ingress', {})], attempt)).toEqual(denied('Egress', 'out'));
+    expect(decide([out([{}]), forDb('in', 'Ingress', {})], attempt)).toEqual(allowed);
   });
 
   it('lets the other end decide when one end is just an address (rule 11)', () => {
     const peers = [{ ipBlock: { cidr: '203.0.113.0/24' } }];
-    expectBothWays([[{ peers }]], [outside, true], [{ ip: '198.51.100.1' }, false]);
+    expectBothDirections([[{ peers }]], [outside, true], [{ ip: '198.51.100.1' }, false]);
     const all = policy('all', { policyTypes: [...directions] });
     expect(decide([all], connection(outside, { ip: '198.51.100.1' }))).toEqual(allowed);
   });
@@ -97,23 +103,23 @@ function checkTwoEnds(): void {
   });
 }
 
-function checkRules(): void {
+function testPolicyRules(): void {
   it('allows nothing through a policy with no rules (rule 12)', () => {
-    expectBothWays([[]], [web, false]);
+    expectBothDirections([[]], [web, false]);
     const all = [policy('all', { policyTypes: [...directions] })];
     expect(decide(all, connection(outside, db))).toEqual(denied('Ingress', 'all'));
     expect(decide(all, connection(db, outside))).toEqual(denied('Egress', 'all'));
   });
 
   it('limits a podSelector to the namespace of the policy it appears in (rules 4 and 13)', () => {
-    expectBothWays([[{ peers: [pods('web')] }]], [web, true], [testWeb, false]);
+    expectBothDirections([[{ peers: [pods('web')] }]], [web, true], [testWeb, false]);
     const inTest = policy('test', { ingress: [{ from: [pods('web')] }] }, 'shop-test');
     expect(decide([inTest], connection(testWeb, testDb))).toEqual(allowed);
   });
 
   it('combines policies, so that none can deny what another allows (rule 12)', () => {
     const rules = [[], [{ peers: [pods('web')] }], [{ peers: [pods('cache')] }], []];
-    expectBothWays(rules, [web, true], [cache, true], [testWeb, false]);
+    expectBothDirections(rules, [web, true], [cache, true], [testWeb, false]);
   });
 
   it('ignores the rules of a policy that selects other Pods (rule 12)', () => {
@@ -143,12 +149,12 @@ function checkRules(): void {
 
   it('needs only one peer of a policy rule to match (rule 13)', () => {
     const peers = [{ namespaceSelector: team('qa') }, pods('web')];
-    expectBothWays([[{ peers }]], [testDb, true], [web, true], [cache, false]);
+    expectBothDirections([[{ peers }]], [testDb, true], [web, true], [cache, false]);
   });
 
   it('needs only one port of a policy rule to match (rule 13)', () => {
     const ports = [{ port: 80 }, { port: 443 }];
-    expectBothWays([[{ ports }]], [web, true, 80], [outside, true, 443], [web, false, 22]);
+    expectBothDirections([[{ ports }]], [web, true, 80], [outside, true, 443], [web, false, 22]);
   });
 
   it('requires the peer and the port to match in the same policy rule (rule 13)', () => {
@@ -156,17 +162,17 @@ function checkRules(): void {
       { peers: [pods('web')], ports: [{ port: 80 }] },
       { peers: [pods('cache')], ports: [{ port: 443 }] },
     ];
-    expectBothWays([rules], [web, true, 80], [cache, true, 443], [web, false, 443]);
+    expectBothDirections([rules], [web, true, 80], [cache, true, 443], [web, false, 443]);
   });
 
   it('treats a missing or empty array in a policy rule as matching everything (rule 13)', () => {
     for (const rule of [{}, { peers: [] }, { ports: [] }])
-      expectBothWays([[rule]], [testWeb, true], [outside, true, 53, 'UDP']);
+      expectBothDirections([[rule]], [testWeb, true], [outside, true, 53, 'UDP']);
   });
 
   it("doesn't let except deny what another peer allows (rules 7 and 13)", () => {
     const block = { ipBlock: { cidr: '10.244.0.0/16', except: ['10.244.1.0/24'] } };
-    expectBothWays([[{ peers: [block, pods('web')] }]], [web, true], [cache, false]);
+    expectBothDirections([[{ peers: [block, pods('web')] }]], [web, true], [cache, false]);
   });
 
   it('resolves a named port in an egress rule using the destination (rules 10 and 13)', () => {
@@ -178,8 +184,8 @@ function checkRules(): void {
   });
 }
 
-function checkAnswer(): void {
-  const several = () => [
+function testResult(): void {
+  const createPolicies = () => [
     policy('second', { ingress: [{ from: [pods('cache')], ports: [{ port: 9 }, { port: 8 }] }] }),
     policy('web', pods('web')),
     forDb('out', 'Egress'),
@@ -192,21 +198,23 @@ function checkAnswer(): void {
   });
 
   it("lists the failed check's policies in isolatedBy, in order (rule 14)", () => {
-    expect(decide(several(), connection(web, db))).toEqual(denied('Ingress', 'second', 'first'));
+    expect(decide(createPolicies(), connection(web, db))).toEqual(
+      denied('Ingress', 'second', 'first'),
+    );
   });
 
   it("doesn't modify the policies or the connection", () => {
-    const before = () => [several(), connection(cache, db)];
-    expect(copyBack(decide, ...before()).args, 'Your code modified its arguments').toEqual(
-      before(),
+    const createArgs = () => [createPolicies(), connection(cache, db)];
+    expect(copyBack(decide, ...createArgs()).args, 'Your code modified its arguments').toEqual(
+      createArgs(),
     );
   });
 
   it('decides correctly for random policies and connections', () => {
     const property = fc.property(anyCases, (cases) => {
-      for (const [i, answer] of batch(decide, cases).entries()) {
-        if ('error' in answer) throw answer.error;
-        expect(answer.value).toEqual(modelVerdict(...cases[i]!));
+      for (const [i, outcome] of batch(decide, cases).entries()) {
+        if ('error' in outcome) throw outcome.error;
+        expect(outcome.value).toEqual(modelVerdict(...cases[i]!));
       }
     });
     fc.assert(property, { numRuns: 1 });

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { namespaces, oneOf } from '#lifelike';
-import { expectEnds } from '../expect-ends.ts';
+import { expectOutcomes } from '../expect-ends.ts';
 import { rulesFor } from '../made.ts';
-import { type Plan, type PlannedPort, portsOf, tellPlan } from '../objects.ts';
+import { formatFixture, getPorts, type PortFixture, type ServiceFixture } from '../objects.ts';
 
 const policy = fc.constantFrom('Cluster' as const, 'Local' as const);
 const fate = fc.tuple(
@@ -11,7 +11,7 @@ const fate = fc.tuple(
   fc.constantFrom('ready', 'leaving', 'gone', 'sick'),
 );
 /** The ports of one Service. The last two have one number for two protocols, as DNS does. */
-const ports: readonly (readonly PlannedPort[])[] = [
+const ports: readonly (readonly PortFixture[])[] = [
   [{ name: 'p80', port: 80 }],
   [{ name: 'p80', port: 80, target: 8080 }],
   [
@@ -34,7 +34,7 @@ const service = fc.record({
 });
 
 /** Endpoints in each place, with each way from outside. */
-const examples: readonly Omit<Plan, 'name' | 'clusterIP'>[] = [
+const examples: readonly Omit<ServiceFixture, 'name' | 'clusterIP'>[] = [
   '10.180.0.9 here ready, 10.180.0.10 here ready, 10.180.2.1 elsewhere ready',
   '10.180.0.9 here leaving, 10.180.2.1 elsewhere ready',
   '10.180.0.9 here sick, 10.180.2.1 elsewhere leaving',
@@ -53,14 +53,17 @@ const examples: readonly Omit<Plan, 'name' | 'clusterIP'>[] = [
   },
 ]);
 
-type Cluster = readonly Plan[];
+type Cluster = readonly ServiceFixture[];
 
 /** Services of one name in several namespaces. */
 const cluster: fc.Arbitrary<Cluster> = fc
   .array(service, { minLength: 1, maxLength: 3 })
   .map((services) => {
     const plans = services.map(
-      ({ internal, external, ports, hasNodePort, addresses, affinitySeconds, fates }, i): Plan => ({
+      (
+        { internal, external, ports, hasNodePort, addresses, affinitySeconds, fates },
+        i,
+      ): ServiceFixture => ({
         namespace: namespaces[i] ?? '',
         name: 'web',
         clusterIP: `172.30.0.${i + 1}`,
@@ -75,7 +78,7 @@ const cluster: fc.Arbitrary<Cluster> = fc
         endpoints: fates.map((each, n) => [`10.180.${i}.${n + 9}`, ...each].join(' ')).join(', '),
       }),
     );
-    return Object.assign(plans, { [fc.toStringMethod]: () => plans.map(tellPlan).join('\n') });
+    return Object.assign(plans, { [fc.toStringMethod]: () => plans.map(formatFixture).join('\n') });
   });
 
 /** Preserving the client IP: what the rules of the brief say, read off the list of endpoints without any chain. */
@@ -97,17 +100,20 @@ export function testAnyCluster(): void {
 function checkCluster(plans: Cluster): void {
   const rules = rulesFor(...plans);
   for (const plan of plans)
-    for (const port of portsOf(plan))
+    for (const port of getPorts(plan))
       for (const [door, to, expected] of doorsOf(plan, port)) {
         const protocol = port.protocol === 'UDP' ? 'udp' : 'tcp';
-        expectEnds(rules, expected, `${door} of ${plan.namespace}/web`, { to, protocol });
+        expectOutcomes(rules, expected, `${door} of ${plan.namespace}/web`, { to, protocol });
       }
 }
 
-type Ends = Parameters<typeof expectEnds>[1];
+type Ends = Parameters<typeof expectOutcomes>[1];
 
 /** Every address at which one port can be reached, and where packets to it end. */
-function doorsOf(plan: Plan, port: PlannedPort): [door: string, to: string, expected: Ends][] {
+function doorsOf(
+  plan: ServiceFixture,
+  port: PortFixture,
+): [door: string, to: string, expected: Ends][] {
   const external = externalEnds(plan, port);
   return [
     ['the cluster IP', `${plan.clusterIP}:${port.port}`, internalEnds(plan, port)],
@@ -120,14 +126,14 @@ function doorsOf(plan: Plan, port: PlannedPort): [door: string, to: string, expe
   ];
 }
 
-function internalEnds({ endpoints, internal }: Plan, port: PlannedPort) {
+function internalEnds({ endpoints, internal }: ServiceFixture, port: PortFixture) {
   const onlyHere = internal === 'Local';
   const masqueraded = spread(endpoints, port, onlyHere, true);
   const pod = spread(endpoints, port, onlyHere, false);
   return { pod, node: masqueraded, outside: masqueraded };
 }
 
-function externalEnds({ endpoints, external }: Plan, port: PlannedPort) {
+function externalEnds({ endpoints, external }: ServiceFixture, port: PortFixture) {
   const masqueraded = spread(endpoints, port, false, true);
   if (external !== 'Local') return { pod: masqueraded, node: masqueraded, outside: masqueraded };
   const pod = spread(endpoints, port, false, false);
@@ -136,7 +142,7 @@ function externalEnds({ endpoints, external }: Plan, port: PlannedPort) {
 
 function spread(
   endpoints: string,
-  { port, target = port }: PlannedPort,
+  { port, target = port }: PortFixture,
   onlyHere: boolean,
   masquerade: boolean,
 ): string[] {

@@ -1,9 +1,16 @@
 import type { EndpointInfo } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { clusterIPRules, externalRules, type Usable } from '#exercise/proxy/service-proxy';
-import { byRule, expectEnd, expectEnds } from '../expect-ends.ts';
-import { made, restored, tellEndpoints, tellPort } from '../made.ts';
-import { all, node, port, type Restored, send, standIns } from '../packets.ts';
+import { citeRules, expectOutcome, expectOutcomes } from '../expect-ends.ts';
+import { formatEndpoints, formatPortInfo, generateRules, restoreRules } from '../made.ts';
+import {
+  chainPlaceholders,
+  forAllSenders,
+  node,
+  port,
+  type RestoreResult,
+  send,
+} from '../packets.ts';
 
 const endpoint = (address: string, local: boolean): EndpointInfo => ({
   address,
@@ -26,26 +33,26 @@ function rulesOf(
   make: typeof clusterIPRules,
   usable: Usable,
   wishes: Partial<typeof port> = {},
-): Restored {
+): RestoreResult {
   const info = { ...port, ...wishes };
   const name = make === clusterIPRules ? 'clusterIPRules' : 'externalRules';
   const given = [
-    tellPort(info),
-    `usable.cluster: ${tellEndpoints(usable.cluster)}`,
-    `usable.local: ${tellEndpoints(usable.local)}`,
+    formatPortInfo(info),
+    `usable.cluster: ${formatEndpoints(usable.cluster)}`,
+    `usable.local: ${formatEndpoints(usable.local)}`,
     `node.clusterCIDR: ${node.clusterCIDR}`,
   ];
-  const { nat, filter } = made(`${name}(port, usable, node)`, given, () =>
+  const { nat, filter } = generateRules(`${name}(port, usable, node)`, given, () =>
     make(info, usable, node),
   );
   const jumps = nat.join('\n').matchAll(/-j\s+(KUBE-(SVC|SVL)-\w+)/g);
   const kinds = new Map(
-    Array.from(jumps, ([, chain, kind]) => [chain, kind as keyof typeof standIns]),
+    Array.from(jumps, ([, chain, kind]) => [chain, kind as keyof typeof chainPlaceholders]),
   );
   const chains = [...kinds].map(([chain, kind]) => {
-    return `-A ${chain} -p ${info.protocol} -j DNAT --to-destination ${standIns[kind]}`;
+    return `-A ${chain} -p ${info.protocol} -j DNAT --to-destination ${chainPlaceholders[kind]}`;
   });
-  return restored({ nat: [...nat, ...chains], filter });
+  return restoreRules({ nat: [...nat, ...chains], filter });
 }
 
 /** The cluster IP, External traffic, Preserving the client IP. */
@@ -63,24 +70,24 @@ export function testDestinations(): void {
     };
 
     it('sends packets to any endpoint, and masquerades all but those from Pods', () => {
-      expectEnds(
+      expectOutcomes(
         rulesOf(clusterIPRules, everywhere),
         toAny,
-        byRule('Rule 6', 'Rule 7', 'one endpoint is on this node, and one is elsewhere'),
+        citeRules('Rule 6', 'Rule 7', 'one endpoint is on this node, and one is elsewhere'),
       );
     });
 
     it('sends packets to an endpoint on this node when the policy is Local', () => {
       const local = { internalPolicy: 'Local' } as const;
       const rules = rulesOf(clusterIPRules, everywhere, local);
-      expectEnds(rules, toLocal, byRule('Rule 6', 'Rule 7', 'internalPolicy Local'));
+      expectOutcomes(rules, toLocal, citeRules('Rule 6', 'Rule 7', 'internalPolicy Local'));
       const why = 'Rule 6: internalPolicy Local, and the endpoint on this node is terminating';
-      expectEnds(rulesOf(clusterIPRules, leavingHere, local), toLocal, why);
+      expectOutcomes(rulesOf(clusterIPRules, leavingHere, local), toLocal, why);
     });
 
     it('ignores the external traffic policy', () => {
       const rules = rulesOf(clusterIPRules, onlyElsewhere, { externalPolicy: 'Local' });
-      expectEnd(send(rules), 'Rule 6: externalPolicy Local', ['to SVC']);
+      expectOutcome(send(rules), 'Rule 6: externalPolicy Local', ['to SVC']);
     });
 
     it("matches only the Service's own address, port and protocol", () => {
@@ -94,37 +101,42 @@ export function testDestinations(): void {
           [{ to: '172.30.0.41:81' }, 'to 172.30.0.41:81', 'port'],
           [{ protocol: 'udp' }, 'to 172.30.0.41:80', 'protocol'],
         ] as const)
-          expectEnd(send(rules, way), `${rule}: a packet for a different ${other}`, [end]);
+          expectOutcome(send(rules, way), `${rule}: a packet for a different ${other}`, [end]);
       }
     });
 
     it('handles a five-digit port', () => {
       const rules = rulesOf(clusterIPRules, everywhere, { port: 50_051 });
       const to = '172.30.0.41:50051';
-      expectEnd(send(rules, { to }), 'Rule 6: port 50051', ['to SVC']);
+      expectOutcome(send(rules, { to }), 'Rule 6: port 50051', ['to SVC']);
     });
 
     it('works for UDP, which DNS needs', () => {
       const udp = { protocol: 'udp' } as const;
-      expectEnds(
+      expectOutcomes(
         rulesOf(clusterIPRules, everywhere, udp),
         toAny,
-        byRule('Rule 6', 'Rule 7', 'udp'),
+        citeRules('Rule 6', 'Rule 7', 'udp'),
         udp,
       );
-      expectEnds(rulesOf(clusterIPRules, nowhere, udp), all('REJECT'), 'Rule 8: udp', udp);
+      expectOutcomes(
+        rulesOf(clusterIPRules, nowhere, udp),
+        forAllSenders('REJECT'),
+        'Rule 8: udp',
+        udp,
+      );
     });
 
     it('rejects packets when there are no endpoints', () => {
       for (const internalPolicy of ['Cluster', 'Local'] as const) {
         const rules = rulesOf(clusterIPRules, nowhere, { internalPolicy });
-        expectEnds(rules, all('REJECT'), `Rule 8: internalPolicy ${internalPolicy}`);
+        expectOutcomes(rules, forAllSenders('REJECT'), `Rule 8: internalPolicy ${internalPolicy}`);
       }
     });
 
     it('drops packets when the policy is Local and all endpoints are on other nodes', () => {
       const rules = rulesOf(clusterIPRules, onlyElsewhere, { internalPolicy: 'Local' });
-      expectEnds(rules, all('DROP'), 'Rule 8: internalPolicy Local');
+      expectOutcomes(rules, forAllSenders('DROP'), 'Rule 8: internalPolicy Local');
     });
   });
 
@@ -135,10 +147,10 @@ export function testDestinations(): void {
   describe('External traffic', () => {
     it('sends node port traffic to any endpoint, always masqueraded', () => {
       const rules = rulesOf(externalRules, everywhere, nodePort);
-      expectEnds(
+      expectOutcomes(
         rules,
-        all('to SVC, masqueraded'),
-        byRule('Rules 9 and 10', 'Rule 10', 'the node port'),
+        forAllSenders('to SVC, masqueraded'),
+        citeRules('Rules 9 and 10', 'Rule 10', 'the node port'),
         toNodePort,
       );
     });
@@ -150,9 +162,9 @@ export function testDestinations(): void {
       ] as const) {
         const rules = rulesOf(externalRules, everywhere, wishes);
         for (const ip of externalIPs.externalIPs)
-          expectEnd(
+          expectOutcome(
             send(rules, { to: `${ip}:80` }),
-            byRule('Rules 9 and 10', 'Rule 10', `${ip}, ${why}`),
+            citeRules('Rules 9 and 10', 'Rule 10', `${ip}, ${why}`),
             ['to SVC, masqueraded'],
           );
       }
@@ -162,13 +174,13 @@ export function testDestinations(): void {
       const wishes = { ...nodePort, internalPolicy: 'Local' } as const;
       const rules = rulesOf(externalRules, onlyElsewhere, wishes);
       const why = 'Rule 10: internalPolicy Local';
-      expectEnds(rules, all('to SVC, masqueraded'), why, toNodePort);
+      expectOutcomes(rules, forAllSenders('to SVC, masqueraded'), why, toNodePort);
     });
 
     it('rejects all packets when there are no endpoints', () => {
       const rules = rulesOf(externalRules, nowhere, { ...nodePort, ...externalIPs });
-      expectEnds(rules, all('REJECT'), 'Rule 11: the node port', toNodePort);
-      expectEnds(rules, { outside: ['REJECT'] }, 'Rule 11: an external address', {
+      expectOutcomes(rules, forAllSenders('REJECT'), 'Rule 11: the node port', toNodePort);
+      expectOutcomes(rules, { outside: ['REJECT'] }, 'Rule 11: an external address', {
         to: '5.6.7.8:80',
       });
     });
@@ -190,7 +202,7 @@ export function testDestinations(): void {
 
     it('sends an external packet to an endpoint on this node and keeps its source', () => {
       const rules = rulesOf(externalRules, everywhere, local);
-      expectEnds(
+      expectOutcomes(
         rules,
         endsWith('to SVL'),
         'Rule 12: one endpoint is on this node, and one is elsewhere',
@@ -200,7 +212,7 @@ export function testDestinations(): void {
 
     it('drops only external packets when all endpoints are on other nodes', () => {
       const rules = rulesOf(externalRules, onlyElsewhere, local);
-      expectEnds(
+      expectOutcomes(
         rules,
         endsWith('DROP'),
         'Rules 12 and 13: the endpoint is on another node',
@@ -216,7 +228,7 @@ export function testDestinations(): void {
         [nowhere, 'REJECT', 'there are no endpoints (rule 11)'],
       ] as const) {
         const rules = rulesOf(externalRules, usable, local);
-        expectEnds(rules, { outside: [end] }, `Rules 12 and 13: ${why}`, { to: '1.2.3.4:80' });
+        expectOutcomes(rules, { outside: [end] }, `Rules 12 and 13: ${why}`, { to: '1.2.3.4:80' });
       }
     });
   });

@@ -6,9 +6,15 @@ import {
   endpointRules,
   usableEndpoints,
 } from '#exercise/proxy/service-proxy';
-import { expectEnd, expectShares } from '../expect-ends.ts';
-import { called, made, restored, tellEndpoints, tellPort } from '../made.ts';
-import { chains, host, port, possibleEndsOf, send, senders, waysOf } from '../packets.ts';
+import { expectOutcome, expectShares } from '../expect-ends.ts';
+import {
+  callLearner,
+  formatEndpoints,
+  formatPortInfo,
+  generateRules,
+  restoreRules,
+} from '../made.ts';
+import { chains, host, port, possibleOutcomes, send, senders, tracePaths } from '../packets.ts';
 
 /** `r`, `s`, `t`: ready, serving, terminating. */
 const endpoint = (states: string, address = '10.180.0.1:80'): EndpointInfo => ({
@@ -32,7 +38,7 @@ export function testEndpoints(): void {
       const addressOf = (number: number) => `10.180.0.${number}:80`;
       const all = states.map((each, i) => endpoint(each, addressOf(i + 1)));
       const given = all.map((each) => `${each.address}: ${tellConditions(each)}`);
-      const received = called('usableEndpoints(endpoints)', given, () => usableEndpoints(all));
+      const received = callLearner('usableEndpoints(endpoints)', given, () => usableEndpoints(all));
       expect(
         received.map(({ address }) => address),
         why,
@@ -61,7 +67,7 @@ export function testEndpoints(): void {
         const all = Array.from({ length: 300 }, (_, i) =>
           endpoint(states, `10.180.0.${Math.floor(i / 2) + 1}:${8080 + (i % 2)}`),
         );
-        const used = called('usableEndpoints(endpoints)', given, () => usableEndpoints(all));
+        const used = callLearner('usableEndpoints(endpoints)', given, () => usableEndpoints(all));
         const why = `Rule 1: all are ${tellConditions(all[0]!)}. The number of endpoints used`;
         expect(used.length, why).toBe(300);
       }
@@ -85,27 +91,29 @@ export function testEndpoints(): void {
       const info = { ...port, ...wishes };
       const one = endpoint(states, address);
       const given = [
-        tellPort(info),
+        formatPortInfo(info),
         `endpoint: ${address}${one.ready ? '' : `, ${tellConditions(one)}`}`,
       ];
-      const rules = made('endpointRules(port, endpoint)', given, () => endpointRules(info, one));
+      const rules = generateRules('endpointRules(port, endpoint)', given, () =>
+        endpointRules(info, one),
+      );
       const chain = rules[0]?.split(' ')[1];
       const nat = [`-A KUBE-SERVICES -j ${chain}`, ...rules];
-      return { rules: restored({ nat, filter: [] }), chain };
+      return { rules: restoreRules({ nat, filter: [] }), chain };
     };
 
     it("rewrites the destination to the endpoint's address and port", () => {
       for (const ip of ['10.180.0.9', '10.180.0.10', senders.pod])
-        expectEnd(send(arriving().rules, {}, ip), `Rule 2: from another Pod, ${ip}`, [
+        expectOutcome(send(arriving().rules, {}, ip), `Rule 2: from another Pod, ${ip}`, [
           'to 10.180.0.1:80',
         ]);
     });
 
     it('works for any protocol', () => {
       const { rules } = arriving({ protocol: 'udp' }, '10.180.0.1:53');
-      expectEnd(send(rules, { protocol: 'udp' }), 'Rule 2: udp', ['to 10.180.0.1:53']);
+      expectOutcome(send(rules, { protocol: 'udp' }), 'Rule 2: udp', ['to 10.180.0.1:53']);
       const { rules: others } = arriving({ protocol: 'sctp' });
-      expectEnd(send(others, { protocol: 'sctp' }), 'Rule 2: sctp', ['to 10.180.0.1:80']);
+      expectOutcome(send(others, { protocol: 'sctp' }), 'Rule 2: sctp', ['to 10.180.0.1:80']);
     });
 
     it('masquerades a packet that comes from the endpoint itself', () => {
@@ -114,18 +122,18 @@ export function testEndpoints(): void {
         [sticky, 'Rule 2: the packet is from 10.180.0.1, with affinity'],
       ] as const) {
         const sent = send(arriving(wishes).rules, {}, '10.180.0.1');
-        expectEnd(sent, why, ['to 10.180.0.1:80, masqueraded']);
+        expectOutcome(sent, why, ['to 10.180.0.1:80, masqueraded']);
       }
       for (const address of ['10.180.0.1:9', '10.180.0.100:8080', '10.180.100.100:50051']) {
         const [ip = ''] = address.split(':');
         const sent = send(arriving({}, address).rules, {}, ip);
-        expectEnd(sent, `Rule 2: the packet is from ${ip}`, [`to ${address}, masqueraded`]);
+        expectOutcome(sent, `Rule 2: the packet is from ${ip}`, [`to ${address}, masqueraded`]);
       }
     });
 
     it("remembers the client under the chain's name when affinity is on", () => {
       const listsOf = ({ rules }: ReturnType<typeof arriving>) =>
-        waysOf(rules).flatMap(({ remembered }) => remembered);
+        tracePaths(rules).flatMap(({ remembered }) => remembered);
       expect(
         listsOf(arriving()),
         'Rule 3: without affinity, the client must not be on any list',
@@ -142,7 +150,7 @@ export function testEndpoints(): void {
         ['tcp', 'st', 'the endpoint is terminating but still serving'],
       ] as const) {
         const { rules, chain } = arriving({ ...sticky, protocol }, '10.180.0.1:80', states);
-        const lists = waysOf(rules, { protocol }).flatMap(({ remembered }) => remembered);
+        const lists = tracePaths(rules, { protocol }).flatMap(({ remembered }) => remembered);
         expect(lists, `Rule 3: ${why}. The lists that the client is on`).toEqual([chain]);
       }
     });
@@ -167,15 +175,19 @@ export function testEndpoints(): void {
       const info = { ...port, protocol, ...(affinitySeconds && { affinitySeconds }) };
       const endpoints = addresses.map((address) => endpoint(states, address));
       const named = addresses.map((address) => chainName('SEP', info, address));
-      const given = [`chain: ${chain}`, tellPort(info), `endpoints: ${tellEndpoints(endpoints)}`];
-      const rules = made('balancingRules(chain, port, endpoints)', given, () =>
+      const given = [
+        `chain: ${chain}`,
+        formatPortInfo(info),
+        `endpoints: ${formatEndpoints(endpoints)}`,
+      ];
+      const rules = generateRules('balancingRules(chain, port, endpoints)', given, () =>
         balancingRules(chain, info, endpoints),
       );
       const ends = addresses.map(
         (address, i) => `-A ${named[i]} -p ${protocol} -j DNAT --to-destination ${address}`,
       );
       const nat = [`-A KUBE-SERVICES -j ${chain}`, ...rules, ...ends];
-      return { rules: restored({ nat, filter: [] }), named, protocol };
+      return { rules: restoreRules({ nat, filter: [] }), named, protocol };
     };
 
     /** Where a packet of 10.182.0.9 can end when `client` was sent to one endpoint so many seconds ago. */
@@ -186,11 +198,11 @@ export function testEndpoints(): void {
       client = senders.pod,
     ) => {
       const recent = { [named[which] ?? '']: { [client]: seconds } };
-      return possibleEndsOf(rules, { protocol, host: { ...host, recent } });
+      return possibleOutcomes(rules, { protocol, host: { ...host, recent } });
     };
 
     it('sends everything to a single endpoint', () => {
-      expectEnd(send(balanced(1).rules), 'Rule 4: one endpoint', ['to 10.180.0.1:80']);
+      expectOutcome(send(balanced(1).rules), 'Rule 4: one endpoint', ['to 10.180.0.1:80']);
     });
 
     it('gives each endpoint an equal share', () => {
@@ -203,7 +215,7 @@ export function testEndpoints(): void {
         twoPorts,
         '50%',
       );
-      const ends = possibleEndsOf(balanced(50).rules);
+      const ends = possibleOutcomes(balanced(50).rules);
       expect(ends.length, 'Rule 4: the number of endpoints, out of fifty, that get packets').toBe(
         50,
       );
@@ -217,7 +229,7 @@ export function testEndpoints(): void {
         addresses(4),
         '25%',
       );
-      expectEnd(send(balanced(1, 60).rules), 'Rule 4: one endpoint, with affinity', [
+      expectOutcome(send(balanced(1, 60).rules), 'Rule 4: one endpoint, with affinity', [
         'to 10.180.0.1:80',
       ]);
     });

@@ -1,10 +1,10 @@
 import { describe, it } from 'vitest';
-import { expectEnd, expectEnds } from '../expect-ends.ts';
+import { expectOutcome, expectOutcomes } from '../expect-ends.ts';
 import { rulesFor } from '../made.ts';
-import type { Plan } from '../objects.ts';
-import { host, send, senders, waysOf } from '../packets.ts';
+import type { ServiceFixture } from '../objects.ts';
+import { host, send, senders, tracePaths } from '../packets.ts';
 
-const web: Plan = {
+const web: ServiceFixture = {
   name: 'svc1',
   clusterIP: '172.30.0.41',
   endpoints: '10.180.0.1 here, 10.180.2.1 elsewhere',
@@ -14,8 +14,12 @@ const web: Plan = {
 export function testWholeNode(): void {
   describe('Preserving the client IP', () => {
     it('routes each Service separately', () => {
-      const db: Plan = { name: 'db', clusterIP: '172.30.0.42', endpoints: '10.180.0.7 here' };
-      const gone: Plan = {
+      const db: ServiceFixture = {
+        name: 'db',
+        clusterIP: '172.30.0.42',
+        endpoints: '10.180.0.7 here',
+      };
+      const gone: ServiceFixture = {
         name: 'gone',
         clusterIP: '172.30.0.43',
         nodePort: 30_081,
@@ -28,7 +32,7 @@ export function testWholeNode(): void {
         ['192.168.0.2:30081', ['REJECT'], 'the node port of the Service named gone'],
         ['172.30.0.44:80', ['to 172.30.0.44:80'], 'no such Service'],
       ] as const)
-        expectEnd(send(rules, { to }), `${to}: ${why}`, ends);
+        expectOutcome(send(rules, { to }), `${to}: ${why}`, ends);
     });
 
     it('uses a terminating Pod during a rollout only if no other Pod is ready', () => {
@@ -41,7 +45,7 @@ export function testWholeNode(): void {
         ],
         ['10.180.0.1 here leaving, 10.180.0.2 here', 'to 10.180.0.2:80', 'the new Pod is ready'],
       ] as const)
-        expectEnd(send(rulesFor({ ...web, endpoints })), `Rule 1: ${when}`, [end]);
+        expectOutcome(send(rulesFor({ ...web, endpoints })), `Rule 1: ${when}`, [end]);
     });
 
     it('still sends external clients to a terminating Pod when the policy is Local', () => {
@@ -57,17 +61,19 @@ export function testWholeNode(): void {
         node: ['to 10.180.2.1:80, masqueraded'],
         outside: ['to 10.180.0.1:80'],
       };
-      expectEnds(rules, expected, 'Rules 1, 7 and 12: the node port', { to: '192.168.0.2:30080' });
+      expectOutcomes(rules, expected, 'Rules 1, 7 and 12: the node port', {
+        to: '192.168.0.2:30080',
+      });
     });
 
     it('keeps a client with affinity on its endpoint, even through the node port', () => {
       const rules = rulesFor({ ...web, nodePort: 30_080, affinitySeconds: 600 });
-      const [first] = waysOf(rules, { from: 'outside' });
+      const [first] = tracePaths(rules, { from: 'outside' });
       const recent = { [first?.remembered[0] ?? '']: { [senders.outside]: 500 } };
       const back = { from: 'outside', host: { ...host, recent } } as const;
       const same = `to ${first?.destination}:80, masqueraded`;
       for (const to of ['172.30.0.41:80', '192.168.0.2:30080'])
-        expectEnd(
+        expectOutcome(
           send(rules, { ...back, to }),
           'Rules 3 and 5: affinity lasts 600 seconds, and 500 have passed',
           [same],
