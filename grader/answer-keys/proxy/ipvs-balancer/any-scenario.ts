@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Scenario } from './story.ts';
+import type { Scenario } from './scenario.ts';
 
 const anyStep = fc.record({
   what: fc.constantFrom(

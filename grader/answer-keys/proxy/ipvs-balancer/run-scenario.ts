@@ -1,6 +1,6 @@
 import { type RealServer, type Scheduler, VirtualServer } from '#exercise/proxy/ipvs-balancer';
 import { attachCalls, type BatchStep, callAll } from '#suite';
-import { countConnections, parseScenario, receiveResults, type Scenario } from './story.ts';
+import { countConnections, parseScenario, receiveResults, type Scenario } from './scenario.ts';
 
 /**
  * Runs a scenario on the learner's virtual server and returns the real server chosen for each

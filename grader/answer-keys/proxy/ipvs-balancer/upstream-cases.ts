@@ -1,6 +1,6 @@
 import type { Scheduler } from '#exercise/proxy/ipvs-balancer';
 import type { RealServerOptions } from './fake-kernel.ts';
-import type { Scenario } from './story.ts';
+import type { Scenario } from './scenario.ts';
 
 /** A case's upstream source: the file, the function or test, and our own description. */
 export type Origin = readonly [file: string, name: string, about: string];

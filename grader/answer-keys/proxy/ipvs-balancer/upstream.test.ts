@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { FakeKernel } from './fake-kernel.ts';
 import { syncEndpoints, VirtualServer } from './reference.ts';
-import { runAndFormat } from './story.ts';
+import { runAndFormat } from './scenario.ts';
 import { gracefulCases, kernelCases, type Origin } from './upstream-cases.ts';
 
 describe('the reference solution matches the kernel and kube-proxy', () => {

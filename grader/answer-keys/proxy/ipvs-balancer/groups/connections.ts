@@ -5,7 +5,7 @@ import { VirtualServer as Reference } from '#reference/proxy/ipvs-balancer';
 import { attachCalls } from '#suite';
 import { anyScenario } from '../any-scenario.ts';
 import { connectionsAfter, formatCalls, runScenario, runScenarios } from '../run-scenario.ts';
-import { countConnections, runLocally } from '../story.ts';
+import { countConnections, runLocally } from '../scenario.ts';
 
 export function testConnections(): void {
   describe('Connections', () => {

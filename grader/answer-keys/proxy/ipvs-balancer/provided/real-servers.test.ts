@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type RealServer, VirtualServer } from '../reference.ts';
-import { runAndFormat } from '../story.ts';
+import { runAndFormat } from '../scenario.ts';
 
 function serversAfter(scenario: string): RealServer[] {
   const server = new VirtualServer('rr');

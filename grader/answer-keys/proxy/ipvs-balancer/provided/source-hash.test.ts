@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Scheduler, VirtualServer } from '../reference.ts';
-import { runAndFormat } from '../story.ts';
+import { runAndFormat } from '../scenario.ts';
 
 const picks = (scheduler: Scheduler, scenario: string) =>
   runAndFormat(new VirtualServer(scheduler), scenario);

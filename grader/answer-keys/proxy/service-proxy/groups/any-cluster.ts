@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { namespaces, oneOf } from '#lifelike';
-import { expectOutcomes } from '../expect-ends.ts';
-import { rulesFor } from '../made.ts';
+import { expectOutcomes } from '../expect-outcomes.ts';
+import { rulesFor } from '../generate-rules.ts';
 import { formatFixture, getPorts, type PortFixture, type ServiceFixture } from '../objects.ts';
 
 const policy = fc.constantFrom('Cluster' as const, 'Local' as const);

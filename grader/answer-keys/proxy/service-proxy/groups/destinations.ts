@@ -1,8 +1,8 @@
 import type { EndpointInfo } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { clusterIPRules, externalRules, type Usable } from '#exercise/proxy/service-proxy';
-import { citeRules, expectOutcome, expectOutcomes } from '../expect-ends.ts';
-import { formatEndpoints, formatPortInfo, generateRules, restoreRules } from '../made.ts';
+import { citeRules, expectOutcome, expectOutcomes } from '../expect-outcomes.ts';
+import { formatEndpoints, formatPortInfo, generateRules, restoreRules } from '../generate-rules.ts';
 import {
   chainPlaceholders,
   forAllSenders,

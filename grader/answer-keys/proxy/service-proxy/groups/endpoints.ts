@@ -6,14 +6,14 @@ import {
   endpointRules,
   usableEndpoints,
 } from '#exercise/proxy/service-proxy';
-import { expectOutcome, expectShares } from '../expect-ends.ts';
+import { expectOutcome, expectShares } from '../expect-outcomes.ts';
 import {
   callLearner,
   formatEndpoints,
   formatPortInfo,
   generateRules,
   restoreRules,
-} from '../made.ts';
+} from '../generate-rules.ts';
 import { chains, host, port, possibleOutcomes, send, senders, tracePaths } from '../packets.ts';
 
 /** `r`, `s`, `t`: ready, serving, terminating. */

@@ -1,6 +1,6 @@
 import { describe, it } from 'vitest';
-import { expectOutcome, expectOutcomes } from '../expect-ends.ts';
-import { rulesFor } from '../made.ts';
+import { expectOutcome, expectOutcomes } from '../expect-outcomes.ts';
+import { rulesFor } from '../generate-rules.ts';
 import type { ServiceFixture } from '../objects.ts';
 import { host, send, senders, tracePaths } from '../packets.ts';
 
