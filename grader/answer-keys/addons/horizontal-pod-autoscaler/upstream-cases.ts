@@ -143,7 +143,7 @@ export const averageCases: readonly ReplicaCase[] = [
 
 /** Cases for deciding whether a Pod is still starting. Times are in seconds before now. */
 export const startingCases: readonly {
-  readonly about: string;
+  readonly description: string;
   readonly resource?: 'memory';
   readonly startedAgo?: number;
   readonly ready?: readonly [status: 'True' | 'False', changedAgo: number];
@@ -151,39 +151,39 @@ export const startingCases: readonly {
   readonly expected: boolean;
 }[] = [
   {
-    about: 'count in a ready pod - memory',
+    description: 'count in a ready pod - memory',
     ...{ resource: 'memory', measured: { ago: 0, window: 60 }, expected: false },
   },
   {
-    about: 'ignore a pod without ready condition - CPU',
+    description: 'ignore a pod without ready condition - CPU',
     ...{ startedAgo: 0, measured: { ago: 0, window: 60 }, expected: true },
   },
   {
-    about: 'count in a ready pod with fresh metrics during initialization period - CPU',
+    description: 'count in a ready pod with fresh metrics during initialization period - CPU',
     ...{ startedAgo: 60, ready: ['True', 30], measured: { ago: 0, window: 30 }, expected: false },
   },
   {
-    about: 'ignore a ready pod without fresh metrics during initialization period - CPU',
+    description: 'ignore a ready pod without fresh metrics during initialization period - CPU',
     ...{ startedAgo: 60, ready: ['True', 30], measured: { ago: 0, window: 60 }, expected: true },
   },
   {
-    about: 'ignore an unready pod during initialization period - CPU',
+    description: 'ignore an unready pod during initialization period - CPU',
     ...{ startedAgo: 600, ready: ['False', 594], measured: { ago: 0, window: 0 }, expected: true },
   },
   {
-    about: 'count in a ready pod without fresh metrics after initialization period - CPU',
+    description: 'count in a ready pod without fresh metrics after initialization period - CPU',
     ...{ startedAgo: 180, ready: ['True', 180], measured: { ago: 120, window: 60 } },
     expected: false,
   },
   {
-    about: 'count in an unready pod that was ready after initialization period - CPU',
+    description: 'count in an unready pod that was ready after initialization period - CPU',
     ...{ startedAgo: 600, ready: ['False', 540], measured: { ago: 0, window: 0 }, expected: false },
   },
   {
-    about: 'ignore pod that has never been ready after initialization period - CPU',
+    description: 'ignore pod that has never been ready after initialization period - CPU',
     ...{ startedAgo: 600, ready: ['False', 590], measured: { ago: 0, window: 0 }, expected: false },
   },
-  { about: 'a missing pod', startedAgo: 180, expected: false },
+  { description: 'a missing pod', startedAgo: 180, expected: false },
 ];
 
 /**
@@ -191,27 +191,27 @@ export const startingCases: readonly {
  * result.
  */
 export const windowCases: readonly {
-  readonly about: string;
-  readonly before: readonly (readonly [wanted: number, minutesAgo: number])[];
+  readonly description: string;
+  readonly history: readonly (readonly [wanted: number, minutesAgo: number])[];
   readonly wanted: number;
   readonly expected: number;
 }[] = [
-  { about: 'empty log', before: [], wanted: 5, expected: 5 },
+  { description: 'empty log', history: [], wanted: 5, expected: 5 },
   {
-    about: 'stabilize',
-    ...{ before: [[4, 2] as const, [5, 1] as const], wanted: 3, expected: 5 },
+    description: 'stabilize',
+    ...{ history: [[4, 2] as const, [5, 1] as const], wanted: 3, expected: 5 },
   },
   {
-    about: 'no stabilize',
-    ...{ before: [[1, 2] as const, [2, 1] as const], wanted: 3, expected: 3 },
+    description: 'no stabilize',
+    ...{ history: [[1, 2] as const, [2, 1] as const], wanted: 3, expected: 3 },
   },
   {
-    about: 'no stabilize - old recommendations',
-    ...{ before: [[10, 10] as const, [9, 9] as const], wanted: 3, expected: 3 },
+    description: 'no stabilize - old recommendations',
+    ...{ history: [[10, 10] as const, [9, 9] as const], wanted: 3, expected: 3 },
   },
   {
-    about: 'stabilize - old recommendations',
-    before: [
+    description: 'stabilize - old recommendations',
+    history: [
       [10, 10],
       [9, 9],
       [5, 2],
@@ -223,30 +223,30 @@ export const windowCases: readonly {
 
 /** `TestConvertDesiredReplicasWithRules`. */
 export const limitCases: readonly {
-  readonly about: string;
+  readonly description: string;
   readonly current: number;
   readonly wanted: number;
   readonly bounds: readonly [min: number, max: number];
   readonly expected: number;
 }[] = [
   {
-    about: 'prenormalized desired replicas within range',
+    description: 'prenormalized desired replicas within range',
     ...{ current: 5, wanted: 7, bounds: [3, 8], expected: 7 },
   },
   {
-    about: 'prenormalized desired replicas < minReplicas',
+    description: 'prenormalized desired replicas < minReplicas',
     ...{ current: 3, wanted: 1, bounds: [2, 8], expected: 2 },
   },
   {
-    about: 'prenormalized desired zeroed replicas within range',
+    description: 'prenormalized desired zeroed replicas within range',
     ...{ current: 1, wanted: 0, bounds: [0, 10], expected: 0 },
   },
   {
-    about: 'maxReplicas is the limit because maxReplicas < scaleUpLimit',
+    description: 'maxReplicas is the limit because maxReplicas < scaleUpLimit',
     ...{ current: 20, wanted: 1000, bounds: [1, 10], expected: 10 },
   },
   {
-    about: 'scaleUpLimit is the limit because scaleUpLimit < maxReplicas',
+    description: 'scaleUpLimit is the limit because scaleUpLimit < maxReplicas',
     ...{ current: 3, wanted: 1000, bounds: [1, 2000], expected: 6 },
   },
 ];

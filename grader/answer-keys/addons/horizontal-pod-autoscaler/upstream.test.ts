@@ -65,7 +65,7 @@ describe('the reference solution agrees with the Kubernetes tests', () => {
   });
 
   for (const {
-    about: description,
+    description,
     resource = 'cpu',
     startedAgo,
     ready,
@@ -94,7 +94,7 @@ describe('the reference solution agrees with the Kubernetes tests', () => {
       expect([load!.isStarting, load!.used]).toEqual([expected, measured ? 1 : undefined]);
     });
 
-  for (const { about: description, before: history, wanted, expected } of windowCases)
+  for (const { description, history, wanted, expected } of windowCases)
     it(`horizontal_test.go, TestNormalizeDesiredReplicas: ${description}`, () => {
       const window = new ScaleDownWindow(0, now - 10 * minute);
       for (const [replicas, minutes] of history)
@@ -102,7 +102,7 @@ describe('the reference solution agrees with the Kubernetes tests', () => {
       expect(window.highest(wanted, now, 5 * minute)).toBe(expected);
     });
 
-  for (const { about: description, current, wanted, bounds, expected } of limitCases)
+  for (const { description, current, wanted, bounds, expected } of limitCases)
     it(`horizontal_test.go, TestConvertDesiredReplicasWithRules: ${description}`, () => {
       const [minReplicas, maxReplicas] = bounds;
       expect(limitReplicas(current, wanted, { minReplicas, maxReplicas })).toBe(expected);

@@ -4,14 +4,14 @@ import { testHosts } from './groups/hosts.ts';
 import { testOwnIngresses } from './groups/own-ingresses.ts';
 import { testPaths } from './groups/paths.ts';
 import { testRandomClusters } from './groups/random-clusters.ts';
-import { checkRoute } from './groups/route.ts';
-import { checkSpecificRule } from './groups/specific-rule.ts';
+import { testRouting } from './groups/route.ts';
+import { testRulePrecedence } from './groups/specific-rule.ts';
 
 describe('Hosts', testHosts);
 describe('Paths', testPaths);
-describe('The most specific rule', checkSpecificRule);
+describe('The most specific rule', testRulePrecedence);
 describe('Your Ingresses', testOwnIngresses);
 describe('Routing a request', () => {
-  checkRoute();
+  testRouting();
   testRandomClusters();
 });

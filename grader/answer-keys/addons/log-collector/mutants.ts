@@ -1,6 +1,8 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with log files, and with the order of sending and saving. */
+/**
+ * Common mistakes in reading log files, and in the order of sending lines and saving checkpoints.
+ */
 export const mutants: Mutant[] = [
   {
     name: 'saves-before-it-sends',

@@ -1,27 +1,32 @@
-// The groups in the order of the brief. Each is a step.
+// Each group is one step of the brief, in the same order.
 // @seed 497365050
 import { describe } from 'vitest';
-import { anyFiles, anyLife, anyLines, anyPieces } from './groups/any-logs.ts';
-import { crashes } from './groups/crashes.ts';
-import { delivery } from './groups/delivery.ts';
-import { logFormat } from './groups/log-format.ts';
-import { longLines } from './groups/long-lines.ts';
-import { rotation } from './groups/rotation.ts';
+import {
+  testRandomEvents,
+  testRandomFiles,
+  testRandomLines,
+  testRandomPieces,
+} from './groups/any-logs.ts';
+import { testCrashes } from './groups/crashes.ts';
+import { testDelivery } from './groups/delivery.ts';
+import { testLogFormat } from './groups/log-format.ts';
+import { testLongLines } from './groups/long-lines.ts';
+import { testRotation } from './groups/rotation.ts';
 
 describe('Log format', () => {
-  logFormat();
-  anyLines();
+  testLogFormat();
+  testRandomLines();
 });
 describe('Long lines', () => {
-  longLines();
-  anyPieces();
+  testLongLines();
+  testRandomPieces();
 });
 describe('Rotation', () => {
-  rotation();
-  anyFiles();
+  testRotation();
+  testRandomFiles();
 });
 describe('Delivery', () => {
-  delivery();
-  crashes();
-  anyLife();
+  testDelivery();
+  testCrashes();
+  testRandomEvents();
 });

@@ -1,6 +1,6 @@
 import type { LogLine } from '#exercise/addons/log-collector';
 
-/** Where a case comes from: file, test and what the case is about, in our words. */
+/** The upstream file and test of a case, and our own description of it. */
 export type Origin = readonly [file: string, test: string, about: string];
 
 const kubelet = 'kubernetes pkg/kubelet/kuberuntime/logs/logs_test.go';
@@ -10,66 +10,66 @@ const files = 'opentelemetry pkg/stanza/fileconsumer/file_test.go';
 const rotated = 'opentelemetry pkg/stanza/fileconsumer/rotation_test.go';
 const tail = 'fluentd test/plugin/test_in_tail.rb';
 
-const at = '2016-10-20T18:39:20.57606443Z';
+const timestamp = '2016-10-20T18:39:20.57606443Z';
 
-/** Lines of log files, and what they say. */
+/** Log file lines and how they parse. */
 export const lineCases: readonly {
   readonly origin: Origin;
   readonly line: string;
-  /** Absent: it is no line of a log file. */
-  readonly says?: readonly [LogLine['stream'], 'full' | 'partial', text: string];
+  /** Omitted if the line isn't in the CRI log format. */
+  readonly parsed?: readonly [LogLine['stream'], 'full' | 'partial', text: string];
 }[] = [
   {
     origin: [kubelet, 'TestParseLog', 'stdout'],
-    line: `${at} stdout F cri stdout test log`,
-    says: ['stdout', 'full', 'cri stdout test log'],
+    line: `${timestamp} stdout F cri stdout test log`,
+    parsed: ['stdout', 'full', 'cri stdout test log'],
   },
   {
     origin: [kubelet, 'TestParseLog', 'stderr'],
-    line: `${at} stderr F cri stderr test log`,
-    says: ['stderr', 'full', 'cri stderr test log'],
+    line: `${timestamp} stderr F cri stderr test log`,
+    parsed: ['stderr', 'full', 'cri stderr test log'],
   },
   {
-    origin: [kubelet, 'TestParseLog', 'a form that is not supported'],
+    origin: [kubelet, 'TestParseLog', 'an unsupported format'],
     line: 'unsupported log format test log',
   },
   {
-    origin: [kubelet, 'TestParseLog', 'a piece of a line'],
-    line: `${at} stdout P cri stdout partial test log`,
-    says: ['stdout', 'partial', 'cri stdout partial test log'],
+    origin: [kubelet, 'TestParseLog', 'a partial line'],
+    line: `${timestamp} stdout P cri stdout partial test log`,
+    parsed: ['stdout', 'partial', 'cri stdout partial test log'],
   },
   {
     origin: [kubelet, 'TestParseLog', 'a piece with several tags'],
-    line: `${at} stdout P:TAG1:TAG2 cri stdout partial test log`,
-    says: ['stdout', 'partial', 'cri stdout partial test log'],
+    line: `${timestamp} stdout P:TAG1:TAG2 cri stdout partial test log`,
+    parsed: ['stdout', 'partial', 'cri stdout partial test log'],
   },
   {
-    origin: [container, 'TestRecombineProcess', 'CRI-O writes the time of its zone'],
+    origin: [container, 'TestRecombineProcess', 'CRI-O writes local time'],
     line: '2024-04-13T07:59:37.505201169-10:00 stdout F standalone crio line which is awesome!',
-    says: ['stdout', 'full', 'standalone crio line which is awesome!'],
+    parsed: ['stdout', 'full', 'standalone crio line which is awesome!'],
   },
   {
     origin: [container, 'TestRecombineProcess', 'containerd writes UTC'],
     line: '2024-04-13T07:59:37.505201169Z stdout F standalone containerd line which is awesome!',
-    says: ['stdout', 'full', 'standalone containerd line which is awesome!'],
+    parsed: ['stdout', 'full', 'standalone containerd line which is awesome!'],
   },
   {
-    origin: [container, 'TestFormatDetectionFailure', 'no form that is known'],
+    origin: [container, 'TestFormatDetectionFailure', 'an unknown format'],
     line: 'invalid container format',
   },
   {
-    origin: [multiline, 'issue_6703_disabled', 'an empty text is a line'],
+    origin: [multiline, 'issue_6703_disabled', 'an empty line'],
     line: '2025-01-01T00:00:00.000000001Z stdout F ',
-    says: ['stdout', 'full', ''],
+    parsed: ['stdout', 'full', ''],
   },
   ...['    ', '    4 spaces', '4 spaces    ', '\t', '\ttab', 'tab\t'].map((text) => ({
     origin: [tail, 'test_whitespace', `the text ${JSON.stringify(text)}`] as const,
-    line: `${at} stdout F ${text}`,
+    line: `${timestamp} stdout F ${text}`,
     says: ['stdout', 'full', text] as const,
   })),
 ];
 
-/** Pieces as `stream tag text`, and the texts of the lines that they make. */
+/** Pieces written as `stream tag text`, and the lines they join into. */
 export const pieceCases: readonly {
   readonly origin: Origin;
   readonly pieces: readonly string[];
@@ -84,7 +84,7 @@ export const pieceCases: readonly {
     lines: ['1a. some multiline log', '1b. some multiline log'],
   },
   {
-    origin: [multiline, 'cri', 'whole lines of both streams'],
+    origin: [multiline, 'cri', 'full lines on both streams'],
     pieces: [
       ...['stdout F 3a. non multiline 1', 'stdout F 4a. non multiline 2'],
       ...['stderr F 3b. non multiline 1', 'stderr F 4b. non multiline 2'],
@@ -97,7 +97,7 @@ export const pieceCases: readonly {
     ],
   },
   {
-    origin: [multiline, 'docker_cri_chain', 'each full line comes at once'],
+    origin: [multiline, 'docker_cri_chain', 'full lines are emitted immediately'],
     pieces: ['stdout F first message', 'stdout F second message', 'stdout F third message'],
     lines: ['first message', 'second message', 'third message'],
   },
@@ -107,7 +107,7 @@ export const pieceCases: readonly {
     lines: ['', '', ''],
   },
   {
-    origin: [container, 'TestRecombineProcess', 'two pieces, cut in a word'],
+    origin: [container, 'TestRecombineProcess', 'two pieces, split mid-word'],
     pieces: ['stdout P standalone crio line which i', 'stdout F s awesome!'],
     lines: ['standalone crio line which is awesome!'],
   },
@@ -118,153 +118,162 @@ export const pieceCases: readonly {
   },
 ];
 
-/** What happens to the files of a log; `gives` lets the collector work, and says what must arrive. */
-export type Deed =
+/** One step of a scenario. `collects` runs the collector and lists the lines that must arrive. */
+export type Step =
   | { readonly write: string; readonly to?: string }
-  /** Into the file that had this name before. */
+  /** Appends to the file that was rotated most recently. */
   | { readonly writeOld: string }
-  | { readonly gives: readonly string[] }
+  | { readonly collects: readonly string[] }
   | 'rename'
   | 'empty'
   | 'restart';
 
-const write = (text: string, to?: string): Deed => ({ write: text, ...(to && { to }) });
-const gives = (...texts: string[]): Deed => ({ gives: texts });
-const numbers = (from: number, to: number) =>
+const write = (text: string, to?: string): Step => ({ write: text, ...(to && { to }) });
+const collects = (...texts: string[]): Step => ({ collects: texts });
+const numberedLines = (from: number, to: number) =>
   Array.from({ length: to - from + 1 }, (_, i) => `test${from + i}`);
-const long = (letter: string) => letter.repeat(2000);
+const longText = (character: string) => character.repeat(2000);
 
-/** Stories of files that people write, rename and empty. */
-export const fileCases: readonly { readonly origin: Origin; readonly deeds: readonly Deed[] }[] = [
+/** Scenarios in which log files are written, renamed and truncated. */
+export const fileCases: readonly { readonly origin: Origin; readonly steps: readonly Step[] }[] = [
   {
-    origin: [files, 'TestReadExistingLogs', 'lines from before the start'],
-    deeds: [write('testlog1\ntestlog2\n'), gives('testlog1', 'testlog2')],
+    origin: [files, 'TestReadExistingLogs', 'lines written before startup'],
+    steps: [write('testlog1\ntestlog2\n'), collects('testlog1', 'testlog2')],
   },
   {
-    origin: [files, 'TestReadNewLogs', 'a file that comes after the start'],
-    deeds: [gives(), write('testlog\n'), gives('testlog')],
+    origin: [files, 'TestReadNewLogs', 'a file created after startup'],
+    steps: [collects(), write('testlog\n'), collects('testlog')],
   },
   {
-    origin: [files, 'TestReadExistingAndNewLogs', 'one line before, one later'],
-    deeds: [write('testlog1\n'), gives('testlog1'), write('testlog2\n'), gives('testlog2')],
+    origin: [files, 'TestReadExistingAndNewLogs', 'one line before startup and one after'],
+    steps: [write('testlog1\n'), collects('testlog1'), write('testlog2\n'), collects('testlog2')],
   },
   {
     origin: [files, 'TestStartAtEndNewFile', 'a new file with two lines'],
-    deeds: [gives(), write('testlog1\ntestlog2\n'), gives('testlog1', 'testlog2')],
+    steps: [collects(), write('testlog1\ntestlog2\n'), collects('testlog1', 'testlog2')],
   },
   {
     origin: [files, 'TestEmptyLine', 'an empty line between two others'],
-    deeds: [write('testlog1\n\ntestlog2\n'), gives('testlog1', '', 'testlog2')],
+    steps: [write('testlog1\n\ntestlog2\n'), collects('testlog1', '', 'testlog2')],
   },
   {
     origin: [files, 'TestMultipleEmpty', 'several empty lines'],
-    deeds: [
+    steps: [
       write('\n\ntestlog1\n\n\ntestlog2\n'),
-      ...[gives('', '', 'testlog1', '', '', 'testlog2'), gives()],
+      ...[collects('', '', 'testlog1', '', '', 'testlog2'), collects()],
     ],
   },
   {
-    origin: [files, 'TestLeadingEmpty', 'an empty line at first'],
-    deeds: [write('\ntestlog1\ntestlog2\n'), gives('', 'testlog1', 'testlog2'), gives()],
+    origin: [files, 'TestLeadingEmpty', 'a leading empty line'],
+    steps: [write('\ntestlog1\ntestlog2\n'), collects('', 'testlog1', 'testlog2'), collects()],
   },
   {
     origin: [files, 'TestSplitWrite', 'a line that is written in two parts'],
-    deeds: [write('testlog1'), gives(), write('testlog2\n'), gives('testlog1testlog2')],
+    steps: [write('testlog1'), collects(), write('testlog2\n'), collects('testlog1testlog2')],
   },
   {
     origin: [files, 'TestIgnoreEmptyFiles', 'files that are empty at first'],
-    deeds: [
+    steps: [
       ...[write('', 'b'), write('testlog1\n', 'a'), write('testlog2\n', 'c')],
-      ...[gives('testlog1', 'testlog2'), write('testlog3\n', 'b'), gives('testlog3')],
+      ...[collects('testlog1', 'testlog2'), write('testlog3\n', 'b'), collects('testlog3')],
     ],
   },
   {
     origin: [files, 'TestDecodeBufferIsResized', 'a line of 4097 characters'],
-    deeds: [write(`${'x'.repeat(4097)}\n`), gives('x'.repeat(4097))],
+    steps: [write(`${'x'.repeat(4097)}\n`), collects('x'.repeat(4097))],
   },
   {
     origin: [files, 'TestMultiFileSimple', 'two files'],
-    deeds: [write('testlog1\n', 'a'), write('testlog2\n', 'b'), gives('testlog1', 'testlog2')],
+    steps: [write('testlog1\n', 'a'), write('testlog2\n', 'b'), collects('testlog1', 'testlog2')],
   },
   {
     origin: [files, 'TestManyLogsDelivered', 'a thousand lines, each once'],
-    deeds: [write(`${numbers(0, 999).join('\n')}\n`), gives(...numbers(0, 999)), gives()],
+    steps: [
+      write(`${numberedLines(0, 999).join('\n')}\n`),
+      collects(...numberedLines(0, 999)),
+      collects(),
+    ],
   },
-  ...[(letter: string) => letter.repeat(20), long].map((line) => ({
+  ...[(character: string) => character.repeat(20), longText].map((line) => ({
     origin: [files, 'TestRestartOffsets', `lines of ${line('x').length} characters`] as const,
     deeds: [
-      ...[write(`${line('a')}\n`), gives(line('a')), write(`${line('b')}\n`), gives(line('b'))],
-      ...['restart' as const, write(`${line('c')}\n`), gives(line('c'))],
-      ...[write(`${line('d')}\n`), gives(line('d'))],
+      ...[
+        write(`${line('a')}\n`),
+        collects(line('a')),
+        write(`${line('b')}\n`),
+        collects(line('b')),
+      ],
+      ...['restart' as const, write(`${line('c')}\n`), collects(line('c'))],
+      ...[write(`${line('d')}\n`), collects(line('d'))],
     ],
   })),
   {
-    origin: [rotated, 'TestMoveFile', 'a file with another name is not read again'],
-    deeds: [write('testlog1\n'), gives('testlog1'), 'rename', gives()],
+    origin: [rotated, 'TestMoveFile', 'a renamed file is not read again'],
+    steps: [write('testlog1\n'), collects('testlog1'), 'rename', collects()],
   },
   {
-    origin: [rotated, 'TestTrackMovedAwayFiles', 'more comes into the renamed file'],
-    deeds: [
-      ...[write('testlog1\n'), gives('testlog1'), 'rename' as const],
-      ...[{ writeOld: 'testlog2\n' }, gives('testlog2')],
+    origin: [rotated, 'TestTrackMovedAwayFiles', 'a renamed file is appended to'],
+    steps: [
+      ...[write('testlog1\n'), collects('testlog1'), 'rename' as const],
+      ...[{ writeOld: 'testlog2\n' }, collects('testlog2')],
     ],
   },
   {
     origin: [rotated, 'TestTrackRotatedFilesLogOrder', 'the old file comes before the new one'],
-    deeds: [
-      ...[write('testlog1\n'), gives('testlog1'), write('testlog2\n'), 'rename' as const],
-      ...[write('testlog3\n'), gives('testlog2', 'testlog3')],
+    steps: [
+      ...[write('testlog1\n'), collects('testlog1'), write('testlog2\n'), 'rename' as const],
+      ...[write('testlog3\n'), collects('testlog2', 'testlog3')],
     ],
   },
   {
-    origin: [rotated, 'TestTruncateThenWrite', 'a file is emptied and written again'],
-    deeds: [
-      ...[write('testlog1\ntestlog2\n'), gives('testlog1', 'testlog2'), 'empty' as const],
-      ...[write('testlog3\n'), gives('testlog3'), gives()],
+    origin: [rotated, 'TestTruncateThenWrite', 'a file is truncated and written again'],
+    steps: [
+      ...[write('testlog1\ntestlog2\n'), collects('testlog1', 'testlog2'), 'empty' as const],
+      ...[write('testlog3\n'), collects('testlog3'), collects()],
     ],
   },
   {
-    origin: [rotated, 'TestFileMovedWhileOff_BigFiles', 'renamed while the collector is off'],
-    deeds: [
-      ...[write(`${long('a')}\n`), gives(long('a')), 'rename' as const],
-      ...[write(`${long('b')}\n`), 'restart' as const, gives(long('b'))],
+    origin: [rotated, 'TestFileMovedWhileOff_BigFiles', 'renamed while the collector is down'],
+    steps: [
+      ...[write(`${longText('a')}\n`), collects(longText('a')), 'rename' as const],
+      ...[write(`${longText('b')}\n`), 'restart' as const, collects(longText('b'))],
     ],
   },
   {
-    origin: [rotated, 'TestTenPollCycleForOneFile', 'ten looks at one file'],
-    deeds: numbers(0, 9).flatMap((text) => [write(`${text}\n`), gives(text)]),
+    origin: [rotated, 'TestTenPollCycleForOneFile', 'ten polls of one file'],
+    steps: numberedLines(0, 9).flatMap((text) => [write(`${text}\n`), collects(text)]),
   },
   {
     origin: [rotated, 'TestRotation/NoDeletion', 'ten lines in each of two files'],
-    deeds: [
-      ...[write(`${numbers(0, 9).join('\n')}\n`), 'rename' as const],
-      ...[write(`${numbers(10, 19).join('\n')}\n`), gives(...numbers(0, 19))],
+    steps: [
+      ...[write(`${numberedLines(0, 9).join('\n')}\n`), 'rename' as const],
+      ...[write(`${numberedLines(10, 19).join('\n')}\n`), collects(...numberedLines(0, 19))],
     ],
   },
   {
     origin: [tail, 'test_rotate_file_with_read_from_head', 'two lines before, two after'],
-    deeds: [
-      ...[write('test1\ntest2\n'), gives('test1', 'test2'), write('test3\ntest4\n')],
-      ...['rename' as const, write('test5\ntest6\n'), gives('test3', 'test4', 'test5', 'test6')],
+    steps: [
+      ...[write('test1\ntest2\n'), collects('test1', 'test2'), write('test3\ntest4\n')],
+      ...['rename' as const, write('test5\ntest6\n'), collects('test3', 'test4', 'test5', 'test6')],
     ],
   },
   {
-    origin: [tail, 'test_rotate_file_with_write_old', 'the old file grows once more'],
-    deeds: [
-      ...[write('test3\ntest4\n'), gives('test3', 'test4'), 'rename' as const],
-      ...[{ writeOld: 'test7\ntest8\n' }, gives('test7', 'test8')],
-      ...[write('test5\ntest6\n'), gives('test5', 'test6')],
+    origin: [tail, 'test_rotate_file_with_write_old', 'a late write to the rotated file'],
+    steps: [
+      ...[write('test3\ntest4\n'), collects('test3', 'test4'), 'rename' as const],
+      ...[{ writeOld: 'test7\ntest8\n' }, collects('test7', 'test8')],
+      ...[write('test5\ntest6\n'), collects('test5', 'test6')],
     ],
   },
   {
-    origin: [tail, 'test_truncate_file', 'half a line, and then the file is shorter'],
-    deeds: [
-      ...[write('test1\ntest2\n'), gives('test1', 'test2'), write('test3\ntest4\n')],
-      ...[gives('test3', 'test4'), 'empty' as const, write('test1\n'), gives('test1')],
+    origin: [tail, 'test_truncate_file', 'truncation after an incomplete line'],
+    steps: [
+      ...[write('test1\ntest2\n'), collects('test1', 'test2'), write('test3\ntest4\n')],
+      ...[collects('test3', 'test4'), 'empty' as const, write('test1\n'), collects('test1')],
     ],
   },
   {
-    origin: [tail, 'test_lf', 'a line ends only with its line feed'],
-    deeds: [write('test3'), gives(), write('test4\n'), gives('test3test4')],
+    origin: [tail, 'test_lf', 'a line is complete only after its line feed'],
+    steps: [write('test3'), collects(), write('test4\n'), collects('test3test4')],
   },
 ];

@@ -1,36 +1,36 @@
 import { describe, expect, it } from 'vitest';
 import { joinPieces, LogCollector, parseLine } from './reference.ts';
-import { type Deed, fileCases, lineCases, type Origin, pieceCases } from './upstream-cases.ts';
-import { LogWorld } from './world.ts';
+import { fileCases, lineCases, type Origin, pieceCases, type Step } from './upstream-cases.ts';
+import { CollectorHarness } from './world.ts';
 
-const titled = ([file, test, about]: Origin) => `${file} ${test}: ${about}`;
+const formatTitle = ([file, test, description]: Origin) => `${file} ${test}: ${description}`;
 
-describe('the reference agrees with the tests of real collectors', () => {
-  for (const { origin, line, says } of lineCases)
-    it(titled(origin), () => {
+describe('the reference solution agrees with the tests of real collectors', () => {
+  for (const { origin, line, parsed } of lineCases)
+    it(formatTitle(origin), () => {
       const { time, stream, full, text } = parseLine(line);
-      expect([stream, full ? 'full' : 'partial', text]).toEqual(says ?? ['stdout', 'full', line]);
-      expect(time).toBe(says ? line.split(' ')[0] : '');
+      expect([stream, full ? 'full' : 'partial', text]).toEqual(parsed ?? ['stdout', 'full', line]);
+      expect(time).toBe(parsed ? line.split(' ')[0] : '');
     });
 
   for (const { origin, pieces, lines } of pieceCases)
-    it(titled(origin), () => {
-      const read = pieces.map((piece) => parseLine(`2019-05-07T18:57:50Z ${piece}`));
-      expect(joinPieces(read, {}).lines.map(({ text }) => text)).toEqual(lines);
+    it(formatTitle(origin), () => {
+      const parsedPieces = pieces.map((piece) => parseLine(`2019-05-07T18:57:50Z ${piece}`));
+      expect(joinPieces(parsedPieces, {}).lines.map(({ text }) => text)).toEqual(lines);
     });
 
-  for (const { origin, deeds } of fileCases)
-    it(titled(origin), () => {
-      const world = new LogWorld(LogCollector);
-      for (const deed of deeds) act(world, deed);
+  for (const { origin, steps } of fileCases)
+    it(formatTitle(origin), () => {
+      const harness = new CollectorHarness(LogCollector);
+      for (const step of steps) runStep(harness, step);
     });
 });
 
-function act(world: LogWorld, deed: Deed): void {
-  if (deed === 'rename') world.rotate();
-  else if (deed === 'empty') world.empty();
-  else if (deed === 'restart') world.restart();
-  else if ('write' in deed) world.write(deed.write, deed.to);
-  else if ('writeOld' in deed) world.filesOf().at(-2)!.text += deed.writeOld;
-  else expect(world.collect()).toEqual(deed.gives);
+function runStep(harness: CollectorHarness, step: Step): void {
+  if (step === 'rename') harness.rotate();
+  else if (step === 'empty') harness.truncate();
+  else if (step === 'restart') harness.restart();
+  else if ('write' in step) harness.write(step.write, step.to);
+  else if ('writeOld' in step) harness.filesOf().at(-2)!.text += step.writeOld;
+  else expect(harness.collect()).toEqual(step.collects);
 }

@@ -6,23 +6,26 @@ import type {
   LogLine,
 } from '#exercise/addons/log-collector';
 
-type Collector = new (parts: CollectorParts) => Pick<LogCollector, 'collect' | 'gaps'>;
+type CollectorClass = new (parts: CollectorParts) => Pick<LogCollector, 'collect' | 'gaps'>;
 
-interface File {
+interface FakeFile {
   readonly id: string;
   text: string;
 }
 
-/** What a crash of the collector or the store throws here. */
+/** Simulates a crash of the collector or the store. */
 export class Crash extends Error {
   override readonly name = 'Crash';
 }
 
-/** The files of all logs, and what was read of them. */
-class Disk {
-  readonly logs = new Map<string, File[]>();
+/**
+ * A fake disk that holds the log files and records every read. Failure messages print the fields of
+ * this class and the next two.
+ */
+class FakeDisk {
+  readonly logs = new Map<string, FakeFile[]>();
   reads: string[] = [];
-  /** The most that a read gives. */
+  /** The maximum number of characters that one read returns. */
   most = 65_536;
 
   read(file: string, position: number): string {
@@ -32,12 +35,12 @@ class Disk {
   }
 }
 
-/** Takes lines, or refuses them. */
-class Store {
+/** A fake log store that can accept a batch, reject it or crash. */
+class FakeStore {
   sent: { readonly path: string; readonly lines: readonly LogLine[] }[] = [];
-  /** So many batches it takes before it refuses; by default it never does. */
+  /** How many more batches the store accepts before it starts rejecting them. */
   room = Infinity;
-  /** It throws and keeps nothing. */
+  /** If set, `send` throws without storing anything. */
   crashes = false;
 
   send(path: string, lines: readonly LogLine[]): boolean {
@@ -52,10 +55,10 @@ class Store {
   }
 }
 
-/** Keeps them through a crash. */
-class Checkpoints {
+/** A fake checkpoint store that survives collector restarts. */
+class FakeCheckpoints {
   readonly saved = new Map<string, Checkpoint>();
-  /** The next save does not happen: the collector has crashed before. */
+  /** If set, `save` throws, as if the collector had crashed just before saving. */
   crashes = false;
 
   get(path: string): Checkpoint | undefined {
@@ -68,105 +71,110 @@ class Checkpoints {
   }
 }
 
-/** A node with logs, a store, and a collector between them. */
-export class LogWorld {
-  readonly disk = new Disk();
-  readonly store = new Store();
-  readonly checkpoints = new Checkpoints();
-  readonly #Collector: Collector;
+/** Runs a collector between a fake node's log files and a fake log store. */
+export class CollectorHarness {
+  readonly disk = new FakeDisk();
+  readonly store = new FakeStore();
+  readonly checkpoints = new FakeCheckpoints();
+  readonly #collectorClass: CollectorClass;
   #collector: Pick<LogCollector, 'collect' | 'gaps'>;
-  #files = 0;
+  #fileCount = 0;
 
-  constructor(collector: Collector) {
-    this.#Collector = collector;
+  constructor(collector: CollectorClass) {
+    this.#collectorClass = collector;
     this.#collector = this.#start();
   }
 
-  /** How often lines can be missing. */
+  /** The number of gaps that the collector has counted, where lines may have been lost. */
   get gaps(): number {
     return this.#collector.gaps;
   }
 
-  /** Puts a text at the end of the newest file of a log. */
+  /** Appends raw text to a log's newest file. */
   write(text: string, path = 'web'): void {
     const files = this.filesOf(path);
     if (files.length === 0) this.rotate(path);
     this.filesOf(path).at(-1)!.text += text;
   }
 
-  /** Prints whole lines, as a runtime writes them. */
+  /** Writes each space-separated word as a full stdout line in the CRI log format. */
   print(texts: string, path = 'web'): void {
     for (const text of texts.split(' ')) this.write(`${time} stdout F ${text}\n`, path);
   }
 
-  /** From now on, the container writes into a new file: `web-1`, `web-2` and so on. */
+  /** Starts a new file for the log, named `web-1`, `web-2` and so on. */
   rotate(path = 'web'): void {
-    this.#files += 1;
-    this.disk.logs.set(path, [...this.filesOf(path), { id: `${path}-${this.#files}`, text: '' }]);
+    this.#fileCount += 1;
+    this.disk.logs.set(path, [
+      ...this.filesOf(path),
+      { id: `${path}-${this.#fileCount}`, text: '' },
+    ]);
   }
 
-  /** Deletes the oldest file of a log. */
   deleteOldest(path = 'web'): void {
     this.filesOf(path).shift();
   }
 
-  /** Takes everything out of the newest file. */
-  empty(path = 'web'): void {
+  /** Truncates a log's newest file. */
+  truncate(path = 'web'): void {
     this.filesOf(path).at(-1)!.text = '';
   }
 
-  filesOf(path = 'web'): File[] {
+  filesOf(path = 'web'): FakeFile[] {
     return this.disk.logs.get(path) ?? [];
   }
 
-  /** Lets the collector work once, and gives the texts that it delivers. */
+  /** Runs the collector once and returns the text of the lines it delivered. */
   collect(): string[] {
     const before = this.store.sent.length;
     this.disk.reads = [];
-    this.#collector.collect(this.#list());
-    return this.#textsFrom(before);
+    this.#collector.collect(this.#listLogs());
+    return this.#textsSince(before);
   }
 
-  /** As `collect`, but the collector crashes before it can save its next checkpoint. Then a new one starts. */
+  /**
+   * Like `collect`, but crashes the collector before it saves its next checkpoint, and then
+   * restarts it.
+   */
   crash(): string[] {
     const before = this.store.sent.length;
     this.checkpoints.crashes = true;
     this.collectOrCrash();
     this.checkpoints.crashes = false;
     this.restart();
-    return this.#textsFrom(before);
+    return this.#textsSince(before);
   }
 
-  /** Lets the collector work once. It can end with a crash. */
+  /** Runs the collector once, ignoring a simulated crash. */
   collectOrCrash(): void {
     try {
-      this.#collector.collect(this.#list());
+      this.#collector.collect(this.#listLogs());
     } catch (error) {
       if (!String(error).includes('has crashed')) throw error;
     }
   }
 
-  /** A new collector starts, which knows only the checkpoints. */
+  /** Replaces the collector with a new instance. Only the checkpoints carry over. */
   restart(): void {
     this.#collector = this.#start();
   }
 
   #start() {
     const { disk, store, checkpoints } = this;
-    return new this.#Collector({ disk, store, checkpoints });
+    return new this.#collectorClass({ disk, store, checkpoints });
   }
 
-  #list(): ContainerLog[] {
+  #listLogs(): ContainerLog[] {
     return Array.from(this.disk.logs, ([path, files]) => ({
       path,
       files: files.map(({ id, text }) => ({ id, size: text.length })),
     }));
   }
 
-  #textsFrom(batch: number): string[] {
-    return this.store.sent.slice(batch).flatMap(({ lines }) => lines.map(({ text }) => text));
+  #textsSince(firstBatch: number): string[] {
+    return this.store.sent.slice(firstBatch).flatMap(({ lines }) => lines.map(({ text }) => text));
   }
 }
 
-/** The time of all lines where it does not matter. */
+/** The timestamp for lines whose time doesn't matter. */
 export const time = '2026-12-21T09:00:00.5Z';

@@ -9,70 +9,79 @@ import type { ObjectRequest } from '#exercise/apiserver/admission';
 
 type Labels = Readonly<Record<string, string>>;
 
-/** A request to create an object with these labels. It has only what a chain needs, so that a learner can read it. */
-export function creating(labels: Labels = {}, more: Partial<AdmissionRequest> = {}): ObjectRequest {
+/**
+ * Builds a CREATE request for an object with these labels. It has only the fields that the chain
+ * needs, to keep failure messages readable.
+ */
+export function createRequest(
+  labels: Labels = {},
+  overrides: Partial<AdmissionRequest> = {},
+): ObjectRequest {
   const object = { metadata: { labels: { ...labels } } };
-  return { operation: 'CREATE', dryRun: false, object, ...more } as ObjectRequest;
+  return { operation: 'CREATE', dryRun: false, object, ...overrides } as ObjectRequest;
 }
 
 export function labelsOf({ metadata }: Unstructured): Labels {
   return metadata?.labels ?? {};
 }
 
-/** What a plugin does, besides its name and whether it has a say. */
-type Behaviour = Partial<AdmissionPlugin>;
+type PluginOverrides = Partial<AdmissionPlugin>;
 
-/** Writes down which plugins are asked, and what they see. */
-export class Plugins {
-  /** `team sees {"a":"1"}`. */
-  readonly asked: string[] = [];
+/** Creates fake admission plugins and records every call to them. */
+export class FakePlugins {
+  /** One entry per call, such as `team sees a and b`. */
+  readonly calls: string[] = [];
 
-  /** Makes other labels of those that it sees. */
-  changing(name: string, next: (labels: Labels) => Labels, more: Behaviour = {}): AdmissionPlugin {
-    const { asked } = this;
+  /** Creates a mutating plugin that replaces the object's labels with the result of `next`. */
+  mutating(
+    name: string,
+    next: (labels: Labels) => Labels,
+    overrides: PluginOverrides = {},
+  ): AdmissionPlugin {
+    const { calls } = this;
     return {
       name,
       handles: () => true,
       change({ object = {} }) {
-        asked.push(tell(name, object));
+        calls.push(formatCall(name, object));
         const labels = { ...next(labelsOf(object)) };
         return { ...object, metadata: { ...object.metadata, labels } };
       },
-      ...more,
+      ...overrides,
     };
   }
 
-  /** Adds a label. */
-  adding(label: string, more: Behaviour = {}): AdmissionPlugin {
-    return this.changing(label, (labels) => ({ ...labels, [label]: 'yes' }), more);
+  /** Creates a mutating plugin that adds a label. */
+  adding(label: string, overrides: PluginOverrides = {}): AdmissionPlugin {
+    return this.mutating(label, (labels) => ({ ...labels, [label]: 'yes' }), overrides);
   }
 
-  /** Refuses objects with this label. */
-  refusing(label: string, more: Behaviour = {}): AdmissionPlugin {
-    const { asked } = this;
+  /** Creates a validating plugin that rejects objects with this label. */
+  rejecting(label: string, overrides: PluginOverrides = {}): AdmissionPlugin {
+    const { calls } = this;
     return {
       name: `no-${label}`,
       handles: () => true,
       check({ object = {} }) {
-        asked.push(tell(`no-${label}`, object));
+        calls.push(formatCall(`no-${label}`, object));
         if (label in labelsOf(object)) throw new ApiError({ code: 403, message: `no ${label}` });
       },
-      ...more,
+      ...overrides,
     };
   }
 
-  /** Is down. */
-  silent(name: string, more: Behaviour = {}): AdmissionPlugin {
-    const { asked } = this;
+  /** Creates a plugin whose webhook is down, so every call throws NoAnswerError. */
+  unreachable(name: string, overrides: PluginOverrides = {}): AdmissionPlugin {
+    const { calls } = this;
     const fail = (): never => {
-      asked.push(`${name} is called`);
+      calls.push(`${name} is called`);
       throw new NoAnswerError('connection refused');
     };
-    return { name, handles: () => true, change: fail, check: fail, ...more };
+    return { name, handles: () => true, change: fail, check: fail, ...overrides };
   }
 }
 
-function tell(name: string, object: Unstructured): string {
+function formatCall(name: string, object: Unstructured): string {
   const labels = Object.keys(labelsOf(object));
   return `${name} sees ${labels.length > 0 ? labels.join(' and ') : 'no labels'}`;
 }

@@ -1,11 +1,11 @@
 // @seed 644068262
 import { describe } from 'vitest';
-import { checkAgain } from './groups/again.ts';
-import { checkChecks } from './groups/checks.ts';
-import { checkOrder } from './groups/order.ts';
-import { checkSilence } from './groups/silence.ts';
+import { testReinvocation } from './groups/again.ts';
+import { testValidatingPlugins } from './groups/checks.ts';
+import { testMutatingPlugins } from './groups/order.ts';
+import { testFailurePolicy } from './groups/silence.ts';
 
-describe('Mutating plugins', checkOrder);
-describe('Reinvocation', checkAgain);
-describe('Validating plugins', checkChecks);
-describe('Failure policy and dry runs', checkSilence);
+describe('Mutating plugins', testMutatingPlugins);
+describe('Reinvocation', testReinvocation);
+describe('Validating plugins', testValidatingPlugins);
+describe('Failure policy and dry runs', testFailurePolicy);

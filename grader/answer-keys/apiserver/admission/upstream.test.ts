@@ -1,81 +1,81 @@
 import { type AdmissionPlugin, ApiError, NoAnswerError } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { creating, labelsOf } from './objects.ts';
+import { createRequest, labelsOf } from './objects.ts';
 import { changeObject, checkObject } from './reference.ts';
 import {
   type ChainCase,
-  changeCases,
-  type Hook,
+  mutatingCases,
+  nonMutatingCases,
   type Origin,
-  plainCases,
+  type Webhook,
 } from './upstream-cases.ts';
 
-describe('the reference agrees with the tests of Kubernetes', () => {
-  for (const each of [...plainCases, ...changeCases])
-    it(`changes: ${titled(each.origin)}`, () => {
-      const found = play(each, 'change');
-      expect(found).toEqual(expected(each, found.asked));
+describe('the reference solution agrees with the Kubernetes tests', () => {
+  for (const testCase of [...nonMutatingCases, ...mutatingCases])
+    it(`mutation: ${formatTitle(testCase.origin)}`, () => {
+      const actual = runChain(testCase, 'change');
+      expect(actual).toEqual(expectedResult(testCase, actual.callCounts));
     });
 
-  for (const each of plainCases)
-    it(`checks: ${titled(each.origin)}`, () => {
-      const found = play(each, 'check');
-      expect(found).toEqual(expected(each, found.asked));
+  for (const testCase of nonMutatingCases)
+    it(`validation: ${formatTitle(testCase.origin)}`, () => {
+      const actual = runChain(testCase, 'check');
+      expect(actual).toEqual(expectedResult(testCase, actual.callCounts));
     });
 });
 
-function titled([test, about]: Origin): string {
-  return `${test}: ${about}`;
+function formatTitle([test, description]: Origin): string {
+  return `${test}: ${description}`;
 }
 
-type Asked = Readonly<Record<string, number>>;
+type CallCounts = Readonly<Record<string, number>>;
 
-function expected({ becomes, code, asked }: ChainCase, found: Asked) {
-  return { becomes, code, asked: asked ?? found };
+function expectedResult({ finalLabels, code, callCounts }: ChainCase, actual: CallCounts) {
+  return { finalLabels, code, callCounts: callCounts ?? actual };
 }
 
-/** Has a chain change or check an object, and counts who is asked. */
-function play({ hooks, labels = {}, dryRun = false }: ChainCase, step: 'change' | 'check') {
-  const asked: Record<string, number> = {};
-  const plugins = hooks.map((hook) => makePlugin(hook, step, asked));
-  const request = creating(labels, { dryRun });
+/** Runs a case's mutating or validating chain and counts the calls to each plugin. */
+function runChain({ hooks, labels = {}, dryRun = false }: ChainCase, phase: 'change' | 'check') {
+  const callCounts: Record<string, number> = {};
+  const plugins = hooks.map((hook) => createPlugin(hook, phase, callCounts));
+  const request = createRequest(labels, { dryRun });
   try {
-    if (step === 'change')
-      return { becomes: labelsOf(changeObject(plugins, request)), code: undefined, asked };
+    if (phase === 'change')
+      return { finalLabels: labelsOf(changeObject(plugins, request)), code: undefined, callCounts };
     checkObject(plugins, request);
-    return { becomes: labels, code: undefined, asked };
+    return { finalLabels: labels, code: undefined, callCounts };
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    return { becomes: undefined, code: error.code, asked };
+    return { finalLabels: undefined, code: error.code, callCounts };
   }
 }
 
-function makePlugin(
-  { name, answers, selects, matches = true, ...settings }: Hook,
-  step: 'change' | 'check',
-  asked: Record<string, number>,
+function createPlugin(
+  { name, behavior, requiredLabel, matches = true, ...settings }: Webhook,
+  phase: 'change' | 'check',
+  callCounts: Record<string, number>,
 ): AdmissionPlugin {
-  const answer: AdmissionPlugin['change'] = ({ object = {} }) => {
-    asked[name] = (asked[name] ?? 0) + 1;
-    if (answers === 'disallow') throw new ApiError({ code: 403 });
-    if (answers === 'silence') throw new NoAnswerError('500');
-    const labels = changeLabels(answers, labelsOf(object));
+  const respond: AdmissionPlugin['change'] = ({ object = {} }) => {
+    callCounts[name] = (callCounts[name] ?? 0) + 1;
+    if (behavior === 'disallow') throw new ApiError({ code: 403 });
+    if (behavior === 'silence') throw new NoAnswerError('500');
+    const labels = changeLabels(behavior, labelsOf(object));
     return { ...object, metadata: { ...object.metadata, labels } };
   };
   return {
     name,
-    handles: ({ object = {} }) => matches && (!selects || selects in labelsOf(object)),
-    [step]: answer,
+    handles: ({ object = {} }) => matches && (!requiredLabel || requiredLabel in labelsOf(object)),
+    [phase]: respond,
     ...settings,
   };
 }
 
-function changeLabels(answers: string, labels: Readonly<Record<string, string>>) {
-  const [how, what = ''] = answers.split(':');
-  const [key = '', value = 'yes'] = what.split(/[= ]/);
+function changeLabels(behavior: string, labels: Readonly<Record<string, string>>) {
+  const [operation, operand = ''] = behavior.split(':');
+  const [key = '', value = 'yes'] = operand.split(/[= ]/);
   const next = { ...labels };
-  if (how === 'remove') delete next[key];
-  if (how === 'add' || how === 'set') next[key] = value;
-  if (how === 'if' && key in labels) next[value] = 'yes';
+  if (operation === 'remove') delete next[key];
+  if (operation === 'add' || operation === 'set') next[key] = value;
+  if (operation === 'if' && key in labels) next[value] = 'yes';
   return next;
 }

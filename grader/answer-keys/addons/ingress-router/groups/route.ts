@@ -8,22 +8,22 @@ import { classes, ingress, request, service, serviceIn } from '../objects.ts';
 const web = service('web', 'http:80', 'admin:8080');
 const old = service('old', 'http:80');
 
-/** Checks where requests go. */
-export function checkRoute(): void {
-  const ask = (objects: Partial<RouterObjects>, asked: string): Target | undefined =>
-    callRoute({ ingresses: [], classes, services: [web, old], ...objects }, request(asked));
+/** Tests which Service and port a request is routed to. */
+export function testRouting(): void {
+  const routeTo = (objects: Partial<RouterObjects>, url: string): Target | undefined =>
+    callRoute({ ingresses: [], classes, services: [web, old], ...objects }, request(url));
 
   it('sends a request to the Service of the most specific rule (rule 11)', () => {
     const ingresses = [
       ingress('rest', ['Prefix shop.example/ old:80']),
       ingress('shop', ['Prefix shop.example/cart web:80']),
     ];
-    expect(ask({ ingresses }, 'shop.example/cart')).toEqual({
+    expect(routeTo({ ingresses }, 'shop.example/cart')).toEqual({
       ingress: 'default/shop',
       service: 'default/web',
       port: 80,
     });
-    expect(ask({ ingresses }, 'shop.example/help')).toEqual({
+    expect(routeTo({ ingresses }, 'shop.example/help')).toEqual({
       ingress: 'default/rest',
       service: 'default/old',
       port: 80,
@@ -35,15 +35,15 @@ export function checkRoute(): void {
       ingress('shop', ['Prefix shop.example/ web:80']),
       ingress('foreign', ['Exact shop.example/cart old:80'], { className: 'office' }),
     ];
-    expect(ask({ ingresses }, 'shop.example/cart')?.ingress).toBe('default/shop');
-    expect(ask({ ingresses: ingresses.slice(1) }, 'shop.example/cart')).toBeUndefined();
+    expect(routeTo({ ingresses }, 'shop.example/cart')?.ingress).toBe('default/shop');
+    expect(routeTo({ ingresses: ingresses.slice(1) }, 'shop.example/cart')).toBeUndefined();
   });
 
   it('uses an Ingress for as long as it exists (rule 11)', () => {
     const shop = ingress('shop', ['Prefix / web:80']);
     const metadata = { ...shop.metadata, deletionTimestamp: '2026-12-21T09:00:00Z' };
     expect(
-      ask({ ingresses: [{ ...shop, metadata }] }, 'shop.example/')?.ingress,
+      routeTo({ ingresses: [{ ...shop, metadata }] }, 'shop.example/')?.ingress,
       'The Ingress has a deletionTimestamp',
     ).toBe('default/shop');
   });
@@ -51,9 +51,9 @@ export function checkRoute(): void {
   it('uses the default backend when no rule matches (rule 12)', () => {
     const ingresses = [ingress('shop', ['Prefix shop.example/cart web:80', 'default old:80'])];
     const expected = { ingress: 'default/shop', service: 'default/old', port: 80 };
-    expect(ask({ ingresses }, 'shop.example/help')).toEqual(expected);
-    expect(ask({ ingresses }, 'blog.example/cart')).toEqual(expected);
-    expect(ask({ ingresses }, 'shop.example/cart')?.service).toBe('default/web');
+    expect(routeTo({ ingresses }, 'shop.example/help')).toEqual(expected);
+    expect(routeTo({ ingresses }, 'blog.example/cart')).toEqual(expected);
+    expect(routeTo({ ingresses }, 'shop.example/cart')?.service).toBe('default/web');
   });
 
   it('prefers any matching rule to a default backend, even an older one (rule 12)', () => {
@@ -61,7 +61,7 @@ export function checkRoute(): void {
       ingress('first', ['default old:80'], { minute: 1 }),
       ingress('second', ['Prefix / web:80'], { minute: 2 }),
     ];
-    expect(ask({ ingresses }, 'shop.example/')?.ingress).toBe('default/second');
+    expect(routeTo({ ingresses }, 'shop.example/')?.ingress).toBe('default/second');
   });
 
   it('uses the default backend of your oldest Ingress that has one (rule 12)', () => {
@@ -73,7 +73,7 @@ export function checkRoute(): void {
     ];
     for (const order of [ingresses, ingresses.toReversed()])
       expect(
-        ask({ ingresses: order }, 'blog.example/')?.ingress,
+        routeTo({ ingresses: order }, 'blog.example/')?.ingress,
         'From oldest to newest, the Ingresses are foreign, plain, old and young. The Ingress foreign is for another router, and plain has no default backend',
       ).toBe('default/old');
   });
@@ -84,7 +84,7 @@ export function checkRoute(): void {
       ingress('shop', ['Prefix shop.example/cart web:80', 'default web:80'], { minute: 2 }),
     ];
     expect(
-      ask({ ingresses }, 'shop.example/help')?.ingress,
+      routeTo({ ingresses }, 'shop.example/help')?.ingress,
       'No rule matches, and blog is older than shop',
     ).toBe('default/blog');
   });
@@ -98,7 +98,7 @@ export function checkRoute(): void {
       ];
       for (const order of [ingresses, ingresses.toReversed()])
         expect(
-          ask({ ingresses: order }, 'shop.example/')?.ingress,
+          routeTo({ ingresses: order }, 'shop.example/')?.ingress,
           'blue and green were created in the same second, before a-young',
         ).toBe('default/blue');
     }
@@ -108,9 +108,9 @@ export function checkRoute(): void {
     const ingresses = [ingress('shop', ['default web:http'], { namespace: 'team' })];
     const target = { ingress: 'team/shop', service: 'team/web' };
     const services = [web, serviceIn('team', 'web', 'http:81')];
-    expect(ask({ ingresses, services }, 'shop.example/')).toEqual({ ...target, port: 81 });
+    expect(routeTo({ ingresses, services }, 'shop.example/')).toEqual({ ...target, port: 81 });
     expect(
-      ask({ ingresses }, 'shop.example/'),
+      routeTo({ ingresses }, 'shop.example/'),
       'The Service web exists only in the default namespace',
     ).toEqual({ ...target, port: undefined });
   });
@@ -123,7 +123,7 @@ export function checkRoute(): void {
       serviceIn('dev', 'we', 'http:83'),
       serviceIn('dev', 'web', 'http2:84', 'htt:85', 'http:80'),
     ];
-    expect(ask({ ingresses, services }, 'shop.example/')?.port).toBe(80);
+    expect(routeTo({ ingresses, services }, 'shop.example/')?.port).toBe(80);
   });
 
   it("ignores a default backend that isn't a Service (rule 12)", () => {
@@ -133,29 +133,29 @@ export function checkRoute(): void {
       { ...bucket, spec: { ...bucket.spec, defaultBackend: { resource } } },
       ingress('old', ['default old:80'], { minute: 2 }),
     ];
-    expect(ask({ ingresses }, 'shop.example/')?.ingress).toBe('default/old');
-    expect(ask({ ingresses: ingresses.slice(0, 1) }, 'shop.example/')).toBeUndefined();
+    expect(routeTo({ ingresses }, 'shop.example/')?.ingress).toBe('default/old');
+    expect(routeTo({ ingresses: ingresses.slice(0, 1) }, 'shop.example/')).toBeUndefined();
   });
 
   it('returns undefined with no matching rule and no default backend (rule 12)', () => {
     const ingresses = [ingress('shop', ['Prefix shop.example/cart web:80'])];
-    expect(ask({ ingresses }, 'shop.example/cart')?.service, 'This rule matches').toBe(
+    expect(routeTo({ ingresses }, 'shop.example/cart')?.service, 'This rule matches').toBe(
       'default/web',
     );
-    expect(ask({ ingresses }, 'shop.example/help')).toBeUndefined();
-    expect(ask({}, 'shop.example/')).toBeUndefined();
+    expect(routeTo({ ingresses }, 'shop.example/help')).toBeUndefined();
+    expect(routeTo({}, 'shop.example/')).toBeUndefined();
   });
 
   it("looks for the Service in the Ingress's namespace (rule 13)", () => {
     const ingresses = [ingress('shop', ['Prefix / web:http'], { namespace: 'team' })];
     const services = [web, serviceIn('team', 'web', 'http:81')];
-    expect(ask({ ingresses, services }, 'shop.example/')).toEqual({
+    expect(routeTo({ ingresses, services }, 'shop.example/')).toEqual({
       ingress: 'team/shop',
       service: 'team/web',
       port: 81,
     });
     expect(
-      ask({ ingresses }, 'shop.example/'),
+      routeTo({ ingresses }, 'shop.example/'),
       'The Service web exists only in the default namespace',
     ).toEqual({ ingress: 'team/shop', service: 'team/web', port: undefined });
   });
@@ -164,8 +164,10 @@ export function checkRoute(): void {
     const ingresses = ['dev', 'live'].map((namespace) =>
       ingress('shop', [`Prefix ${namespace}.example/ web:80`], { namespace }),
     );
-    expect(ask({ ingresses }, 'dev.example/')?.ingress, 'The first Ingress').toBe('dev/shop');
-    expect(ask({ ingresses }, 'live.example/')?.ingress, 'The second Ingress').toBe('live/shop');
+    expect(routeTo({ ingresses }, 'dev.example/')?.ingress, 'The first Ingress').toBe('dev/shop');
+    expect(routeTo({ ingresses }, 'live.example/')?.ingress, 'The second Ingress').toBe(
+      'live/shop',
+    );
   });
 
   it('finds a port by number or by name (rule 14)', () => {
@@ -177,10 +179,10 @@ export function checkRoute(): void {
         'default web:admin',
       ]),
     ];
-    expect(ask({ ingresses }, 'shop.example/number')?.port).toBe(8080);
-    expect(ask({ ingresses }, 'shop.example/name')?.port).toBe(8080);
-    expect(ask({ ingresses }, 'shop.example/first')?.port).toBe(80);
-    expect(ask({ ingresses }, 'shop.example/'), 'The default backend').toEqual({
+    expect(routeTo({ ingresses }, 'shop.example/number')?.port).toBe(8080);
+    expect(routeTo({ ingresses }, 'shop.example/name')?.port).toBe(8080);
+    expect(routeTo({ ingresses }, 'shop.example/first')?.port).toBe(80);
+    expect(routeTo({ ingresses }, 'shop.example/'), 'The default backend').toEqual({
       ingress: 'default/shop',
       service: 'default/web',
       port: 8080,
@@ -190,8 +192,8 @@ export function checkRoute(): void {
   it("returns no port number if the Service doesn't have that port (rule 14)", () => {
     const ingresses = [ingress('shop', ['Prefix /number web:81', 'Prefix /name web:https'])];
     const expected = { ingress: 'default/shop', service: 'default/web', port: undefined };
-    expect(ask({ ingresses }, 'shop.example/number')).toEqual(expected);
-    expect(ask({ ingresses }, 'shop.example/name')).toEqual(expected);
+    expect(routeTo({ ingresses }, 'shop.example/number')).toEqual(expected);
+    expect(routeTo({ ingresses }, 'shop.example/name')).toEqual(expected);
   });
 
   it("matches a number against the Service's port, not the Pods' port (rule 14)", () => {
@@ -201,7 +203,7 @@ export function checkRoute(): void {
     ];
     const services = [{ metadata: { namespace: 'default', name: 'web' }, spec: { ports } }];
     const ingresses = [ingress('shop', ['Prefix /admin web:8080', 'Prefix /pods web:9090'])];
-    const portOf = (path: string) => ask({ ingresses, services }, `shop.example${path}`)?.port;
+    const portOf = (path: string) => routeTo({ ingresses, services }, `shop.example${path}`)?.port;
     expect(portOf('/admin'), 'The Service has port 8080').toBe(8080);
     expect(portOf('/pods'), 'Only the Pods have port 9090').toBeUndefined();
   });
@@ -214,7 +216,7 @@ export function checkRoute(): void {
     const services = [{ ...web, spec: { ports } }];
     const ingresses = [ingress('shop', ['Prefix / web:http'])];
     expect(
-      ask({ ingresses, services }, 'shop.example/')?.port,
+      routeTo({ ingresses, services }, 'shop.example/')?.port,
       'The Service port named http is 8080. For port 80, http is only the targetPort',
     ).toBe(8080);
   });
@@ -222,7 +224,7 @@ export function checkRoute(): void {
   it('works with any type of Service (rule 14)', () => {
     const ingresses = [ingress('shop', ['Prefix / web:http'])];
     const portOf = (spec: Service['spec']) =>
-      ask({ ingresses, services: [{ ...web, spec }] }, 'shop.example/')?.port;
+      routeTo({ ingresses, services: [{ ...web, spec }] }, 'shop.example/')?.port;
     const http = { name: 'http', port: 80 };
     expect(portOf({ clusterIP: 'None', ports: [http] }), 'The Service has no address').toBe(80);
     const ports = [{ ...http, nodePort: 30080 }];
@@ -236,7 +238,7 @@ export function checkRoute(): void {
     const ingresses = [
       ingress('shop', ['Prefix /right web:80', 'Prefix /number web:81', 'Prefix /name web:http']),
     ];
-    const portOf = (path: string) => ask({ ingresses, services }, `shop.example${path}`)?.port;
+    const portOf = (path: string) => routeTo({ ingresses, services }, `shop.example${path}`)?.port;
     expect(portOf('/right')).toBe(80);
     expect(
       portOf('/number'),
@@ -252,17 +254,17 @@ export function checkRoute(): void {
     const expected = { ingress: 'default/shop', service: 'default/web', port: undefined };
     const { metadata = {} } = web;
     const external = { type: 'ExternalName', externalName: 'shop.example' };
-    expect(ask({ ingresses, services: [{ metadata, spec: external }] }, 'a.example/')).toEqual(
+    expect(routeTo({ ingresses, services: [{ metadata, spec: external }] }, 'a.example/')).toEqual(
       expected,
     );
-    expect(ask({ ingresses, services: [{ metadata }] }, 'a.example/')).toEqual(expected);
+    expect(routeTo({ ingresses, services: [{ metadata }] }, 'a.example/')).toEqual(expected);
   });
 
   it("returns the Service's name even if the Service is missing (rule 14)", () => {
     const ingresses = [
       ingress('shop', ['Prefix shop.example/cart new:80', 'Prefix / web:80', 'default old:80']),
     ];
-    expect(ask({ ingresses }, 'shop.example/cart')).toEqual({
+    expect(routeTo({ ingresses }, 'shop.example/cart')).toEqual({
       ingress: 'default/shop',
       service: 'default/new',
       port: undefined,

@@ -3,17 +3,17 @@ import { findRule, type Rule } from '#exercise/addons/ingress-router';
 import { attachCalls, copyBack } from '#suite';
 import { owner, request, rule } from '../objects.ts';
 
-/** Checks which rule wins. */
-export function checkSpecificRule(): void {
-  /** Who wins among these, in this order and in the opposite one? */
-  const expectWinner = (asked: string, rules: readonly Rule[], winner: string | undefined) => {
+/** Tests which rule wins when several match. */
+export function testRulePrecedence(): void {
+  /** Expects the same winner with the rules in the given order and reversed. */
+  const expectWinner = (url: string, rules: readonly Rule[], winner: string | undefined) => {
     for (const order of [rules, rules.toReversed()]) {
-      const { host, path } = request(asked);
+      const { host, path } = request(url);
       const call = `findRule(rules, { host: '${host}', path: '${path}' })`;
-      const told = order.map(
+      const ruleLines = order.map(
         ({ service, ingress }) => `${service.name}, from the Ingress ${ingress.metadata?.name}`,
       );
-      attachCalls(() => [[call, ...told].join('\n  ')]);
+      attachCalls(() => [[call, ...ruleLines].join('\n  ')]);
       expect(findRule(order, { host, path })?.service.name, 'The winning rule').toBe(winner);
     }
   };
@@ -72,15 +72,15 @@ export function checkSpecificRule(): void {
   });
 
   it('prefers an exact host to a wildcard, and a wildcard to an empty host (rule 8)', () => {
-    const [whole, star, every] = [
+    const [exactHost, wildcardHost, anyHost] = [
       rule('Prefix shop.example/'),
       rule('Prefix *.example/'),
       rule('Prefix /'),
     ];
-    expectWinner('shop.example/', [whole, star, every], 'Prefix shop.example/');
-    expectWinner('blog.example/', [whole, star, every], 'Prefix *.example/');
-    expectWinner('a.blog.example/', [whole, star, every], 'Prefix /');
-    expectWinner('shop.example/', [star, every], 'Prefix *.example/');
+    expectWinner('shop.example/', [exactHost, wildcardHost, anyHost], 'Prefix shop.example/');
+    expectWinner('blog.example/', [exactHost, wildcardHost, anyHost], 'Prefix *.example/');
+    expectWinner('a.blog.example/', [exactHost, wildcardHost, anyHost], 'Prefix /');
+    expectWinner('shop.example/', [wildcardHost, anyHost], 'Prefix *.example/');
   });
 
   it('prefers an exact host, even a short one (rule 8)', () => {

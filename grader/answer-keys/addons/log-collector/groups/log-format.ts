@@ -3,17 +3,19 @@ import { type LogPiece, parseLine } from '#exercise/addons/log-collector';
 import { callAll } from '#suite';
 import { time } from '../world.ts';
 
-/** The texts that come back from lines with these texts. */
-function readTexts(texts: readonly string[]): string[] {
+/**
+ * Wraps each string in a log line, parses it with the learner's code and returns the parsed text.
+ */
+function roundTrip(texts: readonly string[]): string[] {
   const pieces = callAll(
     texts.map((text) => ({ on: parseLine, args: [`${time} stdout F ${text}`] })),
   );
   return (pieces as LogPiece[]).map(({ text }) => text);
 }
 
-/** What a line of a log file says (rules 1 to 3). */
-export function logFormat(): void {
-  const whole = (text: string) => ({ time: '', stream: 'stdout', full: true, text });
+/** Tests parsing the CRI log format (rules 1 to 3). */
+export function testLogFormat(): void {
+  const unparsed = (text: string) => ({ time: '', stream: 'stdout', full: true, text });
 
   it('parses the time, stream, tag and text', () => {
     expect(parseLine(`${time} stdout F ready`)).toEqual({
@@ -26,12 +28,12 @@ export function logFormat(): void {
   });
 
   it('keeps the time exactly as the runtime wrote it', () => {
-    for (const each of [
+    for (const timestamp of [
       '2026-12-21T09:00:00Z',
       '2026-12-21T09:00:00.123456789Z',
       '2026-12-21T10:00:00.5+01:00',
     ])
-      expect(parseLine(`${each} stdout F ready`).time, 'rules 1 to 3').toBe(each);
+      expect(parseLine(`${timestamp} stdout F ready`).time, 'rules 1 to 3').toBe(timestamp);
   });
 
   it('treats the tag P as a partial line', () => {
@@ -57,24 +59,24 @@ export function logFormat(): void {
     expect(parseLine(`${time} stdout F:P lo`).full, 'rule 1').toBe(true);
     expect(parseLine(`${time} stdout P:F Hel`).full, 'rule 1').toBe(false);
     const line = `${time} stderr p Hel`;
-    expect(parseLine(line), 'rule 3').toEqual(whole(line));
+    expect(parseLine(line), 'rule 3').toEqual(unparsed(line));
   });
 
   it('accepts text that looks like a stream or a tag', () => {
     const texts = ['F', ' P two', 'stdout F', 'stderr', 'ü 🙂'];
-    expect(readTexts(texts), 'rule 2').toEqual(texts);
+    expect(roundTrip(texts), 'rule 2').toEqual(texts);
   });
 
   it('preserves all spaces in the text', () => {
     const texts = ['two words', '  at main.js:3  ', '\ttab', ' ', ''];
-    const read = readTexts(texts);
-    expect(read, 'rule 2').toEqual(texts);
+    const parsed = roundTrip(texts);
+    expect(parsed, 'rule 2').toEqual(texts);
   });
 
   it('accepts any characters in the text', () => {
     const texts = ['10 %\r20 %', 'a\u2028b', '\u001b[31mred', `${time} stdout P in a line`];
-    const read = readTexts(texts);
-    expect(read, 'rule 2').toEqual(texts);
+    const parsed = roundTrip(texts);
+    expect(parsed, 'rule 2').toEqual(texts);
     const line = `${time} stdout F Hello P. Smith`;
     expect(parseLine(line).full, 'rule 1: the tag is F, and the P is in the text').toBe(true);
   });
@@ -89,8 +91,8 @@ export function logFormat(): void {
       `${time} stdout X no`,
       `${time} stdout FX no`,
     ];
-    for (const line of lines) expect(parseLine(line), 'rule 3').toEqual(whole(line));
+    for (const line of lines) expect(parseLine(line), 'rule 3').toEqual(unparsed(line));
     const noText = `${time} stdout F`;
-    expect(parseLine(noText), 'rule 3: the third space is missing').toEqual(whole(noText));
+    expect(parseLine(noText), 'rule 3: the third space is missing').toEqual(unparsed(noText));
   });
 }

@@ -2,15 +2,18 @@ import { expect, it } from 'vitest';
 import { joinPieces, type LogPiece } from '#exercise/addons/log-collector';
 import { attachCalls, copyBack } from '#suite';
 
-/** As the stub has it. */
-const longestLine = 100_000;
+/** Must match the limit in the stub. */
+const maxLineLength = 100_000;
 
-/** Pieces that become lines (rules 4 to 6). */
-export function longLines(): void {
-  /** `out P Hel` is a piece of stdout. The first one has the time t1, the next one t2. */
-  const pieces = (...said: string[]): LogPiece[] =>
-    said.map((each, i) => {
-      const [stream, tag, text = ''] = each.split(' ');
+/** Tests joining partial lines (rules 4 to 6). */
+export function testLongLines(): void {
+  /**
+   * Builds pieces from shorthand such as `out P Hel`, a partial line on stdout. Their times are t1,
+   * t2 and so on.
+   */
+  const pieces = (...specs: string[]): LogPiece[] =>
+    specs.map((spec, i) => {
+      const [stream, tag, text = ''] = spec.split(' ');
       const name = stream === 'out' ? ('stdout' as const) : ('stderr' as const);
       return { time: `t${i + 1}`, stream: name, full: tag === 'F', text };
     });
@@ -53,11 +56,11 @@ export function longLines(): void {
   });
 
   it("doesn't modify the arguments (rule 5)", () => {
-    const given = [
+    const input = [
       pieces('out P lo', 'err F ps'),
       { stdout: out('t0', 'Hel'), stderr: err('t0', 'oo') },
     ];
-    expect(copyBack(joinPieces, ...given).args, 'rule 5').toEqual(given);
+    expect(copyBack(joinPieces, ...input).args, 'rule 5').toEqual(input);
   });
 
   it('allows a full piece to be empty', () => {
@@ -95,14 +98,14 @@ export function longLines(): void {
       full,
       text: 'x'.repeat(length),
     });
-    const lengths = (...given: LogPiece[]) => {
-      const { lines, waiting } = joinPieces(given, {});
+    const lengths = (...input: LogPiece[]) => {
+      const { lines, waiting } = joinPieces(input, {});
       return {
         lengthsOfLines: lines.map(({ text }) => text.length),
         lengthThatWaits: waiting.stdout?.text.length,
       };
     };
-    const half = longestLine / 2;
+    const half = maxLineLength / 2;
     attachCalls(() => [
       'joinPieces(two pieces with 50000 and 49999 characters, {})',
       'joinPieces(two pieces with 50000 characters each, and one with 7, {})',
@@ -111,18 +114,18 @@ export function longLines(): void {
     ]);
     expect(lengths(piece(half), piece(half - 1)), 'rule 6: one character under the limit').toEqual({
       lengthsOfLines: [],
-      lengthThatWaits: longestLine - 1,
+      lengthThatWaits: maxLineLength - 1,
     });
     expect(lengths(piece(half), piece(half), piece(7)), 'rule 6').toEqual({
-      lengthsOfLines: [longestLine],
+      lengthsOfLines: [maxLineLength],
       lengthThatWaits: 7,
     });
     expect(lengths(piece(half), piece(half + 9)), 'rule 6: the whole line').toEqual({
-      lengthsOfLines: [longestLine + 9],
+      lengthsOfLines: [maxLineLength + 9],
       lengthThatWaits: undefined,
     });
     expect(lengths(piece(half), piece(half + 9, true)), 'rule 6: full').toEqual({
-      lengthsOfLines: [longestLine + 9],
+      lengthsOfLines: [maxLineLength + 9],
       lengthThatWaits: undefined,
     });
   });

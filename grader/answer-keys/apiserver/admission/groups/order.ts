@@ -1,14 +1,14 @@
 import { ApiError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { changeObject } from '#exercise/apiserver/admission';
-import { creating, labelsOf, Plugins } from '../objects.ts';
+import { createRequest, FakePlugins, labelsOf } from '../objects.ts';
 
-/** Checks that plugins change an object one after the other. */
-export function checkOrder(): void {
+/** Tests that mutating plugins change an object one after another. */
+export function testMutatingPlugins(): void {
   it("passes each plugin the previous plugin's object (rules 1 and 3)", () => {
-    const plugins = new Plugins();
-    const object = changeObject([plugins.adding('team'), plugins.adding('cost')], creating());
-    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
+    const plugins = new FakePlugins();
+    const object = changeObject([plugins.adding('team'), plugins.adding('cost')], createRequest());
+    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
       'team sees no labels',
       'cost sees team',
     ]);
@@ -16,9 +16,9 @@ export function checkOrder(): void {
   });
 
   it('lets a plugin remove something from the object (rule 3)', () => {
-    const request = creating({ a: '1' });
+    const request = createRequest({ a: '1' });
     const { metadata } = request.object;
-    const clean = new Plugins().changing('clean', (labels) => labels, {
+    const clean = new FakePlugins().mutating('clean', (labels) => labels, {
       change: () => ({ metadata: metadata! }),
     });
     const object = { metadata: metadata!, status: { replicas: 3 } };
@@ -26,66 +26,66 @@ export function checkOrder(): void {
   });
 
   it('returns the object unchanged if there are no plugins (rule 3)', () => {
-    const request = creating({ a: '1' });
+    const request = createRequest({ a: '1' });
     expect(changeObject([], request)).toEqual(request.object);
   });
 
   it("skips a plugin that doesn't handle the request (rule 2)", () => {
-    const plugins = new Plugins();
+    const plugins = new FakePlugins();
     const other = plugins.adding('other', { handles: () => false });
-    const object = changeObject([other, plugins.adding('team')], creating());
-    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
+    const object = changeObject([other, plugins.adding('team')], createRequest());
+    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
       'team sees no labels',
     ]);
     expect(labelsOf(object)).toEqual({ team: 'yes' });
   });
 
   it('passes the current object to handles (rule 2)', () => {
-    const plugins = new Plugins();
+    const plugins = new FakePlugins();
     const onlyNew = plugins.adding('late', {
       handles: ({ object = {} }) => 'new' in labelsOf(object),
     });
     const onlyPlain = plugins.adding('plain', {
       handles: ({ object = {} }) => !('new' in labelsOf(object)),
     });
-    changeObject([plugins.adding('new'), onlyNew, onlyPlain], creating());
-    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
+    changeObject([plugins.adding('new'), onlyNew, onlyPlain], createRequest());
+    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
       'new sees no labels',
       'late sees new',
     ]);
   });
 
   it('skips a plugin that only validates (rule 2)', () => {
-    const plugins = new Plugins();
-    changeObject([plugins.refusing('team'), plugins.adding('team')], creating({ team: 'x' }));
-    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual(['team sees team']);
+    const plugins = new FakePlugins();
+    changeObject([plugins.rejecting('team'), plugins.adding('team')], createRequest({ team: 'x' }));
+    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual(['team sees team']);
   });
 
   it('passes each plugin the user and the rest of the request (rule 1)', () => {
-    const plugins = new Plugins();
+    const plugins = new FakePlugins();
     const oldObject = { metadata: { name: 'web' } } as never;
     const user = { name: 'you', uid: '', groups: [], extra: {} };
-    const place = { namespace: 'shop', name: 'web', subresource: 'scale' };
-    const request = creating({}, { operation: 'UPDATE', ...place, oldObject, user });
+    const target = { namespace: 'shop', name: 'web', subresource: 'scale' };
+    const request = createRequest({}, { operation: 'UPDATE', ...target, oldObject, user });
     const seen: unknown[] = [];
-    const curious = plugins.adding('team', {
-      handles(now) {
-        seen.push(now);
+    const spy = plugins.adding('team', {
+      handles(received) {
+        seen.push(received);
         return true;
       },
     });
-    changeObject([curious], request);
+    changeObject([spy], request);
     expect(seen[0]).toEqual(request);
   });
 
   it('stops the chain when a plugin rejects the request (rule 10)', () => {
-    const plugins = new Plugins();
-    const strict = plugins.changing('strict', () => {
+    const plugins = new FakePlugins();
+    const strict = plugins.mutating('strict', () => {
       throw new ApiError({ code: 403, reason: 'Forbidden', message: 'not on Sundays' });
     });
-    const change = () => changeObject([strict, plugins.adding('team')], creating());
+    const change = () => changeObject([strict, plugins.adding('team')], createRequest());
     expect(change).toThrow('not on Sundays');
-    expect(plugins.asked, 'Each plugin call, with the labels it saw').toEqual([
+    expect(plugins.calls, 'Each plugin call, with the labels it saw').toEqual([
       'strict sees no labels',
     ]);
   });
