@@ -5,7 +5,7 @@ import { testOwnIngresses } from './groups/own-ingresses.ts';
 import { testPaths } from './groups/paths.ts';
 import { testRandomClusters } from './groups/random-clusters.ts';
 import { testRouting } from './groups/route.ts';
-import { testRulePrecedence } from './groups/specific-rule.ts';
+import { testRulePrecedence } from './groups/rule-precedence.ts';
 
 describe('Hosts', testHosts);
 describe('Paths', testPaths);

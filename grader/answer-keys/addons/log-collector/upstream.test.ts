@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { CollectorHarness } from './harness.ts';
 import { joinPieces, LogCollector, parseLine } from './reference.ts';
 import { fileCases, lineCases, type Origin, pieceCases, type Step } from './upstream-cases.ts';
-import { CollectorHarness } from './world.ts';
 
 const formatTitle = ([file, test, description]: Origin) => `${file} ${test}: ${description}`;
 

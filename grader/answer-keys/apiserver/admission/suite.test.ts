@@ -1,9 +1,9 @@
 // @seed 644068262
 import { describe } from 'vitest';
-import { testReinvocation } from './groups/again.ts';
-import { testValidatingPlugins } from './groups/checks.ts';
-import { testMutatingPlugins } from './groups/order.ts';
-import { testFailurePolicy } from './groups/silence.ts';
+import { testFailurePolicy } from './groups/failure-policy.ts';
+import { testMutatingPlugins } from './groups/mutating-plugins.ts';
+import { testReinvocation } from './groups/reinvocation.ts';
+import { testValidatingPlugins } from './groups/validating-plugins.ts';
 
 describe('Mutating plugins', testMutatingPlugins);
 describe('Reinvocation', testReinvocation);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { LogCollector } from '#exercise/addons/log-collector';
-import { CollectorHarness, time } from '../world.ts';
+import { CollectorHarness, time } from '../harness.ts';
 
 /** Tests recovery from rejected batches and crashes (rules 12 to 14). */
 export function testCrashes(): void {

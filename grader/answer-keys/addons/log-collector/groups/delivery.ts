@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { LogCollector } from '#exercise/addons/log-collector';
 import { attachCalls } from '#suite';
-import { CollectorHarness, time } from '../world.ts';
+import { CollectorHarness, time } from '../harness.ts';
 
 /** Tests what the collector reads and delivers to the store (rules 10 to 14). */
 export function testDelivery(): void {

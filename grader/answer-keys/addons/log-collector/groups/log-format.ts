@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type LogPiece, parseLine } from '#exercise/addons/log-collector';
 import { callAll } from '#suite';
-import { time } from '../world.ts';
+import { time } from '../harness.ts';
 
 /**
  * Wraps each string in a log line, parses it with the learner's code and returns the parsed text.

@@ -12,7 +12,7 @@ import {
 import { oneOf } from '#lifelike';
 import * as reference from '#reference/addons/log-collector';
 import { callAll } from '#suite';
-import { CollectorHarness, time } from '../world.ts';
+import { CollectorHarness, time } from '../harness.ts';
 
 const anyStream = oneOf<StreamName>(['stdout', 'stderr']);
 const anyText = oneOf(['one', '', 'F', ' P two', 'stdout F', 'a\u2028b\r', '{"P": 1}', 'ü 🙂']);
