@@ -196,7 +196,7 @@ export const fileCases: readonly { readonly origin: Origin; readonly steps: read
   },
   ...[(character: string) => character.repeat(20), longText].map((line) => ({
     origin: [files, 'TestRestartOffsets', `lines of ${line('x').length} characters`] as const,
-    deeds: [
+    steps: [
       ...[
         write(`${line('a')}\n`),
         collects(line('a')),
