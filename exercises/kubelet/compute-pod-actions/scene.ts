@@ -1,140 +1,179 @@
 import type { Container, PodSpec } from 'course/kit';
 import type { Mismatch, Scene, Stage } from '#scene';
-import { PodLife, type Role, you } from './scene/pod-life.ts';
+import { functionName, type PodScenario, PodTracker } from './scene/pod-life.ts';
 
-const ending = (name: string, code: number): Container => ({
+const exitingContainer = (name: string, code: number): Container => ({
   name,
   image: 'busybox',
   command: ['sh', '-c', `sleep 2; exit ${code}`],
 });
 const app = { name: 'app', image: 'web' };
-const starting = { new: 'create a sandbox, start app', 'app runs': 'do nothing' };
-const preparing = { new: 'create a sandbox, start setup', 'setup runs': 'do nothing' };
+const startupActions = { new: 'create a sandbox, start app', 'app runs': 'do nothing' };
+const initActions = { new: 'create a sandbox, start setup', 'setup runs': 'do nothing' };
 
-function endingRole(
+function exitScenario(
   name: string,
   restartPolicy: PodSpec['restartPolicy'],
   code: number,
-  deeds: string,
+  actions: string,
 ) {
-  const spec = { restartPolicy, containers: [ending('app', code)] };
-  const turn = `app exited with ${code}`;
-  const runs = deeds === 'start app' ? 2 : 1;
-  return { name, spec, step: 1, turn, runs, wants: { ...starting, [turn]: deeds } } satisfies Role;
+  const spec = { restartPolicy, containers: [exitingContainer('app', code)] };
+  const keyState = `app exited with ${code}`;
+  const runs = actions === 'start app' ? 2 : 1;
+  return {
+    name,
+    spec,
+    step: 1,
+    keyState,
+    runs,
+    expectedActions: { ...startupActions, [keyState]: actions },
+  } satisfies PodScenario;
 }
 
-const endings: Role[] = [
-  { ...endingRole('shaky', 'OnFailure', 1, 'start app'), means: 'The container restarts.' },
-  { ...endingRole('job', 'OnFailure', 0, 'end the Pod'), means: 'The Pod has finished.' },
-  endingRole('loop', 'Always', 0, 'start app'),
-  endingRole('once', 'Never', 1, 'end the Pod'),
+const exitScenarios: PodScenario[] = [
+  { ...exitScenario('shaky', 'OnFailure', 1, 'start app'), explanation: 'The container restarts.' },
+  { ...exitScenario('job', 'OnFailure', 0, 'end the Pod'), explanation: 'The Pod has finished.' },
+  exitScenario('loop', 'Always', 0, 'start app'),
+  exitScenario('once', 'Never', 1, 'end the Pod'),
 ];
 
-const web: Role = {
+const imageChangeScenario: PodScenario = {
   name: 'web',
   step: 2,
   spec: { containers: [app] },
-  wants: { ...starting, 'app runs an old image': 'stop app, start app' },
-  turn: 'app runs an old image',
-  means: 'The Pod stays, and its container is replaced.',
+  expectedActions: { ...startupActions, 'app runs an old image': 'stop app, start app' },
+  keyState: 'app runs an old image',
+  explanation: 'The Pod stays, and its container is replaced.',
   runs: 2,
 };
 
-const preparations: Role[] = [
+const initScenarios: PodScenario[] = [
   {
     name: 'ready',
     step: 4,
-    spec: { initContainers: [ending('setup', 0)], containers: [app] },
-    wants: {
-      ...preparing,
+    spec: { initContainers: [exitingContainer('setup', 0)], containers: [app] },
+    expectedActions: {
+      ...initActions,
       'setup exited with 0': 'start app',
       'setup exited with 0, app runs': 'do nothing',
     },
-    turn: 'setup exited with 0',
-    means: 'The init container has finished.',
+    keyState: 'setup exited with 0',
+    explanation: 'The init container has finished.',
     runs: 2,
   },
   {
     name: 'stuck',
     step: 4,
-    spec: { initContainers: [ending('setup', 1)], containers: [app] },
-    wants: { ...preparing, 'setup exited with 1': 'start setup' },
-    turn: 'setup exited with 1',
-    means: 'The app container has to wait.',
+    spec: { initContainers: [exitingContainer('setup', 1)], containers: [app] },
+    expectedActions: { ...initActions, 'setup exited with 1': 'start setup' },
+    keyState: 'setup exited with 1',
+    explanation: 'The app container has to wait.',
     runs: 2,
   },
 ];
 
-const pair: Role = {
+const sidecarScenario: PodScenario = {
   name: 'pair',
   step: 5,
-  spec: { initContainers: [{ ...ending('side', 1), restartPolicy: 'Always' }], containers: [app] },
-  wants: {
+  spec: {
+    initContainers: [{ ...exitingContainer('side', 1), restartPolicy: 'Always' }],
+    containers: [app],
+  },
+  expectedActions: {
     new: 'create a sandbox, start side',
     'side runs': 'start app',
     'side runs, app runs': 'do nothing',
     'side exited with 1, app runs': 'start side',
   },
-  turn: 'side exited with 1, app runs',
-  means: 'The sidecar restarts, and app keeps running.',
+  keyState: 'side exited with 1, app runs',
+  explanation: 'The sidecar restarts, and app keeps running.',
   runs: 3,
 };
 
-/** Containers end, an image changes, init containers work, and a sidecar crashes. */
+/**
+ * Runs the learner's computePodActions while containers exit, an image changes, init containers run
+ * and a sidecar crashes.
+ */
 export const scene: Scene = {
-  listens: { 'kubelet/compute-pod-actions': [you] },
+  listens: { 'kubelet/compute-pod-actions': [functionName] },
   async play(stage) {
     return (
-      (await act(stage, endings, 'four Pods whose containers exit after two seconds')) ??
+      (await runScenarios(
+        stage,
+        exitScenarios,
+        'four Pods whose containers exit after two seconds',
+      )) ??
       (await changeImage(stage)) ??
-      (await act(stage, preparations, 'two Pods with an init container named setup. One fails')) ??
-      (await act(stage, [pair], 'a Pod with a crashing sidecar named side')) ??
+      (await runScenarios(
+        stage,
+        initScenarios,
+        'two Pods with an init container named setup. One fails',
+      )) ??
+      (await runScenarios(stage, [sidecarScenario], 'a Pod with a crashing sidecar named side')) ??
       "Every node's kubelet now asks your function what to start and what to stop."
     );
   },
 };
 
-async function act(stage: Stage, roles: Role[], what: string): Promise<Mismatch | undefined> {
-  const lives = await begin(stage, roles, what);
-  return follow(stage, lives, (life) => life.isPlayed);
+async function runScenarios(
+  stage: Stage,
+  scenarios: PodScenario[],
+  description: string,
+): Promise<Mismatch | undefined> {
+  const trackers = await createPods(stage, scenarios, description);
+  return watchPods(stage, trackers, (tracker) => tracker.isComplete);
 }
 
 async function changeImage(stage: Stage): Promise<Mismatch | undefined> {
-  const lives = await begin(stage, [web], 'a Pod with a web server');
-  const early = await follow(stage, lives, (life) => life.hasMet('app runs'));
-  if (early) return early;
+  const trackers = await createPods(stage, [imageChangeScenario], 'a Pod with a web server');
+  const mismatch = await watchPods(stage, trackers, (tracker) => tracker.hasSeen('app runs'));
+  if (mismatch) return mismatch;
   await stage.step('The scene changes the image.', 'kubectl set image pod/web app=web:2');
   const pod = (await stage.cluster.list('pods')).find(({ metadata }) => metadata.name === 'web')!;
   const containers = pod.spec!.containers.map((each) => ({ ...each, image: 'web:2' }));
   await stage.cluster.patch('pods', 'web', { spec: { containers } });
-  return follow(stage, lives, (life) => life.isPlayed);
+  return watchPods(stage, trackers, (tracker) => tracker.isComplete);
 }
 
-/** The Pods of these roles take the place of those before. */
-async function begin(stage: Stage, roles: Role[], what: string): Promise<PodLife[]> {
+/** Deletes the existing Pods, then creates and tracks one Pod for each scenario. */
+async function createPods(
+  stage: Stage,
+  scenarios: PodScenario[],
+  description: string,
+): Promise<PodTracker[]> {
   for (const { metadata } of await stage.cluster.list('pods'))
     await stage.cluster.delete('pods', metadata.name);
-  const lives = roles.map((role) => new PodLife(role));
-  stage.draw((plain) => PodLife.draw(plain, lives));
-  await stage.step(`The scene creates ${what}.`, 'kubectl get pods --watch');
-  for (const { name, spec } of roles)
+  const trackers = scenarios.map((role) => new PodTracker(role));
+  stage.draw((picture) => PodTracker.draw(picture, trackers));
+  await stage.step(`The scene creates ${description}.`, 'kubectl get pods --watch');
+  for (const { name, spec } of scenarios)
     await stage.cluster.create('pods', {
       metadata: { name },
       spec: { ...spec, terminationGracePeriodSeconds: 0 },
     });
-  return lives;
+  return trackers;
 }
 
-async function follow(stage: Stage, lives: PodLife[], isDone: (life: PodLife) => boolean) {
-  const findMistake = () => lives.find((life) => life.mistake)?.mistake;
+/**
+ * Watches the learner's calls until every Pod is done or one call is wrong. Returns the mismatch,
+ * if any.
+ */
+async function watchPods(
+  stage: Stage,
+  trackers: PodTracker[],
+  isDone: (tracker: PodTracker) => boolean,
+) {
+  const findMistake = () => trackers.find((tracker) => tracker.mistake)?.mistake;
   await stage.watch(
-    () => findMistake() !== undefined || lives.every(isDone),
-    (call: Parameters<PodLife['hear']>[0]) =>
-      lives.find(({ role }) => role.name === call.args[0].metadata?.name)?.hear(call),
+    () => findMistake() !== undefined || trackers.every(isDone),
+    (call: Parameters<PodTracker['handleCall']>[0]) =>
+      trackers
+        .find(({ scenario }) => scenario.name === call.args[0].metadata?.name)
+        ?.handleCall(call),
   );
-  const late = lives.find((life) => !isDone(life));
+  const stuck = trackers.find((tracker) => !isDone(tracker));
   return (
     findMistake() ??
-    (late && { wanted: `Pod ${late.role.name} to make progress`, came: 'it is stuck' })
+    (stuck && { wanted: `Pod ${stuck.scenario.name} to make progress`, came: 'it is stuck' })
   );
 }

@@ -2,13 +2,16 @@ import type { Simulation } from '#simulation';
 import type { PodActionsPart, PodStatusPart, ProbesPart } from '#small-cluster';
 import { NodeWorld } from './simulation/node-world.ts';
 
-/** The other parts of the kubelet. */
+/** The other two kubelet exercises that this simulation uses. */
 interface OtherParts {
   readonly 'kubelet/pod-phase-and-conditions': PodStatusPart;
   readonly 'kubelet/probe-worker': ProbesPart;
 }
 
-/** One Pod on one node, from its binding on, looked after by a kubelet that is made of all three parts. */
+/**
+ * Follows one Pod on one node from the moment it's bound, using a kubelet built from all three
+ * kubelet exercises.
+ */
 export const simulation: Simulation<PodActionsPart, OtherParts> = {
   title: "A Pod's lifecycle on its node",
   about:

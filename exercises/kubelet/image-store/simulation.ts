@@ -3,7 +3,9 @@ import type { Simulation } from '#simulation';
 import type { ImagePart } from './simulation/image-node.ts';
 import { ImageWorld } from './simulation/image-world.ts';
 
-/** A registry and two nodes: a tag moves, layers are shared, and a disk fills up. */
+/**
+ * Simulates a registry and two nodes, to show how tags move, layers are shared and a disk fills up.
+ */
 export const simulation: Simulation<ImagePart> = {
   title: 'One tag, two nodes',
   about:

@@ -22,51 +22,55 @@ import {
   webDeployment,
 } from '#scene';
 
-const you = 'your rules';
+const partLabel = 'your rules';
 const [replicas, requests] = [4, 24];
 const podPort = 8080;
-/** A chance can be so many percent off, because people round. */
-const leeway = 1;
+/** How far a probability may be off, in percentage points, because learners may round. */
+const tolerancePercent = 1;
 
-/** Where connections end, such as a Pod or `refused`, and how many percent do. */
+/** The percentage of connections that ends at each destination, such as a Pod or `refused`. */
 type Shares = Map<string, number>;
 
-/** A Service has no Pod, then one, and then four, and requests reach them. */
+/**
+ * Scales a Service from zero Pods to one and then four, and sends it requests through the learner's
+ * rules.
+ */
 export const scene: Scene = {
   listens: { 'proxy/service-proxy': ['iptablesRules'] },
   async play(stage) {
     drawCounts(stage);
     await stage.step('The scene creates a Service with no Pods yet.', createServiceCommand);
     const address = await createService(stage);
-    const empty = await showRules(stage, address, []);
+    const withoutPods = await showRules(stage, address, []);
     await stage.step('The scene adds one Pod to the Service.', createWebCommand(1));
     await stage.cluster.create('deployments', webDeployment(1));
     await showRules(stage, address, await awaitReady(stage, 1));
     await scaleWeb(stage, replicas);
     const pods = await awaitReady(stage, replicas);
-    const full = await showRules(stage, address, pods);
+    const withPods = await showRules(stage, address, pods);
     await sendRequests(stage, address);
     return (
-      judge(empty, full, pods) ?? 'Your iptables rules now route Service traffic in your cluster.'
+      checkShares(withoutPods, withPods, pods) ??
+      'Your iptables rules now route Service traffic in your cluster.'
     );
   },
 };
 
-/** Shows the first rules that were made for this many endpoints, whatever they say. */
+/** Shows the first rules generated for this many endpoints, whether or not they're correct. */
 async function showRules(stage: Stage, address: string, pods: Stored<Pod>[]): Promise<Shares> {
   let shares: Shares = new Map();
   await stage.show(
     'iptablesRules',
     ({ args, result }: Call<[Service[], EndpointSlice[]], string>) => {
-      const isOurs = ({ metadata }: Service | EndpointSlice) =>
+      const isInNamespace = ({ metadata }: Service | EndpointSlice) =>
         metadata?.namespace === stage.namespace;
-      const endpoints = args[1].filter(isOurs).flatMap((slice) => slice.endpoints ?? []);
+      const endpoints = args[1].filter(isInNamespace).flatMap((slice) => slice.endpoints ?? []);
       const ready = endpoints.filter(({ conditions }) => conditions?.ready);
-      if (!args[0].some(isOurs) || ready.length !== pods.length) return undefined;
+      if (!args[0].some(isInNamespace) || ready.length !== pods.length) return undefined;
       shares = traceShares(result, address, pods);
       return {
         asked: `iptablesRules(Service web, ${pods.length} endpoints)`,
-        answered: tellShares(shares),
+        answered: formatShares(shares),
         meaning: '',
       };
     },
@@ -74,23 +78,24 @@ async function showRules(stage: Stage, address: string, pods: Stored<Pod>[]): Pr
   return shares;
 }
 
-/** The kit follows a packet through the text that the file gave. */
+/** Traces a packet through the learner's rules and returns where it can end up. */
 function traceShares(rules: string, address: string, pods: readonly Stored<Pod>[]): Shares {
   const source = '127.0.0.1';
   const packet = { source, destination: address, port: servicePort, protocol: 'tcp' } as const;
   const shares: Shares = new Map();
-  for (const end of tracePacket(parseIptables(rules), packet, { addresses: [source] })) {
-    const pod = pods.find(({ status }) => status?.podIP === end.destination);
-    let place = end.verdict === 'REJECT' ? 'refused' : 'lost';
-    if (pod && end.verdict === 'ACCEPT')
-      place = end.port === podPort ? `to ${shortName(pod.metadata.name)}` : `to port ${end.port}`;
-    shares.set(place, (shares.get(place) ?? 0) + end.probability * 100);
+  for (const outcome of tracePacket(parseIptables(rules), packet, { addresses: [source] })) {
+    const pod = pods.find(({ status }) => status?.podIP === outcome.destination);
+    let target = outcome.verdict === 'REJECT' ? 'refused' : 'lost';
+    if (pod && outcome.verdict === 'ACCEPT')
+      target =
+        outcome.port === podPort ? `to ${shortName(pod.metadata.name)}` : `to port ${outcome.port}`;
+    shares.set(target, (shares.get(target) ?? 0) + outcome.probability * 100);
   }
   return shares;
 }
 
-function tellShares(shares: Shares): string {
-  return [...shares].map(([place, share]) => `${Math.round(share)}% ${place}`).join(', ');
+function formatShares(shares: Shares): string {
+  return [...shares].map(([target, share]) => `${Math.round(share)}% ${target}`).join(', ');
 }
 
 async function sendRequests(stage: Stage, address: string): Promise<void> {
@@ -104,7 +109,7 @@ async function sendRequests(stage: Stage, address: string): Promise<void> {
     const pod = await stage.visit(address, servicePort);
     counts.set(pod, (counts.get(pod) ?? 0) + 1);
     if (sent > 3) continue;
-    const call = { from: you, to: pod ? shortName(pod) : 'you', label: `request ${sent}` };
+    const call = { from: partLabel, to: pod ? shortName(pod) : 'you', label: `request ${sent}` };
     stage.seen(`${pod ? shortName(pod) : 'Nothing'} responds to request ${sent}.`, {
       ...call,
       mine: true,
@@ -113,32 +118,42 @@ async function sendRequests(stage: Stage, address: string): Promise<void> {
   stage.seen(`${requests - (counts.get(undefined) ?? 0)} of ${requests} requests got a response.`);
 }
 
-/** `counts` has the answers of each Pod, and under undefined the requests that got none. */
+/**
+ * Draws the number of responses from each Pod. In `counts`, the key undefined holds the unanswered
+ * requests.
+ */
 function drawCounts(stage: Stage, counts?: ReadonlyMap<string | undefined, number>): void {
-  stage.draw((plain) => {
+  stage.draw((picture) => {
     const lost = counts?.get(undefined);
     const note = lost ? `${lost} got no response` : 'for Service web';
     return {
-      ...mapPods(plain, (pod) => ({
+      ...mapPods(picture, (pod) => ({
         ...pod,
         name: shortName(pod.name),
         ...(counts && { requests: counts.get(pod.name) ?? 0 }),
       })),
-      parts: [{ name: you, mine: true, note, isWrong: Boolean(lost) }],
+      parts: [{ name: partLabel, mine: true, note, isWrong: Boolean(lost) }],
     };
   });
 }
 
-/** By the chances, because real dice can be uneven. */
-function judge(empty: Shares, full: Shares, pods: readonly Stored<Pod>[]): Mismatch | undefined {
-  const even = 100 / replicas;
-  const shareOf = ({ metadata }: Stored<Pod>) => full.get(`to ${shortName(metadata.name)}`) ?? 0;
-  if (pods.some((pod) => Math.abs(shareOf(pod) - even) > leeway))
+/**
+ * Checks the rules' probabilities rather than the request counts, which can be uneven by chance.
+ */
+function checkShares(
+  withoutPods: Shares,
+  withPods: Shares,
+  pods: readonly Stored<Pod>[],
+): Mismatch | undefined {
+  const evenShare = 100 / replicas;
+  const shareOf = ({ metadata }: Stored<Pod>) =>
+    withPods.get(`to ${shortName(metadata.name)}`) ?? 0;
+  if (pods.some((pod) => Math.abs(shareOf(pod) - evenShare) > tolerancePercent))
     return {
-      wanted: `${even}% of the requests to reach each Pod on port ${podPort}`,
-      came: `your rules send ${tellShares(full)}`,
+      wanted: `${evenShare}% of the requests to reach each Pod on port ${podPort}`,
+      came: `your rules send ${formatShares(withPods)}`,
     };
-  if (empty.has('refused')) return undefined;
+  if (withoutPods.has('refused')) return undefined;
   return {
     wanted: 'a Service with no Pods to reject connections immediately',
     came: 'its client is left waiting',

@@ -2,7 +2,10 @@ import type { Simulation } from '#simulation';
 import { PacketWorld } from './simulation/packet-world.ts';
 import type { OtherParts, ProxyPart } from './simulation/parts.ts';
 
-/** The first packet of one connection after the other, past the rules of a node, and the same packet under ipvs. */
+/**
+ * Traces the first packet of each connection through a node's iptables rules, then shows where IPVS
+ * would send it.
+ */
 export const simulation: Simulation<ProxyPart, OtherParts> = {
   title: 'Follow a packet through iptables',
   about:

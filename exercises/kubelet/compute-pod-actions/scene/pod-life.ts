@@ -8,117 +8,134 @@ import {
 } from '#scene';
 import type { ItemPicture } from '#simulation';
 
-/** The learner's function. */
-export const you = 'computePodActions';
-const part = 'your function';
+/** The name of the function that the learner implements. */
+export const functionName = 'computePodActions';
+const partLabel = 'your function';
 const sandboxStep = 3;
 
-/** A Pod of the scene. */
-export interface Role {
+/** A Pod in the scene, and the actions that the learner's function should return for it. */
+export interface PodScenario {
   readonly name: string;
   readonly spec: PodSpec;
-  /** The step of the exercise that decides about this Pod once it has a sandbox. */
+  /** The exercise step that handles this Pod once it has a sandbox. */
   readonly step: number;
-  /** What the brief demands, by what the kubelet finds. Nothing else is judged. */
-  readonly wants: Readonly<Record<string, string>>;
-  /** The finding that the scene waits for. */
-  readonly turn: string;
-  /** With this sentence, the call at the turn is shown. */
-  readonly means?: string;
-  /** So many runs the Pod has after the turn. */
+  /**
+   * The actions that the brief requires, keyed by the Pod's observed state. Other states aren't
+   * checked.
+   */
+  readonly expectedActions: Readonly<Record<string, string>>;
+  /** The observed state that the scene waits for. */
+  readonly keyState: string;
+  /** Explains the call in the key state. If absent, that call is shown only if it's wrong. */
+  readonly explanation?: string;
+  /** The number of container runs that the Pod must reach before its scenario is complete. */
   readonly runs: number;
 }
 
-/** What has become of a Pod, as the calls of the learner's function tell it. */
-export class PodLife {
-  readonly role: Role;
-  /** The first wrong answer. */
+/** Tracks one Pod through the calls to the learner's function, and checks each result. */
+export class PodTracker {
+  readonly scenario: PodScenario;
+  /** The first incorrect result. */
   mistake: Mismatch | undefined;
-  /** The runs by their ids, and between them the deeds that were wrong or missing. */
+  /** The picture's items: container runs keyed by ID, plus any wrong or missing action. */
   readonly #items = new Map<string, ItemPicture>();
-  readonly #met = new Set<string>();
-  /** The containers whose last start the learner's code has decided. */
-  readonly #mine = new Map<string, boolean>();
+  readonly #seenStates = new Set<string>();
+  /**
+   * Whether the learner's code, rather than the reference solution, last started each container.
+   */
+  readonly #startedByLearner = new Map<string, boolean>();
 
-  constructor(role: Role) {
-    this.role = role;
+  constructor(scenario: PodScenario) {
+    this.scenario = scenario;
   }
 
-  /** A row for the function, and one for the runs of each Pod. */
-  static draw(plain: ClusterPicture, lives: readonly PodLife[]): ClusterPicture {
-    const rows = lives.map((life) => ({
-      name: `${life.role.name} (${life.role.spec.restartPolicy ?? 'Always'})`,
-      items: [...life.#items.values()],
+  /** Adds a row for the learner's function, and one for each Pod's container runs. */
+  static draw(picture: ClusterPicture, trackers: readonly PodTracker[]): ClusterPicture {
+    const rows = trackers.map((tracker) => ({
+      name: `${tracker.scenario.name} (${tracker.scenario.spec.restartPolicy ?? 'Always'})`,
+      items: [...tracker.#items.values()],
     }));
     const isMine = (name: string) =>
-      lives.some((life) => life.role.name === name && [...life.#mine.values()].includes(true));
+      trackers.some(
+        (tracker) =>
+          tracker.scenario.name === name && [...tracker.#startedByLearner.values()].includes(true),
+      );
     return {
-      ...mapPods(plain, (pod) => ({ ...pod, mine: isMine(pod.name) })),
-      parts: [{ name: part, mine: true, note: 'controls the runs of these Pods:' }, ...rows],
+      ...mapPods(picture, (pod) => ({ ...pod, mine: isMine(pod.name) })),
+      parts: [{ name: partLabel, mine: true, note: 'controls the runs of these Pods:' }, ...rows],
     };
   }
 
-  get isPlayed(): boolean {
-    return this.hasMet(this.role.turn) && this.#items.size >= this.role.runs;
+  get isComplete(): boolean {
+    return this.hasSeen(this.scenario.keyState) && this.#items.size >= this.scenario.runs;
   }
 
-  hasMet(finding: string): boolean {
-    return this.#met.has(finding);
+  hasSeen(observed: string): boolean {
+    return this.#seenStates.has(observed);
   }
 
-  /** Gives words for the call at the turn, and for the first mistake. */
-  hear(call: ActionsCall): CallWords | undefined {
-    const { name, wants, turn, means, step } = this.role;
+  /**
+   * Records a call. Returns a description if it's the first call in the key state or the first
+   * mistake.
+   */
+  handleCall(call: ActionsCall): CallWords | undefined {
+    const { name, expectedActions, keyState, explanation, step } = this.scenario;
     for (const run of call.args[1].containers.toReversed()) {
-      const mine = (this.#items.get(run.id) ?? { mine: this.#mine.get(run.name) }).mine;
-      this.#items.set(run.id, { text: tellRun(run, call), mine });
+      const mine = (this.#items.get(run.id) ?? { mine: this.#startedByLearner.get(run.name) }).mine;
+      this.#items.set(run.id, { text: describeRun(run, call), mine });
     }
-    const [finding, deeds] = [tellFinding(call), listDeeds(call)];
+    const [observed, actions] = [describePodState(call), listActions(call)];
     const mine = !call.stoodIn?.length;
-    for (const started of call.result.start) this.#mine.set(started, mine);
-    const [wanted, answered] = [wants[finding], deeds.join(', ') || 'do nothing'];
-    const isFirst = !this.hasMet(finding);
-    this.#met.add(finding);
-    if (!wanted || this.mistake) return undefined;
-    const asked = `${you}(Pod ${name}: ${finding})`;
-    const words = { asked, answered, travels: { from: part, to: name, label: answered, mine } };
-    if (answered === wanted)
-      return isFirst && finding === turn && means ? { ...words, meaning: means } : undefined;
-    this.#mark(deeds, wanted === 'do nothing' ? [] : wanted.split(', '));
-    this.mistake = {
-      wanted: `"${wanted}" for Pod ${name} (${finding})`,
-      came: `your function returned "${answered}". See step ${finding === 'new' ? sandboxStep : step}`,
+    for (const started of call.result.start) this.#startedByLearner.set(started, mine);
+    const [expected, answered] = [expectedActions[observed], actions.join(', ') || 'do nothing'];
+    const isFirst = !this.hasSeen(observed);
+    this.#seenStates.add(observed);
+    if (!expected || this.mistake) return undefined;
+    const asked = `${functionName}(Pod ${name}: ${observed})`;
+    const summary = {
+      asked,
+      answered,
+      travels: { from: partLabel, to: name, label: answered, mine },
     };
-    return { ...words, meaning: '' };
+    if (answered === expected)
+      return isFirst && observed === keyState && explanation
+        ? { ...summary, meaning: explanation }
+        : undefined;
+    this.#markMistake(actions, expected === 'do nothing' ? [] : expected.split(', '));
+    this.mistake = {
+      wanted: `"${expected}" for Pod ${name} (${observed})`,
+      came: `your function returned "${answered}". See step ${observed === 'new' ? sandboxStep : step}`,
+    };
+    return { ...summary, meaning: '' };
   }
 
-  /** A row has room for one deed beside the runs. */
-  #mark(deeds: readonly string[], wanted: readonly string[]): void {
-    const wrong = deeds.filter((text) => !wanted.includes(text));
-    const text = wrong[0] ?? wanted.find((each) => !deeds.includes(each));
+  /** Shows the first wrong or missing action. A row only has space for one next to the runs. */
+  #markMistake(actions: readonly string[], expected: readonly string[]): void {
+    const wrong = actions.filter((text) => !expected.includes(text));
+    const text = wrong[0] ?? expected.find((each) => !actions.includes(each));
     if (text) this.#items.set(text, { text, state: wrong.length > 0 ? 'wrong' : 'missing' });
   }
 }
 
-/** `setup exited with 0, app runs`: the newest run of each container. */
-function tellFinding(call: ActionsCall): string {
+/** Describes the latest run of each container, such as `setup exited with 0, app runs`. */
+function describePodState(call: ActionsCall): string {
   const [{ spec }, { sandboxes, containers: runs }] = call.args;
   if (sandboxes.length + runs.length === 0) return 'new';
   if (sandboxes[0]?.state !== 'Ready' || sandboxes[0].ip === '') return 'no sandbox';
   return [...(spec!.initContainers ?? []), ...spec!.containers]
     .flatMap(({ name }) => runs.find((run) => run.name === name) ?? [])
-    .map((run) => tellRun(run, call))
+    .map((run) => describeRun(run, call))
     .join(', ');
 }
 
-function tellRun({ name, state, exitCode, specHash }: RuntimeContainer, { args }: ActionsCall) {
+function describeRun({ name, state, exitCode, specHash }: RuntimeContainer, { args }: ActionsCall) {
   if (state === 'Exited') return `${name} exited with ${exitCode}`;
   if (state !== 'Running') return `${name} starts`;
   const container = args[0].spec!.containers.find((each) => each.name === name);
   return `${name} runs${container && hashContainer(container) !== specHash ? ' an old image' : ''}`;
 }
 
-function listDeeds({ args: [, { containers: runs }], result }: ActionsCall): string[] {
+function listActions({ args: [, { containers: runs }], result }: ActionsCall): string[] {
   return [
     ...(result.createSandbox ? ['create a sandbox'] : result.killPod ? ['end the Pod'] : []),
     ...result.kill.map(({ id }) => `stop ${runs.find((run) => run.id === id)?.name ?? id}`),

@@ -1,52 +1,61 @@
 import type { Pod, Stored } from 'course/kit';
 import type { Choice } from '#simulation';
 import type { FakeRuntime, SmallCluster } from '#small-cluster';
-import type { Programs } from './web-pod.ts';
+import type { FakeProcesses } from './web-pod.ts';
 
-/** What the reader, or chance, may do to app, to the sandbox and to the Pod. */
-export class Interference {
-  /** Of the next Pod. */
+/**
+ * The faults and changes that the user, or a random event, can apply to the app container, the
+ * sandbox and the Pod.
+ */
+export class FaultInjector {
+  /** The restartPolicy of the next Pod. */
   policy: 'Always' | 'Never' = 'Always';
 
   constructor(
     private readonly cluster: SmallCluster,
     private readonly runtime: FakeRuntime,
-    private readonly programs: Programs,
+    private readonly processes: FakeProcesses,
   ) {}
 
   choices(): Choice[] {
-    const { programs, pod } = this;
+    const { processes, pod } = this;
     const { containers, sandboxes } = this.runtime.podStatus(pod?.metadata.uid ?? '');
-    const appRuns = containers.some(({ name, state }) => name === 'app' && state === 'Running');
-    const isLeaving = !pod || pod.metadata.deletionTimestamp !== undefined;
-    const isOver = ['Succeeded', 'Failed'].includes(pod?.status?.phase ?? '');
-    const explainIf = (isImpossible: boolean, why: string) => (isImpossible ? { why } : {});
-    const unlessDead = explainIf(isLeaving || isOver, 'there is no running Pod');
+    const isAppRunning = containers.some(
+      ({ name, state }) => name === 'app' && state === 'Running',
+    );
+    const isDeleted = !pod || pod.metadata.deletionTimestamp !== undefined;
+    const isFinished = ['Succeeded', 'Failed'].includes(pod?.status?.phase ?? '');
+    const disableIf = (isImpossible: boolean, why: string) => (isImpossible ? { why } : {});
+    const requiresRunningPod = disableIf(isDeleted || isFinished, 'there is no running Pod');
     return [
-      { id: 'crash', label: 'make app exit with 1', ...explainIf(!appRuns, "app isn't running") },
-      programs.broken
+      {
+        id: 'crash',
+        label: 'make app exit with 1',
+        ...disableIf(!isAppRunning, "app isn't running"),
+      },
+      processes.isMisconfigured
         ? { id: 'repair', label: "fix app's configuration" }
         : { id: 'break', label: "break app's configuration" },
       {
         id: 'hang',
         label: 'make app hang',
-        ...explainIf(programs.hangs, 'it is already hung'),
-        ...explainIf(!appRuns, "app isn't running"),
+        ...disableIf(processes.isHung, 'it is already hung'),
+        ...disableIf(!isAppRunning, "app isn't running"),
       },
-      programs.database
+      processes.isDatabaseUp
         ? { id: 'take-database', label: "stop app's database" }
         : { id: 'give-database', label: "start app's database" },
-      { id: 'change-image', label: "change app's image", ...unlessDead },
+      { id: 'change-image', label: "change app's image", ...requiresRunningPod },
       {
         id: 'kill-sandbox',
         label: 'kill the sandbox',
-        ...unlessDead,
-        ...explainIf(sandboxes[0]?.state !== 'Ready', 'there is none'),
+        ...requiresRunningPod,
+        ...disableIf(sandboxes[0]?.state !== 'Ready', 'there is none'),
       },
       {
         id: 'delete',
         label: 'delete the Pod',
-        ...explainIf(isLeaving, 'it has already been deleted'),
+        ...disableIf(isDeleted, 'it has already been deleted'),
       },
       this.policy === 'Always'
         ? { id: 'policy-never', label: 'use Never for the next Pod' }
@@ -54,29 +63,29 @@ export class Interference {
     ];
   }
 
-  /** Does what was chosen, and says what that means. */
+  /** Applies a choice and returns a description of its effect. */
   choose(id: string): string {
-    const { programs, runtime } = this;
+    const { processes, runtime } = this;
     const uid = this.pod?.metadata.uid ?? '';
     switch (id) {
       case 'crash':
         runtime.exit(uid, 'app', 1, 1000);
         return 'app exits on its own with code 1.';
       case 'break':
-        programs.broken = true;
+        processes.isMisconfigured = true;
         runtime.exit(uid, 'app', 1, 1000);
         return "app's configuration is broken. It now exits 2 s after every start.";
       case 'repair':
-        programs.broken = false;
+        processes.isMisconfigured = false;
         return "app's configuration is fixed. It will be read at the next start.";
       case 'hang':
-        programs.hangs = true;
+        processes.isHung = true;
         return "app is deadlocked. Its process is running, but it doesn't respond.";
       case 'take-database':
-        programs.database = false;
+        processes.isDatabaseUp = false;
         return "app's database is down. app is still running, but it can't serve requests.";
       case 'give-database':
-        programs.database = true;
+        processes.isDatabaseUp = true;
         return "app's database is back up.";
       case 'change-image':
         return this.changeImage();

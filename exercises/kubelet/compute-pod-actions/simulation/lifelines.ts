@@ -2,7 +2,7 @@ import type { ContainerStatus, Pod } from 'course/kit';
 import { type Span, span, type Tone } from '#simulation';
 import type { containerNames } from './web-pod.ts';
 
-/** How a container was in a second. Of two, the one that stands further right tells more. */
+/** The symbols for a container's state in one second, from lowest to highest priority. */
 const marks = [' ', '─', '░', '█', '✓', '✗'] as const;
 type Mark = (typeof marks)[number];
 
@@ -15,51 +15,61 @@ const tones: Readonly<Record<Mark, Tone>> = {
   '✗': 'bad',
 };
 
-/** What the signs mean, for the last line of the picture. */
+/** The legend on the last line of the picture. */
 export const markLegend =
   '░ running  █ ready  ✓ exited with 0  ✗ failed  ─ waiting  (2 s per mark)';
 
-/** How the containers of a Pod were, second by second. */
-export class Lifelines {
+/** Records the state of each of a Pod's containers once per second. */
+export class ContainerTimelines {
   #seconds: Readonly<Record<string, Mark>>[] = [];
-  #before: readonly ContainerStatus[] = [];
+  #previous: readonly ContainerStatus[] = [];
 
-  /** One second is over. */
-  note({ status }: Pod): void {
-    const now = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+  /** Records the second that just ended. */
+  record({ status }: Pod): void {
+    const statuses = [
+      ...(status?.initContainerStatuses ?? []),
+      ...(status?.containerStatuses ?? []),
+    ];
     this.#seconds.push(
       Object.fromEntries(
-        now.map((each) => [
+        statuses.map((each) => [
           each.name,
-          markOf(
+          getMark(
             each,
-            this.#before.find(({ name }) => name === each.name),
+            this.#previous.find(({ name }) => name === each.name),
           ),
         ]),
       ),
     );
-    this.#before = now;
+    this.#previous = statuses;
   }
 
-  /** The last seconds of a container, two in each column, oldest first. */
+  /**
+   * Returns a container's recent history, oldest first. Each column covers two seconds and shows
+   * the higher-priority symbol.
+   */
   line(name: (typeof containerNames)[number], columns: number): Span[] {
     const first = 2 * Math.max(0, Math.ceil(this.#seconds.length / 2) - columns);
     const seconds = this.#seconds.slice(first).map((second) => second[name] ?? ' ');
     return seconds.flatMap((mark, index) => {
       if (index % 2 === 1) return [];
       const next = seconds[index + 1] ?? mark;
-      const telling = marks.indexOf(next) > marks.indexOf(mark) ? next : mark;
-      return [span(telling, tones[telling])];
+      const shown = marks.indexOf(next) > marks.indexOf(mark) ? next : mark;
+      return [span(shown, tones[shown])];
     });
   }
 }
 
-/** An end is marked in the second in which it is seen first; after it nothing runs. */
-function markOf(now: ContainerStatus, before: ContainerStatus | undefined): Mark {
-  const { running, terminated, waiting } = now.state ?? {};
-  const end = terminated ?? now.lastState?.terminated;
-  const known = before?.state?.terminated ?? before?.lastState?.terminated;
-  if (end && end.containerID !== known?.containerID) return end.exitCode === 0 ? '✓' : '✗';
-  if (running) return now.ready ? '█' : '░';
-  return waiting && end ? '─' : ' ';
+/**
+ * Returns a container's symbol for this second. An exit is marked only in the second when it's
+ * first seen.
+ */
+function getMark(current: ContainerStatus, previous: ContainerStatus | undefined): Mark {
+  const { running, terminated, waiting } = current.state ?? {};
+  const exit = terminated ?? current.lastState?.terminated;
+  const previousExit = previous?.state?.terminated ?? previous?.lastState?.terminated;
+  if (exit && exit.containerID !== previousExit?.containerID)
+    return exit.exitCode === 0 ? '✓' : '✗';
+  if (running) return current.ready ? '█' : '░';
+  return waiting && exit ? '─' : ' ';
 }

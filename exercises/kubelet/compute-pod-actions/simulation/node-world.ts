@@ -7,73 +7,73 @@ import {
   SmallCluster,
   SmallKubelet,
 } from '#small-cluster';
-import { Interference } from './interference.ts';
-import { Lifelines } from './lifelines.ts';
-import { podPicture } from './pod-picture.ts';
-import { isReady, statusNews } from './status-news.ts';
-import { Programs, webPod } from './web-pod.ts';
+import { FaultInjector } from './interference.ts';
+import { ContainerTimelines } from './lifelines.ts';
+import { drawPod } from './pod-picture.ts';
+import { describeStatusChanges, isReady } from './status-news.ts';
+import { createWebPod, FakeProcesses } from './web-pod.ts';
 
-/** A step goes on for so many seconds, unless something happens before. */
-const longestStep = 10;
-/** By chance something goes wrong after so many steps in which nothing happened. */
-const calmSteps = 3;
+/** A step ends after this many seconds if nothing happens sooner. */
+const maxStepSeconds = 10;
+/** A random fault is injected after this many uneventful steps. */
+const idleStepsBeforeFault = 3;
 
-/** A node with its kubelet and one Pod, and whatever the reader or chance does to it. */
+/** A simulated node with a kubelet and one Pod, which the user or random faults can disrupt. */
 export class NodeWorld implements SimulationRun {
   private readonly cluster = new SmallCluster();
   private readonly random: Random;
-  private readonly programs: Programs;
+  private readonly processes: FakeProcesses;
   private readonly kubelet: SmallKubelet;
-  private readonly interference: Interference;
-  private lifelines = new Lifelines();
+  private readonly faults: FaultInjector;
+  private timelines = new ContainerTimelines();
   private startsAt: ReadonlyMap<string, number> = new Map();
-  private since: number;
-  private calm = 0;
-  /** Once the reader interferes, chance does no more. */
-  private inHand = false;
-  private said: string[];
+  private boundAt: number;
+  private idleSteps = 0;
+  /** Set once the user makes a choice, which turns off random faults. */
+  private isManual = false;
+  private narration: string[];
 
   constructor(parts: KubeletParts, seed: number) {
     const { clock } = this.cluster;
     this.random = seededRandom(seed);
-    this.programs = new Programs(this.random, () => clock.now());
-    const runtime = new FakeRuntime(clock, (_pod, container) => this.programs.plan(container));
+    this.processes = new FakeProcesses(this.random, () => clock.now());
+    const runtime = new FakeRuntime(clock, (_pod, container) => this.processes.plan(container));
     this.kubelet = new SmallKubelet(parts, clock, runtime, (_pod, container, type) =>
-      this.programs.answer(container, type),
+      this.processes.probe(container, type),
     );
-    this.interference = new Interference(this.cluster, runtime, this.programs);
-    this.since = clock.now();
-    this.said = [this.bind()];
+    this.faults = new FaultInjector(this.cluster, runtime, this.processes);
+    this.boundAt = clock.now();
+    this.narration = [this.bindPod()];
   }
 
   step(): void {
-    const told = this.pod ? this.misfortune() : [this.bind()];
+    const messages = this.pod ? this.injectRandomFault() : [this.bindPod()];
     let seconds = 0;
-    while (seconds === 0 || (told.length === 0 && seconds < longestStep)) {
-      told.push(...this.second());
+    while (seconds === 0 || (messages.length === 0 && seconds < maxStepSeconds)) {
+      messages.push(...this.runOneSecond());
       seconds += 1;
     }
-    this.calm = told.length === 0 ? this.calm + 1 : 0;
+    this.idleSteps = messages.length === 0 ? this.idleSteps + 1 : 0;
     const passed = seconds > 1 ? [`${seconds} seconds pass.`] : [];
-    this.said = [...passed, ...(told.length > 0 ? told : [this.quiet()])];
+    this.narration = [...passed, ...(messages.length > 0 ? messages : [this.describeIdle()])];
   }
 
   choices(): Choice[] {
-    return this.interference.choices();
+    return this.faults.choices();
   }
 
   choose(id: string): void {
-    this.said = [this.interference.choose(id)];
-    if (!this.inHand) this.said.push('From now on, there are no random failures.');
-    this.inHand = true;
+    this.narration = [this.faults.choose(id)];
+    if (!this.isManual) this.narration.push('From now on, there are no random failures.');
+    this.isManual = true;
   }
 
   frame(): Frame {
-    const { pod, since, programs, lifelines, startsAt } = this;
+    const { pod, boundAt, processes, timelines, startsAt } = this;
     const now = this.cluster.clock.now();
     return {
-      sentences: this.said,
-      picture: podPicture({ pod, now, since, programs, lifelines, startsAt }),
+      sentences: this.narration,
+      picture: drawPod({ pod, now, since: boundAt, processes, timelines, startsAt }),
     };
   }
 
@@ -81,16 +81,16 @@ export class NodeWorld implements SimulationRun {
     return this.cluster.server.list('pods').items[0];
   }
 
-  private bind(): string {
-    const { policy } = this.interference;
-    this.cluster.server.place('pods', webPod(policy));
-    this.since = this.cluster.clock.now();
-    this.lifelines = new Lifelines();
+  private bindPod(): string {
+    const { policy } = this.faults;
+    this.cluster.server.place('pods', createWebPod(policy));
+    this.boundAt = this.cluster.clock.now();
+    this.timelines = new ContainerTimelines();
     return `The Pod web is bound to n1, with restartPolicy ${policy}. Nothing is running yet.`;
   }
 
-  /** One round of the kubelet, and what it changed. */
-  private second(): string[] {
+  /** Advances the clock by a second, runs the kubelet once, and describes what changed. */
+  private runOneSecond(): string[] {
     const { cluster } = this;
     cluster.clock.advance(1000);
     const before = this.pod;
@@ -98,14 +98,14 @@ export class NodeWorld implements SimulationRun {
     postReports(cluster.server, reports);
     this.startsAt = reports[0]?.startsAt ?? new Map();
     const after = this.pod;
-    if (after) this.lifelines.note(after);
+    if (after) this.timelines.record(after);
     const events = reports.flatMap((report) => report.events.map(({ message }) => message));
     if (before && !after)
       return [...events, 'All of its containers have stopped, so the Pod is removed.'];
-    return [...events, ...statusNews(before, after)];
+    return [...events, ...describeStatusChanges(before, after)];
   }
 
-  private quiet(): string {
+  private describeIdle(): string {
     const { phase } = this.pod?.status ?? {};
     if (phase === 'Succeeded' || phase === 'Failed')
       return `The Pod has ${phase.toLowerCase()}. It won't restart, so all you can do is delete it.`;
@@ -115,9 +115,9 @@ export class NodeWorld implements SimulationRun {
       : "Nothing happens. The Pod won't be Ready until a readiness probe succeeds.";
   }
 
-  private misfortune(): string[] {
-    if (this.inHand || this.calm < calmSteps) return [];
-    if (this.programs.broken) return [this.interference.choose('repair')];
-    return [this.interference.choose(this.random.intn(2) === 0 ? 'hang' : 'break')];
+  private injectRandomFault(): string[] {
+    if (this.isManual || this.idleSteps < idleStepsBeforeFault) return [];
+    if (this.processes.isMisconfigured) return [this.faults.choose('repair')];
+    return [this.faults.choose(this.random.intn(2) === 0 ? 'hang' : 'break')];
   }
 }

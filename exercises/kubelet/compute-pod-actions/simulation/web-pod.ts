@@ -1,15 +1,18 @@
 import type { Container, Pod, ProbeType, Random } from 'course/kit';
 import type { ContainerPlan } from '#small-cluster';
 
-/** The containers, in the order in which they start. */
+/** The containers, in startup order. */
 export const containerNames = ['migrate', 'proxy', 'app'] as const;
 
-/** In the order in which they are shown. */
+/** The probe types, in display order. */
 export const probeTypes = ['startup', 'liveness', 'readiness'] as const;
-type Answer = 'success' | 'failure';
+type ProbeOutcome = 'success' | 'failure';
 
-/** The Pod as somebody creates it and the scheduler binds it. The probes of app have their defaults: every 10 s, 3 failures. */
-export function webPod(restartPolicy: 'Always' | 'Never'): Pod {
+/**
+ * Returns the simulation's Pod, already bound to a node. The app container's probes use the
+ * defaults: every 10 s, 3 failures.
+ */
+export function createWebPod(restartPolicy: 'Always' | 'Never'): Pod {
   const httpGet = (path: string) => ({ httpGet: { path, port: 80 } });
   return {
     metadata: { name: 'web' },
@@ -37,51 +40,57 @@ export function webPod(restartPolicy: 'Always' | 'Never'): Pod {
   };
 }
 
-/** What the programs in the containers do, what they answer, and what is wrong with them. */
-export class Programs {
-  /** app finds a mistake in its configuration when it starts, and ends. */
-  broken = false;
-  /** app has run into a deadlock. Another start helps. */
-  hangs = false;
-  /** Without it, app is alive and cannot serve. */
-  database = true;
+/**
+ * Simulates the processes in the Pod's containers: when they exit, how they respond to probes, and
+ * which faults they have.
+ */
+export class FakeProcesses {
+  /** Whether app has a bad configuration, which makes it exit soon after starting. */
+  isMisconfigured = false;
+  /** Whether app is deadlocked. A restart fixes it. */
+  isHung = false;
+  /** Whether app's database is up. Without it, app is alive but not ready. */
+  isDatabaseUp = true;
   readonly #random: Random;
   readonly #now: () => number;
-  /** From when on a container is up, by its name. */
+  /** When each container finishes starting up, by name. */
   readonly #upAt = new Map<string, number>();
-  readonly #answers = new Map<string, Answer[]>();
+  readonly #probeResults = new Map<string, ProbeOutcome[]>();
 
   constructor(random: Random, now: () => number) {
     this.#random = random;
     this.#now = now;
   }
 
-  /** A container is started: what will become of it? */
+  /** Decides how a container that is starting will behave. */
   plan({ name }: Container): ContainerPlan {
-    for (const type of probeTypes) this.#answers.delete(`${name} ${type}`);
+    for (const type of probeTypes) this.#probeResults.delete(`${name} ${type}`);
     if (name === 'migrate') return { endsAfterMs: 1000 * (2 + this.#random.intn(3)) };
     this.#upAt.set(name, this.#now() + 1000 * (2 + this.#random.intn(2)));
     if (name !== 'app') return {};
-    this.hangs = false;
-    return this.broken ? { endsAfterMs: 2000, exitCode: 1 } : { stopsAfterMs: 2000 };
+    this.isHung = false;
+    return this.isMisconfigured ? { endsAfterMs: 2000, exitCode: 1 } : { stopsAfterMs: 2000 };
   }
 
-  /** A container is asked. */
-  answer({ name }: Container, type: ProbeType): Answer {
-    const answer: Answer = this.#isWell(name, type) ? 'success' : 'failure';
-    this.#answers.set(`${name} ${type}`, [...this.answers(name, type), answer].slice(-4));
-    return answer;
+  /** Runs a probe against a container and records the result. */
+  probe({ name }: Container, type: ProbeType): ProbeOutcome {
+    const result: ProbeOutcome = this.#isHealthy(name, type) ? 'success' : 'failure';
+    this.#probeResults.set(
+      `${name} ${type}`,
+      [...this.recentResults(name, type), result].slice(-4),
+    );
+    return result;
   }
 
-  /** The last answers of a container's present run. */
-  answers(name: string, type: ProbeType): readonly Answer[] {
-    return this.#answers.get(`${name} ${type}`) ?? [];
+  /** Returns the last few probe results of a container's current run. */
+  recentResults(name: string, type: ProbeType): readonly ProbeOutcome[] {
+    return this.#probeResults.get(`${name} ${type}`) ?? [];
   }
 
-  #isWell(name: string, type: ProbeType): boolean {
-    if (name === 'app' && this.hangs) return false;
+  #isHealthy(name: string, type: ProbeType): boolean {
+    if (name === 'app' && this.isHung) return false;
     if (type === 'liveness') return true;
     const isUp = this.#now() >= (this.#upAt.get(name) ?? 0);
-    return isUp && (name !== 'app' || this.database);
+    return isUp && (name !== 'app' || this.isDatabaseUp);
   }
 }

@@ -8,7 +8,7 @@ import type {
 } from 'course/kit';
 import { type Line, line, listNames, span } from '#simulation';
 
-/** What the exercise's file exports, as far as this simulation needs it. */
+/** The exports of the exercise's module that this simulation uses. */
 export interface ImagePart {
   ensureImage(
     images: readonly StoredImage[],
@@ -27,11 +27,13 @@ export interface ImagePart {
 
 const disk: ImageDisk = { capacity: 200, otherBytes: 10, highPercent: 85, lowPercent: 80 };
 
-/** A node with its images, and with at most one shop and one job. */
+/**
+ * A simulated node with an image store. It runs at most one shop container and one job container.
+ */
 export class ImageNode {
   #images: readonly StoredImage[] = [];
   #used = disk.otherBytes;
-  /** The digest of the image that each container runs. */
+  /** The image digest of each running container. */
   readonly #running = new Map<'shop' | 'job', string>();
 
   constructor(
@@ -39,47 +41,51 @@ export class ImageNode {
     private readonly part: ImagePart,
   ) {}
 
-  /** The image from which the shop runs here. */
+  /** The image of the shop container, if one is running on this node. */
   get shop(): StoredImage | undefined {
     return this.#images.find(({ digest }) => digest === this.#running.get('shop'));
   }
 
-  /** Starts a container in place of the last one of its kind, and tells how it went. */
+  /** Starts a container, replacing the previous one of its kind, and describes the result. */
   start(kind: 'shop' | 'job', request: ImageRequest, resolve: ResolveImage, now: number): string[] {
     const before = this.#used;
-    const answer = this.part.ensureImage(this.#images, request, resolve, now);
-    this.#keep(answer.images);
+    const result = this.part.ensureImage(this.#images, request, resolve, now);
+    this.#setImages(result.images);
     this.#running.delete(kind);
-    const wanted = `${this.name} needs ${request.image}, and the pull policy is ${request.policy}.`;
-    if (!answer.digest) return [wanted, `The container can't start: ${answer.outcome}.`];
-    this.#running.set(kind, answer.digest);
-    const runs = `The container runs ${answer.digest}.`;
-    if (answer.outcome === 'Present') return [wanted, 'The image is already present.', runs];
-    const downloaded = `${listNames(answer.downloads) || 'nothing'} (${this.#used - before} MB)`;
-    return [wanted, `It contacts the registry and downloads ${downloaded}.`, runs];
+    const requestText = `${this.name} needs ${request.image}, and the pull policy is ${request.policy}.`;
+    if (!result.digest) return [requestText, `The container can't start: ${result.outcome}.`];
+    this.#running.set(kind, result.digest);
+    const runningText = `The container runs ${result.digest}.`;
+    if (result.outcome === 'Present')
+      return [requestText, 'The image is already present.', runningText];
+    const downloaded = `${listNames(result.downloads) || 'nothing'} (${this.#used - before} MB)`;
+    return [requestText, `It contacts the registry and downloads ${downloaded}.`, runningText];
   }
 
-  /** Removes images if the disk is too full, and tells what each has freed. Empty: nothing had to go. */
-  collect(): string[] {
+  /**
+   * Removes images if the disk is too full, and describes what each removal freed. Returns [] if
+   * nothing was removed.
+   */
+  collectGarbage(): string[] {
     const digests = this.part.imagesToRemove(this.#images, [...this.#running.values()], disk);
     if (digests.length === 0) return [];
-    const full = `The disk on ${this.name} is ${this.#percent}% full.`;
+    const usageText = `The disk on ${this.name} is ${this.#percent}% full.`;
     const removals = digests.map((digest) => this.#remove(digest));
-    return [full, ...removals, `Now the disk is ${this.#percent}% full.`];
+    return [usageText, ...removals, `Now the disk is ${this.#percent}% full.`];
   }
 
-  /** The disk, and below it the images, the one that was last used first. */
-  picture(): Line[] {
+  /** Draws the disk usage, followed by the images, most recently used first. */
+  draw(): Line[] {
     const isFull = this.#percent >= disk.highPercent;
     const usage = `${this.#used} of ${disk.capacity} MB, ${this.#percent}%`;
     const images = [...this.#images].sort((a, b) => b.lastUsed - a.lastUsed);
     return [
       line(span(this.name, 'strong'), '  disk: ', span(usage, isFull ? 'warn' : 'plain')),
-      ...images.map((image) => this.#row(image)),
+      ...images.map((image) => this.#drawImage(image)),
     ];
   }
 
-  #row({ digest, names, layers }: StoredImage): Line {
+  #drawImage({ digest, names, layers }: StoredImage): Line {
     const tag = names.find((name) => !name.includes('@'))?.replace(/.*\//, '') ?? '(no tag)';
     const inUse = [...this.#running.values()].includes(digest);
     return line(
@@ -93,11 +99,11 @@ export class ImageNode {
     const before = this.#used;
     const { layers } = this.#images.find((image) => image.digest === digest)!;
     const size = layers.reduce((sum, layer) => sum + layer.size, 0);
-    this.#keep(this.#images.filter((image) => image.digest !== digest));
+    this.#setImages(this.#images.filter((image) => image.digest !== digest));
     return `The image ${digest} (${size} MB) is removed, freeing ${before - this.#used} MB.`;
   }
 
-  #keep(images: readonly StoredImage[]): void {
+  #setImages(images: readonly StoredImage[]): void {
     this.#images = images;
     this.#used = disk.otherBytes + this.part.diskUsage(images);
   }

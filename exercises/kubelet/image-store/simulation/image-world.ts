@@ -1,16 +1,16 @@
 import type { ImagePullPolicy, Random } from 'course/kit';
 import { type Choice, type Frame, line, listNames, type SimulationRun, span } from '#simulation';
 import { ImageNode, type ImagePart } from './image-node.ts';
-import { filesOf, findManifest, jobs } from './registry.ts';
+import { findManifest, getLayerFiles, jobs } from './registry.ts';
 
-/** More builds would not fit into the picture. */
-const lastBuild = 3;
+/** More builds wouldn't fit in the picture. */
+const maxBuilds = 3;
 
 interface Action extends Choice {
   readonly act: () => string[];
 }
 
-/** A registry and two nodes. Jobs come by themselves, and the reader looks after the shop. */
+/** A simulated registry and two nodes. Jobs start automatically, and the user deploys the shop. */
 export class ImageWorld implements SimulationRun {
   readonly #nodes: readonly [ImageNode, ImageNode];
   #build = 1;
@@ -18,19 +18,19 @@ export class ImageWorld implements SimulationRun {
   #isReachable = true;
   #now = 0;
   #nextJobs: string[] = [];
-  #said: string[];
+  #narration: string[];
 
   constructor(
     private readonly part: ImagePart,
     private readonly random: Random,
   ) {
     this.#nodes = [new ImageNode('node-1', part), new ImageNode('node-2', part)];
-    this.#said = this.#startShop(this.#nodes[0]);
+    this.#narration = this.#startShop(this.#nodes[0]);
   }
 
   step(): void {
-    const removals = this.#nodes[0].collect();
-    this.#said = removals.length > 0 ? removals : this.#startJob();
+    const removals = this.#nodes[0].collectGarbage();
+    this.#narration = removals.length > 0 ? removals : this.#startJob();
   }
 
   choices(): Choice[] {
@@ -38,7 +38,7 @@ export class ImageWorld implements SimulationRun {
   }
 
   choose(id: string): void {
-    this.#said = this.#actions()
+    this.#narration = this.#actions()
       .find((action) => action.id === id)!
       .act();
   }
@@ -50,18 +50,18 @@ export class ImageWorld implements SimulationRun {
       span(this.#isReachable ? '' : ' (down)', 'bad'),
       `    shop's pull policy: ${this.#policy}`,
     );
-    const nodes = this.#nodes.flatMap((node) => node.picture());
-    return { sentences: this.#said, picture: [registry, line(''), ...nodes] };
+    const nodes = this.#nodes.flatMap((node) => node.draw());
+    return { sentences: this.#narration, picture: [registry, line(''), ...nodes] };
   }
 
   #actions(): Action[] {
-    const other = this.#policy === 'Always' ? 'IfNotPresent' : 'Always';
+    const otherPolicy = this.#policy === 'Always' ? 'IfNotPresent' : 'Always';
     const { shop } = this.#nodes[0];
     return [
       {
         id: 'push',
         label: 'push a new build as shop:1',
-        ...(this.#build === lastBuild && { why: `There are only ${lastBuild} builds.` }),
+        ...(this.#build === maxBuilds && { why: `There are only ${maxBuilds} builds.` }),
         act: () => this.#push(),
       },
       ...this.#nodes.map((node) => ({
@@ -69,11 +69,15 @@ export class ImageWorld implements SimulationRun {
         label: `start a new shop on ${node.name}`,
         act: () => this.#startShop(node),
       })),
-      { id: 'policy', label: `set the policy to ${other}`, act: () => this.#setPolicy(other) },
+      {
+        id: 'policy',
+        label: `set the policy to ${otherPolicy}`,
+        act: () => this.#setPolicy(otherPolicy),
+      },
       {
         id: 'registry',
         label: this.#isReachable ? 'stop the registry' : 'start the registry',
-        act: () => this.#switchRegistry(),
+        act: () => this.#toggleRegistry(),
       },
       {
         id: 'files',
@@ -96,7 +100,9 @@ export class ImageWorld implements SimulationRun {
     );
   }
 
-  /** Each job runs once before any runs again, so that the disk fills up soon. */
+  /**
+   * Starts a random job. Every job runs once before any repeats, so that the disk fills up quickly.
+   */
   #startJob(): string[] {
     if (this.#nextJobs.length === 0) this.#nextJobs = Object.keys(jobs);
     const [job] = this.#nextJobs.splice(this.random.intn(this.#nextJobs.length), 1);
@@ -116,19 +122,20 @@ export class ImageWorld implements SimulationRun {
     return [`The next shop will start with the ${policy} policy.`];
   }
 
-  #switchRegistry(): string[] {
+  #toggleRegistry(): string[] {
     this.#isReachable = !this.#isReachable;
     return [this.#isReachable ? 'The registry is back up.' : 'The registry stops responding.'];
   }
 
   #listFiles(): string[] {
     const { layers } = this.#nodes[0].shop!;
-    const seen = this.part.mergeLayers(layers.map(filesOf));
+    const merged = this.part.mergeLayers(layers.map(getLayerFiles));
     return [
       ...layers.map(
-        (each) => `The layer ${each.digest} contains ${listNames(Object.keys(filesOf(each)))}.`,
+        (each) =>
+          `The layer ${each.digest} contains ${listNames(Object.keys(getLayerFiles(each)))}.`,
       ),
-      `The container sees ${listNames(Object.keys(seen).sort())}.`,
+      `The container sees ${listNames(Object.keys(merged).sort())}.`,
     ];
   }
 }

@@ -1,11 +1,11 @@
 import type { ImageFiles, ImageLayer, ImageManifest } from 'course/kit';
 
-// Words stand for digests here, and sizes are in MB, so that a reader can follow them.
+// For readability, digests are plain words and sizes are in MB.
 
 const layer = (digest: string, size: number): ImageLayer => ({ digest, size });
 const [debian, alpine, python] = [layer('debian', 60), layer('alpine', 10), layer('python', 40)];
 
-/** The layers of the jobs' images, by name. */
+/** The layers of each job's image, by job name. */
 export const jobs: Readonly<Record<string, readonly ImageLayer[]>> = {
   report: [debian, python, layer('report', 10)],
   mail: [debian, python, layer('mail', 5)],
@@ -14,7 +14,7 @@ export const jobs: Readonly<Record<string, readonly ImageLayer[]>> = {
   resize: [debian, layer('resize', 30)],
 };
 
-/** What a full name means while this build of the shop is the newest. */
+/** Resolves a full image name, given the shop's latest build number. */
 export function findManifest(fullName: string, build: number): ImageManifest {
   const name = fullName.slice(fullName.lastIndexOf('/') + 1, fullName.lastIndexOf(':'));
   const layers = jobs[name];
@@ -25,8 +25,8 @@ export function findManifest(fullName: string, build: number): ImageManifest {
   };
 }
 
-/** What is in a layer of the shop. */
-export function filesOf({ digest }: ImageLayer): ImageFiles {
+/** Returns the files in one of the shop's layers. */
+export function getLayerFiles({ digest }: ImageLayer): ImageFiles {
   if (digest === 'debian') return { '/bin/sh': 'a shell' };
   if (digest === 'setup') return { '/etc/password': 'secret', '/www/test.html': 'a test' };
   return { '/etc/.wh.password': '', '/www/.wh..wh..opq': '', '/www/shop.html': digest };

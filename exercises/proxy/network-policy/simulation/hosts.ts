@@ -1,6 +1,6 @@
 import type { Connection, End } from '#exercise/proxy/network-policy';
 
-/** A Pod or a machine outside, with the one port at which it listens. */
+/** A Pod or an external machine, and the one port that it listens on. */
 export interface Host {
   readonly name: string;
   readonly end: End;
@@ -8,7 +8,7 @@ export interface Host {
   readonly port: number;
 }
 
-/** Every namespace has this label, with its name as the value. */
+/** The label that holds every namespace's name. */
 export const nameLabel = 'kubernetes.io/metadata.name';
 
 function podHost(namespace: string, app: string, ip: string, port: number, protocol = 'TCP'): Host {
@@ -26,11 +26,11 @@ const internet: Host = { name: 'internet', end: { ip: '203.0.113.9' }, protocol:
 
 export const hosts: readonly Host[] = [web, db, backup, chat, dns, internet];
 
-/** A client and a server. */
-export type Call = readonly [from: Host, to: Host];
+/** A client and the server that it connects to. */
+export type HostPair = readonly [from: Host, to: Host];
 
-/** The calls that the steps make, in turn. */
-export const usualCalls: readonly Call[] = [
+/** The connections that successive steps cycle through. */
+export const samplePairs: readonly HostPair[] = [
   [internet, web],
   [web, dns],
   [web, db],
@@ -39,6 +39,6 @@ export const usualCalls: readonly Call[] = [
   [web, internet],
 ];
 
-export function connectionOf([from, to]: Call): Connection {
+export function toConnection([from, to]: HostPair): Connection {
   return { from: from.end, to: to.end, protocol: to.protocol, port: to.port };
 }

@@ -1,43 +1,43 @@
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicySpec } from 'course/kit';
 import { nameLabel } from './hosts.ts';
 
-/** A policy that the reader can add and delete. */
-export interface Offer {
+/** A NetworkPolicy that the user can add and delete. */
+export interface SamplePolicy {
   readonly name: string;
-  /** What it says, short enough for one line of the picture. */
-  readonly says: string;
+  /** A summary that fits on one line of the picture. */
+  readonly summary: string;
   readonly policy: NetworkPolicy;
 }
 
 const pods = (app: string) => ({ podSelector: { matchLabels: { app } } });
 const namespace = (name: string) => ({ namespaceSelector: { matchLabels: { [nameLabel]: name } } });
 
-function offer(name: string, says: string, spec: NetworkPolicySpec): Offer {
-  return { name, says, policy: { metadata: { name, namespace: 'shop' }, spec } };
+function samplePolicy(name: string, summary: string, spec: NetworkPolicySpec): SamplePolicy {
+  return { name, summary, policy: { metadata: { name, namespace: 'shop' }, spec } };
 }
 
-function intoDb(...from: NetworkPolicyPeer[]): NetworkPolicySpec {
+function dbIngress(...from: NetworkPolicyPeer[]): NetworkPolicySpec {
   return { ...pods('db'), policyTypes: ['Ingress'], ingress: [{ from, ports: [{ port: 5432 }] }] };
 }
 
-export const offers: readonly Offer[] = [
-  offer('db-from-web', 'db accepts connections from web', intoDb(pods('web'))),
-  offer(
+export const samplePolicies: readonly SamplePolicy[] = [
+  samplePolicy('db-from-web', 'db accepts connections from web', dbIngress(pods('web'))),
+  samplePolicy(
     'backup-and',
     'db accepts one peer: backup Pods in the ops namespace',
-    intoDb({ ...namespace('ops'), ...pods('backup') }),
+    dbIngress({ ...namespace('ops'), ...pods('backup') }),
   ),
-  offer(
+  samplePolicy(
     'backup-or',
     'db accepts two peers: the ops namespace, or backup Pods',
-    intoDb(namespace('ops'), pods('backup')),
+    dbIngress(namespace('ops'), pods('backup')),
   ),
-  offer('web-to-db', 'web can connect to the db Pods', {
+  samplePolicy('web-to-db', 'web can connect to the db Pods', {
     ...pods('web'),
     policyTypes: ['Egress'],
     egress: [{ to: [pods('db')] }],
   }),
-  offer('web-to-dns', 'web can connect to port 53 in kube-system', {
+  samplePolicy('web-to-dns', 'web can connect to port 53 in kube-system', {
     ...pods('web'),
     policyTypes: ['Egress'],
     egress: [
@@ -47,7 +47,7 @@ export const offers: readonly Offer[] = [
       },
     ],
   }),
-  offer('deny-ingress', 'all Pods in shop are isolated for ingress', {
+  samplePolicy('deny-ingress', 'all Pods in shop are isolated for ingress', {
     podSelector: {},
     policyTypes: ['Ingress'],
   }),

@@ -4,7 +4,10 @@ import { type Connection, senders } from './cluster/connection.ts';
 import { endpointOf } from './cluster/web-pods.ts';
 import type { IpvsPart } from './parts.ts';
 
-/** The same Service under ipvs: a virtual server for each of its addresses, round robin, as kube-proxy makes them. */
+/**
+ * The web Service in IPVS mode. Like kube-proxy, it creates a round-robin virtual server for each
+ * of the Service's addresses.
+ */
 export class IpvsServers {
   private readonly servers;
 
@@ -13,17 +16,17 @@ export class IpvsServers {
     this.servers = { 'cluster-ip': server(), 'node-port': server() };
   }
 
-  /** What kube-proxy does when the endpoints have changed. */
+  /** Updates the virtual servers after the endpoints change. */
   sync({ pods, externalPolicy }: Cluster): void {
     const ready = pods.filter(({ state }) => state === 'ready');
     const local = ready.filter(({ nodeName }) => nodeName === node.name);
-    // As upstream's syncEndpoint: without a Pod on this node, all are used after all.
+    // Like upstream's syncEndpoint, falls back to all endpoints if none is on this node.
     const external = externalPolicy === 'Local' && local.length > 0 ? local : ready;
     this.part.syncEndpoints(this.servers['cluster-ip'], ready.map(endpointOf));
     this.part.syncEndpoints(this.servers['node-port'], external.map(endpointOf));
   }
 
-  /** A connection that is opened and closed again. Gives the endpoint that it went to. */
+  /** Opens and closes a connection, and returns the endpoint that received it. */
   connect({ number, sender, destination }: Connection): string | undefined {
     const server = this.servers[destination];
     const client = `${senders[sender].address}:${30_000 + (number % 30_000)}`;

@@ -6,18 +6,21 @@ import {
   tracePacket,
 } from 'course/kit';
 import { node } from './cluster/addresses.ts';
-import { type Cluster, firstCluster } from './cluster/cluster.ts';
-import { type Connection, packetOf } from './cluster/connection.ts';
-import { servicesOf, slicesOf } from './cluster/services.ts';
+import { type Cluster, initialCluster } from './cluster/cluster.ts';
+import { type Connection, firstPacket } from './cluster/connection.ts';
+import { buildServices, buildSlices } from './cluster/services.ts';
 import { IpvsServers } from './ipvs-servers.ts';
 import type { IpvsPart, ProxyPart } from './parts.ts';
 
-/** What kube-proxy has written into the kernel of the node, for both modes. It stays when kube-proxy is stopped. */
+/**
+ * A simulated kube-proxy and the iptables and IPVS state that it writes to the kernel. That state
+ * remains when kube-proxy stops.
+ */
 export class KubeProxy {
   isRunning = true;
   rules: IptablesRules = parseIptables('');
-  /** The cluster that the rules are for. */
-  written: Cluster = firstCluster;
+  /** The cluster state that the current rules were generated from. */
+  syncedCluster: Cluster = initialCluster;
   private readonly ipvs: IpvsServers;
 
   constructor(
@@ -28,61 +31,67 @@ export class KubeProxy {
     this.ipvs = new IpvsServers(ipvs);
   }
 
-  /** Reads what is there now and writes it; stopped, it does neither. */
+  /** Regenerates the rules for `cluster`. Does nothing while kube-proxy is stopped. */
   sync(cluster: Cluster): void {
     if (!this.isRunning) return;
-    this.written = cluster;
-    const objects = [servicesOf(cluster), slicesOf(cluster)] as const;
+    this.syncedCluster = cluster;
+    const objects = [buildServices(cluster), buildSlices(cluster)] as const;
     this.rules = parseIptables(this.part.iptablesRules(...objects, node));
     this.ipvs.sync(cluster);
   }
 
-  /** What it does about a change, as a sentence. */
-  get news(): string {
+  /** A sentence that describes how kube-proxy reacts to a change. */
+  get syncMessage(): string {
     return this.isRunning
       ? 'kube-proxy rewrites the rules.'
       : 'kube-proxy is stopped, so the rules are not updated.';
   }
 
-  /** The way of one first packet past the rules, drawn from all that are possible. */
+  /** Traces a connection's first packet, picking one of the possible outcomes at random. */
   walk(connection: Connection): PacketOutcome {
-    return this.draw(this.waysOf(connection));
+    return this.sample(this.possibleOutcomes(connection));
   }
 
-  /** Where so many connections go, by mode; undefined for those that are refused. */
-  share(
+  /**
+   * Opens `count` connections and returns their endpoints in each mode. A rejected connection
+   * yields undefined.
+   */
+  distribute(
     connection: Connection,
     count: number,
   ): Record<'iptables' | 'ipvs', (string | undefined)[]> {
-    const outcomes = this.waysOf(connection);
+    const outcomes = this.possibleOutcomes(connection);
     const numbers = Array.from({ length: count }, (_, index) => connection.number + index);
     return {
-      iptables: numbers.map(() => goalOf(this.draw(outcomes))),
+      iptables: numbers.map(() => getEndpoint(this.sample(outcomes))),
       ipvs: numbers.map((number) => this.ipvs.connect({ ...connection, number })),
     };
   }
 
-  /** Where the same connection goes under ipvs. */
+  /** Returns the endpoint that IPVS picks for a connection. */
   balance(connection: Connection): string | undefined {
     return this.ipvs.connect(connection);
   }
 
-  /** All ways that its first packet can take. */
-  waysOf(connection: Connection): PacketOutcome[] {
-    return tracePacket(this.rules, packetOf(connection), { addresses: [node.address] });
+  /** Returns every possible outcome for a connection's first packet. */
+  possibleOutcomes(connection: Connection): PacketOutcome[] {
+    return tracePacket(this.rules, firstPacket(connection), { addresses: [node.address] });
   }
 
-  private draw(outcomes: readonly PacketOutcome[]): PacketOutcome {
-    let left = this.random.next();
+  private sample(outcomes: readonly PacketOutcome[]): PacketOutcome {
+    let remaining = this.random.next();
     for (const outcome of outcomes) {
-      left -= outcome.probability;
-      if (left < 0) return outcome;
+      remaining -= outcome.probability;
+      if (remaining < 0) return outcome;
     }
     return outcomes.at(-1)!;
   }
 }
 
-/** `10.244.1.4:8080`; undefined for a packet that was refused. */
-export function goalOf({ verdict, destination, port }: PacketOutcome): string | undefined {
+/**
+ * Returns a packet's final destination, such as `10.244.1.4:8080`, or undefined if it wasn't
+ * accepted.
+ */
+export function getEndpoint({ verdict, destination, port }: PacketOutcome): string | undefined {
   return verdict === 'ACCEPT' ? `${destination}:${port}` : undefined;
 }

@@ -1,83 +1,86 @@
 import { Canvas, type Line, type Tone } from '#simulation';
 import type { Cluster } from './cluster/cluster.ts';
-import { addressOf, type Connection, destinations, senders } from './cluster/connection.ts';
+import { type Connection, destinations, formatDestination, senders } from './cluster/connection.ts';
 import { endpointOf } from './cluster/web-pods.ts';
 import { modes, type SearchCost } from './search-cost.ts';
 import type { Tally } from './tally.ts';
-import type { Passage } from './walk/passage.ts';
+import type { TraceEntry } from './walk/passage.ts';
 
-/** What the picture shows. */
-export interface PacketScene {
+/** The state that the picture shows. */
+export interface PacketView {
   readonly connection: Connection;
-  readonly passages: readonly Passage[];
+  readonly passages: readonly TraceEntry[];
   readonly cluster: Cluster;
   readonly tally: Tally;
   readonly isProxyRunning: boolean;
-  /** By number of Services. */
+  /** The lookup costs, keyed by the number of Services. */
   readonly costs: ReadonlyMap<number, SearchCost>;
 }
 
-const marks: Readonly<Record<Passage['outcome'], readonly [string, Tone]>> = {
+const marks: Readonly<Record<TraceEntry['outcome'], readonly [string, Tone]>> = {
   fits: ['✓', 'good'],
   'passed by': ['·', 'dim'],
   ends: ['✗', 'bad'],
 };
 const connectionRow = 5;
-const trailRows = 9;
+const traceRows = 9;
 const costColumn = 46;
 
-/** The Pods with what they got, what it costs to find the Service, and below them the packet and what it went through. */
-export function packetPicture(scene: PacketScene): Line[] {
+/**
+ * Draws each Pod's connection count and the Service lookup costs, followed by the current packet's
+ * trace.
+ */
+export function drawPacket(view: PacketView): Line[] {
   const canvas = new Canvas();
-  const { sender, destination, number } = scene.connection;
+  const { sender, destination, number } = view.connection;
   canvas.put(1, connectionRow, `connection ${number}`, 'dim');
-  const goal = `web, ${destinations[destination].words} ${addressOf(destination)}`;
-  canvas.put(21, connectionRow, `${sender} ${senders[sender].address} → ${goal}`, 'strong');
-  for (const [index, passage] of scene.passages.slice(-trailRows).entries())
-    trail(canvas, connectionRow + 1 + index, passage);
-  podTable(canvas, scene);
-  if (scene.costs.size > 0) costTable(canvas, scene);
+  const target = `web, ${destinations[destination].label} ${formatDestination(destination)}`;
+  canvas.put(21, connectionRow, `${sender} ${senders[sender].address} → ${target}`, 'strong');
+  for (const [index, entry] of view.passages.slice(-traceRows).entries())
+    drawTraceEntry(canvas, connectionRow + 1 + index, entry);
+  drawPodTable(canvas, view);
+  if (view.costs.size > 0) drawCostTable(canvas, view);
   return canvas.lines();
 }
 
-function trail(canvas: Canvas, at: number, passage: Passage): void {
-  const [sign, tone] = marks[passage.outcome];
-  const text: Tone = passage.outcome === 'passed by' ? 'dim' : 'plain';
-  canvas.put(1, at, sign, tone);
-  canvas.put(3, at, cutText(shortenChainName(passage.place), 26), text);
-  canvas.put(19, at, passage.rule ?? '', 'dim');
-  canvas.put(30, at, cutText(passage.condition, 24), text);
-  canvas.put(55, at, `→ ${shortenChainName(passage.effect)}`, text === 'dim' ? 'dim' : 'strong');
+function drawTraceEntry(canvas: Canvas, y: number, entry: TraceEntry): void {
+  const [symbol, tone] = marks[entry.outcome];
+  const textTone: Tone = entry.outcome === 'passed by' ? 'dim' : 'plain';
+  canvas.put(1, y, symbol, tone);
+  canvas.put(3, y, truncate(shortenChainName(entry.place), 26), textTone);
+  canvas.put(19, y, entry.rule ?? '', 'dim');
+  canvas.put(30, y, truncate(entry.condition, 24), textTone);
+  canvas.put(55, y, `→ ${shortenChainName(entry.effect)}`, textTone === 'dim' ? 'dim' : 'strong');
 }
 
-/** What does not fit is left out, and said to be. */
-function cutText(text: string, columns: number): string {
+/** Truncates text with an ellipsis. */
+function truncate(text: string, columns: number): string {
   return text.length <= columns ? text : `${text.slice(0, columns - 1).replace(/,$/, '')}…`;
 }
 
-/** The hash in a chain's name is cut short: `KUBE-SEP-XPGD… (a)`. */
+/** Shortens the hash in a chain name, as in `KUBE-SEP-XPGD… (a)`. */
 function shortenChainName(text: string): string {
   return text.replace(/(KUBE-[A-Z]{3}-[A-Z0-9]{4})[A-Z0-9]{12}/, '$1…');
 }
 
-function podTable(canvas: Canvas, { cluster, tally, isProxyRunning }: PacketScene): void {
+function drawPodTable(canvas: Canvas, { cluster, tally, isProxyRunning }: PacketView): void {
   canvas.put(1, 0, 'web Pods            state    iptables  IPVS', 'dim');
   for (const [index, pod] of cluster.pods.entries()) {
-    const at = 1 + index;
+    const y = 1 + index;
     const { iptables, ipvs } = tally.of(endpointOf(pod));
-    canvas.put(1, at, pod.name, 'strong');
-    canvas.put(3, at, endpointOf(pod));
-    canvas.put(21, at, pod.state, pod.state === 'ready' ? 'good' : 'warn');
-    canvas.put(30, at, String(iptables).padStart(8));
-    canvas.put(38, at, String(ipvs).padStart(6));
+    canvas.put(1, y, pod.name, 'strong');
+    canvas.put(3, y, endpointOf(pod));
+    canvas.put(21, y, pod.state, pod.state === 'ready' ? 'good' : 'warn');
+    canvas.put(30, y, String(iptables).padStart(8));
+    canvas.put(38, y, String(ipvs).padStart(6));
   }
   const local = cluster.externalPolicy === 'Local' && 'external policy Local';
   const notes = [local, !isProxyRunning && 'kube-proxy stopped'].filter(Boolean);
   canvas.put(1, 4, notes.join(', '), 'warn');
 }
 
-function costTable(canvas: Canvas, { costs, cluster }: PacketScene): void {
-  const columns = [...costs].sort(([one], [other]) => one - other);
+function drawCostTable(canvas: Canvas, { costs, cluster }: PacketView): void {
+  const columns = [...costs].sort(([a], [b]) => a - b);
   canvas.put(costColumn, 0, 'Services', 'dim');
   for (const [row, { label }] of modes.entries()) canvas.put(costColumn, 1 + row, label, 'dim');
   for (const [index, [size, cost]] of columns.entries()) {

@@ -1,46 +1,49 @@
 import { type PacketOutcome, type Random, seededRandom } from 'course/kit';
 import type { Choice, Frame, SimulationRun } from '#simulation';
 import { node, web } from './cluster/addresses.ts';
-import { type Cluster, clusterChanges, firstCluster } from './cluster/cluster.ts';
+import { type Cluster, clusterChanges, initialCluster } from './cluster/cluster.ts';
 import {
-  type Call,
+  availableSenders,
   type Connection,
-  callers,
-  callOf,
-  connectionSentence,
-  drawCall,
+  createRoute,
+  describeConnection,
+  type Route,
+  randomRoute,
 } from './cluster/connection.ts';
-import { goalOf, KubeProxy } from './kube-proxy.ts';
-import { packetPicture } from './packet-picture.ts';
+import { getEndpoint, KubeProxy } from './kube-proxy.ts';
+import { drawPacket } from './packet-picture.ts';
 import type { IpvsPart, ProxyPart } from './parts.ts';
 import {
-  crowd,
-  otherDestination,
-  otherSender,
-  type ReaderView,
-  readerChoices,
+  burstSize,
+  type ChoiceState,
+  getChoices,
+  withNextSender,
+  withOtherDestination,
 } from './reader-choices.ts';
 import { SearchCosts } from './search-cost.ts';
-import { crowdSentence, Tally } from './tally.ts';
-import { arrival, ipvsPassage } from './walk/arrival.ts';
-import type { Passage } from './walk/passage.ts';
+import { describeBurst, Tally } from './tally.ts';
+import { describeDelivery, describeIpvsDelivery } from './walk/arrival.ts';
+import type { TraceEntry } from './walk/passage.ts';
 import { walkOf } from './walk/walk.ts';
 
-/** One node, its rules, and the connections to web that come past them. */
+/**
+ * A simulated node whose rules route connections to the web Service. Each step reveals more of a
+ * packet's trace.
+ */
 export class PacketWorld implements SimulationRun {
   private connection: Connection = { number: 0, sender: 'shop', destination: 'cluster-ip' };
-  private cluster: Cluster = firstCluster;
+  private cluster: Cluster = initialCluster;
   private readonly random: Random;
   private readonly proxy: KubeProxy;
   private readonly tally = new Tally();
   private readonly costs: SearchCosts;
-  /** How the present one will end. */
+  /** The outcome of the current connection, which is decided when it opens. */
   private outcome!: PacketOutcome;
-  private passages: readonly Passage[] = [];
-  /** What the coming steps do with this connection. */
-  private ahead: (() => void)[] = [];
-  /** Once the reader chooses who calls, chance does no more. */
-  private inHand = false;
+  private passages: readonly TraceEntry[] = [];
+  /** The remaining steps for the current connection. */
+  private pendingSteps: (() => void)[] = [];
+  /** Set once the user picks a client or an address. From then on, connections aren't random. */
+  private isManual = false;
   private said: string[];
 
   constructor(part: ProxyPart, ipvs: IpvsPart, seed: number) {
@@ -56,19 +59,19 @@ export class PacketWorld implements SimulationRun {
 
   step(): void {
     this.said = [];
-    const next = this.ahead.shift();
+    const next = this.pendingSteps.shift();
     if (next) next();
-    else this.open(this.inHand ? this.connection : drawCall(this.random, this.cluster.pods));
+    else this.open(this.isManual ? this.connection : randomRoute(this.random, this.cluster.pods));
   }
 
   choices(): Choice[] {
-    return readerChoices(this.view);
+    return getChoices(this.view);
   }
 
   choose(id: string): void {
     this.said = [];
-    if (id === 'crowd') this.openCrowd();
-    else if (id === 'sender' || id === 'destination') this.redirect(id);
+    if (id === 'crowd') this.openBurst();
+    else if (id === 'sender' || id === 'destination') this.changeRoute(id);
     else this.changeCluster(id);
   }
 
@@ -76,72 +79,76 @@ export class PacketWorld implements SimulationRun {
     const { connection, cluster, passages, tally } = this;
     const costs = this.costs.of(connection.destination);
     const { isRunning: isProxyRunning } = this.proxy;
-    const scene = { connection, cluster, isProxyRunning, passages, tally, costs };
-    return { sentences: this.said, picture: packetPicture(scene) };
+    const view = { connection, cluster, isProxyRunning, passages, tally, costs };
+    return { sentences: this.said, picture: drawPacket(view) };
   }
 
-  private get view(): ReaderView {
-    const { connection: call, cluster, proxy } = this;
-    return { call, cluster, isProxyRunning: proxy.isRunning };
+  private get view(): ChoiceState {
+    const { connection: route, cluster, proxy } = this;
+    return { call: route, cluster, isProxyRunning: proxy.isRunning };
   }
 
-  /** Opens a connection; the one under way is forgotten. */
-  private open(call: Call): void {
-    this.connection = { ...call, number: this.connection.number + 1 };
+  /** Opens a connection, abandoning the current one. */
+  private open(route: Route): void {
+    this.connection = { ...route, number: this.connection.number + 1 };
     this.passages = [];
-    this.said.push(connectionSentence(this.connection));
+    this.said.push(describeConnection(this.connection));
     this.outcome = this.proxy.walk(this.connection);
-    this.ahead = [
-      ...walkOf(this.proxy.rules, this.outcome).map((passage) => () => this.pass(passage)),
-      () => this.arrive(),
-      () => this.compare(),
+    this.pendingSteps = [
+      ...walkOf(this.proxy.rules, this.outcome).map((entry) => () => this.appendToTrace(entry)),
+      () => this.deliver(),
+      () => this.compareWithIpvs(),
     ];
-    this.ahead.shift()!();
-    this.recount();
+    this.pendingSteps.shift()!();
+    this.refreshCosts();
   }
 
-  private pass(passage: Passage): void {
-    this.passages = [...this.passages, passage];
-    this.said.push(passage.sentence);
+  private appendToTrace(entry: TraceEntry): void {
+    this.passages = [...this.passages, entry];
+    this.said.push(entry.sentence);
   }
 
-  private arrive(): void {
-    this.tally.add('iptables', goalOf(this.outcome));
-    this.pass(arrival(this.outcome, this.cluster.pods));
+  private deliver(): void {
+    this.tally.add('iptables', getEndpoint(this.outcome));
+    this.appendToTrace(describeDelivery(this.outcome, this.cluster.pods));
   }
 
-  /** The same packet under ipvs, and what it costs to find web in each mode. */
-  private compare(): void {
-    const goal = this.proxy.balance(this.connection);
-    this.tally.add('ipvs', goal);
-    this.pass(ipvsPassage(goal, this.connection, this.proxy.written));
-    this.count();
+  /** Shows where IPVS sends the same packet, and the cost of finding web in each mode. */
+  private compareWithIpvs(): void {
+    const endpoint = this.proxy.balance(this.connection);
+    this.tally.add('ipvs', endpoint);
+    this.appendToTrace(describeIpvsDelivery(endpoint, this.connection, this.proxy.syncedCluster));
+    this.measureCosts();
   }
 
-  /** Once the table is there, it is kept complete. */
-  private recount(): void {
-    if (!this.costs.isEmpty) this.count();
+  /** Keeps the cost table up to date once it has appeared. */
+  private refreshCosts(): void {
+    if (!this.costs.isEmpty) this.measureCosts();
   }
 
-  private count(): void {
+  private measureCosts(): void {
     const { connection, proxy } = this;
-    const ways = proxy.waysOf(connection);
-    this.said.push(...this.costs.count(proxy.written.services, connection.destination, ways));
+    const outcomes = proxy.possibleOutcomes(connection);
+    this.said.push(
+      ...this.costs.measure(proxy.syncedCluster.services, connection.destination, outcomes),
+    );
   }
 
-  private openCrowd(): void {
-    const goals = this.proxy.share(this.connection, crowd);
+  private openBurst(): void {
+    const endpoints = this.proxy.distribute(this.connection, burstSize);
     for (const mode of ['iptables', 'ipvs'] as const) {
-      for (const goal of goals[mode]) this.tally.add(mode, goal);
-      this.said.push(crowdSentence(mode, goals[mode], this.cluster.pods));
+      for (const endpoint of endpoints[mode]) this.tally.add(mode, endpoint);
+      this.said.push(describeBurst(mode, endpoints[mode], this.cluster.pods));
     }
-    this.connection = { ...this.connection, number: this.connection.number + crowd };
+    this.connection = { ...this.connection, number: this.connection.number + burstSize };
   }
 
-  private redirect(id: 'sender' | 'destination'): void {
-    this.inHand = true;
+  private changeRoute(id: 'sender' | 'destination'): void {
+    this.isManual = true;
     const { connection, cluster } = this;
-    this.open(id === 'sender' ? otherSender(connection, cluster) : otherDestination(connection));
+    this.open(
+      id === 'sender' ? withNextSender(connection, cluster) : withOtherDestination(connection),
+    );
   }
 
   private changeCluster(id: string): void {
@@ -149,9 +156,14 @@ export class PacketWorld implements SimulationRun {
     if (change) this.cluster = change.cluster;
     else this.proxy.isRunning = !this.proxy.isRunning;
     this.proxy.sync(this.cluster);
-    this.said.push(...(change ? [change.sentence] : []), this.proxy.news);
-    this.recount();
+    this.said.push(...(change ? [change.sentence] : []), this.proxy.syncMessage);
+    this.refreshCosts();
     const { sender, destination } = this.connection;
-    this.open(callOf(callers(this.cluster.pods).includes(sender) ? sender : 'shop', destination));
+    this.open(
+      createRoute(
+        availableSenders(this.cluster.pods).includes(sender) ? sender : 'shop',
+        destination,
+      ),
+    );
   }
 }

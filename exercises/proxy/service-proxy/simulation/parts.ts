@@ -2,7 +2,7 @@ import type { EndpointSlice, Service } from 'course/kit';
 import type { Packet, RealServers, Scheduler } from '#exercise/proxy/ipvs-balancer';
 import type { ProxyNode } from '#exercise/proxy/service-proxy';
 
-/** What the simulation needs of this exercise's file. */
+/** The exports of this exercise's module that the simulation uses. */
 export interface ProxyPart {
   iptablesRules(
     services: readonly Service[],
@@ -11,7 +11,7 @@ export interface ProxyPart {
   ): string;
 }
 
-/** What it needs of proxy/ipvs-balancer. */
+/** The exports of proxy/ipvs-balancer that the simulation uses. */
 export interface IpvsPart {
   readonly VirtualServer: new (
     scheduler: Scheduler,
@@ -23,7 +23,7 @@ export interface IpvsPart {
   comparisons(services: readonly string[], wanted: string): { chain: number; table: number };
 }
 
-/** By the ids of their exercises. */
+/** The other exercises' modules, keyed by exercise id. */
 export interface OtherParts {
   readonly 'proxy/ipvs-balancer': IpvsPart;
 }

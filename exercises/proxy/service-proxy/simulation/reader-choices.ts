@@ -1,28 +1,30 @@
 import { type Choice, nextAfter, offer } from '#simulation';
 import { type Cluster, clusterChanges } from './cluster/cluster.ts';
-import { type Call, callers, callOf, type Sender } from './cluster/connection.ts';
+import { availableSenders, createRoute, type Route, type Sender } from './cluster/connection.ts';
 
-/** How many connections are opened at once. */
-export const crowd = 30;
+/** The number of connections in a burst. */
+export const burstSize = 30;
 
-/** What the choices look at. */
-export interface ReaderView {
-  readonly call: Call;
+/** The state that determines which choices are available. */
+export interface ChoiceState {
+  readonly call: Route;
   readonly cluster: Cluster;
   readonly isProxyRunning: boolean;
 }
 
-/** What the reader may do: about the call, about kube-proxy, about the cluster. */
-export function readerChoices({ call, cluster, isProxyRunning }: ReaderView): Choice[] {
-  const isPort = otherDestination(call).destination === 'node-port';
+/**
+ * Returns the user's choices: first for the connection, then for kube-proxy, then for the cluster.
+ */
+export function getChoices({ call, cluster, isProxyRunning }: ChoiceState): Choice[] {
+  const isNodePort = withOtherDestination(call).destination === 'node-port';
   return [
-    { id: 'sender', label: senderLabels[otherSender(call, cluster).sender] },
+    { id: 'sender', label: senderLabels[withNextSender(call, cluster).sender] },
     offer(
       'destination',
-      `connect to the ${isPort ? 'node port' : 'cluster IP'}`,
+      `connect to the ${isNodePort ? 'node port' : 'cluster IP'}`,
       call.sender === 'outside' && 'There is no route to a cluster IP from outside.',
     ),
-    { id: 'crowd', label: `open ${crowd} connections like this` },
+    { id: 'crowd', label: `open ${burstSize} connections like this` },
     { id: 'proxy', label: isProxyRunning ? 'stop kube-proxy' : 'restart kube-proxy' },
     ...clusterChanges(cluster).map(({ id, label }) => ({ id, label })),
   ];
@@ -35,12 +37,12 @@ const senderLabels: Readonly<Record<Sender, string>> = {
   outside: 'connect from outside the cluster',
 };
 
-/** The same call by whoever is next. */
-export function otherSender({ sender, destination }: Call, { pods }: Cluster): Call {
-  return callOf(nextAfter(callers(pods), sender), destination);
+/** Returns the same route from the next client. */
+export function withNextSender({ sender, destination }: Route, { pods }: Cluster): Route {
+  return createRoute(nextAfter(availableSenders(pods), sender), destination);
 }
 
-/** The same call by the other address. */
-export function otherDestination({ sender, destination }: Call): Call {
+/** Returns the same route to the Service's other address. */
+export function withOtherDestination({ sender, destination }: Route): Route {
   return { sender, destination: destination === 'cluster-ip' ? 'node-port' : 'cluster-ip' };
 }

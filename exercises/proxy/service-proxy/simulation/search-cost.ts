@@ -1,21 +1,21 @@
 import type { PacketOutcome, Service } from 'course/kit';
-import { addressOf, type Destination, destinations } from './cluster/connection.ts';
-import { servicesOf } from './cluster/services.ts';
+import { type Destination, destinations, formatDestination } from './cluster/connection.ts';
+import { buildServices } from './cluster/services.ts';
 import type { IpvsPart } from './parts.ts';
 
-/** What is looked at until the Service of a new connection is found, by mode of kube-proxy. */
+/** The work that each kube-proxy mode does to find the Service for a new connection. */
 export interface SearchCost {
-  /** Rules that lead to kube-proxy, which then copies every byte. */
+  /** Rules checked before the packet reaches kube-proxy, which then copies every byte. */
   readonly userspace: number;
-  /** Rules. */
+  /** Rules checked. */
   readonly iptables: number;
-  /** Entries of the table of virtual servers. */
+  /** Entries checked in the virtual server table. */
   readonly ipvs: number;
-  /** Look-ups in a map or a set. */
+  /** Lookups in a map or a set. */
   readonly nftables: number;
 }
 
-/** The modes as the picture names them, with what is counted. */
+/** The modes and their labels in the picture. */
 export const modes: readonly { readonly mode: keyof SearchCost; readonly label: string }[] = [
   { mode: 'userspace', label: 'userspace rules' },
   { mode: 'iptables', label: 'iptables rules' },
@@ -23,16 +23,25 @@ export const modes: readonly { readonly mode: keyof SearchCost; readonly label: 
   { mode: 'nftables', label: 'nftables lookups' },
 ];
 
-/** The lists in which all Services have their rules. */
-const shared = ['KUBE-SERVICES', 'KUBE-NODEPORTS'];
-/** The userspace mode has one list for cluster IPs, then a rule that leads to another one for node ports. */
-const doors: Readonly<Record<Destination, number>> = { 'cluster-ip': 0, 'node-port': 1 };
-/** nftables looks for the address among those of Services; for a node port then for a node's address, and for the port. */
-const lookUps: Readonly<Record<Destination, number>> = { 'cluster-ip': 1, 'node-port': 3 };
+/** The chains that hold rules for every Service. */
+const sharedChains = ['KUBE-SERVICES', 'KUBE-NODEPORTS'];
+/**
+ * Userspace mode has one chain for cluster IPs, followed by one extra rule that jumps to the chain
+ * for node ports.
+ */
+const userspaceJumpRules: Readonly<Record<Destination, number>> = {
+  'cluster-ip': 0,
+  'node-port': 1,
+};
+/**
+ * nftables looks up the address among the Service IPs. For a node port, it also looks up the node's
+ * address and the port.
+ */
+const nftablesLookups: Readonly<Record<Destination, number>> = { 'cluster-ip': 1, 'node-port': 3 };
 
-/** What was counted so far, by destination and number of Services. */
+/** The costs measured so far, by destination and number of Services. */
 export class SearchCosts {
-  private readonly counted = { 'cluster-ip': new Map(), 'node-port': new Map() } satisfies Record<
+  private readonly measured = { 'cluster-ip': new Map(), 'node-port': new Map() } satisfies Record<
     Destination,
     Map<number, SearchCost>
   >;
@@ -40,33 +49,40 @@ export class SearchCosts {
   constructor(private readonly ipvs: IpvsPart) {}
 
   of(destination: Destination): ReadonlyMap<number, SearchCost> {
-    return this.counted[destination];
+    return this.measured[destination];
   }
 
   get isEmpty(): boolean {
-    return Object.values(this.counted).every(({ size }) => size === 0);
+    return Object.values(this.measured).every(({ size }) => size === 0);
   }
 
-  /** Counts for a packet among so many Services, from the ways that it can take: the search is the same in all. Says what is new. */
-  count(services: number, destination: Destination, [way]: readonly PacketOutcome[]): string[] {
-    const known = this.counted[destination];
-    if (known.has(services) || !way?.redirected) return [];
-    const all = [
-      ...servicesOf({ services, externalPolicy: 'Cluster' }).map(addressOfService),
-      addressOf('node-port'),
+  /**
+   * Measures the cost for this number of Services, using the packet's first outcome because the
+   * search is the same in all of them. Returns a sentence if the measurement is new.
+   */
+  measure(
+    services: number,
+    destination: Destination,
+    [outcome]: readonly PacketOutcome[],
+  ): string[] {
+    const costs = this.measured[destination];
+    if (costs.has(services) || !outcome?.redirected) return [];
+    const addresses = [
+      ...buildServices({ services, externalPolicy: 'Cluster' }).map(addressOfService),
+      formatDestination('node-port'),
     ];
-    const { chain, table } = this.ipvs.comparisons(all, addressOf(destination));
-    const searched = way.steps.filter(
-      (step) => step.table === 'nat' && shared.includes(step.chain),
+    const { chain, table } = this.ipvs.comparisons(addresses, formatDestination(destination));
+    const searched = outcome.steps.filter(
+      (step) => step.table === 'nat' && sharedChains.includes(step.chain),
     );
     const cost = {
-      userspace: chain + doors[destination],
+      userspace: chain + userspaceJumpRules[destination],
       iptables: searched.length,
       ipvs: table,
-      nftables: lookUps[destination],
+      nftables: nftablesLookups[destination],
     };
-    known.set(services, cost);
-    return [costSentence(services, destination, cost)];
+    costs.set(services, cost);
+    return [describeCost(services, destination, cost)];
   }
 }
 
@@ -74,10 +90,10 @@ function addressOfService({ spec }: Service): string {
   return `${spec?.clusterIP}:${spec?.ports?.[0]?.port}`;
 }
 
-function costSentence(services: number, destination: Destination, cost: SearchCost): string {
+function describeCost(services: number, destination: Destination, cost: SearchCost): string {
   const { userspace, iptables, ipvs, nftables } = cost;
-  const as = userspace === iptables ? 'just as many' : userspace;
+  const userspaceText = userspace === iptables ? 'just as many' : userspace;
   const entries = `${ipvs} ${ipvs === 1 ? 'entry' : 'entries'}`;
-  const lookUps = `${nftables} ${nftables === 1 ? 'lookup' : 'lookups'}`;
-  return `To find web by its ${destinations[destination].words} among ${services} Services, iptables checks ${iptables} rules, IPVS checks ${entries} in a table, and nftables needs ${lookUps}. Userspace checks ${as} rules and then copies every byte.`;
+  const lookupsText = `${nftables} ${nftables === 1 ? 'lookup' : 'lookups'}`;
+  return `To find web by its ${destinations[destination].label} among ${services} Services, iptables checks ${iptables} rules, IPVS checks ${entries} in a table, and nftables needs ${lookupsText}. Userspace checks ${userspaceText} rules and then copies every byte.`;
 }

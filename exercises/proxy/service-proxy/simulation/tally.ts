@@ -1,10 +1,10 @@
 import { endpointOf, type WebPod } from './cluster/web-pods.ts';
 
-/** How many connections each endpoint got, by the mode that chose it. */
+/** Counts the connections that each endpoint has received in each mode. */
 export class Tally {
   private readonly counts = new Map<string, { iptables: number; ipvs: number }>();
 
-  /** A connection that nobody got is not counted. */
+  /** Counts a connection, unless it reached no endpoint. */
   add(mode: 'iptables' | 'ipvs', endpoint: string | undefined): void {
     if (endpoint === undefined) return;
     const count = this.of(endpoint);
@@ -16,18 +16,21 @@ export class Tally {
   }
 }
 
-/** Where many connections went. */
-export function crowdSentence(
+/** Describes how a burst of connections was distributed. */
+export function describeBurst(
   mode: 'iptables' | 'ipvs',
-  goals: readonly (string | undefined)[],
+  endpoints: readonly (string | undefined)[],
   pods: readonly WebPod[],
 ): string {
   const shares = pods
-    .map((pod) => ({ pod, count: goals.filter((goal) => goal === endpointOf(pod)).length }))
+    .map((pod) => ({
+      pod,
+      count: endpoints.filter((endpoint) => endpoint === endpointOf(pod)).length,
+    }))
     .filter(({ count }) => count > 0)
     .map(({ pod, count }) => `${pod.name}${pod.state === 'gone' ? ' (gone)' : ''} ${count}`);
   if (shares.length === 0)
-    return `With ${mode === 'ipvs' ? 'IPVS' : mode}, all ${goals.length} connections are rejected.`;
-  const way = mode === 'iptables' ? 'Picking at random, iptables' : 'Using round robin, IPVS';
-  return `${way} distributes ${goals.length} connections: ${shares.join(', ')}.`;
+    return `With ${mode === 'ipvs' ? 'IPVS' : mode}, all ${endpoints.length} connections are rejected.`;
+  const intro = mode === 'iptables' ? 'Picking at random, iptables' : 'Using round robin, IPVS';
+  return `${intro} distributes ${endpoints.length} connections: ${shares.join(', ')}.`;
 }

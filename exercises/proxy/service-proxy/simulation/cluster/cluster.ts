@@ -1,25 +1,32 @@
 import { type Choice, nextAfter } from '#simulation';
-import { firstPods, podStates, type WebPod } from './web-pods.ts';
+import { initialPods, podStates, type WebPod } from './web-pods.ts';
 
-/** What there is in the cluster, as far as it matters to web. */
+/** The cluster state that affects the web Service. */
 export interface Cluster {
-  /** How many Services there are. */
+  /** The number of Services. */
   readonly services: number;
   readonly pods: readonly WebPod[];
-  /** Which Pods may get connections to the node port: all, or only those on the node that was called. */
+  /**
+   * Whether node port connections can go to any Pod, or only to Pods on the node that received
+   * them.
+   */
   readonly externalPolicy: 'Cluster' | 'Local';
 }
 
-export const firstCluster: Cluster = { services: 5, pods: firstPods, externalPolicy: 'Cluster' };
+export const initialCluster: Cluster = {
+  services: 5,
+  pods: initialPods,
+  externalPolicy: 'Cluster',
+};
 
-/** Something that the reader may change about the cluster. */
+/** A change that the user can make, and the resulting cluster. */
 export interface ClusterChange extends Choice {
   readonly cluster: Cluster;
-  /** What it is like then. */
+  /** Describes the cluster after the change. */
   readonly sentence: string;
 }
 
-/** The next state of each thing in turn. */
+/** Returns the available changes. Each one cycles a Pod or a setting to its next state. */
 export function clusterChanges(cluster: Cluster): ClusterChange[] {
   const { pods, services, externalPolicy } = cluster;
   const size = nextAfter([5, 50, 500], services);

@@ -2,63 +2,66 @@ import type { Packet, Random } from 'course/kit';
 import { node, web } from './addresses.ts';
 import type { WebPod } from './web-pods.ts';
 
-/** Who calls web. */
+/** The clients that connect to web. */
 export const senders = {
-  shop: { address: '10.244.1.9', words: 'the Pod shop on this node' },
-  a: { address: '10.244.1.4', words: "web's own Pod a" },
-  node: { address: node.address, words: 'the node itself' },
-  outside: { address: '203.0.113.7', words: 'a machine outside the cluster' },
+  shop: { address: '10.244.1.9', label: 'the Pod shop on this node' },
+  a: { address: '10.244.1.4', label: "web's own Pod a" },
+  node: { address: node.address, label: 'the node itself' },
+  outside: { address: '203.0.113.7', label: 'a machine outside the cluster' },
 } as const;
 export type Sender = keyof typeof senders;
 
-/** By which address. */
+/** The addresses that a client can connect to. */
 export const destinations = {
-  'cluster-ip': { address: web.clusterIP, port: web.port, words: 'cluster IP' },
-  'node-port': { address: node.address, port: web.nodePort, words: 'node port' },
+  'cluster-ip': { address: web.clusterIP, port: web.port, label: 'cluster IP' },
+  'node-port': { address: node.address, port: web.nodePort, label: 'node port' },
 } as const;
 export type Destination = keyof typeof destinations;
 
-/** Who calls, and by which address. */
-export interface Call {
+/** A client and the address that it connects to. */
+export interface Route {
   readonly sender: Sender;
   readonly destination: Destination;
 }
 
-/** One connection to web. */
-export interface Connection extends Call {
+/** A numbered connection to web. */
+export interface Connection extends Route {
   readonly number: number;
 }
 
-/** Who can call: a Pod that is gone cannot. */
-export function callers(pods: readonly WebPod[]): Sender[] {
+/** Returns the clients that can connect, which excludes Pods that are gone. */
+export function availableSenders(pods: readonly WebPod[]): Sender[] {
   const gone = pods.filter(({ state }) => state === 'gone').map(({ name }) => name);
   return (Object.keys(senders) as Sender[]).filter((each) => !gone.includes(each));
 }
 
-/** From outside, no route leads to a cluster IP. */
-export function callOf(sender: Sender, destination: Destination): Call {
+/**
+ * Creates a route. An external client always uses the node port, because it can't reach a cluster
+ * IP.
+ */
+export function createRoute(sender: Sender, destination: Destination): Route {
   return { sender, destination: sender === 'outside' ? 'node-port' : destination };
 }
 
-export function drawCall(random: Random, pods: readonly WebPod[]): Call {
-  const able = callers(pods);
+export function randomRoute(random: Random, pods: readonly WebPod[]): Route {
+  const candidates = availableSenders(pods);
   const destination = random.intn(3) === 0 ? 'node-port' : 'cluster-ip';
-  return callOf(able[random.intn(able.length)]!, destination);
+  return createRoute(candidates[random.intn(candidates.length)]!, destination);
 }
 
-/** Its first packet, the only one that asks the rules. */
-export function packetOf({ sender, destination }: Call): Packet {
+/** Returns a connection's first packet, the only one that goes through the rules. */
+export function firstPacket({ sender, destination }: Route): Packet {
   const { address, port } = destinations[destination];
   return { source: senders[sender].address, destination: address, port, protocol: 'tcp' };
 }
 
-/** `10.96.0.7:80` */
-export function addressOf(destination: Destination): string {
+/** Formats a destination, such as `10.96.0.7:80`. */
+export function formatDestination(destination: Destination): string {
   const { address, port } = destinations[destination];
   return `${address}:${port}`;
 }
 
-export function connectionSentence({ number, sender, destination }: Connection): string {
-  const { words, address } = senders[sender];
-  return `Connection ${number}: ${words} (${address}) connects to web's ${destinations[destination].words}, ${addressOf(destination)}.`;
+export function describeConnection({ number, sender, destination }: Connection): string {
+  const { label, address } = senders[sender];
+  return `Connection ${number}: ${label} (${address}) connects to web's ${destinations[destination].label}, ${formatDestination(destination)}.`;
 }

@@ -3,43 +3,47 @@ import { web } from './addresses.ts';
 import type { Cluster } from './cluster.ts';
 import type { WebPod } from './web-pods.ts';
 
-/** All Services, with web in the middle. */
-export function servicesOf({ services, externalPolicy }: Omit<Cluster, 'pods'>): Service[] {
-  const others = numbersOf(services).map((number) => serviceOf(nameOf(number), addressOf(number)));
-  const plain = serviceOf('web', web.clusterIP);
-  const [port] = plain.spec!.ports!;
-  const ports = [{ ...port!, nodePort: web.nodePort }];
-  const spec = { ...plain.spec, type: 'NodePort', ports, externalTrafficPolicy: externalPolicy };
-  return others.toSpliced(services >> 1, 0, { ...plain, spec });
-}
-
-/** Their slices: the other Services have one Pod each. */
-export function slicesOf({ services, pods }: Cluster): EndpointSlice[] {
-  const others = numbersOf(services).map((number) =>
-    sliceOf(nameOf(number), [{ addresses: [`10.244.${200 + (number >> 8)}.${number & 255}`] }]),
+/** Returns all the Services, with web in the middle of the list. */
+export function buildServices({ services, externalPolicy }: Omit<Cluster, 'pods'>): Service[] {
+  const others = otherServiceIndexes(services).map((index) =>
+    createService(serviceName(index), serviceIP(index)),
   );
-  const endpoints = pods.filter(({ state }) => state !== 'gone').map(endpoint);
-  return [...others, sliceOf('web', endpoints)];
+  const base = createService('web', web.clusterIP);
+  const [port] = base.spec!.ports!;
+  const ports = [{ ...port!, nodePort: web.nodePort }];
+  const spec = { ...base.spec, type: 'NodePort', ports, externalTrafficPolicy: externalPolicy };
+  return others.toSpliced(services >> 1, 0, { ...base, spec });
 }
 
-function numbersOf(count: number): number[] {
-  return Array.from({ length: count - 1 }, (_, number) => number);
+/** Returns the Services' EndpointSlices. Every Service except web has one Pod. */
+export function buildSlices({ services, pods }: Cluster): EndpointSlice[] {
+  const others = otherServiceIndexes(services).map((index) =>
+    createSlice(serviceName(index), [
+      { addresses: [`10.244.${200 + (index >> 8)}.${index & 255}`] },
+    ]),
+  );
+  const endpoints = pods.filter(({ state }) => state !== 'gone').map(toEndpoint);
+  return [...others, createSlice('web', endpoints)];
 }
 
-function nameOf(number: number): string {
-  return `app-${number + 1}`;
+function otherServiceIndexes(count: number): number[] {
+  return Array.from({ length: count - 1 }, (_, index) => index);
 }
 
-function addressOf(number: number): string {
-  return `10.97.${number >> 8}.${number & 255}`;
+function serviceName(index: number): string {
+  return `app-${index + 1}`;
 }
 
-function serviceOf(name: string, clusterIP: string): Service {
+function serviceIP(index: number): string {
+  return `10.97.${index >> 8}.${index & 255}`;
+}
+
+function createService(name: string, clusterIP: string): Service {
   const ports = [{ port: web.port, targetPort: web.podPort }];
   return { metadata: { name, namespace: 'default' }, spec: { clusterIP, ports } };
 }
 
-function sliceOf(name: string, endpoints: Endpoint[]): EndpointSlice {
+function createSlice(name: string, endpoints: Endpoint[]): EndpointSlice {
   const labels = { 'kubernetes.io/service-name': name };
   return {
     metadata: { name: `${name}-1`, namespace: 'default', labels },
@@ -49,7 +53,7 @@ function sliceOf(name: string, endpoints: Endpoint[]): EndpointSlice {
   };
 }
 
-function endpoint({ ip, nodeName, state }: WebPod): Endpoint {
+function toEndpoint({ ip, nodeName, state }: WebPod): Endpoint {
   const ready = state === 'ready';
   return {
     addresses: [ip],

@@ -1,18 +1,18 @@
 import type { PacketOutcome } from 'course/kit';
 import { node } from '../cluster/addresses.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { Call } from '../cluster/connection.ts';
-import { endpointOf, type PodState, type WebPod, webPodAt } from '../cluster/web-pods.ts';
-import { goalOf } from '../kube-proxy.ts';
-import type { Passage } from './passage.ts';
+import type { Route } from '../cluster/connection.ts';
+import { endpointOf, findPodByEndpoint, type PodState, type WebPod } from '../cluster/web-pods.ts';
+import { getEndpoint } from '../kube-proxy.ts';
+import type { TraceEntry } from './passage.ts';
 import { percent } from './rule-words.ts';
 
-/** What comes of a packet that is past all rules. */
-export function arrival(outcome: PacketOutcome, pods: readonly WebPod[]): Passage {
+/** Describes what happens to a packet after it has been through all the rules. */
+export function describeDelivery(outcome: PacketOutcome, pods: readonly WebPod[]): TraceEntry {
   const { verdict, probability } = outcome;
-  if (verdict !== 'ACCEPT') return refusal(verdict);
-  const goal = goalOf(outcome);
-  const pod = pods.find((each) => endpointOf(each) === goal);
+  if (verdict !== 'ACCEPT') return describeNoConnection(verdict);
+  const endpoint = getEndpoint(outcome);
+  const pod = pods.find((each) => endpointOf(each) === endpoint);
   const condition = `${percent(probability)} go there`;
   if (!pod)
     return {
@@ -20,7 +20,7 @@ export function arrival(outcome: PacketOutcome, pods: readonly WebPod[]): Passag
       place: 'nowhere',
       condition,
       effect: 'no Pod',
-      sentence: `The packet is sent to ${goal}. No web Pod has that address.`,
+      sentence: `The packet is sent to ${endpoint}. No web Pod has that address.`,
     };
   const { name, nodeName, state } = pod;
   const share = probability > 0.999 ? 'All' : `${percent(probability)} of`;
@@ -29,36 +29,36 @@ export function arrival(outcome: PacketOutcome, pods: readonly WebPod[]): Passag
     place: `Pod ${name} on ${nodeName}`,
     condition,
     effect: state === 'ready' ? 'responds' : state,
-    sentence: `The packet is sent to ${goal}: ${name} on ${nodeName}, ${ends[state]}. ${share} such packets go there.`,
+    sentence: `The packet is sent to ${endpoint}: ${name} on ${nodeName}, ${podStateClauses[state]}. ${share} such packets go there.`,
   };
 }
 
-const ends: Readonly<Record<PodState, string>> = {
+const podStateClauses: Readonly<Record<PodState, string>> = {
   ready: 'which responds',
   'not ready': 'which is not ready, but the rules are stale',
   gone: 'which is gone, but the rules are stale',
 };
 
-function refusal(verdict: 'REJECT' | 'DROP'): Passage {
-  const isTold = verdict === 'REJECT';
+function describeNoConnection(verdict: 'REJECT' | 'DROP'): TraceEntry {
+  const isRejected = verdict === 'REJECT';
   return {
     outcome: 'ends',
     place: 'the client',
-    condition: isTold ? 'gets an error' : 'waits',
+    condition: isRejected ? 'gets an error' : 'waits',
     effect: 'no connection',
-    sentence: isTold
+    sentence: isRejected
       ? 'The client gets an error immediately.'
       : 'The client gets no reply and keeps waiting.',
   };
 }
 
-/** Where the same packet goes under ipvs. */
-export function ipvsPassage(
-  goal: string | undefined,
-  { sender }: Call,
+/** Describes where the same packet goes in IPVS mode. */
+export function describeIpvsDelivery(
+  endpoint: string | undefined,
+  { sender }: Route,
   { externalPolicy }: Cluster,
-): Passage {
-  const pod = webPodAt(goal);
+): TraceEntry {
+  const pod = findPodByEndpoint(endpoint);
   if (!pod)
     return {
       outcome: 'ends',
@@ -67,14 +67,14 @@ export function ipvsPassage(
       effect: 'no connection',
       sentence: 'With IPVS, web has no servers, so the same packet is rejected.',
     };
-  const passage = { place: 'with IPVS', condition: 'next in turn', effect: `Pod ${pod.name}` };
+  const entry = { place: 'with IPVS', condition: 'next in turn', effect: `Pod ${pod.name}` };
   const sentence = `With IPVS, the same packet goes to ${pod.name}, which is next in turn`;
   const isLost = sender === 'outside' && externalPolicy === 'Local' && pod.nodeName !== node.name;
   return isLost
     ? {
-        ...passage,
+        ...entry,
         outcome: 'ends',
         sentence: `${sentence}. Its reply bypasses this node, so the client discards it.`,
       }
-    : { ...passage, outcome: 'fits', sentence: `${sentence}.` };
+    : { ...entry, outcome: 'fits', sentence: `${sentence}.` };
 }

@@ -1,9 +1,9 @@
-/** One thing that happened to a packet on its way: a line of the picture, and a sentence. */
-export interface Passage {
+/** One event in a packet's trace: a row of the picture, and a sentence of narration. */
+export interface TraceEntry {
   readonly outcome: 'fits' | 'passed by' | 'ends';
-  /** A chain, a table, or who got the packet. */
+  /** A chain, a table, or the packet's recipient. */
   readonly place: string;
-  /** Which rule of the chain: `3 of 6`. */
+  /** The rule's position in its chain, such as `3 of 6`. */
   readonly rule?: string;
   readonly condition: string;
   readonly effect: string;

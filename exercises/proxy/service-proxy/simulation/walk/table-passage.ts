@@ -1,10 +1,10 @@
 import type { PacketStep } from 'course/kit';
 import { node } from '../cluster/addresses.ts';
-import type { Passage } from './passage.ts';
+import type { TraceEntry } from './passage.ts';
 import { conditionWords } from './rule-words.ts';
 
 /** All rules of a table that the packet met when its destination was settled, told in one go. */
-export function tablePassage(steps: readonly PacketStep[]): Passage {
+export function tablePassage(steps: readonly PacketStep[]): TraceEntry {
   const { table, chain } = steps[0]!;
   const acts = steps.filter(({ unmet, rule }) => unmet === undefined && rule.target);
   const refusal = acts.find(({ rule }) => /^(REJECT|DROP)$/.test(rule.target!.kind));
@@ -32,7 +32,7 @@ export function tablePassage(steps: readonly PacketStep[]): Passage {
   };
 }
 
-function tellRefusal({ table, chain, rule }: PacketStep): Passage {
+function tellRefusal({ table, chain, rule }: PacketStep): TraceEntry {
   const [condition, effect] = [conditionWords(rule), rule.target!.kind];
   return {
     outcome: 'ends',

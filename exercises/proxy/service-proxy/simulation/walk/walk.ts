@@ -1,13 +1,13 @@
 import type { IptablesRules, PacketOutcome, PacketStep } from 'course/kit';
-import type { Passage } from './passage.ts';
-import { rulePassage } from './rule-passage.ts';
+import type { TraceEntry } from './passage.ts';
+import { describeRule } from './rule-passage.ts';
 import { tablePassage } from './table-passage.ts';
 
 /** What a packet goes through, without the rules that do not fit it: rule by rule until its destination is chosen, then table by table. */
-export function walkOf(rules: IptablesRules, { steps }: PacketOutcome): Passage[] {
+export function walkOf(rules: IptablesRules, { steps }: PacketOutcome): TraceEntry[] {
   const [choosing = [], ...later] = byTable(steps);
   return [
-    ...choosing.flatMap((step) => rulePassage(rules, step) ?? []),
+    ...choosing.flatMap((step) => describeRule(rules, step) ?? []),
     ...later.map((each) => tablePassage(each)),
   ];
 }
