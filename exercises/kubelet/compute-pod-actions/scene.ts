@@ -1,6 +1,6 @@
 import type { Container, PodSpec } from 'course/kit';
 import type { Mismatch, Scene, Stage } from '#scene';
-import { functionName, type PodScenario, PodTracker } from './scene/pod-life.ts';
+import { functionName, type PodScenario, PodTracker } from './scene/pod-tracker.ts';
 
 const exitingContainer = (name: string, code: number): Container => ({
   name,

@@ -7,10 +7,10 @@ import {
   SmallCluster,
   SmallKubelet,
 } from '#small-cluster';
-import { FaultInjector } from './interference.ts';
-import { ContainerTimelines } from './lifelines.ts';
-import { drawPod } from './pod-picture.ts';
-import { describeStatusChanges, isReady } from './status-news.ts';
+import { ContainerTimelines } from './container-timelines.ts';
+import { describeStatusChanges, isReady } from './describe-status-changes.ts';
+import { drawPod } from './draw-pod.ts';
+import { FaultInjector } from './fault-injector.ts';
 import { createWebPod, FakeProcesses } from './web-pod.ts';
 
 /** A step ends after this many seconds if nothing happens sooner. */

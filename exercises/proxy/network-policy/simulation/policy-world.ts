@@ -1,9 +1,9 @@
 import { type NetworkPolicy, seededRandom } from 'course/kit';
 import type { Connection, Verdict } from '#exercise/proxy/network-policy';
 import { type Choice, type Frame, listNames, type SimulationRun } from '#simulation';
+import { drawTable } from './draw-table.ts';
 import { type HostPair, hosts, samplePairs, toConnection } from './hosts.ts';
-import { type SamplePolicy, samplePolicies } from './offers.ts';
-import { drawTable } from './picture.ts';
+import { type SamplePolicy, samplePolicies } from './sample-policies.ts';
 
 /** The exports of the exercise's module that this simulation uses. */
 export interface PolicyPart {

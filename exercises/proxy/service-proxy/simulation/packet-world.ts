@@ -1,5 +1,12 @@
 import { type PacketOutcome, type Random, seededRandom } from 'course/kit';
 import type { Choice, Frame, SimulationRun } from '#simulation';
+import {
+  burstSize,
+  type ChoiceState,
+  getChoices,
+  withNextSender,
+  withOtherDestination,
+} from './choices.ts';
 import { node, web } from './cluster/addresses.ts';
 import { type Cluster, clusterChanges, initialCluster } from './cluster/cluster.ts';
 import {
@@ -10,20 +17,13 @@ import {
   type Route,
   randomRoute,
 } from './cluster/connection.ts';
+import { drawPacket } from './draw-packet.ts';
 import { getEndpoint, KubeProxy } from './kube-proxy.ts';
-import { drawPacket } from './packet-picture.ts';
 import type { IpvsPart, ProxyPart } from './parts.ts';
-import {
-  burstSize,
-  type ChoiceState,
-  getChoices,
-  withNextSender,
-  withOtherDestination,
-} from './reader-choices.ts';
 import { SearchCosts } from './search-cost.ts';
 import { describeBurst, Tally } from './tally.ts';
-import { describeDelivery, describeIpvsDelivery } from './walk/arrival.ts';
-import type { TraceEntry } from './walk/passage.ts';
+import { describeDelivery, describeIpvsDelivery } from './walk/describe-delivery.ts';
+import type { TraceEntry } from './walk/trace-entry.ts';
 import { walkOf } from './walk/walk.ts';
 
 /**

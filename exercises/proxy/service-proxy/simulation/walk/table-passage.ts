@@ -1,7 +1,7 @@
 import type { PacketStep } from 'course/kit';
 import { node } from '../cluster/addresses.ts';
-import type { TraceEntry } from './passage.ts';
 import { conditionWords } from './rule-words.ts';
+import type { TraceEntry } from './trace-entry.ts';
 
 /** All rules of a table that the packet met when its destination was settled, told in one go. */
 export function tablePassage(steps: readonly PacketStep[]): TraceEntry {

@@ -1,7 +1,7 @@
 import type { IptablesRules, PacketOutcome, PacketStep } from 'course/kit';
-import type { TraceEntry } from './passage.ts';
-import { describeRule } from './rule-passage.ts';
+import { describeRule } from './describe-rule.ts';
 import { tablePassage } from './table-passage.ts';
+import type { TraceEntry } from './trace-entry.ts';
 
 /** What a packet goes through, without the rules that do not fit it: rule by rule until its destination is chosen, then table by table. */
 export function walkOf(rules: IptablesRules, { steps }: PacketOutcome): TraceEntry[] {

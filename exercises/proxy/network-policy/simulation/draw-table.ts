@@ -1,7 +1,7 @@
 import type { Verdict } from '#exercise/proxy/network-policy';
 import { type Line, line, type Span, span } from '#simulation';
 import { type Host, type HostPair, hosts } from './hosts.ts';
-import type { SamplePolicy } from './offers.ts';
+import type { SamplePolicy } from './sample-policies.ts';
 
 const nameWidth = 17;
 const cellWidth = 9;

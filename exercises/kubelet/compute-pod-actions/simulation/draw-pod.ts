@@ -1,7 +1,7 @@
 import { type ContainerStatus, type Pod, parseTime, type Stored } from 'course/kit';
 import { Canvas, type Line, type Tone } from '#simulation';
-import { type ContainerTimelines, markLegend } from './lifelines.ts';
-import { isReady } from './status-news.ts';
+import { type ContainerTimelines, markLegend } from './container-timelines.ts';
+import { isReady } from './describe-status-changes.ts';
 import { containerNames, type FakeProcesses, probeTypes } from './web-pod.ts';
 
 /** The state that the picture shows. */

@@ -1,7 +1,7 @@
 import type { IptablesRules, PacketStep } from 'course/kit';
 import { findPodByEndpoint } from '../cluster/web-pods.ts';
-import type { TraceEntry } from './passage.ts';
 import { conditionWords, diceOf, effectWords, percent } from './rule-words.ts';
+import type { TraceEntry } from './trace-entry.ts';
 
 /**
  * Describes a `nat` rule that was evaluated to choose the destination. Returns undefined if the

@@ -4,8 +4,8 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { Route } from '../cluster/connection.ts';
 import { endpointOf, findPodByEndpoint, type PodState, type WebPod } from '../cluster/web-pods.ts';
 import { getEndpoint } from '../kube-proxy.ts';
-import type { TraceEntry } from './passage.ts';
 import { percent } from './rule-words.ts';
+import type { TraceEntry } from './trace-entry.ts';
 
 /** Describes what happens to a packet after it has been through all the rules. */
 export function describeDelivery(outcome: PacketOutcome, pods: readonly WebPod[]): TraceEntry {
