@@ -325,5 +325,5 @@ export function trackLimitViolations(world: World, maxPods: number, minAvailable
     const available = sumOf(sets, (set) => Math.min(sizeOf(set), availablePods(set)));
     if (total > maxPods || available < minAvailable) violations.push(JSON.stringify(world.sizes()));
   };
-  return { violations, watch: checkLimits };
+  return { violations, checkLimits };
 }

@@ -2,30 +2,39 @@ import type { Controller, Informer, ResourceEventHandler, SyncResult, WorkQueue 
 import { runBeside } from '#suite';
 
 type Handler = ResourceEventHandler<object>;
-type News = readonly [handler: Handler, method: keyof Handler, args: unknown[]];
-type Sync = readonly [controller: Controller, uid: string];
-type Deliver = (news: readonly News[], sync?: Sync) => { result: SyncResult; keys: string[] };
+type BufferedEvent = readonly [handler: Handler, method: keyof Handler, args: unknown[]];
+type SyncRequest = readonly [controller: Controller, uid: string];
+type Deliver = (
+  events: readonly BufferedEvent[],
+  sync?: SyncRequest,
+) => { result: SyncResult; keys: string[] };
 
-/** Stands between a controller and its caches and queue. News and keys travel together, because each call costs time. */
-export class Link {
-  /** The queue for the controller. What it adds there gets into the real one with the answer to a call. */
+/**
+ * Connects a sandboxed controller to its informers and queue. Round trips are slow, so informer
+ * events are batched into the next call, and enqueued keys come back with its result.
+ */
+export class ControllerBridge {
+  /**
+   * The queue to pass to the controller. Keys added to it reach the real queue when the call
+   * returns.
+   */
   readonly queue: WorkQueue;
   readonly #deliver: Deliver;
-  readonly #real: WorkQueue;
-  readonly #news: News[] = [];
+  readonly #realQueue: WorkQueue;
+  readonly #events: BufferedEvent[] = [];
 
-  /** `beside` is the class of the controller. */
-  constructor(beside: object, real: WorkQueue) {
-    this.#real = real;
-    [this.queue, this.#deliver] = runBeside(beside, makeNearQueue, real);
+  /** `controllerClass` identifies the sandbox in which the queue proxy runs. */
+  constructor(controllerClass: object, realQueue: WorkQueue) {
+    this.#realQueue = realQueue;
+    [this.queue, this.#deliver] = runBeside(controllerClass, createQueueProxy, realQueue);
   }
 
-  /** The same cache, whose handlers hear of changes with the next call. */
-  holdNews(informer: Informer): Informer {
-    const hold =
+  /** Wraps an informer so that its events are buffered until the next call. */
+  bufferEvents(informer: Informer): Informer {
+    const buffer =
       (handler: Handler, method: keyof Handler) =>
       (...args: unknown[]) => {
-        this.#news.push([handler, method, args]);
+        this.#events.push([handler, method, args]);
       };
     return {
       get: (...args) => informer.get(...args),
@@ -33,52 +42,55 @@ export class Link {
       hasSynced: () => informer.hasSynced(),
       addEventHandler: (handler) =>
         informer.addEventHandler({
-          onAdd: hold(handler, 'onAdd'),
-          onUpdate: hold(handler, 'onUpdate'),
-          onDelete: hold(handler, 'onDelete'),
+          onAdd: buffer(handler, 'onAdd'),
+          onUpdate: buffer(handler, 'onUpdate'),
+          onDelete: buffer(handler, 'onDelete'),
         }),
     };
   }
 
-  tellNews(): void {
-    if (this.#news.length > 0) this.#send();
+  flushEvents(): void {
+    if (this.#events.length > 0) this.#send();
   }
 
-  /** Tells the news first. */
+  /** Delivers the buffered events, then syncs. */
   sync(controller: Controller, uid: string): SyncResult {
     try {
       return this.#send([controller, uid]);
     } catch (error) {
-      // An error comes without the keys.
+      // A call that throws doesn't return its enqueued keys, so fetch them separately.
       this.#send();
       throw error;
     }
   }
 
-  #send(sync?: Sync): SyncResult {
-    const { result, keys } = this.#deliver(this.#news.splice(0), sync);
-    for (const key of keys) this.#real.add(key);
+  #send(sync?: SyncRequest): SyncResult {
+    const { result, keys } = this.#deliver(this.#events.splice(0), sync);
+    for (const key of keys) this.#realQueue.add(key);
     return result;
   }
 }
 
-/** Runs beside the controller, so it can use only its argument. */
-function makeNearQueue(real: WorkQueue): [WorkQueue, Deliver] {
+/**
+ * Creates the queue proxy. This function runs in the controller's sandbox, so it can't use anything
+ * but its argument.
+ */
+function createQueueProxy(realQueue: WorkQueue): [WorkQueue, Deliver] {
   const keys: string[] = [];
   const queue: WorkQueue = {
     add: (key) => void keys.push(key),
-    addAfter: (key, ms) => real.addAfter(key, ms),
-    addRateLimited: (key) => real.addRateLimited(key),
-    forget: (key) => real.forget(key),
-    numRequeues: (key) => real.numRequeues(key),
-    get: () => real.get(),
-    done: (key) => real.done(key),
-    length: () => real.length(),
+    addAfter: (key, ms) => realQueue.addAfter(key, ms),
+    addRateLimited: (key) => realQueue.addRateLimited(key),
+    forget: (key) => realQueue.forget(key),
+    numRequeues: (key) => realQueue.numRequeues(key),
+    get: () => realQueue.get(),
+    done: (key) => realQueue.done(key),
+    length: () => realQueue.length(),
   };
-  const deliver: Deliver = (news, sync) => {
-    for (const [handler, method, args] of news) {
-      const take = handler[method] as ((...all: unknown[]) => void) | undefined;
-      take?.apply(handler, args);
+  const deliver: Deliver = (events, sync) => {
+    for (const [handler, method, args] of events) {
+      const callback = handler[method] as ((...values: unknown[]) => void) | undefined;
+      callback?.apply(handler, args);
     }
     return { result: sync?.[0].sync(sync[1]), keys: keys.splice(0) };
   };

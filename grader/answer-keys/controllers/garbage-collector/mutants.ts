@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with owners. */
+/** Common mistakes in handling owner references. */
 export const mutants: Mutant[] = [
   {
     name: 'a-finalizer-alone-means-deletion',

@@ -1,29 +1,32 @@
 import type { ConfigMap, OwnerReference } from 'course/kit';
 
-/** What matters of an object. */
-export interface Facts {
-  /** Its owners: `a`, `secret/a`, `a#2` for the second object with this name, `!a` if it blocks the deletion of this owner, `^a` for its controller. */
+/** The parts of an object that matter to the garbage collector. */
+export interface ObjectSpec {
+  /**
+   * Owner references in shorthand: `a` is a ConfigMap, `secret/a` a Secret, and `a#2` the second
+   * object named `a`. The prefix `!` sets blockOwnerDeletion, and `^` marks the controller.
+   */
   readonly owners?: readonly string[];
   readonly isDeleted?: boolean;
   readonly finalizers?: readonly string[];
 }
 
 /** An object that is being deleted in the foreground. */
-export const waiting: Facts = { isDeleted: true, finalizers: ['foregroundDeletion'] };
+export const waiting: ObjectSpec = { isDeleted: true, finalizers: ['foregroundDeletion'] };
 
-/** An object that is being deleted, and whose dependents stay. */
-export const orphaning: Facts = { isDeleted: true, finalizers: ['orphan'] };
+/** An object that is being deleted with the orphan policy. */
+export const orphaning: ObjectSpec = { isDeleted: true, finalizers: ['orphan'] };
 
-/** Objects with these names and the same owners. */
+/** Returns specs for objects that all have the same owners. */
 export function dependents(
   names: readonly string[],
   owners: readonly string[],
-): Readonly<Record<string, Facts>> {
+): Readonly<Record<string, ObjectSpec>> {
   return Object.fromEntries(names.map((name) => [name, { owners }]));
 }
 
-/** A reference to the object `a`: from `a`, or from `!a` one that blocks its deletion, from `^a` one to a controller. `secret/a` is a Secret. */
-export function refer(text: string): OwnerReference {
+/** Parses the owner shorthand described on `ObjectSpec.owners`. */
+export function parseOwner(text: string): OwnerReference {
   const path = text.replace(/[!^]/g, '');
   const kind = path.startsWith('secret/') ? 'Secret' : 'ConfigMap';
   const name = nameOf(path.replace('secret/', ''));
@@ -37,46 +40,48 @@ export function refer(text: string): OwnerReference {
   };
 }
 
-/** Undoes `refer`. */
-export function recall({ uid, blockOwnerDeletion, controller }: OwnerReference): string {
+/** Converts an owner reference back to shorthand. */
+export function toShorthand({ uid, blockOwnerDeletion, controller }: OwnerReference): string {
   return `${blockOwnerDeletion ? '!' : ''}${controller ? '^' : ''}${uid.replace('u-', '')}`;
 }
 
-/** As a learner reads it: `a`, `a [blockOwnerDeletion]`, `a [controller]`. */
-export function tellReference({ uid, blockOwnerDeletion, controller }: OwnerReference): string {
-  const marks = `${blockOwnerDeletion ? ' [blockOwnerDeletion]' : ''}${controller ? ' [controller]' : ''}`;
-  return `${uid.replace('u-', '')}${marks}`;
+/**
+ * Describes an owner reference for the learner: `a`, `a [blockOwnerDeletion]`, `a [controller]`.
+ */
+export function describeReference({ uid, blockOwnerDeletion, controller }: OwnerReference): string {
+  const flags = `${blockOwnerDeletion ? ' [blockOwnerDeletion]' : ''}${controller ? ' [controller]' : ''}`;
+  return `${uid.replace('u-', '')}${flags}`;
 }
 
-/** `a` of `a#2`, the second object with this name. */
+/** Strips the `#2` suffix that distinguishes objects with the same name. */
 export function nameOf(object: string): string {
   return object.replace(/#.*/, '');
 }
 
-/** An object with the uid `u-name`. Its kind does not matter, so it is the simplest one. */
-export function makeObject(name: string, facts: Facts = {}): ConfigMap {
-  const { owners, isDeleted, finalizers } = facts;
+/** Builds an object with the uid `u-<name>`. The kind is irrelevant, so it's a ConfigMap. */
+export function createObject(name: string, spec: ObjectSpec = {}): ConfigMap {
+  const { owners, isDeleted, finalizers } = spec;
   return {
     metadata: {
       name: nameOf(name),
       uid: `u-${name}`,
-      ...(owners && { ownerReferences: owners.map(refer) }),
+      ...(owners && { ownerReferences: owners.map(parseOwner) }),
       ...(finalizers && { finalizers: [...finalizers] }),
       ...(isDeleted && { deletionTimestamp: '2026-01-01T00:00:00Z' }),
     },
   };
 }
 
-/** `web-1 (owners: web)`. */
-export function tellObject(
+/** Describes an object for the learner: `web-1 (owners: web)`. */
+export function describeObject(
   name: string,
-  { owners = [], isDeleted, finalizers = [] }: Facts,
+  { owners = [], isDeleted, finalizers = [] }: ObjectSpec,
 ): string {
-  const told = owners.map((owner) => tellReference(refer(owner)));
-  const facts = [
-    ...(owners.length > 0 ? [`owners: ${told.join(', ')}`] : []),
+  const ownerLabels = owners.map((owner) => describeReference(parseOwner(owner)));
+  const details = [
+    ...(owners.length > 0 ? [`owners: ${ownerLabels.join(', ')}`] : []),
     ...(isDeleted ? ['being deleted'] : []),
     ...(finalizers.length > 0 ? [`finalizers: ${finalizers.join(', ')}`] : []),
   ];
-  return facts.length > 0 ? `${name} (${facts.join('; ')})` : name;
+  return details.length > 0 ? `${name} (${details.join('; ')})` : name;
 }

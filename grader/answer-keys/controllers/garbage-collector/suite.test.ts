@@ -4,7 +4,7 @@ import { testAbsentOwners } from './groups/absent-owners.ts';
 import { testForeground } from './groups/foreground.ts';
 import { testGraph } from './groups/graph.ts';
 import { testGraphCost } from './groups/graph-cost.ts';
-import { testNeighbours } from './groups/neighbours.ts';
+import { testNeighbors } from './groups/neighbours.ts';
 import { testOrphans } from './groups/orphans.ts';
 import { testOwners } from './groups/owners.ts';
 
@@ -13,7 +13,7 @@ describe('The graph', () => {
   testGraph();
   testGraphCost();
 });
-describe('Neighbors', testNeighbours);
+describe('Neighbors', testNeighbors);
 describe('Absent owners', testAbsentOwners);
 describe('Foreground', testForeground);
 describe('Orphans', testOrphans);

@@ -9,32 +9,32 @@ import { describe, expect, it } from 'vitest';
 import { FakeCluster } from '#suite';
 import { GarbageCollector, OwnershipGraph } from './reference.ts';
 import {
+  type CollectionCase,
   conflictCases,
-  type Fate,
-  type FateCase,
+  type FinalState,
   type GraphEvent,
   graphCases,
   integrationCases,
-  type Named,
-  type Placed,
+  type OwnerText,
+  type SeedObject,
 } from './upstream-cases.ts';
 
-describe('the reference agrees with the tests of Kubernetes', () => {
-  for (const [about, events] of Object.entries(graphCases))
+describe('the reference solution passes the upstream Kubernetes tests', () => {
+  for (const [title, events] of Object.entries(graphCases))
     it.each(events.map((_, i) => events.slice(0, i + 1)))(
-      `TestProcessEvent, ${about}: event %#`,
-      (...sofar) => checkGraph(sofar),
+      `TestProcessEvent, ${title}: event %#`,
+      (...eventsSoFar) => checkGraph(eventsSoFar),
     );
 
   for (const each of [...conflictCases, ...integrationCases])
-    it(each.about, () => {
-      const { fates, owners } = play(each);
-      expect(fates).toEqual(each.fates);
+    it(each.title, () => {
+      const { finalStates, owners } = runCase(each);
+      expect(finalStates).toEqual(each.finalStates);
       if (each.owners) expect(owners).toMatchObject(each.owners);
     });
 });
 
-/** Both directions say what the events say, whatever their order. */
+/** Applies the events, then checks that both lookups reflect them, whatever their order. */
 function checkGraph(events: readonly GraphEvent[]): void {
   const graph = new OwnershipGraph();
   const expected = new Map<string, readonly string[]>();
@@ -49,61 +49,61 @@ function checkGraph(events: readonly GraphEvent[]): void {
   }
 }
 
-function play({ objects, deletes }: FateCase) {
+function runCase({ objects, deletes }: CollectionCase) {
   const cluster = new FakeCluster();
   const queue = cluster.queue();
-  const places = objects.map(readPlace);
-  for (const [i, { resource, ...where }] of places.entries())
-    cluster.server.place(resource, makeObject(where, objects[i]!));
-  const resources = [...new Set(places.map(({ resource }) => resource))];
+  const ids = objects.map(parseId);
+  for (const [i, { resource, ...id }] of ids.entries())
+    cluster.server.place(resource, createObject(id, objects[i]!));
+  const resources = [...new Set(ids.map(({ resource }) => resource))];
   const informers = Object.fromEntries(
     resources.map((name) => [name, cluster.informer(name) as unknown as Informer]),
   );
   const controller = new GarbageCollector({ client: cluster.client, queue, informers });
-  const work = () => {
+  const drainQueue = () => {
     while (cluster.work({ controller, queue }));
   };
-  for (const { resource } of places) {
+  for (const { resource } of ids) {
     cluster.informer(resource).deliver(1);
-    work();
+    drainQueue();
   }
   if (deletes) {
     const [name, propagationPolicy] = deletes;
-    const { resource, namespace } = places.find((each) => each.name === name)!;
+    const { resource, namespace } = ids.find((each) => each.name === name)!;
     cluster.server.delete(resource, namespace, name, propagationPolicy && { propagationPolicy });
   }
   cluster.run(10_000, { controller, queue });
-  const found = places.map(({ resource, namespace, name }) =>
+  const remaining = ids.map(({ resource, namespace, name }) =>
     cluster.server
       .list(resource, namespace)
       .items.find((each) => (each as KubernetesObject).metadata?.name === name),
   ) as (KubernetesObject | undefined)[];
-  const namesOf = (each?: KubernetesObject) =>
+  const ownerNames = (each?: KubernetesObject) =>
     (each?.metadata?.ownerReferences ?? []).map(({ name }) => name);
   return {
-    fates: found.map(fateOf),
-    owners: Object.fromEntries(places.map(({ name }, i) => [name, namesOf(found[i])])),
+    finalStates: remaining.map(finalStateOf),
+    owners: Object.fromEntries(ids.map(({ name }, i) => [name, ownerNames(remaining[i])])),
   };
 }
 
-function fateOf(object: KubernetesObject | undefined): Fate {
+function finalStateOf(object: KubernetesObject | undefined): FinalState {
   if (!object) return 'gone';
   return object.metadata?.deletionTimestamp ? 'ending' : 'there';
 }
 
-function readPlace({ at }: Placed) {
-  const [resource, path = '', uid = ''] = at.split(' ');
+function parseId({ id }: SeedObject) {
+  const [resource, path = '', uid = ''] = id.split(' ');
   const [name = '', namespace = ''] = path.split('/').reverse();
   return { resource: resource as ResourceName, namespace, name, uid };
 }
 
-function makeObject(
-  { namespace, name, uid }: Omit<ReturnType<typeof readPlace>, 'resource'>,
-  { owners = [], blocks = [], finalizers }: Placed,
+function createObject(
+  { namespace, name, uid }: Omit<ReturnType<typeof parseId>, 'resource'>,
+  { owners = [], blocks = [], finalizers }: SeedObject,
 ): ConfigMap {
   const ownerReferences = [
-    ...blocks.map((each) => ({ ...readOwner(each), blockOwnerDeletion: true })),
-    ...owners.map(readOwner),
+    ...blocks.map((each) => ({ ...parseOwner(each), blockOwnerDeletion: true })),
+    ...owners.map(parseOwner),
   ];
   return {
     metadata: {
@@ -116,8 +116,8 @@ function makeObject(
   };
 }
 
-function readOwner(text: Named): OwnerReference {
+function parseOwner(text: OwnerText): OwnerReference {
   const [type = '', name = '', uid = ''] = text.split(' ');
-  const end = type.lastIndexOf('/');
-  return { apiVersion: type.slice(0, end), kind: type.slice(end + 1), name, uid };
+  const lastSlash = type.lastIndexOf('/');
+  return { apiVersion: type.slice(0, lastSlash), kind: type.slice(lastSlash + 1), name, uid };
 }

@@ -8,53 +8,62 @@ import {
   type ResourceName,
 } from 'course/kit';
 import { attachCalls, attachTrace, FakeCluster, type Write } from '#suite';
-import { Link } from './link.ts';
-import { type Facts, makeObject, nameOf, recall, tellObject, tellReference } from './objects.ts';
+import { ControllerBridge } from './link.ts';
+import {
+  createObject,
+  describeObject,
+  describeReference,
+  nameOf,
+  type ObjectSpec,
+  toShorthand,
+} from './objects.ts';
 
-type Make = new (parts: ClusterObjectsParts) => Controller;
+type ControllerClass = new (parts: ClusterObjectsParts) => Controller;
 
-/** What the apiserver answers when it is broken. */
-export const broken = new ApiError({ code: 500, reason: 'InternalError', message: 'broken' });
+/** A 500 response from the API server. */
+export const serverError = new ApiError({ code: 500, reason: 'InternalError', message: 'broken' });
 
-/** What it answers when the object has changed meanwhile. */
+/** The API server's response to a write based on a stale resourceVersion. */
 export const conflict = new ApiError({ code: 409, reason: 'Conflict', message: 'read again' });
 
-/** A cluster with a garbage collector, in which all objects are as simple as can be. */
+/** A simulated cluster with a garbage collector and minimal objects. */
 export class World {
   readonly cluster = new FakeCluster();
   readonly #queue = this.cluster.queue();
   readonly #controller: Controller;
-  readonly #link: Link;
-  /** What a failure tells: how it began, and what happened since. */
-  readonly #told: string[] = [];
+  readonly #bridge: ControllerBridge;
+  /** The initial state and everything that has happened since, shown if the test fails. */
+  readonly #log: string[] = [];
 
-  /** The caches have seen the objects, and the controller has looked at none of them. */
+  /**
+   * Starts with the objects in the informer caches, before the controller has synced any of them.
+   */
   constructor(
-    make: Make,
-    objects: Readonly<Record<string, Facts>>,
+    Collector: ControllerClass,
+    objects: Readonly<Record<string, ObjectSpec>>,
     resources: readonly ResourceName[] = ['configmaps'],
   ) {
-    attachCalls(() => this.#told);
-    attachTrace(() => this.#told);
+    attachCalls(() => this.#log);
+    attachTrace(() => this.#log);
     const { client } = this.cluster;
-    for (const [name, facts] of Object.entries(objects)) this.put(name, facts);
-    const link = new Link(make, this.#queue);
-    this.#link = link;
-    const open = (name: ResourceName) =>
-      [name, link.holdNews(this.cluster.informer(name) as unknown as Informer)] as const;
-    const informers = Object.fromEntries(resources.map(open));
-    this.#controller = new make({ client, queue: link.queue, informers });
+    for (const [name, spec] of Object.entries(objects)) this.put(name, spec);
+    const bridge = new ControllerBridge(Collector, this.#queue);
+    this.#bridge = bridge;
+    const createInformerEntry = (name: ResourceName) =>
+      [name, bridge.bufferEvents(this.cluster.informer(name) as unknown as Informer)] as const;
+    const informers = Object.fromEntries(resources.map(createInformerEntry));
+    this.#controller = new Collector({ client, queue: bridge.queue, informers });
   }
 
-  /** The object is new, or has changed. */
-  put(name: string, facts: Facts = {}): void {
-    this.#told.push(`There is ${tellObject(name, facts)}`);
-    this.cluster.server.place('configmaps', makeObject(name, facts));
+  /** Creates or updates an object. */
+  put(name: string, spec: ObjectSpec = {}): void {
+    this.#log.push(`There is ${describeObject(name, spec)}`);
+    this.cluster.server.place('configmaps', createObject(name, spec));
   }
 
-  /** You delete the object. */
+  /** Deletes an object as a user would. */
   delete(name: string, propagationPolicy?: 'Background' | 'Foreground' | 'Orphan'): void {
-    this.#told.push(`You delete ${name}${propagationPolicy ? ` (${propagationPolicy})` : ''}`);
+    this.#log.push(`You delete ${name}${propagationPolicy ? ` (${propagationPolicy})` : ''}`);
     const options = propagationPolicy && { propagationPolicy };
     this.cluster.server.delete('configmaps', 'default', nameOf(name), options);
   }
@@ -65,92 +74,99 @@ export class World {
       .items.some(({ metadata }) => metadata.uid === `u-${name}`);
   }
 
-  /** The object is gone, whatever held it. */
-  remove(name: string): void {
+  /** Deletes an object immediately, dropping any finalizers. */
+  forceDelete(name: string): void {
     this.put(name);
     this.delete(name);
   }
 
-  /** The controller looks at this object, by default after all news have arrived. Gives what it wrote. */
-  look(name: string, news: 'arrive' | 'are late' = 'arrive'): string[] {
-    if (news === 'arrive') this.cluster.deliver();
-    this.#told.push(`sync("u-${name}")`);
-    this.#link.sync(this.#controller, `u-${name}`);
+  /**
+   * Syncs one object and returns the controller's writes. Pending watch events are delivered first
+   * by default.
+   */
+  sync(name: string, events: 'arrive' | 'are late' = 'arrive'): string[] {
+    if (events === 'arrive') this.cluster.deliver();
+    this.#log.push(`sync("u-${name}")`);
+    this.#bridge.sync(this.#controller, `u-${name}`);
     return this.#takeWrites();
   }
 
-  /** The same if the apiserver refuses something: whether `sync` throws this refusal. */
-  refuses(name: string): boolean {
+  /** Syncs one object and returns whether `sync` threw an `ApiError`. */
+  syncThrows(name: string): boolean {
     try {
-      this.look(name);
+      this.sync(name);
       return false;
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       this.#takeWrites();
-      this.#told.push(`  throws ${error}`);
+      this.#log.push(`  throws ${error}`);
       return true;
     }
   }
 
-  /** The names of all objects in the queue, which are then taken out. */
+  /** Empties the queue and returns the names of the objects that were in it. */
   takeQueue(): string[] {
     const names: string[] = [];
     for (let uid = this.#queue.get(); uid !== undefined; uid = this.#queue.get()) {
       this.#queue.done(uid);
       names.push(uid.replace('u-', ''));
     }
-    this.#told.push(`The queue holds: ${names.sort().join(', ') || 'nothing'}`);
+    this.#log.push(`The queue holds: ${names.sort().join(', ') || 'nothing'}`);
     return names;
   }
 
-  /** The controller works until there is nothing left to do. Gives what it wrote. */
+  /** Runs the controller until its queue is empty and returns its writes. */
   settle(): string[] {
     const sync = (uid: string) => {
       try {
-        return this.#link.sync(this.#controller, uid);
+        return this.#bridge.sync(this.#controller, uid);
       } finally {
-        this.#tellNews();
+        this.#deliverEvents();
       }
     };
-    this.#tellNews();
+    this.#deliverEvents();
     this.cluster.run(60_000, { controller: { sync }, queue: this.#queue });
-    this.#told.push('sync, until the queue is empty');
+    this.#log.push('sync, until the queue is empty');
     return this.#takeWrites();
   }
 
-  /** The objects that are there, as they were given to `put`: `web-1 (owners: web)`. */
-  left(): string[] {
+  /** Describes the objects that still exist: `web-1 (owners: web)`. */
+  remaining(): string[] {
     return this.cluster.server.list('configmaps').items.map(({ metadata }) => {
       const { uid, ownerReferences = [], finalizers = [], deletionTimestamp } = metadata;
-      const owners = ownerReferences.map(recall);
+      const owners = ownerReferences.map(toShorthand);
       const isDeleted = Boolean(deletionTimestamp);
-      return tellObject(uid.replace('u-', ''), { owners, finalizers, isDeleted });
+      return describeObject(uid.replace('u-', ''), { owners, finalizers, isDeleted });
     });
   }
 
-  #tellNews(): void {
+  #deliverEvents(): void {
     this.cluster.deliver();
-    this.#link.tellNews();
+    this.#bridge.flushEvents();
   }
 
   #takeWrites(): string[] {
-    const writes = this.cluster.takeWrites().map(tellWrite);
-    this.#told.push(...writes.map((each) => `  ${each}`));
+    const writes = this.cluster.takeWrites().map(describeWrite);
+    this.#log.push(...writes.map((each) => `  ${each}`));
     return writes;
   }
 }
 
-/** `delete a`, `delete a (Foreground)`, `owners of a: b`, `finalizers of a: none`. */
-function tellWrite({ verb, key, body, refused }: Write): string {
+/**
+ * Describes a write: `delete a`, `delete a (Foreground)`, `owners of a: b`,
+ * `finalizers of a: none`.
+ */
+function describeWrite({ verb, key, body, refused }: Write): string {
   const name = key.replace('default/', '');
-  const refusal = refused ? `, rejected with ${refused}` : '';
+  const rejection = refused ? `, rejected with ${refused}` : '';
   if (verb === 'delete') {
     const { propagationPolicy } = (body ?? {}) as { propagationPolicy?: string };
-    return `delete ${name}${propagationPolicy ? ` (${propagationPolicy})` : ''}${refusal}`;
+    return `delete ${name}${propagationPolicy ? ` (${propagationPolicy})` : ''}${rejection}`;
   }
   const { patch } = body as { patch: KubernetesObject };
   const { ownerReferences, finalizers } = patch.metadata ?? {};
-  const what = ownerReferences ? 'owners' : 'finalizers';
-  const list = ownerReferences?.map((each: OwnerReference) => tellReference(each)) ?? finalizers;
-  return `${what} of ${name}: ${list?.join(', ') || 'none'}${refusal}`;
+  const field = ownerReferences ? 'owners' : 'finalizers';
+  const values =
+    ownerReferences?.map((each: OwnerReference) => describeReference(each)) ?? finalizers;
+  return `${field} of ${name}: ${values?.join(', ') || 'none'}${rejection}`;
 }

@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with caches and queues of keys. */
+/** Common mistakes in implementing informer caches and work queues. */
 export const mutants: Mutant[] = [
   {
     name: 'no-add-is-initial',

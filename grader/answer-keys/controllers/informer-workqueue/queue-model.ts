@@ -1,38 +1,41 @@
-/** One call on a queue. */
+/** A work queue method and its argument. */
 export type QueueCall =
   | readonly [method: 'add' | 'done', key: string]
   | readonly [method: 'get' | 'length'];
 
-/** A queue as one would think of it: a line, those at work, and those who must come back. */
+/**
+ * A simple model of a work queue. It tracks the waiting keys, the keys being processed, and those
+ * that were re-added during processing.
+ */
 export class QueueModel {
-  #line: string[] = [];
-  #working: string[] = [];
-  #again: string[] = [];
+  #waiting: string[] = [];
+  #processing: string[] = [];
+  #readded: string[] = [];
 
   run([method, key = '']: QueueCall): string | number | undefined {
     if (method === 'get') return this.#get();
-    if (method === 'length') return this.#line.length;
+    if (method === 'length') return this.#waiting.length;
     if (method === 'add') this.#add(key);
     else this.#done(key);
     return undefined;
   }
 
   #add(key: string): void {
-    const place = this.#working.includes(key) ? this.#again : this.#line;
-    if (!place.includes(key)) place.push(key);
+    const target = this.#processing.includes(key) ? this.#readded : this.#waiting;
+    if (!target.includes(key)) target.push(key);
   }
 
   #get(): string | undefined {
-    const key = this.#line.shift();
-    if (key !== undefined) this.#working.push(key);
+    const key = this.#waiting.shift();
+    if (key !== undefined) this.#processing.push(key);
     return key;
   }
 
   #done(key: string): void {
-    if (!this.#working.includes(key)) return;
-    this.#working = this.#working.filter((each) => each !== key);
-    if (!this.#again.includes(key)) return;
-    this.#again = this.#again.filter((each) => each !== key);
+    if (!this.#processing.includes(key)) return;
+    this.#processing = this.#processing.filter((each) => each !== key);
+    if (!this.#readded.includes(key)) return;
+    this.#readded = this.#readded.filter((each) => each !== key);
     this.#add(key);
   }
 }

@@ -1,7 +1,10 @@
 import type { Pod, ResourceEventHandler, Stored } from 'course/kit';
 import { describePod } from './server.ts';
 
-/** A handler that writes down each call as the brief does: `onAdd(d/a version 1, true)`. */
+/**
+ * Returns a handler that appends each call to `lines` in the brief's notation:
+ * `onAdd(d/a version 1, true)`.
+ */
 export function recordCalls(lines: string[]): ResourceEventHandler<Pod> {
   return {
     onAdd: (object, isInInitialList) => {

@@ -11,8 +11,8 @@ import {
   type WatchEvent,
 } from 'course/kit';
 
-/** An object with little in it, so that a learner can read it in a line: `d/a` at revision 3. */
-export function makePod(key: string, revision: number, uid?: string): Stored<Pod> {
+/** Builds a minimal Pod that fits on one line of a failure message. */
+export function createPod(key: string, revision: number, uid?: string): Stored<Pod> {
   const { namespace, name } = splitKey(key);
   const metadata = { ...(namespace && { namespace }), name, resourceVersion: String(revision) };
   return { metadata: { ...metadata, ...(uid && { uid }) } } as Stored<Pod>;
@@ -24,25 +24,30 @@ const reasons: Readonly<Record<number, string>> = {
   410: 'Expired',
 };
 
-/** What an apiserver says when it fails. */
-export function makeError(code: number): ApiError {
+/** Builds the API error for an HTTP status code. */
+export function createApiError(code: number): ApiError {
   return new ApiError({ code, reason: reasons[code] ?? 'InternalError' });
 }
 
-/** The apiserver's part of list and watch: a history of events, and watches that read it. Tests cut the watches. */
-export class Server implements ListWatcher<Pod> {
+/**
+ * A fake API server for list and watch. It keeps a history of events and lets tests break its
+ * watches.
+ */
+export class FakeServer implements ListWatcher<Pod> {
   #revision = 0;
-  #compacted = 0;
+  #compactedRevision = 0;
   readonly #objects = new Map<string, Stored<Pod>>();
   readonly #history: { revision: number; event: WatchEvent<Pod> }[] = [];
   #watches: ServerWatch[] = [];
 
-  /** Creates or changes an object. */
+  /** Creates or updates an object. */
   put(key: string, uid?: string): void {
-    this.putObject(makePod(key, this.#revision + 1, uid));
+    this.putObject(createPod(key, this.#revision + 1, uid));
   }
 
-  /** The same for a whole object, whose revision becomes that of the server. */
+  /**
+   * Creates or updates a complete object, and adopts its resourceVersion as the server's revision.
+   */
   putObject(object: Stored<Pod>): void {
     const key = keyOf(object);
     const type = this.#objects.has(key) ? 'MODIFIED' : 'ADDED';
@@ -51,26 +56,26 @@ export class Server implements ListWatcher<Pod> {
     this.#record({ type, object });
   }
 
-  /** Deletes an object, if there is one. */
+  /** Deletes an object if it exists. */
   remove(key: string): void {
     if (this.#objects.delete(key))
-      this.#record({ type: 'DELETED', object: makePod(key, ++this.#revision) });
+      this.#record({ type: 'DELETED', object: createPod(key, ++this.#revision) });
   }
 
-  /** Tells running watches something that is in no history. */
-  tell(...events: WatchEvent<Pod>[]): void {
+  /** Sends events to the open watches without adding them to the history. */
+  emit(...events: WatchEvent<Pod>[]): void {
     for (const watch of this.#watches) watch.pending.push(...events);
   }
 
-  /** The connection breaks: running watches end, and what happens until `reconnect` is never told. */
+  /** Closes all watches. Changes made before `reconnect` will never be delivered as events. */
   disconnect(): void {
     for (const watch of this.#watches) watch.closed = true;
     this.#watches = [];
   }
 
-  /** From now on only a new list can tell what happened before. */
+  /** Compacts the history, so a client has to relist to learn what it missed. */
   reconnect(): void {
-    this.#compacted = this.#revision;
+    this.#compactedRevision = this.#revision;
   }
 
   list(): KubernetesList<Stored<Pod>> {
@@ -81,8 +86,8 @@ export class Server implements ListWatcher<Pod> {
   watch({ resourceVersion = '' }: ResourceWatchOptions): Watch<Pod> {
     const from = Number(resourceVersion);
     const watch = new ServerWatch();
-    if (from < this.#compacted) {
-      watch.pending.push({ type: 'ERROR', object: makeError(410).status });
+    if (from < this.#compactedRevision) {
+      watch.pending.push({ type: 'ERROR', object: createApiError(410).status });
       watch.closed = true;
       return watch;
     }
@@ -92,14 +97,14 @@ export class Server implements ListWatcher<Pod> {
     return watch;
   }
 
-  /** The keys and revisions of what there is, sorted. */
+  /** Returns the sorted keys and revisions of all objects. */
   describe(): string[] {
     return describePods([...this.#objects.values()]);
   }
 
   #record(event: WatchEvent<Pod>): void {
     this.#history.push({ revision: this.#revision, event });
-    this.tell(event);
+    this.emit(event);
   }
 }
 
@@ -121,12 +126,12 @@ class ServerWatch implements Watch<Pod> {
   }
 }
 
-/** `d/a version 3` for each object, sorted. */
+/** Describes each Pod, in sorted order. */
 export function describePods(objects: readonly Stored<Pod>[]): string[] {
   return objects.map(describePod).sort();
 }
 
-/** `d/a version 3`. */
+/** Describes a Pod as its key and revision: `d/a version 3`. */
 export function describePod(object: Stored<Pod>): string {
   return `${keyOf(object)} version ${object.metadata.resourceVersion}`;
 }

@@ -1,4 +1,4 @@
-// The groups of the suite, in the order of the brief.
+// The test groups, in the same order as the brief.
 // @seed 1549238792
 import { describe } from 'vitest';
 import { checkAnyHistory } from './groups/follow-any-history.ts';

@@ -1,58 +1,66 @@
-/** Where a case comes from: file, test and what the case is about, in our words. client-go v0.32 but for the last. */
+/**
+ * The upstream test that a case was ported from, and our own description of the case. All but the
+ * last are from client-go v0.32.
+ */
 export type Origin = readonly [file: string, test: string, about: string];
 
-const reflectorTest = (test: string, about: string): Origin => [
-  ...(['tools/cache/reflector_test.go', test, about] as const),
+const reflectorTest = (test: string, description: string): Origin => [
+  ...(['tools/cache/reflector_test.go', test, description] as const),
 ];
-const fifoTest = (test: string, about: string): Origin => [
-  ...(['tools/cache/delta_fifo_test.go', test, about] as const),
+const fifoTest = (test: string, description: string): Origin => [
+  ...(['tools/cache/delta_fifo_test.go', test, description] as const),
 ];
-const queueTest = (test: string, about: string): Origin => [
-  ...(['util/workqueue/queue_test.go', test, about] as const),
+const queueTest = (test: string, description: string): Origin => [
+  ...(['util/workqueue/queue_test.go', test, description] as const),
 ];
-const delayTest = (test: string, about: string): Origin => [
-  ...(['util/workqueue/delaying_queue_test.go', test, about] as const),
+const delayTest = (test: string, description: string): Origin => [
+  ...(['util/workqueue/delaying_queue_test.go', test, description] as const),
 ];
-const limitTest = (test: string, about: string): Origin => [
-  ...(['util/workqueue/default_rate_limiters_test.go', test, about] as const),
+const limitTest = (test: string, description: string): Origin => [
+  ...(['util/workqueue/default_rate_limiters_test.go', test, description] as const),
 ];
 
 /**
- * What the server answers to one request, in order. `list: [revision, ...objects]`, `watch: [...events, how it ends]`;
- * an object is `name@revision`, an event `+name@revision`, `~name@revision`, `-name@revision`, or `=revision` for a
- * bookmark. A number is the code of an error: as an answer, or as the last event. `closed`: the server ends the watch.
+ * The server's response to one request: `list: [revision, ...objects]` or
+ * `watch: [...events, ending]`.
+ * - An object is `name@revision`.
+ * - An event is `+name@revision` (added), `~name@revision` (modified), `-name@revision` (deleted)
+ *   or `=revision` (bookmark).
+ * - A number is an error code, either as the whole response or as the last event.
+ * - `closed` means that the server ends the watch.
  */
-export type Answer =
+export type ServerResponse =
   | { readonly list: readonly [revision: string, ...objects: string[]] | number }
   | { readonly watch: readonly (string | number)[] | number };
 
 /**
- * What an informer asks and tells when the server answers so. Where upstream makes a new reflector on the same store,
- * the watch before it ends with 410 here; where upstream asks at once again, we do in the next poll.
+ * The requests and handler calls to expect for a sequence of responses. Where upstream starts a new
+ * reflector on the same store, we end the previous watch with 410. Where upstream retries
+ * immediately, we retry on the next poll.
  */
 export interface InformerCase {
   readonly origin: Origin;
-  readonly answers: readonly Answer[];
+  readonly responses: readonly ServerResponse[];
   readonly requests?: readonly string[];
-  /** The cache at the end, sorted. */
+  /** The final contents of the cache, sorted. */
   readonly cache?: readonly string[];
-  /** What the handler heard after the first list, sorted. */
-  readonly told?: readonly string[];
+  /** The handler calls after the initial list, sorted. */
+  readonly handlerCalls?: readonly string[];
   readonly synced?: boolean;
 }
 
-const eight = [0, 1, 2, 3, 4, 5, 6, 7].map((i) => `pod-${i}@${i}`);
-const four = eight.slice(0, 4);
-const known = { list: ['7', 'foo@5', 'bar@6', 'baz@7'] } as const;
-const restart = 410;
+const eightPods = [0, 1, 2, 3, 4, 5, 6, 7].map((i) => `pod-${i}@${i}`);
+const fourPods = eightPods.slice(0, 4);
+const initialList = { list: ['7', 'foo@5', 'bar@6', 'baz@7'] } as const;
+const expired = 410;
 
 export const informerCases: readonly InformerCase[] = [
   {
     origin: reflectorTest(
       'TestReflectorListAndWatch',
-      'a watch that ends goes on at its last event',
+      'a closed watch resumes from its last event',
     ),
-    answers: [
+    responses: [
       { list: ['1'] },
       { watch: ['+foo@2', '+bar@3', 'closed'] },
       { watch: ['+baz@4', '+qux@5', '+zoo@6'] },
@@ -65,9 +73,9 @@ export const informerCases: readonly InformerCase[] = [
       'TestReflectorListAndWatchWithErrors',
       'first two rows: events, a new list, events',
     ),
-    answers: [
+    responses: [
       { list: ['1'] },
-      { watch: ['+foo@2', '+bar@3', restart] },
+      { watch: ['+foo@2', '+bar@3', expired] },
       { list: ['3', 'foo@2', 'bar@3'] },
       { watch: ['-foo@4', '+qux@5'] },
     ],
@@ -77,26 +85,26 @@ export const informerCases: readonly InformerCase[] = [
   {
     origin: reflectorTest(
       'TestReflectorListAndWatchWithErrors',
-      'a list that fails leaves the store',
+      'a failed list leaves the store unchanged',
     ),
-    answers: [{ list: ['5', 'bar@3', 'qux@5'] }, { watch: [restart] }, { list: 500 }],
+    responses: [{ list: ['5', 'bar@3', 'qux@5'] }, { watch: [expired] }, { list: 500 }],
     requests: ['list 0', 'watch 5', 'list 5'],
     cache: ['bar@3', 'qux@5'],
   },
   {
     origin: reflectorTest(
       'TestReflectorListAndWatchWithErrors',
-      'a watch that fails leaves the store',
+      'a failed watch leaves the store unchanged',
     ),
-    answers: [{ list: ['5', 'bar@3', 'qux@5'] }, { watch: 500 }, { watch: ['+baz@6'] }],
+    responses: [{ list: ['5', 'bar@3', 'qux@5'] }, { watch: 500 }, { watch: ['+baz@6'] }],
     cache: ['bar@3', 'baz@6', 'qux@5'],
   },
   {
     origin: reflectorTest(
       'TestReflectorWatchHandler',
-      'events change the store; the last one gives the revision',
+      'events change the store; the last one sets the revision',
     ),
-    answers: [
+    responses: [
       { list: ['9', 'foo@1', 'bar@1'] },
       { watch: ['-foo@10', '~bar@55', '+baz@32', 'closed'] },
       { watch: [] },
@@ -118,38 +126,35 @@ export const informerCases: readonly InformerCase[] = [
   {
     origin: reflectorTest(
       'TestReflectorResyncWithResourceVersion',
-      'the second list asks for the revision of the first',
+      "the second list requests the first one's revision",
     ),
-    answers: [
-      { list: ['10', ...four] },
-      { watch: [restart] },
-      { list: ['11', ...eight] },
+    responses: [
+      { list: ['10', ...fourPods] },
+      { watch: [expired] },
+      { list: ['11', ...eightPods] },
       { watch: [] },
     ],
     requests: ['list 0', 'watch 10', 'list 10', 'watch 11'],
-    cache: eight,
+    cache: eightPods,
   },
   {
     origin: reflectorTest(
       'TestReflectorExpiredExactResourceVersion',
-      'a list that is refused as expired is asked for the latest',
+      'an expired list is retried at the latest revision',
     ),
-    answers: [
-      { list: ['10', ...four] },
-      { watch: [restart] },
+    responses: [
+      { list: ['10', ...fourPods] },
+      { watch: [expired] },
       { list: 410 },
-      { list: ['11', ...eight] },
+      { list: ['11', ...eightPods] },
       { watch: [] },
     ],
     requests: ['list 0', 'watch 10', 'list 10', "list ''", 'watch 11'],
-    cache: eight,
+    cache: eightPods,
   },
   {
-    origin: reflectorTest(
-      'TestNoRelistOnTooManyRequests',
-      'four watches are refused, one list is enough',
-    ),
-    answers: [
+    origin: reflectorTest('TestNoRelistOnTooManyRequests', 'four rejected watches cause no relist'),
+    responses: [
       { list: ['1'] },
       { watch: 429 },
       { watch: 429 },
@@ -160,13 +165,13 @@ export const informerCases: readonly InformerCase[] = [
     requests: ['list 0', 'watch 1', 'watch 1', 'watch 1', 'watch 1', 'watch 1'],
   },
   {
-    origin: reflectorTest('TestBackoffOnTooManyRequests', '429 as an answer and as an event'),
-    answers: [{ list: ['1'] }, { watch: 429 }, { watch: [429] }, { watch: [] }],
+    origin: reflectorTest('TestBackoffOnTooManyRequests', '429 as a response and as an event'),
+    responses: [{ list: ['1'] }, { watch: 429 }, { watch: [429] }, { watch: [] }],
     requests: ['list 0', 'watch 1', 'watch 1', 'watch 1'],
   },
   {
-    origin: reflectorTest('TestRetryInternalError', 'internal errors of the watch, retries on'),
-    answers: [{ list: ['1'] }, { watch: [500] }, { watch: [500] }, { watch: [] }],
+    origin: reflectorTest('TestRetryInternalError', 'watch errors with retries enabled'),
+    responses: [{ list: ['1'] }, { watch: [500] }, { watch: [500] }, { watch: [] }],
     requests: ['list 0', 'watch 1', 'watch 1', 'watch 1'],
   },
   {
@@ -174,25 +179,27 @@ export const informerCases: readonly InformerCase[] = [
       ...(['tools/cache/shared_informer_test.go', 'TestSharedInformerWatchDisruption'] as const),
       'changes that only the new list shows, told to a listener that resyncs',
     ],
-    answers: [
+    responses: [
       { list: ['2', 'pod1@1', 'pod2@2'] },
-      { watch: [restart] },
+      { watch: [expired] },
       { list: ['4', 'pod1@1', 'pod2@4', 'pod3@3'] },
       { watch: [] },
     ],
-    told: [
+    handlerCalls: [
       'onAdd(pod3 version 3, false)',
       'onUpdate(pod1 version 1, pod1 version 1)',
       'onUpdate(pod2 version 2, pod2 version 4)',
     ],
   },
   {
-    origin: fifoTest(
-      'TestDeltaFIFO_ReplaceMakesDeletions',
-      'a deletion that was seen, one that was not',
-    ),
-    answers: [known, { watch: ['-baz@10', restart] }, { list: ['11', 'foo@5'] }, { watch: [] }],
-    told: [
+    origin: fifoTest('TestDeltaFIFO_ReplaceMakesDeletions', 'one observed and one missed deletion'),
+    responses: [
+      initialList,
+      { watch: ['-baz@10', expired] },
+      { list: ['11', 'foo@5'] },
+      { watch: [] },
+    ],
+    handlerCalls: [
       'onDelete(baz version 10)',
       'onDelete({ key: bar, lastKnown: bar version 6 })',
       'onUpdate(foo version 5, foo version 5)',
@@ -201,10 +208,15 @@ export const informerCases: readonly InformerCase[] = [
   {
     origin: fifoTest(
       'TestDeltaFIFO_ReplaceMakesDeletions',
-      'an addition of what is known, then it is gone',
+      'a known object is added again, then disappears',
     ),
-    answers: [known, { watch: ['+baz@10', restart] }, { list: ['11', 'foo@5'] }, { watch: [] }],
-    told: [
+    responses: [
+      initialList,
+      { watch: ['+baz@10', expired] },
+      { list: ['11', 'foo@5'] },
+      { watch: [] },
+    ],
+    handlerCalls: [
       ...[
         'onDelete({ key: bar, lastKnown: bar version 6 })',
         'onDelete({ key: baz, lastKnown: baz version 10 })',
@@ -215,15 +227,15 @@ export const informerCases: readonly InformerCase[] = [
   {
     origin: fifoTest(
       'TestDeltaFIFO_ReplaceMakesDeletions',
-      'deleted, created again, then gone unseen',
+      'deleted, recreated, then deleted without an event',
     ),
-    answers: [
-      known,
-      { watch: ['-bar@6', '+bar@100', restart] },
+    responses: [
+      initialList,
+      { watch: ['-bar@6', '+bar@100', expired] },
       { list: ['101', 'foo@5'] },
       { watch: [] },
     ],
-    told: [
+    handlerCalls: [
       ...[
         'onAdd(bar version 100, false)',
         'onDelete(bar version 6)',
@@ -240,15 +252,15 @@ export const informerCases: readonly InformerCase[] = [
       'TestDeltaFIFO_ReplaceMakesDeletions',
       'two lists: the Tombstone has the state of the first',
     ),
-    answers: [
-      known,
-      { watch: [restart] },
+    responses: [
+      initialList,
+      { watch: [expired] },
       { list: ['100', 'bar@100', 'foo@5'] },
-      { watch: [restart] },
+      { watch: [expired] },
       { list: ['101', 'foo@5'] },
       { watch: [] },
     ],
-    told: [
+    handlerCalls: [
       ...[
         'onDelete({ key: bar, lastKnown: bar version 100 })',
         'onDelete({ key: baz, lastKnown: baz version 7 })',
@@ -263,10 +275,15 @@ export const informerCases: readonly InformerCase[] = [
   {
     origin: fifoTest(
       'TestDeltaFIFO_ReplaceMakesDeletionsReplaced',
-      'what stays is told with its new revision',
+      'a surviving object is reported with its new revision',
     ),
-    answers: [known, { watch: ['-baz@10', restart] }, { list: ['11', 'foo@6'] }, { watch: [] }],
-    told: [
+    responses: [
+      initialList,
+      { watch: ['-baz@10', expired] },
+      { list: ['11', 'foo@6'] },
+      { watch: [] },
+    ],
+    handlerCalls: [
       'onDelete(baz version 10)',
       'onDelete({ key: bar, lastKnown: bar version 6 })',
       'onUpdate(foo version 5, foo version 6)',
@@ -275,29 +292,31 @@ export const informerCases: readonly InformerCase[] = [
   {
     origin: fifoTest(
       'TestDeltaFIFO_DeleteExistingNonPropagated',
-      'added and deleted in one breath: both are told',
+      'an add and an immediate delete are both reported',
     ),
-    answers: [{ list: ['4'] }, { watch: ['+foo@5', '-foo@6'] }],
-    told: ['onAdd(foo version 5, false)', 'onDelete(foo version 6)'],
+    responses: [{ list: ['4'] }, { watch: ['+foo@5', '-foo@6'] }],
+    handlerCalls: ['onAdd(foo version 5, false)', 'onDelete(foo version 6)'],
   },
   {
     origin: fifoTest('TestDeltaFIFO_HasSynced', 'nothing listed yet'),
-    answers: [{ list: 500 }],
+    responses: [{ list: 500 }],
     synced: false,
   },
   {
     origin: fifoTest('TestDeltaFIFO_HasSynced', 'an empty list'),
-    answers: [{ list: ['1'] }, { watch: [] }],
+    responses: [{ list: ['1'] }, { watch: [] }],
     synced: true,
   },
   {
-    origin: fifoTest('TestDeltaFIFO_HasSynced', 'a list of two, both told'),
-    answers: [{ list: ['2', 'a@1', 'b@2'] }, { watch: [] }],
+    origin: fifoTest('TestDeltaFIFO_HasSynced', 'a list of two, both delivered'),
+    responses: [{ list: ['2', 'a@1', 'b@2'] }, { watch: [] }],
     synced: true,
   },
 ];
 
-/** Calls of a queue and what they give; a number alone moves the clock on, in milliseconds. */
+/**
+ * A queue call and its expected result. A bare number advances the clock by that many milliseconds.
+ */
 export type QueueStep =
   | number
   | readonly ['get', expected: string | undefined]
@@ -386,7 +405,7 @@ export const queueCases: readonly { origin: Origin; steps: readonly QueueStep[] 
     ],
   },
   {
-    origin: delayTest('TestSimpleQueue', 'added after its time, once'),
+    origin: delayTest('TestSimpleQueue', 'added once, after its delay'),
     steps: [
       ...([['addAfter', 'foo', 50], ['length', 0], 60, ['length', 1], ['get', 'foo']] as const),
       ...([['done', 'foo'], 10_000, ['length', 0]] as const),
@@ -458,18 +477,20 @@ export const queueCases: readonly { origin: Origin; steps: readonly QueueStep[] 
   },
 ];
 
-/** Waits before each of these requeues; upstream's, times 5, for it tests with 1 ms. */
-export const backoffCases: readonly { origin: Origin; waits: Readonly<Record<number, number>> }[] =
-  [
-    {
-      origin: limitTest('TestItemExponentialFailureRateLimiter', 'the first five'),
-      waits: { 0: 5, 1: 10, 2: 20, 3: 40, 4: 80 },
-    },
-    {
-      origin: limitTest(
-        'TestItemExponentialFailureRateLimiterOverFlow',
-        'the sixth, and after 1000',
-      ),
-      waits: { 5: 160, 1000: 1_000_000 },
-    },
-  ];
+/**
+ * The expected delay in ms, keyed by requeue count. These are upstream's values times 5, because
+ * its tests use a base delay of 1 ms.
+ */
+export const backoffCases: readonly {
+  origin: Origin;
+  delaysMs: Readonly<Record<number, number>>;
+}[] = [
+  {
+    origin: limitTest('TestItemExponentialFailureRateLimiter', 'the first five'),
+    delaysMs: { 0: 5, 1: 10, 2: 20, 3: 40, 4: 80 },
+  },
+  {
+    origin: limitTest('TestItemExponentialFailureRateLimiterOverFlow', 'the sixth, and after 1000'),
+    delaysMs: { 5: 160, 1000: 1_000_000 },
+  },
+];

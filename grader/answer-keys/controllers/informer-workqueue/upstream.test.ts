@@ -15,23 +15,23 @@ import {
   RateLimitingQueue,
   SharedInformer,
 } from './reference.ts';
-import { describePods, makeError, makePod } from './server.ts';
+import { createApiError, createPod, describePods } from './server.ts';
 import {
-  type Answer,
   backoffCases,
   informerCases,
   type Origin,
   type QueueStep,
   queueCases,
+  type ServerResponse,
 } from './upstream-cases.ts';
 
 describe('the reference agrees with the tests of client-go', () => {
-  for (const { origin, answers, requests, cache, told, synced } of informerCases)
+  for (const { origin, responses, requests, cache, handlerCalls, synced } of informerCases)
     it(titled(origin), () => {
-      const ran = runInformer(answers);
+      const ran = runInformer(responses);
       if (requests) expect(ran.requests).toEqual(requests);
       if (cache) expect(ran.cache).toEqual(cache);
-      if (told) expect(ran.told).toEqual(told);
+      if (handlerCalls) expect(ran.told).toEqual(handlerCalls);
       if (synced !== undefined) expect(ran.synced).toBe(synced);
     });
 
@@ -44,16 +44,16 @@ describe('the reference agrees with the tests of client-go', () => {
         else expectStep(queue, step);
     });
 
-  for (const { origin, waits } of backoffCases)
+  for (const { origin, delaysMs } of backoffCases)
     it(titled(origin), () => {
-      for (const [requeues, ms] of Object.entries(waits))
+      for (const [requeues, ms] of Object.entries(delaysMs))
         expect(backoffMs(Number(requeues))).toBe(ms);
     });
 
   it('controller_test.go TestDeletionHandlingObjectToName: the key of a Tombstone is that of its object', () => {
     const queue = new RateLimitingQueue(manualClock(0));
     const key = 'testnamespace/testname';
-    enqueueKeys(queue).onDelete?.({ key, lastKnown: makePod(key, 1) });
+    enqueueKeys(queue).onDelete?.({ key, lastKnown: createPod(key, 1) });
     expect(queue.get()).toBe(key);
   });
 
@@ -107,7 +107,7 @@ describe('the reference agrees with the tests of Kubernetes, pkg/controller/cont
 });
 
 /** Polls until the server has no answer left, and then once more. */
-function runInformer(answers: readonly Answer[]) {
+function runInformer(answers: readonly ServerResponse[]) {
   const { listWatcher, requests, left } = scripted(answers);
   const informer = new SharedInformer<Pod>(listWatcher, { clock: manualClock(0) });
   const told: string[] = [];
@@ -128,14 +128,14 @@ function tryToPoll(informer: SharedInformer<Pod>): void {
   }
 }
 
-function scripted(answers: readonly Answer[]) {
+function scripted(answers: readonly ServerResponse[]) {
   const rest = [...answers];
   const requests: string[] = [];
   const list = ({ resourceVersion = '' }): KubernetesList<Stored<Pod>> => {
     requests.push(`list ${resourceVersion || "''"}`);
     const answer = rest.shift();
     if (!answer || !('list' in answer)) throw new Error('a list was not expected here');
-    if (typeof answer.list === 'number') throw makeError(answer.list);
+    if (typeof answer.list === 'number') throw createApiError(answer.list);
     const [revision, ...objects] = answer.list;
     return { metadata: { resourceVersion: revision }, items: objects.map(objectOf) };
   };
@@ -143,7 +143,7 @@ function scripted(answers: readonly Answer[]) {
     requests.push(`watch ${resourceVersion}`);
     const answer = rest.shift();
     if (!answer || !('watch' in answer)) throw new Error('a watch was not expected here');
-    if (typeof answer.watch === 'number') throw makeError(answer.watch);
+    if (typeof answer.watch === 'number') throw createApiError(answer.watch);
     return watchOf(answer.watch);
   };
   return { listWatcher: { list, watch }, requests, left: () => rest.length };
@@ -165,7 +165,7 @@ function watchOf(script: readonly (string | number)[]): Watch<Pod> {
 const types = { '+': 'ADDED', '~': 'MODIFIED', '-': 'DELETED' } as const;
 
 function eventOf(text: string | number): WatchEvent<Pod> {
-  if (typeof text === 'number') return { type: 'ERROR', object: makeError(text).status };
+  if (typeof text === 'number') return { type: 'ERROR', object: createApiError(text).status };
   if (text.startsWith('='))
     return { type: 'BOOKMARK', object: { metadata: { resourceVersion: text.slice(1) } } };
   return { type: types[text[0] as keyof typeof types], object: objectOf(text.slice(1)) };
@@ -173,7 +173,7 @@ function eventOf(text: string | number): WatchEvent<Pod> {
 
 function objectOf(text: string): Stored<Pod> {
   const [name = '', revision] = text.split('@');
-  return makePod(name, Number(revision));
+  return createPod(name, Number(revision));
 }
 
 function expectStep(queue: RateLimitingQueue, step: Exclude<QueueStep, number>): void {

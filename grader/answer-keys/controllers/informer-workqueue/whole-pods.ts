@@ -1,12 +1,12 @@
 import type { Pod, Stored } from 'course/kit';
-import { makePod } from './server.ts';
+import { createPod } from './server.ts';
 
 /** A Pod as a cluster has it: with an owner, labels, annotations, a spec and a status. */
 export function makeRunningPod(key: string, revision: number): Stored<Pod> {
   const owner = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: 'u0' };
   return {
     metadata: {
-      ...makePod(key, revision, 'u1').metadata,
+      ...createPod(key, revision, 'u1').metadata,
       generation: 1,
       labels: { app: 'web' },
       annotations: { team: 'shop' },

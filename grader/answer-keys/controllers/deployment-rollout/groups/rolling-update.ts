@@ -103,7 +103,7 @@ export function testRollingUpdate(): void {
 
     it('scenario: rolls out a new version Pod by Pod, then rolls back', () => {
       const world = new World({ replicas: 2, surge: 1, unavailable: 0 }, [firstRevision(2)]);
-      const { violations, watch: checkLimits } = trackLimitViolations(world, 3, 2);
+      const { violations, checkLimits } = trackLimitViolations(world, 3, 2);
       world.runRollout(undefined, checkLimits);
       expect(world.sizes(), 'v2 is rolled out').toEqual({ v1: 0, v2: 2 });
       world.edit((spec) => {
@@ -116,7 +116,7 @@ export function testRollingUpdate(): void {
 
     it('scenario: a version that never comes up stalls halfway, and a fixed one takes over', () => {
       const world = new World({ replicas: 4, surge: 1, unavailable: 1 }, [firstRevision(4)]);
-      const { violations, watch: checkLimits } = trackLimitViolations(world, 5, 3);
+      const { violations, checkLimits } = trackLimitViolations(world, 5, 3);
       const isBroken = (set: Parameters<typeof imageOf>[0]) => imageOf(set) === 'v2';
       world.runRollout(isBroken, checkLimits);
       expect(world.sizes(), 'v2 does not come up').toEqual({ v1: 3, v2: 2 });

@@ -47,7 +47,7 @@ function findCondition(status: DeploymentStatus | undefined, type: string) {
  * Returns a condition's status and reason (`True ReplicaSetUpdated`), then its update and
  * transition times in seconds since `startMs`.
  */
-function told(condition: DeploymentCondition | undefined): unknown[] {
+function summarize(condition: DeploymentCondition | undefined): unknown[] {
   if (!condition) return ['none'];
   const { status, reason, lastUpdateTime, lastTransitionTime } = condition;
   const seconds = (text?: string) => (text ? (Date.parse(text) - startMs) / 1000 : undefined);
@@ -56,7 +56,7 @@ function told(condition: DeploymentCondition | undefined): unknown[] {
 
 /** Summarizes the `Progressing` condition for each input. */
 const summarizeProgress = (...inputs: StatusInput[]) =>
-  computeStatuses(...inputs).map((status) => told(findCondition(status, 'Progressing')));
+  computeStatuses(...inputs).map((status) => summarize(findCondition(status, 'Progressing')));
 
 /** Builds a mid-rollout status from the numbers of updated, old and available Pods. */
 function midRolloutStatus(
@@ -92,7 +92,7 @@ describe('deploymentStatus', () => {
     const available = (...counts: number[]) =>
       computeStatuses(
         ...counts.map((count) => ({ own: createReplicaSet('new', 10, { available: count }) })),
-      ).map((status) => told(findCondition(status, 'Available')));
+      ).map((status) => summarize(findCondition(status, 'Available')));
     expect(available(10, 8, 7), 'at least 10 - 2').toEqual([
       ['True MinimumReplicasAvailable', 0, 0],
       ['True MinimumReplicasAvailable', 0, 0],
@@ -117,8 +117,12 @@ describe('deploymentStatus', () => {
       { own: createReplicaSet('new', 10), before, at: 9 },
       { own: createReplicaSet('new', 10, { available: 0 }), before, at: 9 },
     );
-    expect(told(findCondition(same, 'Available'))).toEqual(['True MinimumReplicasAvailable', 1, 1]);
-    expect(told(findCondition(changed, 'Available'))).toEqual([
+    expect(summarize(findCondition(same, 'Available'))).toEqual([
+      'True MinimumReplicasAvailable',
+      1,
+      1,
+    ]);
+    expect(summarize(findCondition(changed, 'Available'))).toEqual([
       'False MinimumReplicasUnavailable',
       9,
       9,
@@ -369,19 +373,23 @@ describe('deploymentStatus', () => {
       observedGeneration: 0,
       unavailableReplicas: 2,
     });
-    expect(told(findCondition(status, 'Available'))).toEqual([
+    expect(summarize(findCondition(status, 'Available'))).toEqual([
       'False MinimumReplicasUnavailable',
       0,
       0,
     ]);
-    expect(told(findCondition(status, 'Progressing'))).toEqual(['True FoundNewReplicaSet', 0, 0]);
+    expect(summarize(findCondition(status, 'Progressing'))).toEqual([
+      'True FoundNewReplicaSet',
+      0,
+      0,
+    ]);
     const emptyStatus = { observedGeneration: 9 };
     const [nextStatus] = computeStatuses({
       before: emptyStatus,
       own: createReplicaSet('new', 0),
       options: { replicas: 1 },
     });
-    expect(told(findCondition(nextStatus, 'Progressing'))).toEqual([
+    expect(summarize(findCondition(nextStatus, 'Progressing'))).toEqual([
       'True FoundNewReplicaSet',
       0,
       0,

@@ -2,49 +2,66 @@ import type { ClusterObjectsParts, Controller } from 'course/kit';
 import fc from 'fast-check';
 import { World } from '../world.ts';
 
-type Make = new (parts: ClusterObjectsParts) => Controller;
+type ControllerClass = new (parts: ClusterObjectsParts) => Controller;
 
-/** Objects w0, w1, ..., each owned by some that come before it, and what happens to them. */
-export interface Family {
-  /** For each object, how far before it its owners are. Those before w0 do not exist. */
+/**
+ * A random ownership graph and a sequence of deletions. The objects are named w0, w1 and so on, and
+ * are owned by earlier ones.
+ */
+export interface DeletionScenario {
+  /**
+   * Each object's owners, as backward offsets from its index. An offset that goes past w0 refers to
+   * a missing owner.
+   */
   readonly owners: readonly (readonly number[])[];
   readonly isBlocking: boolean;
-  readonly events: readonly Event[];
+  readonly events: readonly Deletion[];
 }
 
-/** You delete the object with this number, counted round the family. `Again` makes a new one of its name at once. */
-interface Event {
+/**
+ * Deletes the object at index `which`, modulo the number of objects. `Again` immediately recreates
+ * it under the same name.
+ */
+interface Deletion {
   readonly how: 'Background' | 'Foreground' | 'Orphan' | 'Again';
   readonly which: number;
 }
 
-const anyEvent: fc.Arbitrary<Event> = fc.record({
+const anyDeletion: fc.Arbitrary<Deletion> = fc.record({
   how: fc.constantFrom('Background', 'Foreground', 'Orphan', 'Again'),
   which: fc.nat({ max: 12 }),
 });
 
-export const anyFamily: fc.Arbitrary<Family> = fc.record({
+export const anyDeletionScenario: fc.Arbitrary<DeletionScenario> = fc.record({
   owners: fc.array(fc.uniqueArray(fc.integer({ min: 1, max: 5 }), { maxLength: 3 }), {
     minLength: 2,
     maxLength: 13,
     size: 'max',
   }),
   isBlocking: fc.boolean(),
-  events: fc.array(anyEvent, { minLength: 1, maxLength: 3 }),
+  events: fc.array(anyDeletion, { minLength: 1, maxLength: 3 }),
 });
 
-/** What is left at first and after each event, once the controller has nothing more to do. */
-export function playFamily(make: Make, { owners, isBlocking, events }: Family): string[][] {
+/**
+ * Runs the scenario and returns the objects that remain once the controller settles, at the start
+ * and after each deletion.
+ */
+export function runDeletionScenario(
+  Collector: ControllerClass,
+  { owners, isBlocking, events }: DeletionScenario,
+): string[][] {
   const names = owners.map((_, i) => `w${i}`);
-  const refer = (number: number) => `${isBlocking ? '!' : ''}${number < 0 ? 'gone' : `w${number}`}`;
-  const putControllerFirst = (owner: string, i: number) => (i === 0 ? `^${owner}` : owner);
-  const facts = owners.map((all, i) => [
+  const ownerAt = (index: number) => `${isBlocking ? '!' : ''}${index < 0 ? 'gone' : `w${index}`}`;
+  const markFirstAsController = (owner: string, i: number) => (i === 0 ? `^${owner}` : owner);
+  const specs = owners.map((offsets, i) => [
     `w${i}`,
-    { owners: [...new Set(all.map((before) => refer(i - before)))].map(putControllerFirst) },
+    {
+      owners: [...new Set(offsets.map((offset) => ownerAt(i - offset)))].map(markFirstAsController),
+    },
   ]);
-  const world = new World(make, Object.fromEntries(facts));
+  const world = new World(Collector, Object.fromEntries(specs));
   world.settle();
-  const lefts = [world.left()];
+  const snapshots = [world.remaining()];
   for (const { how, which } of events) {
     const name = names[which % names.length]!;
     if (!world.has(name)) continue;
@@ -54,7 +71,7 @@ export function playFamily(make: Make, { owners, isBlocking, events }: Family): 
       world.put(`of-${name}#2`, { owners: [`${name}#2`] });
     }
     world.settle();
-    lefts.push(world.left());
+    snapshots.push(world.remaining());
   }
-  return lefts;
+  return snapshots;
 }

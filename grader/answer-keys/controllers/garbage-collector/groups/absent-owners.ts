@@ -1,91 +1,91 @@
 import { expect, it } from 'vitest';
-import { broken, conflict } from '../world.ts';
-import { world } from './graded-world.ts';
+import { conflict, serverError } from '../world.ts';
+import { createWorld } from './graded-world.ts';
 
-/** What becomes of an object whose owners are gone. */
+/** Tests collecting objects whose owners no longer exist. */
 export function testAbsentOwners(): void {
   it('deletes an object whose only owner is gone (rule 9)', () => {
-    const w = world({ pod: { owners: ['set'] } });
-    expect(w.look('pod')).toEqual(['delete pod']);
+    const w = createWorld({ pod: { owners: ['set'] } });
+    expect(w.sync('pod')).toEqual(['delete pod']);
   });
 
   it('leaves an object alone if all its owners exist (rule 8)', () => {
-    const w = world({ a: {}, b: {}, pod: { owners: ['a', 'b'] } });
-    expect(w.look('pod')).toEqual([]);
+    const w = createWorld({ a: {}, b: {}, pod: { owners: ['a', 'b'] } });
+    expect(w.sync('pod')).toEqual([]);
   });
 
   it('keeps an object that never had an owner (rule 7)', () => {
-    const w = world({ pod: {}, x: { owners: [] } });
-    expect([w.look('pod'), w.look('x')], 'with no references, then with an empty array').toEqual([
+    const w = createWorld({ pod: {}, x: { owners: [] } });
+    expect([w.sync('pod'), w.sync('x')], 'with no references, then with an empty array').toEqual([
       [],
       [],
     ]);
   });
 
   it('removes only the dangling references if an owner remains (rule 8)', () => {
-    const w = world({ b: {}, d: {}, pod: { owners: ['a', '!b', 'c', 'd'] } });
-    expect(w.look('pod'), 'b and d exist').toEqual(['owners of pod: b [blockOwnerDeletion], d']);
-    expect(w.look('pod'), 'On the second sync').toEqual([]);
+    const w = createWorld({ b: {}, d: {}, pod: { owners: ['a', '!b', 'c', 'd'] } });
+    expect(w.sync('pod'), 'b and d exist').toEqual(['owners of pod: b [blockOwnerDeletion], d']);
+    expect(w.sync('pod'), 'On the second sync').toEqual([]);
   });
 
   it('treats a controller like any other owner (rule 8)', () => {
-    const w = world({ b: {}, x: { owners: ['!^a', 'b'] }, y: { owners: ['a', '!^b'] } });
-    expect(w.look('x'), 'its controller is gone, but b exists').toEqual(['owners of x: b']);
-    expect(w.look('y'), 'its controller exists, but a is gone').toEqual([
+    const w = createWorld({ b: {}, x: { owners: ['!^a', 'b'] }, y: { owners: ['a', '!^b'] } });
+    expect(w.sync('x'), 'its controller is gone, but b exists').toEqual(['owners of x: b']);
+    expect(w.sync('y'), 'its controller exists, but a is gone').toEqual([
       'owners of y: b [blockOwnerDeletion] [controller]',
     ]);
   });
 
   it('deletes an object whose owners are all gone, however many it had (rule 9)', () => {
-    const w = world({ pod: { owners: ['a', '!b', 'c'] } });
-    expect(w.look('pod')).toEqual(['delete pod']);
+    const w = createWorld({ pod: { owners: ['a', '!b', 'c'] } });
+    expect(w.sync('pod')).toEqual(['delete pod']);
   });
 
   it('treats a recreated owner as a different object (rule 7)', () => {
-    const w = world({ pod: { owners: ['set'] } });
+    const w = createWorld({ pod: { owners: ['set'] } });
     w.cluster.server.place('configmaps', { metadata: { name: 'set', uid: 'u-new' } });
-    expect(w.look('pod'), 'there is a new set with a different uid').toEqual(['delete pod']);
+    expect(w.sync('pod'), 'there is a new set with a different uid').toEqual(['delete pod']);
   });
 
   it('recognizes a new owner that reuses the name of a deleted one (rule 7)', () => {
-    const w = world({ x: { owners: ['set'] } });
-    expect(w.look('x'), 'set is gone').toEqual(['delete x']);
+    const w = createWorld({ x: { owners: ['set'] } });
+    expect(w.sync('x'), 'set is gone').toEqual(['delete x']);
     w.put('set#2');
     w.put('y', { owners: ['set#2'] });
-    expect(w.look('y'), 'a second set exists and owns y').toEqual([]);
+    expect(w.sync('y'), 'a second set exists and owns y').toEqual([]);
   });
 
   it('leaves the cached references unmodified when a write fails (rule 7)', () => {
-    const w = world({ b: {}, x: { owners: ['a', 'b'] } });
-    w.cluster.fail({ verb: 'patch', resource: 'configmaps', nth: 1, error: broken });
-    w.refuses('x');
-    expect(w.look('x'), 'the first update of x was rejected').toEqual(['owners of x: b']);
+    const w = createWorld({ b: {}, x: { owners: ['a', 'b'] } });
+    w.cluster.fail({ verb: 'patch', resource: 'configmaps', nth: 1, error: serverError });
+    w.syncThrows('x');
+    expect(w.sync('x'), 'the first update of x was rejected').toEqual(['owners of x: b']);
   });
 
   it("treats an owner that isn't cached yet as existing (rule 7)", () => {
-    const w = world({ pod: { owners: ['set'] } });
+    const w = createWorld({ pod: { owners: ['set'] } });
     w.cluster.deliver();
     w.put('set');
-    expect(w.look('pod', 'are late'), 'set is new and not cached yet').toEqual([]);
+    expect(w.sync('pod', 'are late'), 'set is new and not cached yet').toEqual([]);
   });
 
   it('deletes only the object being synced, not its dependents (rule 9)', () => {
-    const w = world({ set: { owners: ['deployment'] }, pod: { owners: ['set'] } });
-    expect(w.look('set')).toEqual(['delete set']);
+    const w = createWorld({ set: { owners: ['deployment'] }, pod: { owners: ['set'] } });
+    expect(w.sync('set')).toEqual(['delete set']);
   });
 
   it('throws from sync if the apiserver rejects a write (rule 9)', () => {
-    for (const error of [broken, conflict]) {
-      const w = world({ b: {}, x: { owners: ['a'] }, y: { owners: ['a', 'b'] } });
+    for (const error of [serverError, conflict]) {
+      const w = createWorld({ b: {}, x: { owners: ['a'] }, y: { owners: ['a', 'b'] } });
       for (const verb of ['delete', 'patch'] as const)
         w.cluster.fail({ verb, resource: 'configmaps', error });
-      const why = `x has no owners left and y has one; the apiserver responds with ${error.code}`;
-      expect([w.refuses('x'), w.refuses('y')], why).toEqual([true, true]);
+      const message = `x has no owners left and y has one; the apiserver responds with ${error.code}`;
+      expect([w.syncThrows('x'), w.syncThrows('y')], message).toEqual([true, true]);
     }
   });
 
   it('cascades the deletion of a Deployment one level at a time', () => {
-    const w = world({
+    const w = createWorld({
       deployment: {},
       set: { owners: ['!deployment'] },
       other: {},
@@ -98,23 +98,23 @@ export function testAbsentOwners(): void {
     const [first, ...others] = w.settle();
     expect(first, 'after you delete the Deployment').toBe('delete set');
     expect(others.sort()).toEqual(['delete pod-1', 'delete pod-2', 'owners of shared: other']);
-    expect(w.left()).toEqual(['other', 'shared (owners: other)']);
+    expect(w.remaining()).toEqual(['other', 'shared (owners: other)']);
   });
 
   it('deletes a whole chain of ten objects', () => {
     const chain = Array.from({ length: 10 }, (_, i) => [`c${i + 1}`, { owners: [`c${i}`] }]);
-    const w = world({ c0: {}, ...Object.fromEntries(chain) });
+    const w = createWorld({ c0: {}, ...Object.fromEntries(chain) });
     w.settle();
     w.delete('c0');
     w.settle();
-    expect(w.left()).toEqual([]);
+    expect(w.remaining()).toEqual([]);
   });
 
   it('keeps two objects that own each other until one is deleted', () => {
-    const w = world({ a: { owners: ['!b'] }, b: { owners: ['!a'] } });
+    const w = createWorld({ a: { owners: ['!b'] }, b: { owners: ['!a'] } });
     expect(w.settle()).toEqual([]);
     w.delete('a');
     w.settle();
-    expect(w.left(), 'after you delete a').toEqual([]);
+    expect(w.remaining(), 'after you delete a').toEqual([]);
   });
 }

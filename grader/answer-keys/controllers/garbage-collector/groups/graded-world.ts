@@ -1,7 +1,7 @@
 import { GarbageCollector } from '#exercise/controllers/garbage-collector';
-import type { Facts } from '../objects.ts';
+import type { ObjectSpec } from '../objects.ts';
 import { World } from '../world.ts';
 
-/** A world with the graded controller in it. */
-export const world = (objects: Readonly<Record<string, Facts>>) =>
+/** Creates a simulated cluster that runs the learner's garbage collector. */
+export const createWorld = (objects: Readonly<Record<string, ObjectSpec>>) =>
   new World(GarbageCollector, objects);

@@ -2,17 +2,17 @@ import { expect, it } from 'vitest';
 import { OwnershipGraph } from '#exercise/controllers/garbage-collector';
 import { batch } from '#suite';
 
-/** A graph in which these objects have these owners. */
-function makeGraph(owners: Readonly<Record<string, readonly string[]>>): OwnershipGraph {
+/** Builds a graph from a map of uids to owner uids. */
+function createGraph(owners: Readonly<Record<string, readonly string[]>>): OwnershipGraph {
   const graph = new OwnershipGraph();
-  for (const [uid, list] of Object.entries(owners)) graph.setOwners(uid, list);
+  for (const [uid, ownerUids] of Object.entries(owners)) graph.setOwners(uid, ownerUids);
   return graph;
 }
 
-/** Who owns whom. */
+/** Tests `OwnershipGraph`. */
 export function testGraph(): void {
   it('looks up both owners and dependents (rules 4 and 5)', () => {
-    const graph = makeGraph({ pod: ['set'] });
+    const graph = createGraph({ pod: ['set'] });
     expect({ owners: graph.ownersOf('pod'), dependents: graph.dependentsOf('set') }).toEqual({
       owners: ['set'],
       dependents: ['pod'],
@@ -20,7 +20,7 @@ export function testGraph(): void {
   });
 
   it('returns empty arrays for an object with no owners or dependents (rule 5)', () => {
-    const graph = makeGraph({ set: [], pod: ['set'] });
+    const graph = createGraph({ set: [], pod: ['set'] });
     expect({ owners: graph.ownersOf('set'), dependents: graph.dependentsOf('pod') }).toEqual({
       owners: [],
       dependents: [],
@@ -32,7 +32,7 @@ export function testGraph(): void {
   });
 
   it('supports several owners per object and several dependents per owner (rule 5)', () => {
-    const graph = makeGraph({ x: ['a', 'b'], y: ['b'], z: ['c'] });
+    const graph = createGraph({ x: ['a', 'b'], y: ['b'], z: ['c'] });
     expect(graph.ownersOf('x').sort()).toEqual(['a', 'b']);
     expect(graph.dependentsOf('b').sort()).toEqual(['x', 'y']);
     expect(graph.dependentsOf('a')).toEqual(['x']);
@@ -45,7 +45,7 @@ export function testGraph(): void {
   });
 
   it('replaces the old owners with the new ones (rule 4)', () => {
-    const graph = makeGraph({ x: ['a', 'b'], y: ['a'] });
+    const graph = createGraph({ x: ['a', 'b'], y: ['a'] });
     graph.setOwners('x', ['b', 'c']);
     expect(graph.ownersOf('x').sort(), 'first a and b, then b and c').toEqual(['b', 'c']);
     const dependents = ['a', 'b', 'c'].map((uid) => graph.dependentsOf(uid));
@@ -58,20 +58,20 @@ export function testGraph(): void {
   });
 
   it('returns only direct owners and dependents (rule 5)', () => {
-    const graph = makeGraph({ set: ['deployment'], pod: ['set'] });
+    const graph = createGraph({ set: ['deployment'], pod: ['set'] });
     expect({ owners: graph.ownersOf('pod'), dependents: graph.dependentsOf('deployment') }).toEqual(
       { owners: ['set'], dependents: ['set'] },
     );
   });
 
   it('keeps the dependents of a deleted owner in the graph (rules 4 and 5)', () => {
-    const graph = makeGraph({ set: ['deployment'], pod: ['set'] });
+    const graph = createGraph({ set: ['deployment'], pod: ['set'] });
     graph.setOwners('set', []);
     expect([graph.dependentsOf('set'), graph.dependentsOf('deployment')]).toEqual([['pod'], []]);
   });
 
   it('supports objects that own each other (rule 5)', () => {
-    const graph = makeGraph({ a: ['b'], b: ['a'] });
+    const graph = createGraph({ a: ['b'], b: ['a'] });
     expect({ owners: graph.ownersOf('a'), dependents: graph.dependentsOf('a') }).toEqual({
       owners: ['b'],
       dependents: ['b'],
@@ -79,7 +79,7 @@ export function testGraph(): void {
   });
 
   it("returns an owner only once if it's listed twice (rule 5)", () => {
-    const graph = makeGraph({ x: ['a', 'a'] });
+    const graph = createGraph({ x: ['a', 'a'] });
     expect({ owners: graph.ownersOf('x'), dependents: graph.dependentsOf('a') }).toEqual({
       owners: ['a'],
       dependents: ['x'],
@@ -89,7 +89,7 @@ export function testGraph(): void {
   });
 
   it('accepts any string as a uid', () => {
-    const graph = makeGraph({ constructor: ['__proto__'] });
+    const graph = createGraph({ constructor: ['__proto__'] });
     expect({
       owners: graph.ownersOf('constructor'),
       dependents: graph.dependentsOf('__proto__'),

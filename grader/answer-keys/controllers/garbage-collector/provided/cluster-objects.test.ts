@@ -1,7 +1,7 @@
 import { ApiError, ClusterObjects, type ConfigMap, type Informer, type Stored } from 'course/kit';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { FakeCluster } from '#suite';
-import { makeObject, refer } from '../objects.ts';
+import { createObject, parseOwner } from '../objects.ts';
 
 let cluster: FakeCluster;
 let objects: ClusterObjects;
@@ -13,38 +13,38 @@ beforeEach(() => {
   objects = new ClusterObjects({ client: cluster.client, queue, informers: { configmaps } });
 });
 
-const place = (object: ConfigMap) => {
+const store = (object: ConfigMap) => {
   cluster.server.place('configmaps', object);
   cluster.deliver();
 };
 const get = (name: string) => objects.get(`u-${name}`) as Stored;
 
-describe('changes', () => {
-  it('are told if they decide about the end of an object, and only then', () => {
-    place(makeObject('a'));
+describe('ClusterObjects.takeChanges', () => {
+  it('reports only the changes that affect garbage collection', () => {
+    store(createObject('a'));
     expect(objects.takeChanges(), 'a new object without owners').toEqual([]);
-    place({ ...makeObject('a'), data: { x: 'y' } });
+    store({ ...createObject('a'), data: { x: 'y' } });
     expect(objects.takeChanges(), 'its data').toEqual([]);
-    place(makeObject('a', { owners: ['b'] }));
+    store(createObject('a', { owners: ['b'] }));
     expect(objects.takeChanges(), 'its owners').toEqual([{ uid: 'u-a', owners: ['u-b'] }]);
-    place(makeObject('a', { owners: ['!b'] }));
+    store(createObject('a', { owners: ['!b'] }));
     expect(objects.takeChanges(), 'whether it blocks them').toHaveLength(1);
     expect([queue.get(), queue.get()]).toEqual(['u-a', undefined]);
   });
 
-  it('are told of an object whose end the cache has missed', () => {
-    place(makeObject('a', { owners: ['b'] }));
+  it('reports a deletion that the watch missed', () => {
+    store(createObject('a', { owners: ['b'] }));
     objects.takeChanges();
     cluster.server.delete('configmaps', 'default', 'a');
     cluster.informer('configmaps').relist();
     expect([objects.takeChanges(), get('a')]).toEqual([[{ uid: 'u-a', owners: [] }], undefined]);
   });
 
-  it('are two if another object has taken the name meanwhile', () => {
-    place(makeObject('a', { owners: ['b'] }));
+  it('reports two changes if an object was replaced by one with the same name', () => {
+    store(createObject('a', { owners: ['b'] }));
     objects.takeChanges();
     cluster.server.delete('configmaps', 'default', 'a');
-    const { metadata } = makeObject('a', { owners: ['c'] });
+    const { metadata } = createObject('a', { owners: ['c'] });
     cluster.server.place('configmaps', { metadata: { ...metadata, uid: 'u-new' } });
     cluster.informer('configmaps').relist();
     expect(objects.takeChanges()).toEqual([
@@ -54,24 +54,24 @@ describe('changes', () => {
   });
 });
 
-describe('writes', () => {
-  it('are only carried out if the object is still the same', () => {
-    place(makeObject('a'));
-    const old = get('a');
-    cluster.server.update('configmaps', { ...makeObject('a'), data: { x: 'y' } });
-    expect(() => objects.delete(old)).toThrow(ApiError);
-    expect(() => objects.setOwners(old, [refer('b')])).toThrow(ApiError);
+describe('ClusterObjects writes', () => {
+  it('fail if the object has changed since it was read', () => {
+    store(createObject('a'));
+    const stale = get('a');
+    cluster.server.update('configmaps', { ...createObject('a'), data: { x: 'y' } });
+    expect(() => objects.delete(stale)).toThrow(ApiError);
+    expect(() => objects.setOwners(stale, [parseOwner('b')])).toThrow(ApiError);
   });
 
-  it('are done if the object is already gone', () => {
-    place(makeObject('a', { finalizers: ['x/y'] }));
-    const old = get('a');
-    cluster.server.update('configmaps', makeObject('a'));
+  it('succeed if the object is already gone', () => {
+    store(createObject('a', { finalizers: ['x/y'] }));
+    const stale = get('a');
+    cluster.server.update('configmaps', createObject('a'));
     cluster.server.delete('configmaps', 'default', 'a');
-    objects.delete(old);
-    objects.release(old, 'x/y');
+    objects.delete(stale);
+    objects.release(stale, 'x/y');
     cluster.deliver();
-    objects.delete(old);
+    objects.delete(stale);
     expect(cluster.writes.map(({ refused }) => refused)).toEqual([404, 404]);
   });
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { attachCalls } from '#suite';
-import { makeError, Server } from '../server.ts';
+import { createApiError, FakeServer } from '../server.ts';
 import { playHistories, type Turn } from './play-beside.ts';
 
 type Change = readonly [method: 'put' | 'remove', key: string];
@@ -37,7 +37,7 @@ export function checkAnyHistory(): void {
 
 /** What a server shows of a history, and the objects that it has in the end. */
 function planTurns(history: History) {
-  const server = new Server();
+  const server = new FakeServer();
   const watch = server.watch({ resourceVersion: '0' });
   const takeTurn = (all: readonly Change[]): Turn => {
     for (const [method, key] of all) server[method](key);
@@ -46,7 +46,10 @@ function planTurns(history: History) {
   const turns: Turn[] = [
     takeTurn([]),
     takeTurn(history.before),
-    { ...takeTurn(history.missed), events: [{ type: 'ERROR', object: makeError(410).status }] },
+    {
+      ...takeTurn(history.missed),
+      events: [{ type: 'ERROR', object: createApiError(410).status }],
+    },
     takeTurn(history.after),
   ];
   return { turns, told: tellHistory(history), objects: server.describe() };

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { SharedInformer } from '#exercise/controllers/informer-workqueue';
 import { attachCalls, runBeside } from '#suite';
 import { recordCalls } from '../record-calls.ts';
-import { describePods, makePod, Server } from '../server.ts';
+import { createPod, describePods, FakeServer } from '../server.ts';
 import { makeInformer, makeSyncedInformer } from './make-parts.ts';
 
 export function checkFirstList(): void {
@@ -24,8 +24,8 @@ export function checkFirstList(): void {
       'd/b version 2',
       'n1 version 3',
     ]);
-    expect(informer.get('d', 'b'), "get('d', 'b'), rule 1").toEqual(makePod('d/b', 2));
-    expect(informer.get('', 'n1'), "get('', 'n1'), rule 1").toEqual(makePod('n1', 3));
+    expect(informer.get('d', 'b'), "get('d', 'b'), rule 1").toEqual(createPod('d/b', 2));
+    expect(informer.get('', 'n1'), "get('', 'n1'), rule 1").toEqual(createPod('n1', 3));
   });
 
   it('stores an object in the cache before calling the handler', () => {
@@ -101,7 +101,7 @@ export function checkWatch(): void {
 
   it('treats ADDED as an update if the object is already cached', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a');
-    server.tell({ type: 'ADDED', object: makePod('d/a', 4) });
+    server.emit({ type: 'ADDED', object: createPod('d/a', 4) });
     informer.poll();
     expect(heard, 'Calls to the handler, rule 5').toEqual([
       'onUpdate(d/a version 1, d/a version 4)',
@@ -139,7 +139,7 @@ export function checkWatch(): void {
 
   it("treats MODIFIED as an add if the object isn't cached", () => {
     const { informer, server, heard } = makeSyncedInformer();
-    server.tell({ type: 'MODIFIED', object: makePod('d/x', 4) });
+    server.emit({ type: 'MODIFIED', object: createPod('d/x', 4) });
     informer.poll();
     expect(heard, 'Calls to the handler, rule 5').toEqual(['onAdd(d/x version 4, false)']);
     expect(describePods(informer.list()), 'The cache, rule 5').toEqual(['d/x version 4']);
@@ -147,8 +147,8 @@ export function checkWatch(): void {
 
   it('treats a duplicate event as an update to the same state', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a');
-    const event = { type: 'MODIFIED', object: makePod('d/a', 4) } as const;
-    server.tell(event, event);
+    const event = { type: 'MODIFIED', object: createPod('d/a', 4) } as const;
+    server.emit(event, event);
     informer.poll();
     expect(heard, 'Calls to the handler, rule 5').toEqual([
       'onUpdate(d/a version 1, d/a version 4)',
@@ -159,7 +159,7 @@ export function checkWatch(): void {
   it('ignores a duplicate deletion, and the deletion of an unknown object', () => {
     const { informer, server, heard } = makeSyncedInformer('d/a');
     for (const key of ['d/a', 'd/a', 'd/x'])
-      server.tell({ type: 'DELETED', object: makePod(key, 4) });
+      server.emit({ type: 'DELETED', object: createPod(key, 4) });
     informer.poll();
     expect(heard, 'Calls to the handler, rule 6').toEqual(['onDelete(d/a version 4)']);
   });
@@ -167,7 +167,7 @@ export function checkWatch(): void {
   it('treats a new uid under the same key as an update if no deletion was seen', () => {
     const { informer, server, heard } = makeSyncedInformer();
     server.put('d/a', 'u1');
-    server.tell({ type: 'ADDED', object: makePod('d/a', 4, 'u2') });
+    server.emit({ type: 'ADDED', object: createPod('d/a', 4, 'u2') });
     informer.poll();
     expect(heard, 'Calls to the handler, rule 5').toEqual([
       'onAdd(d/a version 1, false)',
@@ -178,7 +178,7 @@ export function checkWatch(): void {
   it('applies a deletion even if it never saw that uid created', () => {
     const { informer, server, heard } = makeSyncedInformer();
     server.put('d/a', 'u1');
-    server.tell({ type: 'DELETED', object: makePod('d/a', 4, 'u2') });
+    server.emit({ type: 'DELETED', object: createPod('d/a', 4, 'u2') });
     informer.poll();
     expect(heard, 'Calls to the handler, rule 6').toEqual([
       'onAdd(d/a version 1, false)',
@@ -189,7 +189,7 @@ export function checkWatch(): void {
 
   it('reports an unchanged object again, as on every resync', () => {
     const clock = manualClock(0);
-    const server = new Server();
+    const server = new FakeServer();
     server.put('d/a');
     const informer = new SharedInformer<Pod>(server, { clock, resyncMs: 1000 });
     const heard: string[] = [];

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { attachCalls } from '#suite';
 import { recordCalls } from '../record-calls.ts';
-import { makePod } from '../server.ts';
+import { createPod } from '../server.ts';
 import { makeEndingPod, makeRunningPod } from '../whole-pods.ts';
 import { makeInformer, makeSyncedInformer, pollAfterBreak } from './make-parts.ts';
 
@@ -34,7 +34,7 @@ export function checkWholeEvents(): void {
       'the watch delivers DELETED for d/a version 3, with a deletionTimestamp and a finalizer',
       'informer.poll()',
     ]);
-    server.tell(
+    server.emit(
       { type: 'ADDED', object: makeRunningPod('d/a', 1) },
       { type: 'MODIFIED', object: makeEndingPod('d/a', 2) },
       { type: 'DELETED', object: makeEndingPod('d/a', 3) },
@@ -50,7 +50,7 @@ export function checkWholeEvents(): void {
 
   it('drops a field from the cache when the object no longer has it', () => {
     const { informer, server } = makeSyncedInformer();
-    const bare = makePod('d/a', 2, 'u1');
+    const bare = createPod('d/a', 2, 'u1');
     attachCalls(() => [
       'the watch delivers ADDED for d/a version 1, with labels, a spec and a status',
       'the watch delivers MODIFIED for d/a version 2, without them',
@@ -65,7 +65,7 @@ export function checkWholeEvents(): void {
   it('applies the last event, whatever its resourceVersion', () => {
     const { informer, server, heard } = makeSyncedInformer();
     for (const revision of [9, 10, 4])
-      server.tell({ type: 'MODIFIED', object: makePod('d/a', revision) });
+      server.emit({ type: 'MODIFIED', object: createPod('d/a', revision) });
     informer.poll();
     expect(heard, 'Calls to the handler, rule 5').toEqual([
       'onAdd(d/a version 9, false)',

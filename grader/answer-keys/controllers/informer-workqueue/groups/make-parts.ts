@@ -2,11 +2,11 @@ import { type Clock, manualClock, type Pod } from 'course/kit';
 import { RateLimitingQueue, SharedInformer } from '#exercise/controllers/informer-workqueue';
 import { quiet, runBeside, shown } from '#suite';
 import { recordCalls } from '../record-calls.ts';
-import { Server } from '../server.ts';
+import { FakeServer } from '../server.ts';
 
 /** An informer over a server with these objects, at revisions 1, 2, 3 ..., and the lines that its handler wrote. */
 export function makeInformer(...keys: string[]) {
-  const hidden = new Server();
+  const hidden = new FakeServer();
   for (const key of keys) hidden.put(key);
   const informer = new SharedInformer<Pod>(
     { list: () => hidden.list(), watch: (options) => quiet(hidden.watch(options)) },

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { describePods, type Server } from '../server.ts';
+import { describePods, type FakeServer } from '../server.ts';
 import { makeSyncedInformer, pollAfterBreak } from './make-parts.ts';
 
 /** These changes happen while the connection is down, and no event will ever tell of them. */
-function changeUnseen(server: Server, ...changes: (() => void)[]): void {
+function changeUnseen(server: FakeServer, ...changes: (() => void)[]): void {
   server.disconnect();
   for (const change of changes) change();
   server.reconnect();

@@ -2,7 +2,7 @@
 import type { Pod, Stored } from 'course/kit';
 import { expect, it } from 'vitest';
 import { attachCalls, runBeside } from '#suite';
-import { makeError, makePod } from '../server.ts';
+import { createApiError, createPod } from '../server.ts';
 import { makeSyncedInformer } from './make-parts.ts';
 import { playHistories } from './play-beside.ts';
 
@@ -26,8 +26,8 @@ export function checkSharedObjects(): void {
 
 export function checkLongList(): void {
   it('sends a Tombstone for each of 600 deleted objects', () => {
-    const items = Array.from({ length: 600 }, (_, i) => makePod(`n${i}`, 1));
-    const expired = { type: 'ERROR', object: makeError(410).status } as const;
+    const items = Array.from({ length: 600 }, (_, i) => createPod(`n${i}`, 1));
+    const expired = { type: 'ERROR', object: createApiError(410).status } as const;
     attachCalls(() => [
       'informer.poll(), with a list of the Nodes n0 to n599, which have no namespace',
       'informer.poll(), with a new, empty list',

@@ -7,7 +7,7 @@ import {
   SharedInformer,
 } from '#exercise/controllers/informer-workqueue';
 import { attachCalls, quiet, shown } from '#suite';
-import { makeError, Server } from '../server.ts';
+import { createApiError, FakeServer } from '../server.ts';
 import { makeInformer, makeQueue, makeQuickQueue, pollAfterBreak } from './make-parts.ts';
 
 /** Works until nothing is left, but no more than 10 items: a queue could give the same key for ever. */
@@ -66,7 +66,7 @@ export function checkStories(): void {
   });
 
   it('scenario: a controller that starts late gets the keys of all 1,200 objects', () => {
-    const server = new Server();
+    const server = new FakeServer();
     for (let i = 0; i < 1200; i++) server.put(`d/a${i}`);
     const informer = new SharedInformer<Pod>(server, { clock: quiet(manualClock(0)) });
     informer.poll();
@@ -83,7 +83,7 @@ export function checkStories(): void {
     const tried: string[] = [];
     const sync = (key: string) => {
       tried.push(`${key} at ${clock.now()}`);
-      if (key === 'd/a' && clock.now() < 30) throw makeError(500);
+      if (key === 'd/a' && clock.now() < 30) throw createApiError(500);
       return undefined;
     };
     queue.add('d/a');

@@ -9,7 +9,7 @@ import { expect, it } from 'vitest';
 import { enqueueKeys, processNextWorkItem } from '#exercise/controllers/informer-workqueue';
 import { RateLimitingQueue } from '#reference/controllers/informer-workqueue';
 import { attachCalls, runBeside } from '#suite';
-import { makeError, makePod } from '../server.ts';
+import { createApiError, createPod } from '../server.ts';
 import { makeEndingPod, makeRunningPod } from '../whole-pods.ts';
 
 const synced = { hasSynced: () => true };
@@ -48,17 +48,17 @@ export function checkEnqueueKeys(): void {
   it('enqueues the key for every kind of event', () => {
     const { queue } = makeOwnQueue();
     const handler = enqueueKeys(queue);
-    handler.onAdd?.(makePod('d/a', 1), false);
-    handler.onUpdate?.(makePod('d/b', 1), makePod('d/b', 2));
-    handler.onDelete?.(makePod('d/c', 3));
-    handler.onAdd?.(makePod('n1', 4), true);
+    handler.onAdd?.(createPod('d/a', 1), false);
+    handler.onUpdate?.(createPod('d/b', 1), createPod('d/b', 2));
+    handler.onDelete?.(createPod('d/c', 3));
+    handler.onAdd?.(createPod('n1', 4), true);
     expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(['d/a', 'd/b', 'd/c', 'n1']);
   });
 
   it('enqueues the key of an unchanged object', () => {
     const { queue } = makeOwnQueue();
     attachCalls(() => ['enqueueKeys(queue).onUpdate(pod, pod), as on a resync']);
-    runBeside(enqueueKeys, resyncPod, enqueueKeys(queue), makePod('d/a', 1));
+    runBeside(enqueueKeys, resyncPod, enqueueKeys(queue), createPod('d/a', 1));
     expect(takeKeys(queue), 'Rule 13: the keys in the queue after this onUpdate').toEqual(['d/a']);
   });
 
@@ -74,15 +74,15 @@ export function checkEnqueueKeys(): void {
     handler.onAdd?.(makeEndingPod('d/a', 1), true);
     handler.onUpdate?.(makeRunningPod('d/b', 2), makeEndingPod('d/b', 3));
     handler.onDelete?.(makeEndingPod('d/c', 4));
-    handler.onUpdate?.(makePod('n1', 5), makePod('n1', 6));
-    handler.onDelete?.(makePod('n2', 7));
+    handler.onUpdate?.(createPod('n1', 5), createPod('n1', 6));
+    handler.onDelete?.(createPod('n2', 7));
     const keys = ['d/a', 'd/b', 'd/c', 'n1', 'n2'];
     expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(keys);
   });
 
   it('enqueues the key of an object whose deletion was missed', () => {
     const { queue } = makeOwnQueue();
-    enqueueKeys(queue).onDelete?.({ key: 'd/a', lastKnown: makePod('d/a', 1) });
+    enqueueKeys(queue).onDelete?.({ key: 'd/a', lastKnown: createPod('d/a', 1) });
     expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(['d/a']);
   });
 }
@@ -168,7 +168,7 @@ export function checkWorkItem(): void {
   });
 
   it('requeues the key with back-off, whatever sync throws', () => {
-    const thrown = [makeError(409), makeError(404), makeError(500)];
+    const thrown = [createApiError(409), createApiError(404), createApiError(500)];
     for (const error of thrown) {
       const { queue } = makeOwnQueue('d/a');
       const { controller } = makeController(() => {
