@@ -4,7 +4,7 @@ import { testAbsentOwners } from './groups/absent-owners.ts';
 import { testForeground } from './groups/foreground.ts';
 import { testGraph } from './groups/graph.ts';
 import { testGraphCost } from './groups/graph-cost.ts';
-import { testNeighbors } from './groups/neighbours.ts';
+import { testNeighbors } from './groups/neighbors.ts';
 import { testOrphans } from './groups/orphans.ts';
 import { testOwners } from './groups/owners.ts';
 

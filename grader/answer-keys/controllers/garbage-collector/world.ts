@@ -8,7 +8,7 @@ import {
   type ResourceName,
 } from 'course/kit';
 import { attachCalls, attachTrace, FakeCluster, type Write } from '#suite';
-import { ControllerBridge } from './link.ts';
+import { ControllerBridge } from './controller-bridge.ts';
 import {
   createObject,
   describeObject,

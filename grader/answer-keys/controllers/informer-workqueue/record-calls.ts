@@ -1,5 +1,5 @@
 import type { Pod, ResourceEventHandler, Stored } from 'course/kit';
-import { describePod } from './server.ts';
+import { describePod } from './fake-server.ts';
 
 /**
  * Returns a handler that appends each call to `lines` in the brief's notation:

@@ -7,6 +7,7 @@ import {
   type WatchEvent,
 } from 'course/kit';
 import { describe, expect, it } from 'vitest';
+import { createApiError, createPod, describePods } from './fake-server.ts';
 import { recordCalls } from './record-calls.ts';
 import {
   backoffMs,
@@ -15,7 +16,6 @@ import {
   RateLimitingQueue,
   SharedInformer,
 } from './reference.ts';
-import { createApiError, createPod, describePods } from './server.ts';
 import {
   backoffCases,
   informerCases,

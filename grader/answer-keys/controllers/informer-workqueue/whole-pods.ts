@@ -1,5 +1,5 @@
 import type { Pod, Stored } from 'course/kit';
-import { createPod } from './server.ts';
+import { createPod } from './fake-server.ts';
 
 /** A Pod as a cluster has it: with an owner, labels, annotations, a spec and a status. */
 export function makeRunningPod(key: string, revision: number): Stored<Pod> {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { conflict, serverError } from '../world.ts';
-import { createWorld } from './graded-world.ts';
+import { createWorld } from './create-world.ts';
 
 /** Tests collecting objects whose owners no longer exist. */
 export function testAbsentOwners(): void {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { dependents, parseOwner, waiting } from '../objects.ts';
 import { serverError } from '../world.ts';
-import { createWorld } from './graded-world.ts';
+import { createWorld } from './create-world.ts';
 
 /** Tests foreground deletion, in which an owner waits for its dependents. */
 export function testForeground(): void {

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { GarbageCollector } from '#exercise/controllers/garbage-collector';
 import * as reference from '#reference/controllers/garbage-collector';
-import { anyDeletionScenario, runDeletionScenario } from '../arbitraries/families.ts';
+import { anyDeletionScenario, runDeletionScenario } from '../arbitraries/deletion-scenarios.ts';
 import { dependents, orphaning } from '../objects.ts';
 import { conflict, serverError } from '../world.ts';
-import { createWorld } from './graded-world.ts';
+import { createWorld } from './create-world.ts';
 
 /** Tests the orphan policy, which deletes an owner but keeps its dependents. */
 export function testOrphans(): void {

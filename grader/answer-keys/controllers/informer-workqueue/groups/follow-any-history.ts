@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { attachCalls } from '#suite';
-import { createApiError, FakeServer } from '../server.ts';
+import { createApiError, FakeServer } from '../fake-server.ts';
 import { playHistories, type Turn } from './play-beside.ts';
 
 type Change = readonly [method: 'put' | 'remove', key: string];

@@ -2,8 +2,8 @@ import { type KubernetesObject, keyOf, manualClock, type Pod, type Stored } from
 import { expect, it } from 'vitest';
 import { SharedInformer } from '#exercise/controllers/informer-workqueue';
 import { attachCalls, runBeside } from '#suite';
+import { createPod, describePods, FakeServer } from '../fake-server.ts';
 import { recordCalls } from '../record-calls.ts';
-import { createPod, describePods, FakeServer } from '../server.ts';
 import { makeInformer, makeSyncedInformer } from './make-parts.ts';
 
 export function checkFirstList(): void {

@@ -1,8 +1,8 @@
 // No field of an object but its name and namespace has a meaning for the informer.
 import { expect, it } from 'vitest';
 import { attachCalls } from '#suite';
+import { createPod } from '../fake-server.ts';
 import { recordCalls } from '../record-calls.ts';
-import { createPod } from '../server.ts';
 import { makeEndingPod, makeRunningPod } from '../whole-pods.ts';
 import { makeInformer, makeSyncedInformer, pollAfterBreak } from './make-parts.ts';
 

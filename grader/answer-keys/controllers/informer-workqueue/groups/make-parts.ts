@@ -1,8 +1,8 @@
 import { type Clock, manualClock, type Pod } from 'course/kit';
 import { RateLimitingQueue, SharedInformer } from '#exercise/controllers/informer-workqueue';
 import { quiet, runBeside, shown } from '#suite';
+import { FakeServer } from '../fake-server.ts';
 import { recordCalls } from '../record-calls.ts';
-import { FakeServer } from '../server.ts';
 
 /** An informer over a server with these objects, at revisions 1, 2, 3 ..., and the lines that its handler wrote. */
 export function makeInformer(...keys: string[]) {

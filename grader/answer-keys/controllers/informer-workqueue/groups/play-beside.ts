@@ -2,8 +2,8 @@
 import type { KubernetesList, Pod, Stored, WatchEvent } from 'course/kit';
 import type { SharedInformer } from '#exercise/controllers/informer-workqueue';
 import { runBeside } from '#suite';
+import { describePods } from '../fake-server.ts';
 import { recordCalls } from '../record-calls.ts';
-import { describePods } from '../server.ts';
 import { makeInformer } from './make-parts.ts';
 
 /** What the server has at one time, and what its watch tells then. An ERROR ends the watch. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describePods, type FakeServer } from '../server.ts';
+import { describePods, type FakeServer } from '../fake-server.ts';
 import { makeSyncedInformer, pollAfterBreak } from './make-parts.ts';
 
 /** These changes happen while the connection is down, and no event will ever tell of them. */

@@ -2,7 +2,7 @@
 import type { Pod, Stored } from 'course/kit';
 import { expect, it } from 'vitest';
 import { attachCalls, runBeside } from '#suite';
-import { createApiError, createPod } from '../server.ts';
+import { createApiError, createPod } from '../fake-server.ts';
 import { makeSyncedInformer } from './make-parts.ts';
 import { playHistories } from './play-beside.ts';
 

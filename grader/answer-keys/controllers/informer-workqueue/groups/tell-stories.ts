@@ -7,7 +7,7 @@ import {
   SharedInformer,
 } from '#exercise/controllers/informer-workqueue';
 import { attachCalls, quiet, shown } from '#suite';
-import { createApiError, FakeServer } from '../server.ts';
+import { createApiError, FakeServer } from '../fake-server.ts';
 import { makeInformer, makeQueue, makeQuickQueue, pollAfterBreak } from './make-parts.ts';
 
 /** Works until nothing is left, but no more than 10 items: a queue could give the same key for ever. */

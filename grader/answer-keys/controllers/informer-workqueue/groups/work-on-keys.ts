@@ -9,7 +9,7 @@ import { expect, it } from 'vitest';
 import { enqueueKeys, processNextWorkItem } from '#exercise/controllers/informer-workqueue';
 import { RateLimitingQueue } from '#reference/controllers/informer-workqueue';
 import { attachCalls, runBeside } from '#suite';
-import { createApiError, createPod } from '../server.ts';
+import { createApiError, createPod } from '../fake-server.ts';
 import { makeEndingPod, makeRunningPod } from '../whole-pods.ts';
 
 const synced = { hasSynced: () => true };

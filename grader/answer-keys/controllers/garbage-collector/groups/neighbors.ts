@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { dependents, type ObjectSpec } from '../objects.ts';
 import type { World } from '../world.ts';
-import { createWorld } from './graded-world.ts';
+import { createWorld } from './create-world.ts';
 
 /** Creates a cluster whose objects are already in the graph and whose queue is empty. */
 function createSyncedWorld(objects: Readonly<Record<string, ObjectSpec>>): World {
