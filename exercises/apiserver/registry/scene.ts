@@ -55,7 +55,7 @@ async function create(board: Board): Promise<Mismatch | undefined> {
     'Step 1: Client 1 creates the Deployment web. Then client 2 tries the same name.',
     'kubectl create deployment web --image=v1',
   );
-  const shared = { method: 'create', holds: createWeb(1, 'v1') } as const;
+  const shared = { method: 'create', expectedStored: createWeb(1, 'v1') } as const;
   return (
     (await send(board, {
       ...shared,
@@ -79,7 +79,7 @@ async function update(board: Board): Promise<Mismatch | undefined> {
     'Step 2: Both clients have read version 2. Client 1 sets 3 replicas. Then client 2 sends its stale copy with a new image.',
     'kubectl replace -f web.yaml',
   );
-  const shared = { method: 'update', holds: createWeb(3, 'v1') } as const;
+  const shared = { method: 'update', expectedStored: createWeb(3, 'v1') } as const;
   return (
     (await send(board, {
       ...shared,

@@ -100,7 +100,7 @@ export class FloodWorld implements SimulationRun {
       : new this.#part.FlowControl(limits);
     this.#waiting.clear();
     this.#running.clear();
-    for (const client of this.#clients) Object.assign(client, { lastWait: undefined, refused: 0 });
+    for (const client of this.#clients) Object.assign(client, { lastWait: undefined, rejected: 0 });
     return this.#isFirstCome
       ? `The apiserver restarts with a single first-come queue that holds ${totalQueueLength} requests.`
       : 'The apiserver restarts with flow control.';

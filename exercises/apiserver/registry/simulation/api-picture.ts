@@ -9,11 +9,11 @@ const noteColumn = 19;
 
 /** The symbol and color for each outcome. */
 const marks: Readonly<
-  Record<StageResult['outcome'], { readonly sign: string; readonly tone: Tone }>
+  Record<StageResult['outcome'], { readonly symbol: string; readonly tone: Tone }>
 > = {
-  passed: { sign: '✓', tone: 'good' },
-  rejected: { sign: '✗', tone: 'bad' },
-  retried: { sign: '↪', tone: 'warn' },
+  passed: { symbol: '✓', tone: 'good' },
+  rejected: { symbol: '✗', tone: 'bad' },
+  retried: { symbol: '↪', tone: 'warn' },
 };
 
 /** Draws the request, each stage's result, the response, the watchers and the stored objects. */
@@ -62,8 +62,8 @@ function drawStageRow(
     (each, index) => index >= lastRetry || isBeforeRegistry(each.stage),
   );
   const result = current.findLast((each) => each.stage === stage);
-  const { sign, tone } = result ? marks[result.outcome] : ({ sign: '·', tone: 'dim' } as const);
-  canvas.put(1, rowIndex, sign, tone);
+  const { symbol, tone } = result ? marks[result.outcome] : ({ symbol: '·', tone: 'dim' } as const);
+  canvas.put(1, rowIndex, symbol, tone);
   canvas.put(3, rowIndex, stage, result ? 'plain' : 'dim');
   putTruncated(
     canvas,
