@@ -1,19 +1,19 @@
 // @seed 1994327796
 import { describe } from 'vitest';
-import { clusters } from './groups/clusters.ts';
-import { leading } from './groups/leading.ts';
-import { stories } from './groups/stories.ts';
-import { terms } from './groups/terms.ts';
-import { votes } from './groups/votes.ts';
-import { waiting } from './groups/waiting.ts';
-import { winning } from './groups/winning.ts';
+import { testClusters } from './groups/clusters.ts';
+import { testLeading } from './groups/leading.ts';
+import { testScenarios } from './groups/stories.ts';
+import { testTerms } from './groups/terms.ts';
+import { testVotes } from './groups/votes.ts';
+import { testElectionTimeout } from './groups/waiting.ts';
+import { testWinning } from './groups/winning.ts';
 
-describe('Waiting for a leader', waiting);
-describe('Votes', votes);
-describe('Winning', winning);
-describe('Leading and following', leading);
+describe('Waiting for a leader', testElectionTimeout);
+describe('Votes', testVotes);
+describe('Winning', testWinning);
+describe('Leading and following', testLeading);
 describe('Terms', () => {
-  terms();
-  stories();
-  clusters();
+  testTerms();
+  testScenarios();
+  testClusters();
 });

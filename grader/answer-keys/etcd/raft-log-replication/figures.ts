@@ -1,8 +1,8 @@
 import type { Message, ReplicationHalf } from 'course/kit';
 
 /**
- * Figure 7 of the extended Raft paper: the terms of the log of a leader that has just won term 8, and of six followers
- * that it may find.
+ * Figure 7 of the extended Raft paper: the entry terms in the log of a leader that has just won
+ * term 8, and in six possible follower logs.
  */
 export const figure7 = {
   leader: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
@@ -22,21 +22,27 @@ export const figure7 = {
   ],
 };
 
-type Stepping = Pick<ReplicationHalf, 'step'>;
+type Steppable = Pick<ReplicationHalf, 'step'>;
 
-/** Messages and answers go to and fro between node 1, which leads, and node 2 until nothing more is said. Gives all of them. */
-export function agree(first: Message[], leader: Stepping, follower: Stepping): Message[] {
-  const said: Message[] = [];
-  let waiting = first;
-  while (waiting.length > 0 && said.length < 50) {
-    const heard = waiting.filter(({ to }) => to === 1 || to === 2);
-    said.push(...heard);
-    waiting = heard.flatMap((message) => (message.to === 1 ? leader : follower).step(message));
+/**
+ * Relays messages between the leader (node 1) and a follower (node 2) until neither sends any more.
+ * Returns all the delivered messages.
+ */
+export function exchangeMessages(
+  initialMessages: Message[],
+  leader: Steppable,
+  follower: Steppable,
+): Message[] {
+  const delivered: Message[] = [];
+  let pending = initialMessages;
+  while (pending.length > 0 && delivered.length < 50) {
+    const batch = pending.filter(({ to }) => to === 1 || to === 2);
+    delivered.push(...batch);
+    pending = batch.flatMap((message) => (message.to === 1 ? leader : follower).step(message));
   }
-  return said;
+  return delivered;
 }
 
-/** How many of the messages are refusals. */
-export function refusals(messages: Message[]): number {
+export function countRejections(messages: Message[]): number {
   return messages.filter((message) => message.type === 'MsgAppResp' && message.reject).length;
 }

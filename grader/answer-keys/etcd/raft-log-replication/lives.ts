@@ -1,58 +1,81 @@
 import type { Message, MsgAppResp } from 'course/kit';
 import { expect } from 'vitest';
 import { Replication as Reference } from '#reference/etcd/raft-log-replication';
-import { AnyNetwork } from './any-network.ts';
-import { callTogether, type LogCall, type LogClass } from './log-calls.ts';
-import type { LoggedNode, NodeStart } from './logged-node.ts';
-import type { ClusterPlan } from './run.ts';
+import { ChaosSimulation } from './any-network.ts';
+import { callLogs, type LogCall, type LogClass } from './log-calls.ts';
+import type { BatchedNode, NodeStart } from './logged-node.ts';
+import type { ClusterOptions } from './run.ts';
 
-/** What happened to one node's log from its start to its next stop, and what the rules make of each call. */
-export interface Life {
+/**
+ * The calls made on one node's log between a start and the next stop, with the reference solution's
+ * results.
+ */
+export interface Recording {
   readonly start: NodeStart;
   readonly calls: readonly LogCall[];
-  readonly gave: readonly unknown[];
+  readonly results: readonly unknown[];
 }
 
 /**
- * Always the same lives, found by trying: they have refusals by longer logs and of later terms, majorities for an entry of an
- * earlier term, messages that cover less than is committed, and restarts. The clusters of the learner's own nodes go by the seed.
+ * A fixed seed, found by search, whose recordings include rejections from longer logs and later
+ * terms, majorities for an entry from an earlier term, messages that end below the commit index,
+ * and restarts. Clusters of the learner's own nodes use the test run's seed instead.
  */
-const telling = 4761;
+const recordingSeed = 4761;
 
-/** The lives of all nodes of a few clusters in a storm, as they are by the rules. */
-export function recordedLives(plans: readonly ClusterPlan[]): Life[] {
-  const lives = new Map<LoggedNode, { start: NodeStart; calls: LogCall[]; gave: unknown[] }>();
-  const network = new AnyNetwork(telling, plans, Reference, (node, call, gave) => {
-    const life = lives.get(node) ?? { start: node.start, calls: [], gave: [] };
-    lives.set(node, life);
-    life.calls.push(call);
-    life.gave.push(gave);
-  });
-  network.run();
-  return [...lives.values()];
+/**
+ * Runs a chaos simulation with the reference solution and records the calls on every node's log.
+ */
+export function recordLogCalls(options: readonly ClusterOptions[]): Recording[] {
+  const recordings = new Map<
+    BatchedNode,
+    { start: NodeStart; calls: LogCall[]; results: unknown[] }
+  >();
+  const simulation = new ChaosSimulation(
+    recordingSeed,
+    options,
+    Reference,
+    (node, call, result) => {
+      const recording = recordings.get(node) ?? { start: node.start, calls: [], results: [] };
+      recordings.set(node, recording);
+      recording.calls.push(call);
+      recording.results.push(result);
+    },
+  );
+  simulation.run();
+  return [...recordings.values()];
 }
 
-/** Lets the class under test live the same lives, all in one crossing, and compares what each call gives. */
-export function expectSameLives(Replication: LogClass, lives: readonly Life[]): void {
-  const waiting = lives.map(({ start, calls }) => ({ on: { start, log: undefined }, calls }));
-  const gave = callTogether(Replication, waiting);
-  for (const [i, life] of lives.entries()) expectSameLife(life, gave[i]!);
+/**
+ * Replays the recordings on the class under test, in one round trip to the sandbox, and compares
+ * every result.
+ */
+export function expectReplayToMatch(Replication: LogClass, recordings: readonly Recording[]): void {
+  const batches = recordings.map(({ start, calls }) => ({ on: { start, log: undefined }, calls }));
+  const results = callLogs(Replication, batches);
+  for (const [i, recording] of recordings.entries()) expectSameResults(recording, results[i]!);
 }
 
-function expectSameLife(life: Life, gave: readonly unknown[]): void {
-  for (const [i, [name]] of life.calls.entries()) {
-    // What becomeFollower gives is nobody's business.
-    if (name === 'becomeFollower' || asText(gave[i]) === asText(life.gave[i])) continue;
-    expect(settled(gave[i]), told(life, i)).toEqual(settled(life.gave[i]));
+function expectSameResults(recording: Recording, results: readonly unknown[]): void {
+  for (const [i, [name]] of recording.calls.entries()) {
+    // The return value of becomeFollower is unspecified.
+    if (
+      name === 'becomeFollower' ||
+      serializeResult(results[i]) === serializeResult(recording.results[i])
+    )
+      continue;
+    expect(normalizeResult(results[i]), describeCall(recording, i)).toEqual(
+      normalizeResult(recording.results[i]),
+    );
   }
 }
 
-/** Quicker to compare than the values. */
-function asText(gave: unknown): string {
-  return JSON.stringify(settled(gave), fields);
+/** Serializes a result, because comparing strings is faster than a deep comparison. */
+function serializeResult(result: unknown): string {
+  return JSON.stringify(normalizeResult(result), comparedFields);
 }
 
-const fields = [
+const comparedFields = [
   'type',
   'from',
   'to',
@@ -66,30 +89,33 @@ const fields = [
   'rejectHint',
 ];
 
-/** The call that went wrong, and what came before it. */
-function told({ start, calls }: Life, wrong: number): string {
+/** Describes the call that failed and the calls before it. */
+function describeCall({ start, calls }: Recording, failedIndex: number): string {
   const { id, voters, saved } = start;
   const before = calls
-    .slice(0, wrong)
+    .slice(0, failedIndex)
     .filter(([name]) => name !== 'get' && name !== 'takeCommitted');
-  const shown = before.slice(-shownCalls).map(typed);
-  const left = before.length - shown.length;
-  const made = `new Replication(${id}, ${JSON.stringify(voters)}, a saved log of ${saved.entries.length} entries)`;
-  const more = left > 0 ? `, then ${left} more calls` : '';
-  return `The result of ${typed(calls[wrong]!)}. Earlier calls: ${[made + more, ...shown].join('; ')}`;
+  const shown = before.slice(-maxCallsShown).map(formatCall);
+  const omittedCount = before.length - shown.length;
+  const construction = `new Replication(${id}, ${JSON.stringify(voters)}, a saved log of ${saved.entries.length} entries)`;
+  const omitted = omittedCount > 0 ? `, then ${omittedCount} more calls` : '';
+  return `The result of ${formatCall(calls[failedIndex]!)}. Earlier calls: ${[construction + omitted, ...shown].join('; ')}`;
 }
 
-const shownCalls = 6;
+const maxCallsShown = 6;
 
-function typed([name, ...args]: LogCall): string {
+function formatCall([name, ...args]: LogCall): string {
   if (name === 'get') return String(args[0]);
   return `${name}(${args.map((arg) => JSON.stringify(arg)).join(', ')})`;
 }
 
-/** What an answer says, without what is free: the order of receivers, and the hint of an answer that takes. */
-function settled(gave: unknown): unknown {
-  if (!Array.isArray(gave)) return gave;
-  return gave.map(withoutHint).sort((a, b) => a?.to - b?.to);
+/**
+ * Normalizes the unspecified parts of a result: the order of recipients, and the hint in a
+ * successful MsgAppResp.
+ */
+function normalizeResult(result: unknown): unknown {
+  if (!Array.isArray(result)) return result;
+  return result.map(withoutHint).sort((a, b) => a?.to - b?.to);
 }
 
 function withoutHint(item: Message): Message {

@@ -2,17 +2,17 @@ import type { ReplicationHalf, SavedLog } from 'course/kit';
 import { expect } from 'vitest';
 import { type BatchStep, batchAll } from '#suite';
 
-/** A call that a node makes on its log; of `get` the argument is a property's name. */
+/** A call that a node makes on its log. For `get`, the argument is a property name. */
 export type LogCall = readonly [method: string, ...args: unknown[]];
 
-/** The class under test, or the reference. */
+/** The learner's Replication class or the reference solution's. */
 export type LogClass = new (
   id: number,
   voters: readonly number[],
   saved?: SavedLog,
 ) => ReplicationHalf;
 
-/** Whose log it is; the log is made when it is first called. */
+/** A node that owns a log. The log is created on its first call. */
 export interface LogOwner {
   readonly start: {
     readonly id: number;
@@ -22,55 +22,63 @@ export interface LogOwner {
   log: ReplicationHalf | undefined;
 }
 
-/** Calls on one log, to be made one after the other. */
-export interface CallsOn {
+/** Calls to make on one log, in order. */
+export interface LogCallBatch {
   readonly on: LogOwner;
   readonly calls: readonly LogCall[];
 }
 
-/** Makes the calls on all logs in one crossing and gives what each log's calls gave. What a call throws is the learner's to see. */
-export function callTogether(Log: LogClass, waiting: readonly CallsOn[]): unknown[][] {
+/**
+ * Makes the calls on all the logs in one round trip to the sandbox, and returns each log's results.
+ * Errors are rethrown so that the learner sees them.
+ */
+export function callLogs(Log: LogClass, batches: readonly LogCallBatch[]): unknown[][] {
   const steps: BatchStep[] = [];
-  for (const { on, calls } of waiting) {
+  for (const { on, calls } of batches) {
     const log = on.log ?? steps.length;
-    if (log === steps.length) steps.push(newLog(Log, on.start));
-    for (const call of calls) steps.push(stepOf(log, call));
+    if (log === steps.length) steps.push(toConstructorStep(Log, on.start));
+    for (const call of calls) steps.push(toBatchStep(log, call));
   }
-  const gave = steps.length > 0 ? batchAll(steps).map(given) : [];
-  return waiting.map(({ on, calls }) => {
-    on.log ??= gave.shift() as ReplicationHalf;
-    return gave.splice(0, calls.length);
+  const results = steps.length > 0 ? batchAll(steps).map(unwrapOutcome) : [];
+  return batches.map(({ on, calls }) => {
+    on.log ??= results.shift() as ReplicationHalf;
+    return results.splice(0, calls.length);
   });
 }
 
-/** The making of a log as a step of a batch. */
-function newLog(Log: LogClass, { id, voters, saved }: LogOwner['start']): BatchStep {
+/** Returns the batch step that creates a log. */
+function toConstructorStep(Log: LogClass, { id, voters, saved }: LogOwner['start']): BatchStep {
   return { new: Log, args: [id, voters, saved] };
 }
 
-/** A call as a step of a batch. */
-function stepOf(on: object | number, [method, ...args]: LogCall): BatchStep {
+function toBatchStep(on: object | number, [method, ...args]: LogCall): BatchStep {
   return method === 'get' ? { on, get: String(args[0]) } : { on, method, args };
 }
 
-/** What a step of a batch gave. */
-function given(outcome: { value: unknown } | { error: Error }): unknown {
+function unwrapOutcome(outcome: { value: unknown } | { error: Error }): unknown {
   if ('error' in outcome) throw outcome.error;
   return outcome.value;
 }
 
-/** Calls that give messages, and those that give entries. */
-const sending = ['step', 'propose', 'becomeLeader'];
-const listing = ['takeCommitted', 'get entries'];
+/** The calls that return messages, and those that return entries. */
+const callsReturningMessages = ['step', 'propose', 'becomeLeader'];
+const callsReturningEntries = ['takeCommitted', 'get entries'];
 
-/** Expects a list where one is due, so that what comes after may take it for one. */
-export function expectShape(call: LogCall, gave: unknown): void {
+/**
+ * Checks that a call returned an array of messages or entries where it should, so that later code
+ * can rely on it.
+ */
+export function expectResultShape(call: LogCall, result: unknown): void {
   const name = call[0] === 'get' ? `get ${call[1]}` : call[0];
-  const wanted = sending.includes(name) ? 'to' : listing.includes(name) ? 'index' : undefined;
-  if (!wanted) return;
+  const requiredField = callsReturningMessages.includes(name)
+    ? 'to'
+    : callsReturningEntries.includes(name)
+      ? 'index'
+      : undefined;
+  if (!requiredField) return;
   const isItem = (item: unknown) =>
-    typeof (item as Record<string, unknown> | null)?.[wanted] === 'number';
-  if (Array.isArray(gave) && gave.every(isItem)) return;
-  const what = `${name} must return an array of ${wanted === 'to' ? 'messages' : 'entries'}, or [] for none`;
-  expect(gave, what).toEqual([]);
+    typeof (item as Record<string, unknown> | null)?.[requiredField] === 'number';
+  if (Array.isArray(result) && result.every(isItem)) return;
+  const description = `${name} must return an array of ${requiredField === 'to' ? 'messages' : 'entries'}, or [] for none`;
+  expect(result, description).toEqual([]);
 }

@@ -11,11 +11,11 @@ import {
 import { Election } from '#reference/etcd/raft-leader-election';
 import type { LogCall, LogOwner } from './log-calls.ts';
 
-/** Who a node is and what it starts from. */
+/** A node's identity and initial state. */
 export interface NodeStart {
   readonly id: number;
   readonly voters: readonly number[];
-  /** Of its election. */
+  /** `electionTick` and `seed` configure the node's election. */
   readonly electionTick: number;
   readonly seed: number;
   readonly hardState?: HardState;
@@ -23,145 +23,151 @@ export interface NodeStart {
 }
 
 /**
- * A node whose election is the reference and whose log is the one under test. Calls on the log wait, so that those of many
- * nodes can be made together; what the election asks of the log is what was seen of it last.
+ * A Raft node that combines the reference election with the log under test. Calls on the log are
+ * deferred so that those of many nodes can be batched. In the meantime, the election reads the
+ * log's last observed state.
  */
-export class LoggedNode implements ClusterNode, LogOwner {
+export class BatchedNode implements ClusterNode, LogOwner {
   readonly raft: RaftNode;
   log: ReplicationHalf | undefined;
-  readonly #waiting: WaitingLog;
-  #own: Message[] = [];
+  readonly #deferredLog: DeferredLog;
+  #electionMessages: Message[] = [];
 
   constructor(readonly start: NodeStart) {
     const { id, voters, electionTick, seed, hardState, saved } = start;
-    this.#waiting = new WaitingLog(saved);
+    this.#deferredLog = new DeferredLog(saved);
     const timing = { electionTick, heartbeatTick: 2 };
-    const config = { id, voters, seed, ...timing, log: this.#waiting };
+    const config = { id, voters, seed, ...timing, log: this.#deferredLog };
     const election = new Election(hardState ? { ...config, hardState } : config);
-    this.raft = new RaftNode(election, this.#waiting);
+    this.raft = new RaftNode(election, this.#deferredLog);
   }
 
-  /** The log as it was seen last. */
-  get seen(): SavedLog {
-    return this.#waiting.seen;
+  /** The last observed state of the log. */
+  get snapshot(): SavedLog {
+    return this.#deferredLog.snapshot;
   }
 
-  set seen(seen: SavedLog) {
-    this.#waiting.seen = seen;
+  set snapshot(snapshot: SavedLog) {
+    this.#deferredLog.snapshot = snapshot;
   }
 
-  /** The same node after a restart. */
-  get restart(): NodeStart {
+  /** The state that this node would restart from. */
+  get restartState(): NodeStart {
     const { hardState } = this.raft;
-    return { ...this.start, seed: this.start.seed + 1, hardState, saved: this.seen };
+    return { ...this.start, seed: this.start.seed + 1, hardState, saved: this.snapshot };
   }
 
-  /** Gives nothing yet: what there is to send is known when the calls that wait were made. */
+  /** Returns no messages, because they aren't known until the deferred log calls have been made. */
   tick(): Message[] {
-    this.#own.push(...this.raft.tick());
+    this.#electionMessages.push(...this.raft.tick());
     return [];
   }
 
   step(message: Message): Message[] {
-    this.#own.push(...this.raft.step(message));
+    this.#electionMessages.push(...this.raft.step(message));
     return [];
   }
 
   propose(data: string): void {
-    this.#own.push(...this.raft.propose(data));
+    this.#electionMessages.push(...this.raft.propose(data));
   }
 
-  /** Takes what has happened since the last turn. */
+  /** Returns and clears everything that has accumulated since the last turn. */
   takeTurn(): Turn {
-    const own = this.#own;
-    this.#own = [];
+    const electionMessages = this.#electionMessages;
+    this.#electionMessages = [];
     const { role, term } = this.raft;
-    return { node: this, role, term, own, calls: this.#waiting.take() };
+    return { node: this, role, term, electionMessages, calls: this.#deferredLog.takeCalls() };
   }
 }
 
-/** What the calls of a node in one tick have led to: its election's messages, and calls on its log that wait. */
+/** One node's output for one tick: its election's messages and the deferred calls on its log. */
 export interface Turn {
-  readonly node: LoggedNode;
+  readonly node: BatchedNode;
   readonly role: RaftRole;
   readonly term: number;
-  readonly own: readonly Message[];
+  readonly electionMessages: readonly Message[];
   readonly calls: readonly LogCall[];
 }
 
-/** The messages to send after a turn, now that it is known what its calls gave. */
-export function sentIn({ own, calls }: Turn, gave: readonly unknown[]): Message[] {
-  const told = own.map((message) => withCommit(message, calls, gave));
-  const ofLog = calls.flatMap(([name], i) => (sending.has(name) ? gave[i] : []));
-  return [...told, ...(ofLog as Message[])];
+/** Returns the messages to send for a turn, given the results of its log calls. */
+export function getOutgoingMessages(
+  { electionMessages, calls }: Turn,
+  results: readonly unknown[],
+): Message[] {
+  const fromElection = electionMessages.map((message) => withCommit(message, calls, results));
+  const fromLog = calls.flatMap(([name], i) =>
+    callsReturningMessages.has(name) ? results[i] : [],
+  );
+  return [...fromElection, ...(fromLog as Message[])];
 }
 
-const sending = new Set(['step', 'propose', 'becomeLeader']);
+const callsReturningMessages = new Set(['step', 'propose', 'becomeLeader']);
 
 function withCommit(
   message: Message,
   calls: readonly LogCall[],
-  gave: readonly unknown[],
+  results: readonly unknown[],
 ): Message {
   if (message.type !== 'MsgHeartbeat') return message;
-  const asked = calls.findIndex(([name, peer]) => name === 'commitFor' && peer === message.to);
-  return { ...message, commit: gave[asked] as number };
+  const callIndex = calls.findIndex(([name, peer]) => name === 'commitFor' && peer === message.to);
+  return { ...message, commit: results[callIndex] as number };
 }
 
-/** Stands in for a log: notes the calls and gives nothing. */
-class WaitingLog implements ReplicationHalf {
+/** A proxy for the log that queues every call and returns an empty result. */
+class DeferredLog implements ReplicationHalf {
   #calls: LogCall[] = [];
 
-  constructor(public seen: SavedLog) {}
+  constructor(public snapshot: SavedLog) {}
 
-  take(): LogCall[] {
+  takeCalls(): LogCall[] {
     const calls = this.#calls;
     this.#calls = [];
     return calls;
   }
 
   get commit(): number {
-    return this.seen.commit;
+    return this.snapshot.commit;
   }
 
   get entries(): readonly Entry[] {
-    return this.seen.entries;
+    return this.snapshot.entries;
   }
 
   get lastIndex(): number {
-    return this.seen.entries.length;
+    return this.snapshot.entries.length;
   }
 
   get lastTerm(): number {
-    return this.seen.entries.at(-1)?.term ?? 0;
+    return this.snapshot.entries.at(-1)?.term ?? 0;
   }
 
   becomeLeader(term: number): Message[] {
-    return this.#wait(['becomeLeader', term]);
+    return this.#defer(['becomeLeader', term]);
   }
 
   becomeFollower(term: number, leader: number): void {
-    this.#wait(['becomeFollower', term, leader]);
+    this.#defer(['becomeFollower', term, leader]);
   }
 
   propose(data: string): Message[] {
-    return this.#wait(['propose', data]);
+    return this.#defer(['propose', data]);
   }
 
   step(message: Message): Message[] {
-    return this.#wait(['step', message]);
+    return this.#defer(['step', message]);
   }
 
   commitFor(peer: number): number {
-    this.#wait(['commitFor', peer]);
+    this.#defer(['commitFor', peer]);
     return 0;
   }
 
   takeCommitted(): Entry[] {
-    return this.#wait(['takeCommitted']);
+    return this.#defer(['takeCommitted']);
   }
 
-  #wait(call: LogCall): never[] {
+  #defer(call: LogCall): never[] {
     this.#calls.push(call);
     return [];
   }

@@ -1,7 +1,9 @@
 import type { Entry, Message, MsgApp, MsgAppResp } from 'course/kit';
 import { expect } from 'vitest';
 
-/** Entries from index `first` on, one for each term given; the data tells index and term. */
+/**
+ * Builds one entry per term, starting at index `first`. Each entry's data names its index and term.
+ */
 export function entriesFrom(first: number, ...terms: number[]): Entry[] {
   return terms.map((term, i) => ({
     index: first + i,
@@ -10,73 +12,80 @@ export function entriesFrom(first: number, ...terms: number[]): Entry[] {
   }));
 }
 
-/** A log whose entries have these terms. */
+/** Builds a log whose entries have these terms. */
 export function logOf(...terms: number[]): Entry[] {
   return entriesFrom(1, ...terms);
 }
 
-/** A new leader's first entry. */
-export function empty(index: number, term: number): Entry {
+/** Builds the empty entry that a new leader appends first. */
+export function emptyEntry(index: number, term: number): Entry {
   return { index, term, data: '' };
 }
 
-/** What a MsgApp is about; node 1 sends it to node 2 in term 5 unless said otherwise. */
-export function app({
+/** Builds a MsgApp, by default from node 1 to node 2 in term 5. */
+export function msgApp({
   index,
   logTerm,
   entries = [],
   commit = 0,
-  ...about
+  ...overrides
 }: Partial<MsgApp> & Pick<MsgApp, 'index' | 'logTerm'>): MsgApp {
-  const envelope = { type: 'MsgApp', from: 1, to: 2, term: 5, ...about } as const;
+  const envelope = { type: 'MsgApp', from: 1, to: 2, term: 5, ...overrides } as const;
   return { ...envelope, index, logTerm, entries, commit };
 }
 
-/** Node 2 has taken the entries up to `index` of node 1, which leads in term 5. */
-export function accept(index: number, about: Partial<MsgAppResp> = {}): MsgAppResp {
-  const answer = { type: 'MsgAppResp', from: 2, to: 1, term: 5 } as const;
-  return { ...answer, index, reject: false, rejectHint: 0, logTerm: 0, ...about };
+/**
+ * Builds a MsgAppResp that acknowledges the entries up to `index`, by default from node 2 to node 1
+ * in term 5.
+ */
+export function appendAccepted(index: number, overrides: Partial<MsgAppResp> = {}): MsgAppResp {
+  const envelope = { type: 'MsgAppResp', from: 2, to: 1, term: 5 } as const;
+  return { ...envelope, index, reject: false, rejectHint: 0, logTerm: 0, ...overrides };
 }
 
-/** Node 2 has another entry at `index`; an entry of term `logTerm` at `rejectHint` may match. */
-export function refuse(
+/**
+ * Builds a MsgAppResp that rejects the append at `index`, and hints that an entry of term `logTerm`
+ * at `rejectHint` may match.
+ */
+export function appendRejected(
   index: number,
   rejectHint: number,
   logTerm: number,
-  about: Partial<MsgAppResp> = {},
+  overrides: Partial<MsgAppResp> = {},
 ): MsgAppResp {
-  const answer = { type: 'MsgAppResp', from: 2, to: 1, term: 5 } as const;
-  return { ...answer, index, reject: true, rejectHint, logTerm, ...about };
+  const envelope = { type: 'MsgAppResp', from: 2, to: 1, term: 5 } as const;
+  return { ...envelope, index, reject: true, rejectHint, logTerm, ...overrides };
 }
 
-/** Node 2 has got a heartbeat. */
-export function showLife(from = 2): Message {
+export function heartbeatResponse(from = 2): Message {
   return { type: 'MsgHeartbeatResp', from, to: 1, term: 5 };
 }
 
-/** Node 1 leads, and knows node 2 to have what is committed up to `commit`. */
-export function beat(commit: number): Message {
+/** Builds a heartbeat from node 1 that lets node 2 commit up to `commit`. */
+export function heartbeat(commit: number): Message {
   return { type: 'MsgHeartbeat', from: 1, to: 2, term: 5, commit };
 }
 
-/** Compares messages, whatever the order of their receivers. */
-export function expectMessages(given: Message[], expected: Message[], what: string): void {
-  expect(byReceiver(given), what).toEqual(byReceiver(expected));
+/** Compares messages, ignoring the order of their recipients. */
+export function expectMessages(actual: Message[], expected: Message[], description: string): void {
+  expect(sortByRecipient(actual), description).toEqual(sortByRecipient(expected));
 }
 
-/** What was answered to a MsgApp that had to be taken. What the hint of such an answer says is free. */
-export function expectTaken(given: Message[], index: number, what: string): void {
-  expect(given, what).toMatchObject([
+/**
+ * Expects a single response that accepts the entries up to `index`. Its hint is unspecified and
+ * isn't checked.
+ */
+export function expectAccepted(actual: Message[], index: number, description: string): void {
+  expect(actual, description).toMatchObject([
     { type: 'MsgAppResp', from: 2, to: 1, term: 5, index, reject: false },
   ]);
-  expect(given, `${what}, and nothing else`).toHaveLength(1);
+  expect(actual, `${description}, and nothing else`).toHaveLength(1);
 }
 
-/** The terms of a log's entries, in order. */
 export function termsOf(entries: readonly Entry[]): number[] {
   return entries.map(({ term }) => term);
 }
 
-function byReceiver(messages: Message[]): Message[] {
+function sortByRecipient(messages: Message[]): Message[] {
   return Array.isArray(messages) ? [...messages].sort((a, b) => a?.to - b?.to) : messages;
 }

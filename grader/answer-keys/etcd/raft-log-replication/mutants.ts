@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make when they write a replicated log, each as one change to the reference. */
+/** Common mistakes in log replication, each a single change to the reference solution. */
 export const mutants: Mutant[] = [
   {
     name: 'takes-half-for-a-majority',

@@ -1,7 +1,11 @@
-// What etcd raft's own test data settles (go.etcd.io/raft, main of August 2026), retyped as data of this course.
-// Left out: the empty quorum, which exists for changes of membership; compacted logs; the panic on a conflict below commit.
+// Cases adapted from etcd raft's test data (go.etcd.io/raft, main as of August 2026). Not covered:
+// the empty quorum (which exists for membership changes), compacted logs, and the panic on a
+// conflict below the commit index.
 
-/** What each voter has reached (null: nothing is known), and what is committed by that. From quorum/testdata/majority_commit.txt. */
+/**
+ * Each voter's match index (null if unknown) and the resulting commit index. From
+ * quorum/testdata/majority_commit.txt.
+ */
 export const majorities: { readonly reached: (number | null)[]; readonly expected: number }[] = [
   { reached: [null], expected: 0 },
   { reached: [12], expected: 12 },
@@ -21,8 +25,9 @@ export const majorities: { readonly reached: (number | null)[]; readonly expecte
 ];
 
 /**
- * A follower whose log has terms 1, 2, 3, the first entry committed, gets entries of these terms behind `index`: how far they
- * match (null: refused) and what is committed then. From log_test.go, TestLogMaybeAppend.
+ * A follower whose log has the terms 1, 2, 3, with the first entry committed, receives entries with
+ * these terms after `index`. `matched` is the last matching index (null if rejected), and
+ * `committed` the new commit index. From log_test.go, TestLogMaybeAppend.
  */
 export const appends: {
   readonly index: number;
@@ -49,8 +54,9 @@ export const appends: {
 ];
 
 /**
- * Logs by their terms: what the follower hints after the leader's first append, and where the leader goes on.
- * Each pair is index and term. From raft_test.go, TestFastLogRejection.
+ * Leader and follower logs as lists of terms. `hint` is what the follower returns for the first
+ * append, and `next` is where the leader continues, both as [index, term]. From raft_test.go,
+ * TestFastLogRejection.
  */
 export const rejections: {
   readonly leader: number[];
@@ -84,8 +90,8 @@ export const rejections: {
 ];
 
 /**
- * Of two voters the leader of term 3 has a log of terms 1, 2 and then its own; the other acknowledges up to `index`.
- * From raft_paper_test.go, TestLeaderOnlyCommitsLogFromCurrentTerm.
+ * With two voters, the leader of term 3 has entries from terms 1, 2 and 3, and its peer
+ * acknowledges up to `index`. From raft_paper_test.go, TestLeaderOnlyCommitsLogFromCurrentTerm.
  */
 export const earlierTerms = [
   { index: 1, committed: 0 },
@@ -94,8 +100,8 @@ export const earlierTerms = [
 ];
 
 /**
- * How many others of a cluster acknowledge a proposal, and whether it is committed then.
- * From raft_paper_test.go, TestLeaderAcknowledgeCommit.
+ * How many peers acknowledge a proposal, and whether that commits it. From raft_paper_test.go,
+ * TestLeaderAcknowledgeCommit.
  */
 export const acknowledgements = [
   { size: 1, others: 0, committed: true },

@@ -19,34 +19,41 @@ import {
 } from '../nodes.ts';
 import { getMessageKinds, getSendingTicks, sortByRecipient } from '../sent-messages.ts';
 
-const signs = [
+const leaderMessages = [
   ['MsgHeartbeat', heartbeat],
   ['MsgApp', append],
 ] as const;
 
-/** Rules 11 and 12. */
-export function leading(): void {
+/** Covers rules 11 and 12 of the brief. */
+export function testLeading(): void {
   it('sends all other nodes a heartbeat every heartbeatTick ticks (rule 11)', () => {
-    const gave = applyCalls(createLeader(), ...repeatTick(3 * heartbeatTick));
-    const what = `Which of its first ${gave.length} ticks a new leader sent messages on (heartbeatTick is ${heartbeatTick})`;
-    expect(getSendingTicks(gave), what).toEqual([2, 4, 6]);
-    const beats = [2, 3].map((to) => ({ type: 'MsgHeartbeat', from: 1, to, term: 1, commit: 0 }));
-    expect(sortByRecipient(gave[1]!), 'Messages sent on the 2nd tick').toEqual(beats);
-    expect(sortByRecipient(gave[3]!), 'Messages sent on the 4th tick').toEqual(beats);
+    const sent = applyCalls(createLeader(), ...repeatTick(3 * heartbeatTick));
+    const description = `Which of its first ${sent.length} ticks a new leader sent messages on (heartbeatTick is ${heartbeatTick})`;
+    expect(getSendingTicks(sent), description).toEqual([2, 4, 6]);
+    const heartbeats = [2, 3].map((to) => ({
+      type: 'MsgHeartbeat',
+      from: 1,
+      to,
+      term: 1,
+      commit: 0,
+    }));
+    expect(sortByRecipient(sent[1]!), 'Messages sent on the 2nd tick').toEqual(heartbeats);
+    expect(sortByRecipient(sent[3]!), 'Messages sent on the 4th tick').toEqual(heartbeats);
     const large = applyCalls(createLeader({ voters: voterIds(9) }), ...repeatTick(heartbeatTick));
     expect(large.flat().length, 'Heartbeats from the leader of nine nodes').toBe(8);
   });
 
   it('uses the configured heartbeatTick (rule 11)', () => {
-    const gave = applyCalls(createLeader({ heartbeatTick: 4 }), ...repeatTick(9));
-    const what = 'Which of its first 9 ticks a new leader sent messages on (heartbeatTick is 4)';
-    expect(getSendingTicks(gave), what).toEqual([4, 8]);
+    const sent = applyCalls(createLeader({ heartbeatTick: 4 }), ...repeatTick(9));
+    const description =
+      'Which of its first 9 ticks a new leader sent messages on (heartbeatTick is 4)';
+    expect(getSendingTicks(sent), description).toEqual([4, 8]);
   });
 
   it('remains the leader however long nobody responds (rule 11)', () => {
     const node = createLeader();
-    const gave = applyCalls(node, ...repeatTick(120)).flat();
-    expect(getMessageKinds(gave), 'What a leader sends in 120 ticks').toEqual([
+    const sent = applyCalls(node, ...repeatTick(120)).flat();
+    expect(getMessageKinds(sent), 'What a leader sends in 120 ticks').toEqual([
       'MsgHeartbeat of term 1',
     ]);
     expectState(node, { role: 'leader', term: 1 }, 'After 120 ticks');
@@ -58,15 +65,15 @@ export function leading(): void {
       ...repeatTick(39),
       voteGranted(2, 1),
     );
-    const what =
+    const description =
       'Which of its first 25 ticks a new leader sent messages on (heartbeatTick is 12), rule 11';
-    expect(getSendingTicks(applyCalls(node, ...repeatTick(25))), what).toEqual([12, 24]);
+    expect(getSendingTicks(applyCalls(node, ...repeatTick(25))), description).toEqual([12, 24]);
   });
 
-  it.each(signs)("learns the leader from a %s, and doesn't respond", (_, sign) => {
+  it.each(leaderMessages)("learns the leader from a %s, and doesn't respond", (_, buildMessage) => {
     const node = createFollower();
     expect(
-      node.step(sign(2, 1)),
+      node.step(buildMessage(2, 1)),
       "Responding to a leader is the log's job, not the election's",
     ).toEqual([]);
     expectState(
@@ -76,15 +83,18 @@ export function leading(): void {
     );
   });
 
-  it.each(signs)('gives up its candidacy and follows on a %s from its own term', (_, sign) => {
-    const node = createCandidate();
-    expect(node.step(sign(3, 1))).toEqual([]);
-    expectState(
-      node,
-      { role: 'follower', term: 1, leader: 3 },
-      "A candidate in term 1, after a message from that term's leader",
-    );
-  });
+  it.each(leaderMessages)(
+    'gives up its candidacy and follows on a %s from its own term',
+    (_, buildMessage) => {
+      const node = createCandidate();
+      expect(node.step(buildMessage(3, 1))).toEqual([]);
+      expectState(
+        node,
+        { role: 'follower', term: 1, leader: 3 },
+        "A candidate in term 1, after a message from that term's leader",
+      );
+    },
+  );
 
   it('rejects other candidates in its term as the leader, having voted for itself (rule 4)', () => {
     const node = createLeader();
@@ -100,8 +110,8 @@ export function leading(): void {
       node.step(voteRequest(2, 1)),
       'The response to node 2 from a node that voted for itself in this term',
     ).toEqual([voteResponse(2, 1, true)]);
-    const late = 'The response to a stale request from node 3, which is now the leader';
-    expect(node.step(voteRequest(3, 1)), late).toEqual([voteResponse(3, 1, true)]);
+    const staleDescription = 'The response to a stale request from node 3, which is now the leader';
+    expect(node.step(voteRequest(3, 1)), staleDescription).toEqual([voteResponse(3, 1, true)]);
     expectState(node, { vote: 1 }, 'The vote of a candidate that has lost');
   });
 
@@ -132,8 +142,8 @@ export function leading(): void {
 
   it("doesn't become the leader on late votes once it follows another node (rules 8 and 12)", () => {
     const node = createCandidate({}, heartbeat(3, 1));
-    const gave = applyCalls(node, voteGranted(2, 1), voteGranted(3, 1)).flat();
-    expect(gave, 'Messages sent after late votes').toEqual([]);
+    const sent = applyCalls(node, voteGranted(2, 1), voteGranted(3, 1)).flat();
+    expect(sent, 'Messages sent after late votes').toEqual([]);
     expect(node.role, 'Role after late votes').toBe('follower');
   });
 
@@ -146,11 +156,14 @@ export function leading(): void {
     expectState(node, { role: 'candidate', leader: 0 }, 'After those ticks');
   });
 
-  it.each(signs)('resets the election timer on a %s from the leader', (name, sign) => {
-    const calls = [sign(2, 1), ...repeatTick(4), sign(2, 1)];
-    const life = { options: { hardState: { term: 1, vote: 0 } }, calls };
-    expectTimerReset(life, `a follower received a second ${name} from its leader`);
-  });
+  it.each(leaderMessages)(
+    'resets the election timer on a %s from the leader',
+    (name, buildMessage) => {
+      const calls = [buildMessage(2, 1), ...repeatTick(4), buildMessage(2, 1)];
+      const script = { options: { hardState: { term: 1, vote: 0 } }, calls };
+      expectTimerReset(script, `a follower received a second ${name} from its leader`);
+    },
+  );
 
   it('resets the election timer when a candidate becomes a follower (rule 12)', () => {
     const calls = [...repeatTick(maxTimeoutTicks), heartbeat(3, 1)];

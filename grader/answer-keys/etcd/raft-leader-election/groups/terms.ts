@@ -28,40 +28,45 @@ import { getMessageKinds } from '../sent-messages.ts';
 
 const log = { lastIndex: 4, lastTerm: 1 };
 
-/** A node of each role in `term` gets each message, alone; what it gives, and what it then is: as before if nothing is said. */
+/**
+ * Delivers each message separately to a follower, a candidate and a leader in `term`, then checks
+ * the response and the resulting state. Without `expectedState`, the state must not change.
+ */
 const expectInEachRole = (
   term: number,
   messages: readonly Message[],
-  gives: readonly object[],
-  becomes?: Partial<NodeState>,
+  expectedResponse: readonly object[],
+  expectedState?: Partial<NodeState>,
 ) => {
-  const before = becomes
+  const before = expectedState
     ? []
-    : runScripts(scriptsForEachRole(term, [], { log }).map(([, life]) => life));
+    : runScripts(scriptsForEachRole(term, [], { log }).map(([, script]) => script));
   const cases = messages.flatMap((message) =>
-    scriptsForEachRole(term, [message], { log }).map(([role, life], i) => ({
+    scriptsForEachRole(term, [message], { log }).map(([role, script], i) => ({
       role,
-      life,
+      life: script,
       message,
       i,
     })),
   );
   checkScripts(
-    cases.map(({ life }) => life),
-    ({ sent, state }, number) => {
-      const { role, message, i } = cases[number]!;
-      const what = `${role} in term ${term} receives a ${message.type} from term ${message.term}`;
-      expect(sent.at(-1), `The response when a ${what}`).toMatchObject(gives);
-      expect(state, `The node's state after a ${what}`).toMatchObject(becomes ?? before[i]!.state);
+    cases.map(({ life: script }) => script),
+    ({ sent, state }, index) => {
+      const { role, message, i } = cases[index]!;
+      const description = `${role} in term ${term} receives a ${message.type} from term ${message.term}`;
+      expect(sent.at(-1), `The response when a ${description}`).toMatchObject(expectedResponse);
+      expect(state, `The node's state after a ${description}`).toMatchObject(
+        expectedState ?? before[i]!.state,
+      );
     },
   );
 };
 
 const number = expect.any(Number);
-const anyNumbers = { index: number, rejectHint: number, logTerm: number };
+const anyIndexFields = { index: number, rejectHint: number, logTerm: number };
 
-/** Rules 13 and 14. */
-export function terms(): void {
+/** Covers rules 13 and 14 of the brief. */
+export function testTerms(): void {
   it('votes again in a newer term, even as a candidate or leader (rule 13)', () => {
     expectInEachRole(2, [voteRequest(2, 5, log)], [voteResponse(2, 5, false)], {
       role: 'follower',
@@ -81,8 +86,8 @@ export function terms(): void {
   });
 
   it('becomes a follower in a newer term that it sees in a response (rule 13)', () => {
-    const answers = [voteGranted(2, 5), voteRejected(2, 5), ...nonVoteResponses(2, 5)];
-    expectInEachRole(2, answers, [], { role: 'follower', term: 5, vote: 0, leader: 0 });
+    const responses = [voteGranted(2, 5), voteRejected(2, 5), ...nonVoteResponses(2, 5)];
+    expectInEachRole(2, responses, [], { role: 'follower', term: 5, vote: 0, leader: 0 });
   });
 
   it('adopts a newer term from a vote request even when it rejects the request (rule 13)', () => {
@@ -137,20 +142,20 @@ export function terms(): void {
     expectInEachRole(
       5,
       [heartbeat(2, 4), append(2, 4)],
-      [{ type: 'MsgAppResp', from: 1, to: 2, term: 5, reject: true, ...anyNumbers }],
+      [{ type: 'MsgAppResp', from: 1, to: 2, term: 5, reject: true, ...anyIndexFields }],
     );
   });
 
   it('ignores responses from an older term (rule 14)', () => {
-    const old = [voteGranted(2, 4), voteRejected(2, 4), ...nonVoteResponses(2, 4)];
-    expectInEachRole(5, old, []);
+    const staleMessages = [voteGranted(2, 4), voteRejected(2, 4), ...nonVoteResponses(2, 4)];
+    expectInEachRole(5, staleMessages, []);
   });
 
   it('stops sending heartbeats after stepping down, and later requests votes again (rules 2 and 13)', () => {
     const node = createLeader({}, heartbeat(2, 2));
-    const gave = applyCalls(node, ...repeatTick(2 * maxTimeoutTicks)).flat();
-    const what = `The first message in the ${2 * maxTimeoutTicks} ticks after it started following node 2 in term 2`;
-    expect(getMessageKinds(gave)[0], what).toBe('MsgVote of term 3');
+    const sent = applyCalls(node, ...repeatTick(2 * maxTimeoutTicks)).flat();
+    const description = `The first message in the ${2 * maxTimeoutTicks} ticks after it started following node 2 in term 2`;
+    expect(getMessageKinds(sent)[0], description).toBe('MsgVote of term 3');
   });
 
   it('waits a full timeout after stepping down (rule 13)', () => {
@@ -165,9 +170,9 @@ export function terms(): void {
   });
 
   it("doesn't reset the election timer on messages from an older term (rule 14)", () => {
-    const old = [heartbeat(2, 4), append(2, 4), voteRequest(2, 4)];
+    const staleMessages = [heartbeat(2, 4), append(2, 4), voteRequest(2, 4)];
     expectTimerNotReset(
-      old.map((message) => [
+      staleMessages.map((message) => [
         `a node in term 5 that receives a ${message.type} from term 4`,
         {
           options: { hardState: { term: 5, vote: 0 } },
@@ -192,8 +197,8 @@ export function terms(): void {
 
   it('jumps to the current term after missing many terms (rule 13)', () => {
     const node = createFollower({}, heartbeat(2, 5_000_000));
-    const what = 'A node in term 1, after a heartbeat from term 5000000, rule 13';
-    expectState(node, { term: 5_000_000, leader: 2 }, what);
+    const description = 'A node in term 1, after a heartbeat from term 5000000, rule 13';
+    expectState(node, { term: 5_000_000, leader: 2 }, description);
   });
 
   it('responds to random messages according to the rules', () => {

@@ -18,9 +18,9 @@ import {
   voteResponse,
 } from '../nodes.ts';
 
-const mine = { lastIndex: 4, lastTerm: 3 };
+const voterLog = { lastIndex: 4, lastTerm: 3 };
 
-const ends: readonly (readonly [string, LogEnd, boolean])[] = [
+const candidateLogs: readonly (readonly [string, LogEnd, boolean])[] = [
   ['the same last entry', { lastIndex: 4, lastTerm: 3 }, true],
   ['a longer log with the same last term', { lastIndex: 5, lastTerm: 3 }, true],
   ['a shorter log with the same last term', { lastIndex: 3, lastTerm: 3 }, false],
@@ -31,19 +31,19 @@ const ends: readonly (readonly [string, LogEnd, boolean])[] = [
   ['an empty log', emptyLog, false],
 ];
 
-function expectVotes(wanted: boolean): void {
-  const chosen = ends.filter(([, , up]) => up === wanted);
-  const options = { log: mine, hardState: { term: 5, vote: 0 } };
-  const lives = chosen.map(([, end]) => ({ options, calls: [voteRequest(2, 5, end)] }));
-  checkScripts(lives, ({ sent, state: { vote } }, i) => {
-    const told = `A candidate with ${chosen[i]![0]} asks a node whose log ends with entry 4 of term 3`;
-    expect(sent, told).toEqual([[voteResponse(2, 5, !wanted)]]);
-    expect(vote, `The vote afterward. ${told}`).toBe(wanted ? 2 : 0);
+function expectVotes(shouldGrant: boolean): void {
+  const cases = candidateLogs.filter(([, , isUpToDate]) => isUpToDate === shouldGrant);
+  const options = { log: voterLog, hardState: { term: 5, vote: 0 } };
+  const scripts = cases.map(([, end]) => ({ options, calls: [voteRequest(2, 5, end)] }));
+  checkScripts(scripts, ({ sent, state: { vote } }, i) => {
+    const scenario = `A candidate with ${cases[i]![0]} asks a node whose log ends with entry 4 of term 3`;
+    expect(sent, scenario).toEqual([[voteResponse(2, 5, !shouldGrant)]]);
+    expect(vote, `The vote afterward. ${scenario}`).toBe(shouldGrant ? 2 : 0);
   });
 }
 
-/** Rules 4 to 6, and what a restart (rule 1) has to do with them. */
-export function votes(): void {
+/** Covers rules 4 to 6 of the brief, and how they interact with a restart (rule 1). */
+export function testVotes(): void {
   it('grants its vote to the first candidate that asks (rule 4)', () => {
     const node = createFollower();
     expect(node.step(voteRequest(3, 1))).toEqual([voteResponse(3, 1, false)]);
@@ -69,8 +69,8 @@ export function votes(): void {
   it('rejects other candidates as a candidate, having voted for itself (rule 4)', () => {
     const node = createCandidate();
     const request = voteRequest(2, 1, { lastIndex: 9, lastTerm: 1 });
-    const what = 'The response from a candidate in term 1 to a node with a longer log';
-    expect(node.step(request), what).toEqual([voteResponse(2, 1, true)]);
+    const description = 'The response from a candidate in term 1 to a node with a longer log';
+    expect(node.step(request), description).toEqual([voteResponse(2, 1, true)]);
     expectState(node, { role: 'candidate', vote: 1 }, 'After rejecting node 2');
   });
 
@@ -101,66 +101,72 @@ export function votes(): void {
       { lastIndex: 3_000_000_000, lastTerm: 9 },
       { lastIndex: 5_000_000, lastTerm: 8 },
     ];
-    const lives = requests.map((end) => ({ options, calls: [voteRequest(2, term, end)] }));
-    checkScripts(lives, ({ sent }, i) => {
+    const scripts = requests.map((end) => ({ options, calls: [voteRequest(2, term, end)] }));
+    checkScripts(scripts, ({ sent }, i) => {
       const { lastIndex, lastTerm } = requests[i]!;
-      const what = `The candidate's log ends with entry ${lastIndex} of term ${lastTerm}, and the voter's with entry 9 of term 9`;
-      expect(sent, what).toEqual([[voteResponse(2, term, lastTerm < 9)]]);
+      const description = `The candidate's log ends with entry ${lastIndex} of term ${lastTerm}, and the voter's with entry 9 of term 9`;
+      expect(sent, description).toEqual([[voteResponse(2, term, lastTerm < 9)]]);
     });
   });
 
   it('compares against its log as it is when the request arrives (rules 4 and 5)', () => {
     const log = new GrowingLog();
     const node = createNode({ log, hardState: { term: 5, vote: 0 } });
-    log.end = mine;
-    const what =
+    log.end = voterLog;
+    const description =
       "The voter's log was empty at startup, and now ends with entry 4 of term 3. The candidate has";
-    expect(node.step(voteRequest(2, 5)), `${what} an empty log`).toEqual([
+    expect(node.step(voteRequest(2, 5)), `${description} an empty log`).toEqual([
       voteResponse(2, 5, true),
     ]);
-    expect(node.step(voteRequest(3, 5, mine)), `${what} the same log`).toEqual([
+    expect(node.step(voteRequest(3, 5, voterLog)), `${description} the same log`).toEqual([
       voteResponse(3, 5, false),
     ]);
     log.end = { lastIndex: 5, lastTerm: 5 };
-    const late =
+    const retryDescription =
       "The voter's log has grown to entry 5 of term 5. The candidate asks again with entry 4 of term 3, rule 4";
-    expect(node.step(voteRequest(3, 5, mine)), late).toEqual([voteResponse(3, 5, true)]);
+    expect(node.step(voteRequest(3, 5, voterLog)), retryDescription).toEqual([
+      voteResponse(3, 5, true),
+    ]);
   });
 
   it('can still vote for another candidate after rejecting one whose log is behind (rule 4)', () => {
     const node = createNodeWithCalls(
-      { log: mine, hardState: { term: 5, vote: 0 } },
+      { log: voterLog, hardState: { term: 5, vote: 0 } },
       voteRequest(2, 5),
     );
     expect(
-      node.step(voteRequest(3, 5, mine)),
+      node.step(voteRequest(3, 5, voterLog)),
       'The response to node 3, after node 2 was rejected',
     ).toEqual([voteResponse(3, 5, false)]);
   });
 
   it("doesn't vote for another candidate after restarting right after a vote (rules 1 and 4)", () => {
     const { term, vote } = readState(createFollower({}, voteRequest(3, 1)));
-    const again = createNode({ hardState: { term, vote } });
-    const what = 'The node voted for node 3 before the restart. Its response to node';
-    expect(again.step(voteRequest(2, 1)), `${what} 2`).toEqual([voteResponse(2, 1, true)]);
-    expect(again.step(voteRequest(3, 1)), `${what} 3`).toEqual([voteResponse(3, 1, false)]);
+    const restarted = createNode({ hardState: { term, vote } });
+    const description = 'The node voted for node 3 before the restart. Its response to node';
+    expect(restarted.step(voteRequest(2, 1)), `${description} 2`).toEqual([
+      voteResponse(2, 1, true),
+    ]);
+    expect(restarted.step(voteRequest(3, 1)), `${description} 3`).toEqual([
+      voteResponse(3, 1, false),
+    ]);
   });
 
   it('keeps a vote for a node with a long id intact, even after a restart (rules 1 and 4)', () => {
-    const long = 2 ** 32 + 2;
-    const voters = [1, 2, long];
-    const { term, vote } = readState(createFollower({ voters }, voteRequest(long, 1)));
-    expect(vote, 'The vote, rule 4').toBe(long);
-    const again = createNode({ voters, hardState: { term, vote } });
-    expectState(again, { vote: long }, 'After a restart, rule 1');
+    const longId = 2 ** 32 + 2;
+    const voters = [1, 2, longId];
+    const { term, vote } = readState(createFollower({ voters }, voteRequest(longId, 1)));
+    expect(vote, 'The vote, rule 4').toBe(longId);
+    const restarted = createNode({ voters, hardState: { term, vote } });
+    expectState(restarted, { vote: longId }, 'After a restart, rule 1');
   });
 
   it('restarts as a follower after being a candidate, and keeps its vote for itself (rules 1 and 4)', () => {
     const { term, vote } = readState(createCandidate());
-    const again = createNode({ hardState: { term, vote } });
-    const now = { role: 'follower', term: 1, vote: 1, leader: 0 } as const;
-    expectState(again, now, 'After a candidate in term 1 restarts');
-    expect(again.step(voteRequest(2, 1)), 'Its response to node 2 after the restart').toEqual([
+    const restarted = createNode({ hardState: { term, vote } });
+    const expected = { role: 'follower', term: 1, vote: 1, leader: 0 } as const;
+    expectState(restarted, expected, 'After a candidate in term 1 restarts');
+    expect(restarted.step(voteRequest(2, 1)), 'Its response to node 2 after the restart').toEqual([
       voteResponse(2, 1, true),
     ]);
   });
@@ -179,16 +185,16 @@ export function votes(): void {
 
   it("doesn't reset the election timer when it rejects a candidate (rules 4 and 6)", () => {
     const log = { lastIndex: 4, lastTerm: 1 };
-    const refusals = ticksWith(maxTimeoutTicks, voteRequest(2, 1));
+    const rejections = ticksWith(maxTimeoutTicks, voteRequest(2, 1));
     expectTimerNotReset(
       [
         [
           'a node that has voted for node 3 and rejects node 2',
-          { options: termOne, calls: [voteRequest(3, 1, log), ...refusals] },
+          { options: termOne, calls: [voteRequest(3, 1, log), ...rejections] },
         ],
         [
           'a node that rejects a candidate whose log is behind',
-          { options: { ...termOne, log }, calls: refusals },
+          { options: { ...termOne, log }, calls: rejections },
         ],
       ],
       'MsgVote of term 2',

@@ -15,24 +15,25 @@ import {
 } from '../nodes.ts';
 import { getIntervals, getSendingTicks, sortByRecipient } from '../sent-messages.ts';
 
-const spread = Array.from({ length: electionTick }, (_, i) => electionTick + i);
+const possibleTimeouts = Array.from({ length: electionTick }, (_, i) => electionTick + i);
 
-function inOrder(numbers: Iterable<number>): number[] {
+function sortUnique(numbers: Iterable<number>): number[] {
   return [...new Set(numbers)].sort((a, b) => a - b);
 }
 
-/** Rules 1 to 3. */
-export function waiting(): void {
+/** Covers rules 1 to 3 of the brief. */
+export function testElectionTimeout(): void {
   it('requests votes from all other nodes when it hears from no leader (rule 2)', () => {
     const node = createNode();
-    const asked = sortByRecipient(applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat());
+    const requests = sortByRecipient(applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat());
     const request = { type: 'MsgVote', from: 1, term: 1, index: 0, logTerm: 0 };
-    expect(asked, `All messages in the first ${maxTimeoutTicks} ticks (electionTick is 5)`).toEqual(
-      [
-        { ...request, to: 2 },
-        { ...request, to: 3 },
-      ],
-    );
+    expect(
+      requests,
+      `All messages in the first ${maxTimeoutTicks} ticks (electionTick is 5)`,
+    ).toEqual([
+      { ...request, to: 2 },
+      { ...request, to: 3 },
+    ]);
     const large = applyCalls(
       createNode({ voters: voterIds(9) }),
       ...repeatTick(maxTimeoutTicks),
@@ -55,8 +56,8 @@ export function waiting(): void {
 
   it('requests votes and votes for itself, whatever its id (rule 2)', () => {
     const node = createNode({ id: 2 });
-    const asked = sortByRecipient(applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat());
-    expect(asked, 'The requests from node 2, rule 2').toMatchObject([
+    const requests = sortByRecipient(applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat());
+    expect(requests, 'The requests from node 2, rule 2').toMatchObject([
       { from: 2, to: 1 },
       { from: 2, to: 3 },
     ]);
@@ -65,9 +66,9 @@ export function waiting(): void {
 
   it('restores its term and vote after a restart, and continues with the next term (rules 1 and 2)', () => {
     const hardState = { term: 4, vote: 3 };
-    const now = { role: 'follower', term: 4, vote: 3, leader: 0 };
+    const expected = { role: 'follower', term: 4, vote: 3, leader: 0 };
     expect(readState(createNode({ hardState })), 'After a restart with term 4 and vote 3').toEqual(
-      now,
+      expected,
     );
     const next = { role: 'candidate', term: 5, vote: 1 } as const;
     expectState(createCandidate({ hardState }), next, 'After its next election timeout');
@@ -91,13 +92,14 @@ export function waiting(): void {
   it('picks a timeout from electionTick up to, but not including, twice that (rule 3)', () => {
     const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
     const first = tickInIsolation(seeds, maxTimeoutTicks + 1).map(
-      (gave) => getSendingTicks(gave)[0] ?? 0,
+      (sent) => getSendingTicks(sent)[0] ?? 0,
     );
-    const what = `Ticks at which ${seeds.length} nodes with different seeds first requested votes (electionTick is 5, and 0 means not within ${maxTimeoutTicks + 1} ticks)`;
-    const seen = inOrder(first);
-    // Chance may leave out one or two of the five: the next test sees to it that none is missing.
-    const right = seen.length >= 3 && seen.every((tick) => spread.includes(tick));
-    expect(right ? spread : seen, what).toEqual(spread);
+    const description = `Ticks at which ${seeds.length} nodes with different seeds first requested votes (electionTick is 5, and 0 means not within ${maxTimeoutTicks + 1} ticks)`;
+    const seen = sortUnique(first);
+    // One or two of the five values may be missing by chance. A later test checks that all of them
+    // occur.
+    const isPlausible = seen.length >= 3 && seen.every((tick) => possibleTimeouts.includes(tick));
+    expect(isPlausible ? possibleTimeouts : seen, description).toEqual(possibleTimeouts);
   });
 
   it('uses the configured electionTick (rule 3)', () => {
@@ -106,33 +108,37 @@ export function waiting(): void {
       applyCalls(node, ...repeatTick(19)).flat(),
       'Sent in 19 ticks, with electionTick 20',
     ).toEqual([]);
-    const asked = applyCalls(node, ...repeatTick(20)).flat().length;
-    expect(asked, 'Vote requests in the next 20 ticks').toBe(2);
+    const requests = applyCalls(node, ...repeatTick(20)).flat().length;
+    expect(requests, 'Vote requests in the next 20 ticks').toBe(2);
     const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
-    const lives = runScripts(
+    const scripts = runScripts(
       seeds.map((seed) => ({ options: { seed, electionTick: 20 }, calls: repeatTick(29) })),
     );
-    const patient = lives.some(({ sent }) => sent.flat().length === 0);
-    const what = 'Did any of 20 such nodes stay silent for 29 ticks? A timeout can be up to 39';
-    expect(patient, what).toBe(true);
+    const hasLongTimeout = scripts.some(({ sent }) => sent.flat().length === 0);
+    const description =
+      'Did any of 20 such nodes stay silent for 29 ticks? A timeout can be up to 39';
+    expect(hasLongTimeout, description).toBe(true);
   });
 
   it('picks a new timeout for each election (rule 3)', () => {
-    const [gave] = tickInIsolation([8], 560);
-    const what = 'How many ticks one node waited before each of its elections, over 560 ticks';
-    expect(inOrder(getIntervals(getSendingTicks(gave!))), what).toEqual(spread);
+    const [sent] = tickInIsolation([8], 560);
+    const description =
+      'How many ticks one node waited before each of its elections, over 560 ticks';
+    expect(sortUnique(getIntervals(getSendingTicks(sent!))), description).toEqual(possibleTimeouts);
   });
 
   it('picks the same timeouts for the same seed, and different ones for another seed (rule 3)', () => {
-    const [one, same, ...others] = tickInIsolation([41, 41, 42, 43, 44], 60).map(getSendingTicks);
+    const [observed, same, ...others] = tickInIsolation([41, 41, 42, 43, 44], 60).map(
+      getSendingTicks,
+    );
     const ticks = 'Which of its first 60 ticks a node requested votes on';
     expect(same, `${ticks}. The expected ticks are from another node with the same seed`).toEqual(
-      one,
+      observed,
     );
     for (const other of others)
       expect(
         other,
         `${ticks}. They must differ from those of a node with another seed`,
-      ).not.toEqual(one);
+      ).not.toEqual(observed);
   });
 }

@@ -19,9 +19,12 @@ import {
 } from '../nodes.ts';
 import { getMessageKinds, sortByRecipient } from '../sent-messages.ts';
 
-/** How many nodes, who grants, who refuses, and whether that makes a leader. */
-type Poll = readonly [number, readonly number[], readonly number[], boolean];
-const odd: readonly Poll[] = [
+/**
+ * The cluster size, the nodes that grant their vote, the nodes that reject, and whether the
+ * candidate wins.
+ */
+type VoteCase = readonly [number, readonly number[], readonly number[], boolean];
+const oddSizeCases: readonly VoteCase[] = [
   [3, [], [], false],
   [3, [2], [], true],
   [3, [3], [2], true],
@@ -34,7 +37,7 @@ const odd: readonly Poll[] = [
   [9, [2, 3, 4], [5], false],
   [9, [2, 3, 4, 9], [5], true],
 ];
-const even: readonly Poll[] = [
+const evenSizeCases: readonly VoteCase[] = [
   [2, [], [], false],
   [2, [2], [], true],
   [4, [2], [], false],
@@ -43,18 +46,18 @@ const even: readonly Poll[] = [
   [6, [2, 3], [], false],
   [6, [2, 3, 4], [], true],
 ];
-const expectPolls = (polls: readonly Poll[]) => {
-  const lives = polls.map(([size, grants, refusals]) => ({
+const expectElectionResults = (cases: readonly VoteCase[]) => {
+  const scripts = cases.map(([size, grants, rejections]) => ({
     options: { voters: voterIds(size) },
     calls: [
       ...repeatTick(maxTimeoutTicks),
-      ...refusals.map((id) => voteRejected(id, 1)),
+      ...rejections.map((id) => voteRejected(id, 1)),
       ...grants.map((id) => voteGranted(id, 1)),
     ],
   }));
-  checkScripts(lives, ({ state: { role } }, i) => {
-    const [size, grants, refusals, wins] = polls[i]!;
-    const votes = `its own vote, ${grants.length} more and ${refusals.length} rejections`;
+  checkScripts(scripts, ({ state: { role } }, i) => {
+    const [size, grants, rejections, wins] = cases[i]!;
+    const votes = `its own vote, ${grants.length} more and ${rejections.length} rejections`;
     const majority = Math.floor(size / 2) + 1;
     expect(
       role === 'leader' ? 'leader' : 'no leader',
@@ -63,8 +66,8 @@ const expectPolls = (polls: readonly Poll[]) => {
   });
 };
 
-/** Rules 7 to 10. */
-export function winning(): void {
+/** Covers rules 7 to 10 of the brief. */
+export function testWinning(): void {
   it('becomes the leader on the deciding vote, and tells all other nodes immediately (rule 7)', () => {
     const node = createCandidate();
     expect(
@@ -74,16 +77,16 @@ export function winning(): void {
       { type: 'MsgHeartbeat', from: 1, to: 2, term: 1, commit: 0 },
       { type: 'MsgHeartbeat', from: 1, to: 3, term: 1, commit: 0 },
     ]);
-    const now = { role: 'leader', term: 1, leader: 1 } as const;
-    expectState(node, now, 'After the deciding vote');
+    const expected = { role: 'leader', term: 1, leader: 1 } as const;
+    expectState(node, expected, 'After the deciding vote');
   });
 
   it('wins with votes from more than half of all nodes, counting its own (rule 7)', () => {
-    expectPolls(odd);
+    expectElectionResults(oddSizeCases);
   });
 
   it("doesn't win with exactly half of the votes (rule 7)", () => {
-    expectPolls(even);
+    expectElectionResults(evenSizeCases);
   });
 
   it("does nothing on a vote that isn't the deciding one (rule 7)", () => {
@@ -112,19 +115,19 @@ export function winning(): void {
 
   it('supports arbitrary node ids (rules 7 and 8)', () => {
     const node = createCandidate({ voters: [1, 4, 30] }, voteGranted(2, 1), voteGranted(3, 1));
-    const what = 'Role of one node in the cluster 1, 4, 30, after votes from nodes';
-    expect(node.role, `${what} 2 and 3`).toBe('candidate');
-    const beats = sortByRecipient(node.step(voteGranted(30, 1)));
-    expect(node.role, `${what} 2, 3 and 30`).toBe('leader');
-    expect(beats, 'Its first heartbeats').toMatchObject([{ to: 4 }, { to: 30 }]);
+    const description = 'Role of one node in the cluster 1, 4, 30, after votes from nodes';
+    expect(node.role, `${description} 2 and 3`).toBe('candidate');
+    const heartbeats = sortByRecipient(node.step(voteGranted(30, 1)));
+    expect(node.role, `${description} 2, 3 and 30`).toBe('leader');
+    expect(heartbeats, 'Its first heartbeats').toMatchObject([{ to: 4 }, { to: 30 }]);
   });
 
   it('counts a node with a long id as a separate voter (rule 7)', () => {
-    const long = 2 ** 32 + 1;
-    const node = createCandidate({ voters: [1, 2, long] }, voteGranted(long, 1));
+    const longId = 2 ** 32 + 1;
+    const node = createCandidate({ voters: [1, 2, longId] }, voteGranted(longId, 1));
     expect(
       node.role,
-      `Role of node 1, in a cluster of three, after a vote from node ${long}, rule 7`,
+      `Role of node 1, in a cluster of three, after a vote from node ${longId}, rule 7`,
     ).toBe('leader');
   });
 
@@ -170,24 +173,26 @@ export function winning(): void {
 
   it("doesn't win as a follower, whatever responses it gets (rule 8)", () => {
     const node = createFollower();
-    const gave = applyCalls(node, voteGranted(2, 1), voteGranted(3, 1));
-    expect(gave.flat(), 'Messages that a follower sent after two votes').toEqual([]);
+    const sent = applyCalls(node, voteGranted(2, 1), voteGranted(3, 1));
+    expect(sent.flat(), 'Messages that a follower sent after two votes').toEqual([]);
     expect(node.role, 'Role of a follower that got two votes').toBe('follower');
   });
 
   it('tries again in the next term if nobody responds (rule 9)', () => {
     const node = createCandidate();
-    const asked = applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat();
-    expect(getMessageKinds(asked), 'Messages from a candidate in term 1 over 9 more ticks').toEqual(
-      ['MsgVote of term 2'],
-    );
+    const requests = applyCalls(node, ...repeatTick(maxTimeoutTicks)).flat();
+    expect(
+      getMessageKinds(requests),
+      'Messages from a candidate in term 1 over 9 more ticks',
+    ).toEqual(['MsgVote of term 2']);
     expectState(node, { role: 'candidate', term: 2 }, 'After the second timeout');
   });
 
   it('never stops starting new elections as a candidate (rule 9)', () => {
     const node = createNodeWithCalls({ electionTick: 1 }, ...repeatTick(120));
-    const what = 'After 120 ticks with electionTick 1, where each timeout is one tick, rule 9';
-    expectState(node, { role: 'candidate', term: 120 }, what);
+    const description =
+      'After 120 ticks with electionTick 1, where each timeout is one tick, rule 9';
+    expectState(node, { role: 'candidate', term: 120 }, description);
   });
 
   it('elects itself in a single-node cluster, and sends nothing (rule 10)', () => {
@@ -197,15 +202,15 @@ export function winning(): void {
       'Messages in a single-node cluster',
     ).toEqual([]);
     expectState(node, { role: 'leader', term: 1, leader: 1 }, 'After its first timeout');
-    const again = createCandidate({ voters: [1], hardState: { term: 1, vote: 1 } });
-    expectState(again, { role: 'leader', term: 2, leader: 1 }, 'The same after a restart');
+    const restarted = createCandidate({ voters: [1], hardState: { term: 1, vote: 1 } });
+    expectState(restarted, { role: 'leader', term: 2, leader: 1 }, 'The same after a restart');
   });
 
   it("doesn't reset the election timer on a vote response, as a follower or a candidate (rules 2 and 9)", () => {
     const termOne = { hardState: { term: 1, vote: 0 } };
-    const answers = [voteGranted(3, 1), voteRejected(3, 1), ...nonVoteResponses(3, 1)];
+    const responses = [voteGranted(3, 1), voteRejected(3, 1), ...nonVoteResponses(3, 1)];
     expectTimerNotReset(
-      answers.map((message) => [
+      responses.map((message) => [
         `a follower that receives a ${message.type}`,
         { options: termOne, calls: ticksWith(maxTimeoutTicks, message) },
       ]),

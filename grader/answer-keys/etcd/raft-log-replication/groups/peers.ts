@@ -2,16 +2,16 @@ import type { Entry, Message } from 'course/kit';
 import { expect, it } from 'vitest';
 import { Replication } from '#exercise/etcd/raft-log-replication';
 import { callAll } from '#suite';
-import { agree, figure7, refusals } from '../figures.ts';
+import { countRejections, exchangeMessages, figure7 } from '../figures.ts';
 import {
-  accept,
-  app,
-  empty,
+  appendAccepted,
+  appendRejected,
+  emptyEntry,
   entriesFrom,
   expectMessages,
+  heartbeatResponse,
   logOf,
-  refuse,
-  showLife,
+  msgApp,
   termsOf,
 } from '../messages.ts';
 import { startFollower, startLeader } from '../nodes.ts';
@@ -24,11 +24,11 @@ const sentTo2 = (messages: Message[]) => messages.filter(({ to }) => to === 2);
 export function peers(): void {
   it('starts the next MsgApp after the entries that a peer has accepted (rule 10)', () => {
     const node = ofFive([]);
-    node.step(accept(1));
+    node.step(appendAccepted(1));
     const entry = { index: 2, term: 5, data: 'x' };
     expectMessages(
       sentTo2(node.propose('x')),
-      [app({ index: 1, logTerm: 5, entries: [entry] })],
+      [msgApp({ index: 1, logTerm: 5, entries: [entry] })],
       'Sent to node 2, which has accepted entry 1',
     );
   });
@@ -38,8 +38,8 @@ export function peers(): void {
     node.propose('x');
     const entry = { index: 2, term: 5, data: 'x' };
     expectMessages(
-      node.step(accept(1)),
-      [app({ index: 1, logTerm: 5, entries: [entry] })],
+      node.step(appendAccepted(1)),
+      [msgApp({ index: 1, logTerm: 5, entries: [entry] })],
       'Sent after node 2 has accepted entry 1 of 2',
     );
   });
@@ -47,25 +47,25 @@ export function peers(): void {
   it('sends nothing to a peer that has everything (rule 11)', () => {
     const node = ofFive([]);
     node.propose('x');
-    expectMessages(node.step(accept(2)), [], 'Sent after node 2 has accepted both entries');
+    expectMessages(node.step(appendAccepted(2)), [], 'Sent after node 2 has accepted both entries');
   });
 
   it('handles a response that reports less than the leader assumed (rule 10)', () => {
     const node = ofFive(logOf(1, 1));
     expectMessages(
-      node.step(accept(1)),
-      [app({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1), empty(3, 5)] })],
+      node.step(appendAccepted(1)),
+      [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1), emptyEntry(3, 5)] })],
       'Sent after node 2 has accepted entry 1 of 3, rule 10',
     );
   });
 
   it('tracks match and next separately for each peer (rule 10)', () => {
     const node = ofFive(logOf(1));
-    node.step(accept(2));
-    node.step(refuse(1, 0, 0, { from: 4 }));
+    node.step(appendAccepted(2));
+    node.step(appendRejected(1, 0, 0, { from: 4 }));
     expectMessages(
-      node.step(showLife(3)),
-      [app({ to: 3, index: 1, logTerm: 1, entries: [empty(2, 5)] })],
+      node.step(heartbeatResponse(3)),
+      [msgApp({ to: 3, index: 1, logTerm: 1, entries: [emptyEntry(2, 5)] })],
       'Sent to node 3, after responses from nodes 2 and 4',
     );
   });
@@ -73,14 +73,14 @@ export function peers(): void {
   it('ignores a stale response, including one with a lower index (rule 10)', () => {
     const node = ofFive([]);
     node.propose('x');
-    node.step(accept(2));
+    node.step(appendAccepted(2));
     node.propose('y');
-    expectMessages(node.step(accept(2)), [], 'Sent after a duplicate response');
-    expectMessages(node.step(accept(1)), [], 'Sent after a response that was overtaken');
+    expectMessages(node.step(appendAccepted(2)), [], 'Sent after a duplicate response');
+    expectMessages(node.step(appendAccepted(1)), [], 'Sent after a response that was overtaken');
     const entry = { index: 4, term: 5, data: 'z' };
     expectMessages(
       sentTo2(node.propose('z')),
-      [app({ index: 2, logTerm: 5, entries: [{ index: 3, term: 5, data: 'y' }, entry] })],
+      [msgApp({ index: 2, logTerm: 5, entries: [{ index: 3, term: 5, data: 'y' }, entry] })],
       'Sent to node 2, which still has entries 1 and 2',
     );
   });
@@ -88,8 +88,8 @@ export function peers(): void {
   it('backs up to the hinted entry after a rejection (rule 12)', () => {
     const node = ofFive(logOf(1, 1, 1));
     expectMessages(
-      node.step(refuse(3, 1, 1)),
-      [app({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1, 1), empty(4, 5)] })],
+      node.step(appendRejected(3, 1, 1)),
+      [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1, 1), emptyEntry(4, 5)] })],
       'Sent to node 2, whose log ends at index 1',
     );
   });
@@ -97,12 +97,12 @@ export function peers(): void {
   it('backs up further if its own entries there have a later term than the hint (rule 12)', () => {
     const node = ofFive(logOf(1, 3, 3, 3, 4, 4, 4));
     expectMessages(
-      node.step(refuse(7, 6, 2)),
+      node.step(appendRejected(7, 6, 2)),
       [
-        app({
+        msgApp({
           index: 1,
           logTerm: 1,
-          entries: [...entriesFrom(2, 3, 3, 3, 4, 4, 4), empty(8, 5)],
+          entries: [...entriesFrom(2, 3, 3, 3, 4, 4, 4), emptyEntry(8, 5)],
         }),
       ],
       'Sent to node 2, which has term 2 at index 6 (from index 2 on, the leader has terms 3 and 4)',
@@ -112,50 +112,50 @@ export function peers(): void {
   it('sends the whole log to a peer that shares none of it (rule 12)', () => {
     const node = ofFive(logOf(1, 1));
     expectMessages(
-      node.step(refuse(2, 0, 0)),
-      [app({ index: 0, logTerm: 0, entries: [...logOf(1, 1), empty(3, 5)] })],
+      node.step(appendRejected(2, 0, 0)),
+      [msgApp({ index: 0, logTerm: 0, entries: [...logOf(1, 1), emptyEntry(3, 5)] })],
       'Sent to node 2, whose log is empty',
     );
   });
 
   it('continues backing up from where the last rejection left off (rule 12)', () => {
     const node = ofFive(logOf(1, 2, 3, 4));
-    node.step(refuse(4, 3, 3));
+    node.step(appendRejected(4, 3, 3));
     expectMessages(
-      node.step(refuse(3, 2, 1)),
-      [app({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 2, 3, 4), empty(5, 5)] })],
+      node.step(appendRejected(3, 2, 1)),
+      [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 2, 3, 4), emptyEntry(5, 5)] })],
       'Sent to node 2, which has rejected index 3 as well',
     );
   });
 
   it('ignores a rejection of anything but the latest append (rule 12)', () => {
     const node = ofFive(logOf(1, 1, 1, 1));
-    node.step(refuse(4, 2, 1));
-    expectMessages(node.step(refuse(4, 2, 1)), [], 'Sent after a duplicate rejection');
+    node.step(appendRejected(4, 2, 1));
+    expectMessages(node.step(appendRejected(4, 2, 1)), [], 'Sent after a duplicate rejection');
     expectMessages(
-      node.step(refuse(1, 0, 0)),
+      node.step(appendRejected(1, 0, 0)),
       [],
       'Sent after a rejection of an append that was never sent',
     );
-    const entries = [...entriesFrom(3, 1, 1), empty(5, 5)];
+    const entries = [...entriesFrom(3, 1, 1), emptyEntry(5, 5)];
     expectMessages(
-      node.step(showLife()),
-      [app({ index: 2, logTerm: 1, entries })],
+      node.step(heartbeatResponse()),
+      [msgApp({ index: 2, logTerm: 1, entries })],
       'Sent to node 2 after the ignored rejections, which should change nothing',
     );
   });
 
   it('ignores a rejection of entries that the peer has since accepted (rule 12)', () => {
     const node = ofFive(logOf(1, 1));
-    node.step(accept(2));
+    node.step(appendAccepted(2));
     expectMessages(
-      node.step(refuse(2, 1, 1)),
+      node.step(appendRejected(2, 1, 1)),
       [],
       'Sent after a rejection of index 2, which node 2 has accepted',
     );
     expectMessages(
-      node.step(showLife()),
-      [app({ index: 2, logTerm: 1, entries: [empty(3, 5)] })],
+      node.step(heartbeatResponse()),
+      [msgApp({ index: 2, logTerm: 1, entries: [emptyEntry(3, 5)] })],
       'Sent to node 2, which has accepted 2 entries',
     );
   });
@@ -163,19 +163,21 @@ export function peers(): void {
   it('resends missing entries to a peer that responds to a heartbeat (rule 11)', () => {
     const node = ofFive(logOf(1));
     expectMessages(
-      node.step(showLife()),
-      [app({ index: 1, logTerm: 1, entries: [empty(2, 5)] })],
+      node.step(heartbeatResponse()),
+      [msgApp({ index: 1, logTerm: 1, entries: [emptyEntry(2, 5)] })],
       "Sent to node 2, which is alive but hasn't responded to the append",
     );
-    node.step(accept(2));
-    expectMessages(node.step(showLife()), [], 'Sent to node 2, which has everything');
+    node.step(appendAccepted(2));
+    expectMessages(node.step(heartbeatResponse()), [], 'Sent to node 2, which has everything');
   });
 
   it('backs up as many times as a peer rejects (rule 12)', () => {
     const terms = Array.from({ length: 12 }, (_, i) => i + 1);
     const node = new Replication(1, [1, 2, 3], { entries: logOf(...terms), commit: 0, applied: 0 });
     node.becomeLeader(13);
-    const refused = terms.toReversed().map((at) => refuse(at, at - 1, at - 1, { term: 13 }));
+    const refused = terms
+      .toReversed()
+      .map((at) => appendRejected(at, at - 1, at - 1, { term: 13 }));
     const gave = callAll(refused.map((each) => ({ on: node, method: 'step', args: [each] })));
     const indexes = (gave as Message[][]).flat().map((sent) => 'index' in sent && sent.index);
     const what = 'index of each MsgApp after rejections of indexes 12 down to 1, rule 12';
@@ -184,18 +186,22 @@ export function peers(): void {
 
   it("sends nothing to a node that isn't a voter", () => {
     const node = ofFive(logOf(1));
-    expectMessages(node.step(accept(1, { from: 9 })), [], "Sent to node 9, which isn't a voter");
     expectMessages(
-      node.step(refuse(1, 0, 0, { from: 9 })),
+      node.step(appendAccepted(1, { from: 9 })),
       [],
       "Sent to node 9, which isn't a voter",
     );
-    expectMessages(node.step(showLife(9)), [], "Sent to node 9, which isn't a voter");
+    expectMessages(
+      node.step(appendRejected(1, 0, 0, { from: 9 })),
+      [],
+      "Sent to node 9, which isn't a voter",
+    );
+    expectMessages(node.step(heartbeatResponse(9)), [], "Sent to node 9, which isn't a voter");
   });
 
   it("doesn't act as the leader after a restart", () => {
     const node = new Replication(1, [1, 2, 3], { entries: logOf(5), commit: 0, applied: 0 });
-    expectMessages(node.step(showLife()), [], 'Sent after a heartbeat response');
+    expectMessages(node.step(heartbeatResponse()), [], 'Sent after a heartbeat response');
   });
 
   it('ignores responses once it is no longer the leader', () => {
@@ -203,12 +209,12 @@ export function peers(): void {
     node.becomeFollower(6, 0);
     const late = { term: 6 };
     expectMessages(
-      node.step(refuse(1, 0, 0, late)),
+      node.step(appendRejected(1, 0, 0, late)),
       [],
       'Sent after a rejection that reported term 6',
     );
     expectMessages(
-      node.step({ ...showLife(), term: 6 }),
+      node.step({ ...heartbeatResponse(), term: 6 }),
       [],
       'Sent after a late heartbeat response',
     );
@@ -228,10 +234,10 @@ export function peers(): void {
         applied: 0,
       });
       const other = startFollower(logOf(...follows));
-      const sent = agree(node.becomeLeader(6), node, other);
+      const sent = exchangeMessages(node.becomeLeader(6), node, other);
       expect(other.entries, `Log of the follower that had terms ${follows}`).toEqual(node.entries);
       expect(
-        refusals(sent),
+        countRejections(sent),
         `Rejections until the logs with terms ${leads} and ${follows} match (at most ${most})`,
       ).toBeLessThanOrEqual(most);
     }
@@ -245,7 +251,7 @@ export function peers(): void {
         applied: 0,
       });
       const other = startFollower(logOf(...terms));
-      const sent = agree(node.becomeLeader(8), node, other);
+      const sent = exchangeMessages(node.becomeLeader(8), node, other);
       expect(termsOf(other.entries), `Terms of the follower, which were ${terms}`).toEqual([
         ...figure7.leader,
         8,
@@ -253,6 +259,6 @@ export function peers(): void {
       expect(other.entries, 'Log of the follower, compared with the leader’s').toEqual(
         node.entries,
       );
-      expect(refusals(sent), 'Rejections before the logs match').toBeLessThanOrEqual(1);
+      expect(countRejections(sent), 'Rejections before the logs match').toBeLessThanOrEqual(1);
     });
 }
