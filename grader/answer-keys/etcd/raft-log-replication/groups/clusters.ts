@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { Replication } from '#exercise/etcd/raft-log-replication';
 import { seed } from '#suite';
-import { ChaosSimulation } from '../any-network.ts';
-import { expectReplayToMatch, recordLogCalls } from '../lives.ts';
+import { ChaosSimulation } from '../chaos-simulation.ts';
+import { expectReplayToMatch, recordLogCalls } from '../recordings.ts';
 
 /** Runs whole clusters on a faulty network. */
 export function testClusters(): void {

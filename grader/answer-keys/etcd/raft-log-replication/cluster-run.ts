@@ -12,7 +12,7 @@ import {
   type TracedEvent,
 } from 'course/kit';
 import { attachTrace } from '#suite';
-import { BatchedNode, type Turn } from './logged-node.ts';
+import { BatchedNode, type Turn } from './batched-node.ts';
 
 /**
  * Ticks to wait after the last proposal, enough for in-flight messages to arrive and lost ones to

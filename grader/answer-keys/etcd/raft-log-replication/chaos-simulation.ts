@@ -1,7 +1,7 @@
 import { lockstep, type Message, type NodeCall } from 'course/kit';
+import { type BatchedNode, getOutgoingMessages, type Turn } from './batched-node.ts';
+import { type ClusterOptions, ClusterRun, convergenceTicks } from './cluster-run.ts';
 import { callLogs, expectResultShape, type LogCall, type LogClass } from './log-calls.ts';
-import { type BatchedNode, getOutgoingMessages, type Turn } from './logged-node.ts';
-import { type ClusterOptions, ClusterRun, convergenceTicks } from './run.ts';
 
 /** Called with every call on a node's log and its result. */
 export type LogCallListener = (node: BatchedNode, call: LogCall, result: unknown) => void;

@@ -1,10 +1,10 @@
 import type { Message, MsgAppResp } from 'course/kit';
 import { expect } from 'vitest';
 import { Replication as Reference } from '#reference/etcd/raft-log-replication';
-import { ChaosSimulation } from './any-network.ts';
+import type { BatchedNode, NodeStart } from './batched-node.ts';
+import { ChaosSimulation } from './chaos-simulation.ts';
+import type { ClusterOptions } from './cluster-run.ts';
 import { callLogs, type LogCall, type LogClass } from './log-calls.ts';
-import type { BatchedNode, NodeStart } from './logged-node.ts';
-import type { ClusterOptions } from './run.ts';
 
 /**
  * The calls made on one node's log between a start and the next stop, with the reference solution's
