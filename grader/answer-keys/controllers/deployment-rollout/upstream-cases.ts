@@ -165,7 +165,7 @@ export const resizeCases: readonly {
   readonly origin: Origin;
   readonly was: readonly [replicas: number, surge: number];
   readonly is: readonly [replicas: number, surge: number];
-  readonly sets: readonly [own: SizeChange | null, ...olds: SizeChange[]];
+  readonly sets: readonly [newSet: SizeChange | null, ...olds: SizeChange[]];
   /** Overrides for ReplicaSets that were last scaled for a different number of replicas. */
   readonly desired?: Record<string, number>;
 }[] = [

@@ -177,7 +177,7 @@ export const conflictCases: readonly CollectionCase[] = [
   {
     title: 'TestAbsentOwnerCache: four Pods of three missing owners',
     objects: ['rc1', 'rc1', 'rc2', 'rc3'].map((owner, i) => ({
-      at: `pods ns1/pod${i} uid${i}`,
+      id: `pods ns1/pod${i} uid${i}`,
       owners: [`v1/ReplicationController ${owner} ${owner}`],
     })),
     finalStates: ['gone', 'gone', 'gone', 'gone'],

@@ -114,7 +114,7 @@ export const informerCases: readonly InformerCase[] = [
   },
   ...(['10', '20', '30', '40'] as const).map((revision, i) => ({
     origin: reflectorTest('TestReflectorResourceVersionUpdate', `revision after ${i + 1} events`),
-    answers: [
+    responses: [
       { list: ['10'] as const },
       {
         watch: [...['+x@10', '~x@20', '=30', '-x@40'].slice(0, i + 1), 'closed'],
@@ -177,7 +177,7 @@ export const informerCases: readonly InformerCase[] = [
   {
     origin: [
       ...(['tools/cache/shared_informer_test.go', 'TestSharedInformerWatchDisruption'] as const),
-      'changes that only the new list shows, told to a listener that resyncs',
+      'a resyncing listener receives changes that only the new list shows',
     ],
     responses: [
       { list: ['2', 'pod1@1', 'pod2@2'] },
@@ -454,7 +454,7 @@ export const queueCases: readonly { origin: Origin; steps: readonly QueueStep[] 
   {
     origin: [
       ...(['util/workqueue/rate_limiting_queue_test.go', 'TestRateLimitingQueue'] as const),
-      'waits double, each key for itself, until forget; 5 ms where upstream tests with 1',
+      'the delay doubles per key until forget (base 5 ms; upstream uses 1 ms)',
     ],
     steps: [
       ...([

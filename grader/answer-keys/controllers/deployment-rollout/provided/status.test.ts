@@ -17,7 +17,7 @@ import { deploymentStatus } from '../reference.ts';
  */
 interface StatusInput {
   readonly options?: DeploymentOptions;
-  readonly own?: ReplicaSet | undefined;
+  readonly newSet?: ReplicaSet | undefined;
   readonly olds?: readonly ReplicaSet[];
   readonly before?: DeploymentStatus;
   readonly at?: number;
@@ -29,7 +29,7 @@ const tenReplicas: DeploymentOptions = { replicas: 10, surge: 3, unavailable: 2 
 function computeStatuses(...inputs: StatusInput[]): DeploymentStatus[] {
   return callEach(
     deploymentStatus,
-    inputs.map(({ options = tenReplicas, own: newSet, olds = [], before, at = 0, created }) => {
+    inputs.map(({ options = tenReplicas, newSet, olds = [], before, at = 0, created }) => {
       const deployment: Deployment = before
         ? { status: before, ...createDeployment(options) }
         : createDeployment(options);
@@ -76,7 +76,7 @@ describe('deploymentStatus', () => {
       createReplicaSet('a', 8, { available: 7 }),
       createReplicaSet('b', 0, { running: 1, available: 0 }),
     ];
-    const [status] = computeStatuses({ own: newSet, olds });
+    const [status] = computeStatuses({ newSet, olds });
     const expected = {
       replicas: 13,
       updatedReplicas: 4,
@@ -91,7 +91,7 @@ describe('deploymentStatus', () => {
   it('reports Available while at most maxUnavailable Pods are missing', () => {
     const available = (...counts: number[]) =>
       computeStatuses(
-        ...counts.map((count) => ({ own: createReplicaSet('new', 10, { available: count }) })),
+        ...counts.map((count) => ({ newSet: createReplicaSet('new', 10, { available: count }) })),
       ).map((status) => summarize(findCondition(status, 'Available')));
     expect(available(10, 8, 7), 'at least 10 - 2').toEqual([
       ['True MinimumReplicasAvailable', 0, 0],
@@ -100,7 +100,7 @@ describe('deploymentStatus', () => {
     ]);
     const [recreate] = computeStatuses({
       options: { replicas: 3, recreate: true },
-      own: createReplicaSet('new', 3, { available: 2 }),
+      newSet: createReplicaSet('new', 3, { available: 2 }),
     });
     expect(findCondition(recreate, 'Available')?.status, 'Recreate').toBe('False');
   });
@@ -114,8 +114,8 @@ describe('deploymentStatus', () => {
     const times = { lastUpdateTime: timestampAt(1), lastTransitionTime: timestampAt(1) };
     const before = { conditions: [{ ...availableCondition, ...times }] };
     const [same, changed] = computeStatuses(
-      { own: createReplicaSet('new', 10), before, at: 9 },
-      { own: createReplicaSet('new', 10, { available: 0 }), before, at: 9 },
+      { newSet: createReplicaSet('new', 10), before, at: 9 },
+      { newSet: createReplicaSet('new', 10, { available: 0 }), before, at: 9 },
     );
     expect(summarize(findCondition(same, 'Available'))).toEqual([
       'True MinimumReplicasAvailable',
@@ -136,8 +136,8 @@ describe('deploymentStatus', () => {
     const completed = midRolloutStatus(10, 0, 10, progressing('True', 'NewReplicaSetAvailable', 0));
     expect(
       summarizeProgress(
-        { own: newSet, olds, before: completed, at: 60, created: true },
-        { own: newSet, olds, before: midRolloutStatus(0, 10, 10), at: 60, created: false },
+        { newSet, olds, before: completed, at: 60, created: true },
+        { newSet, olds, before: midRolloutStatus(0, 10, 10), at: 60, created: false },
         { olds, before: midRolloutStatus(0, 10, 10), at: 60 },
       ),
       'created; found; neither',
@@ -159,10 +159,10 @@ describe('deploymentStatus', () => {
     const olds = [createReplicaSet('old', 6)];
     const ready = createReplicaSet('new', 5, { ready: 4, available: 3 });
     const inputs: StatusInput[] = [
-      { before: previousStatus(4, 6, 9), own: newSet, olds },
-      { before: previousStatus(5, 7, 9), own: newSet, olds },
-      { before: previousStatus(5, 6, 9), own: ready, olds },
-      { before: { ...previousStatus(5, 6, 9), availableReplicas: 8 }, own: newSet, olds },
+      { before: previousStatus(4, 6, 9), newSet, olds },
+      { before: previousStatus(5, 7, 9), newSet, olds },
+      { before: previousStatus(5, 6, 9), newSet: ready, olds },
+      { before: { ...previousStatus(5, 6, 9), availableReplicas: 8 }, newSet, olds },
     ];
     const renewed = ['True ReplicaSetUpdated', 99, 5];
     expect(
@@ -179,9 +179,9 @@ describe('deploymentStatus', () => {
     const unchanged = ['True ReplicaSetUpdated', 10, 5];
     expect(
       summarizeProgress(
-        { before: previousStatus(5, 6, 9), own: newSet, olds, at: 99 },
-        { before: previousStatus(6, 6, 10), own: newSet, olds, at: 99 },
-        { before: previousStatus(6, 5, 9), own: newSet, olds, at: 99 },
+        { before: previousStatus(5, 6, 9), newSet, olds, at: 99 },
+        { before: previousStatus(6, 6, 10), newSet, olds, at: 99 },
+        { before: previousStatus(6, 5, 9), newSet, olds, at: 99 },
       ),
       'the same; fewer new; more old',
     ).toEqual([unchanged, unchanged, unchanged]);
@@ -192,11 +192,11 @@ describe('deploymentStatus', () => {
     const before = midRolloutStatus(9, 1, 9, progressing('True', 'ReplicaSetUpdated', 10, 5));
     const full = createReplicaSet('new', 10);
     const emptyOld = createReplicaSet('old', 0, { running: 0 });
-    expect(summarizeProgress({ own: full, olds: [emptyOld], before, at })).toEqual([
+    expect(summarizeProgress({ newSet: full, olds: [emptyOld], before, at })).toEqual([
       ['True NewReplicaSetAvailable', 70, 5],
     ]);
     const incomplete = (newSet: ReplicaSet, ...olds: ReplicaSet[]): StatusInput => ({
-      own: newSet,
+      newSet,
       olds,
       before,
       at,
@@ -213,7 +213,7 @@ describe('deploymentStatus', () => {
     ]);
     const [created] = summarizeProgress({
       options: { replicas: 0 },
-      own: createReplicaSet('new', 0),
+      newSet: createReplicaSet('new', 0),
       created: true,
     });
     expect(created?.[0], '0 replicas').toBe('True NewReplicaSetAvailable');
@@ -224,8 +224,8 @@ describe('deploymentStatus', () => {
     const unchanged = ['True NewReplicaSetAvailable', 10, 5];
     expect(
       summarizeProgress(
-        { own: createReplicaSet('new', 10, { available: 9 }), before, at: 5000 },
-        { own: createReplicaSet('new', 12), before, at: 5000 },
+        { newSet: createReplicaSet('new', 10, { available: 9 }), before, at: 5000 },
+        { newSet: createReplicaSet('new', 12), before, at: 5000 },
       ),
       'the rollout is already complete',
     ).toEqual([unchanged, unchanged]);
@@ -240,7 +240,7 @@ describe('deploymentStatus', () => {
     );
     const input = {
       before,
-      own: createReplicaSet('new', 0),
+      newSet: createReplicaSet('new', 0),
       olds: [createReplicaSet('old', 10)],
       at: 5000,
     };
@@ -250,7 +250,7 @@ describe('deploymentStatus', () => {
     const newSet = createReplicaSet('new', 2, { available: 0 });
     const fewer = {
       before: { ...before, updatedReplicas: 0 },
-      own: newSet,
+      newSet,
       olds: [createReplicaSet('old', 10)],
       at: 60,
     };
@@ -265,11 +265,11 @@ describe('deploymentStatus', () => {
     const statusWithReason = (reason: string) =>
       midRolloutStatus(5, 6, 9, progressing('True', reason, 10, 5));
     const at = (seconds: number, options: DeploymentOptions, reason = 'ReplicaSetUpdated') => ({
-      own: newSet,
+      newSet,
       olds,
       before: statusWithReason(reason),
       at: seconds,
-      wish: { ...tenReplicas, ...options },
+      options: { ...tenReplicas, ...options },
     });
     expect(
       summarizeProgress(
@@ -295,9 +295,13 @@ describe('deploymentStatus', () => {
     const olds = [createReplicaSet('old', 6)];
     expect(
       summarizeProgress(
-        { before: midRolloutStatus(5, 6, 9, failed), own: newSet, olds, at: 9999 },
-        { before: midRolloutStatus(5, 6, 8, failed), own: newSet, olds, at: 9999 },
-        { before: midRolloutStatus(10, 0, 9, failed), own: createReplicaSet('new', 10), at: 9999 },
+        { before: midRolloutStatus(5, 6, 9, failed), newSet, olds, at: 9999 },
+        { before: midRolloutStatus(5, 6, 8, failed), newSet, olds, at: 9999 },
+        {
+          before: midRolloutStatus(10, 0, 9, failed),
+          newSet: createReplicaSet('new', 10),
+          at: 9999,
+        },
       ),
       'no progress; progress; complete',
     ).toEqual([
@@ -316,10 +320,10 @@ describe('deploymentStatus', () => {
     const running = progressing('True', 'ReplicaSetUpdated', 10, 5);
     expect(
       summarizeProgress(
-        { options, before: midRolloutStatus(4, 6, 9, running), own: newSet, olds, at: 60 },
-        { options, before: midRolloutStatus(4, 6, 9, paused), own: newSet, olds, at: 9999 },
-        { options, before: midRolloutStatus(4, 6, 9, failed), own: newSet, olds, at: 60 },
-        { options, own: createReplicaSet('new', 10), at: 60 },
+        { options, before: midRolloutStatus(4, 6, 9, running), newSet, olds, at: 60 },
+        { options, before: midRolloutStatus(4, 6, 9, paused), newSet, olds, at: 9999 },
+        { options, before: midRolloutStatus(4, 6, 9, failed), newSet, olds, at: 60 },
+        { options, newSet: createReplicaSet('new', 10), at: 60 },
         { options, olds, at: 60 },
       ),
       'now paused; already paused; exceeded before; complete; without a new one',
@@ -339,10 +343,10 @@ describe('deploymentStatus', () => {
     const resumed = progressing('Unknown', 'DeploymentResumed', 9999, 20);
     expect(
       summarizeProgress(
-        { before: midRolloutStatus(5, 6, 11, paused), own: newSet, olds, at: 9999 },
-        { before: midRolloutStatus(5, 6, 11, resumed), own: newSet, olds, at: 10_599 },
-        { before: midRolloutStatus(5, 6, 11, resumed), own: newSet, olds, at: 10_600 },
-        { before: midRolloutStatus(5, 6, 10, paused), own: newSet, olds, at: 9999 },
+        { before: midRolloutStatus(5, 6, 11, paused), newSet, olds, at: 9999 },
+        { before: midRolloutStatus(5, 6, 11, resumed), newSet, olds, at: 10_599 },
+        { before: midRolloutStatus(5, 6, 11, resumed), newSet, olds, at: 10_600 },
+        { before: midRolloutStatus(5, 6, 10, paused), newSet, olds, at: 9999 },
       ),
       'resumed; 600 s later; one more; resumed with progress',
     ).toEqual([
@@ -358,7 +362,7 @@ describe('deploymentStatus', () => {
     const problem = { type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message };
     const newSet = createReplicaSet('new', 10, { available: 2 });
     const failing = { ...newSet, status: { ...newSet.status!, conditions: [problem] } };
-    const [status, later] = computeStatuses({ own: failing }, { own: newSet });
+    const [status, later] = computeStatuses({ newSet: failing }, { newSet });
     expect(status?.conditions?.map(({ type, message }) => [type, message])).toEqual([
       ['Available', 'Deployment does not have minimum availability.'],
       ['Progressing', 'ReplicaSet "new" is progressing.'],
@@ -386,7 +390,7 @@ describe('deploymentStatus', () => {
     const emptyStatus = { observedGeneration: 9 };
     const [nextStatus] = computeStatuses({
       before: emptyStatus,
-      own: createReplicaSet('new', 0),
+      newSet: createReplicaSet('new', 0),
       options: { replicas: 1 },
     });
     expect(summarize(findCondition(nextStatus, 'Progressing'))).toEqual([
