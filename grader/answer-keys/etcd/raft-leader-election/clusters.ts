@@ -27,15 +27,15 @@ export interface ObservedCluster {
   readonly cluster: Cluster<Election>;
   readonly safety: Safety;
   /** Returns a node's startup configuration, without its hard state. */
-  readonly configOf: (id: number) => ElectionConfig;
+  readonly getConfig: (id: number) => ElectionConfig;
   /** Replacement nodes that have been created for a restart and are about to start. */
-  readonly back: Map<number, Election>;
+  readonly replacements: Map<number, Election>;
   /** The nodes that voted during the last tick, for themselves or for another node. */
   voted: Set<number>;
   /** The nodes that sent heartbeats during the last tick, mapped to their terms. */
   leaders: Map<number, number>;
   /** Consecutive ticks with the same leaders and no vote requests. */
-  quiet: number;
+  stableTicks: number;
 }
 
 export interface ClusterOptions {
@@ -54,7 +54,7 @@ export function startClusters(options: readonly ClusterOptions[]): ObservedClust
   );
   const nodes = startNodes(initialConfigs);
   const started = options.map(({ size, seed: clusterSeed }, i) => {
-    const replacements: ObservedCluster['back'] = new Map();
+    const replacements: ObservedCluster['replacements'] = new Map();
     const start = (id: number, before?: Election): Election => {
       if (!before) return nodes.shift()!;
       return replacements.get(id) ?? restartNodes([[configs[i]!(id), before]])[0]!;
@@ -65,12 +65,12 @@ export function startClusters(options: readonly ClusterOptions[]): ObservedClust
     return {
       seed: clusterSeed,
       cluster,
-      configOf: getConfig,
-      back: replacements,
+      getConfig,
+      replacements,
       safety: new Safety(),
       leaders,
       voted,
-      quiet: 0,
+      stableTicks: 0,
     };
   });
   attachClusterTrace(started[0]!);
@@ -129,15 +129,15 @@ function restartInClusters(
   clusters: readonly ObservedCluster[],
   ids: readonly (readonly number[])[],
 ): void {
-  const all = clusters.flatMap((observed, i) => ids[i]!.map((id) => ({ one: observed, id })));
+  const all = clusters.flatMap((observed, i) => ids[i]!.map((id) => ({ observed, id })));
   if (all.length === 0) return;
   const nodes = restartNodes(
-    all.map(({ one: observed, id }) => [observed.configOf(id), observed.cluster.node(id)]),
+    all.map(({ observed, id }) => [observed.getConfig(id), observed.cluster.node(id)]),
   );
-  for (const [i, { one: observed, id }] of all.entries()) {
-    observed.back.set(id, nodes[i]!);
+  for (const [i, { observed, id }] of all.entries()) {
+    observed.replacements.set(id, nodes[i]!);
     observed.cluster.start(id);
-    observed.back.delete(id);
+    observed.replacements.delete(id);
   }
 }
 
@@ -201,9 +201,9 @@ const maxElectionTicks = 600;
  * Fails if that doesn't happen within `maxElectionTicks`.
  */
 export function runUntilElected(clusters: readonly ObservedCluster[], leaders = 1): void {
-  const isSettled = ({ leaders: current, quiet: stableTicks }: ObservedCluster) =>
+  const isSettled = ({ leaders: current, stableTicks }: ObservedCluster) =>
     current.size === leaders && stableTicks >= 3;
-  for (const observed of clusters) observed.quiet = 0;
+  for (const observed of clusters) observed.stableTicks = 0;
   for (let tick = 0; tick < maxElectionTicks && !clusters.every(isSettled); tick += 1)
     runClusters(clusters, 1);
   for (const observed of clusters) {
@@ -231,7 +231,7 @@ function observeMessages(observed: ObservedCluster, sent: readonly Message[]): v
     if (message.type === 'MsgHeartbeat') observed.leaders.set(message.from, message.term);
   }
   const hasVoteRequest = sent.some(({ type }) => type === 'MsgVote');
-  observed.quiet = hasVoteRequest || `${[...observed.leaders]}` !== before ? 0 : observed.quiet + 1;
+  observed.stableTicks = hasVoteRequest || `${[...observed.leaders]}` !== before ? 0 : observed.stableTicks + 1;
 }
 
 function isVote(message: Message): boolean {

@@ -125,7 +125,7 @@ export function testScenarios(): void {
     const nextRequests = applyCalls(firstNode, ...timeout).flat();
     deliver(deliver([...addressedTo(3, nextRequests), ...addressedTo(4, nextRequests)]));
     expectState(
-      one,
+      firstNode,
       { role: 'leader', term: 2 },
       'Node 1, with votes from nodes 3 and 4 in term 2',
     );
