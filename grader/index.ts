@@ -16,16 +16,16 @@ export { maxFileBytes } from './max-file-size.ts';
 export { listModulePaths } from './module-paths.ts';
 export { breakValue } from './report/break-value.ts';
 export {
-  nameRules,
+  formatRuleNumbers,
+  getGroupRules,
+  parseRules,
   type Rule,
-  readRules,
-  rulesOfGroup,
   translateRules,
 } from './report/brief-rules.ts';
-export { chooseCalls, countCalls, type ToldCall } from './report/choose-calls.ts';
-export { exerciseMarkdown } from './report/exercise-markdown.ts';
+export { type CallEntry, chooseCalls, countCalls } from './report/choose-calls.ts';
+export { formatExerciseMarkdown } from './report/exercise-markdown.ts';
 export { type FailureParts, splitFailure } from './report/failure-parts.ts';
-export { failureText, isReceivedTold, tellCallers } from './report/failure-text.ts';
+export { formatCallers, formatFailure, isReceivedInMessage } from './report/failure-text.ts';
 export { githubSummary } from './report/github.ts';
 export type { Graded } from './report/graded.ts';
 export { groupRows, isOnlyWaiting, type ReportedExercise } from './report/graded.ts';

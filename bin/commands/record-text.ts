@@ -4,10 +4,10 @@ import {
   ansiPaint,
   classView,
   type Paint,
+  parseRules,
   plainPaint,
   type ResultRecord,
   type Rule,
-  readRules,
   stepReport,
   stepsOf,
   textReport,
@@ -79,7 +79,7 @@ function listRules(exercise: Exercise, language: string): Rule[] {
     readTextFile(exercise, 'brief'),
     readTextFile(exercise, 'brief', language),
   ];
-  const rules = readRules(original.text, stepsOf(exercise));
+  const rules = parseRules(original.text, stepsOf(exercise));
   if (shown.language === original.language) return rules;
   return translateRules(rules, shown.text).map(({ translation, ...rule }) => ({
     ...rule,

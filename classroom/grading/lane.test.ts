@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { notebook, referenceText } from '../../grader/engine/testing/exercises.ts';
+import { notebook, readReferenceSource } from '../../grader/engine/testing/exercises.ts';
 import { Lane } from './lane.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lane '));
@@ -11,7 +11,7 @@ let lane: Lane;
 
 beforeAll(() => {
   mkdirSync(dirname(join(root, notebook.file)), { recursive: true });
-  writeFileSync(join(root, notebook.file), referenceText(notebook));
+  writeFileSync(join(root, notebook.file), readReferenceSource(notebook));
 });
 afterEach(() => lane.close());
 afterAll(() => rmSync(root, { recursive: true }));

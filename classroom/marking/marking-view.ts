@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles } from '../../exercises/index.ts';
-import { failureText, groupRows, isFailure } from '../../grader/index.ts';
+import { formatFailure, groupRows, isFailure } from '../../grader/index.ts';
 import { nameUpload, needsMarking } from '../adjustments/add-marking.ts';
 import { listAttempts } from '../adjustments/choose-attempt.ts';
 import { CommentedFiles } from '../adjustments/commented-files.ts';
@@ -221,7 +221,7 @@ export async function viewWork(
       : [],
     failures: (record?.tests ?? []).filter(isFailure).map((test) => ({
       title: `${test.group}: ${test.name}`,
-      text: failureText(test),
+      text: formatFailure(test),
     })),
     version,
   };

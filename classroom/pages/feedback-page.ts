@@ -1,6 +1,6 @@
 import type { ResultRecord } from '../../grader/index.ts';
 import {
-  failureText,
+  formatFailure,
   groupRows,
   isFailure,
   isOnlyWaiting,
@@ -73,6 +73,6 @@ function recordMarkup({ exercise }: FeedbackPart, record: ResultRecord): Markup 
   );
   return markup`${record.problem && markup`<pre>${reportWords.problem(record.problem)}</pre>`}
 ${record.tests.length > 0 && markup`<div class="scroll"><table><thead><tr><th>Group</th><th class="number">Tests</th><th class="number">Points</th></tr></thead><tbody>${groups}</tbody></table></div>`}
-${failed.map((test, index) => markup`<details${index === 0 && markup` open`}><summary>${test.group}: ${test.name}</summary><pre>${failureText(test)}</pre></details>`)}
+${failed.map((test, index) => markup`<details${index === 0 && markup` open`}><summary>${test.group}: ${test.name}</summary><pre>${formatFailure(test)}</pre></details>`)}
 ${undecided.filter(Boolean).map((text) => markup`<p>${text}</p>`)}`;
 }

@@ -1,8 +1,8 @@
 import type { ExerciseMetadata } from '../../exercises/index.ts';
 import type { ReportedExercise, ResultRecord } from '../../grader/index.ts';
 import {
-  exerciseMarkdown,
   findBlockingTests,
+  formatExerciseMarkdown,
   isFailure,
   markdownCode,
   markdownQuote,
@@ -141,7 +141,7 @@ function partMarkdown(row: GradebookRow, part: FeedbackPart): string {
   const counted = tellCounted(row, part);
   const notes = [...partNotes(row, part), counted && `Score: ${counted}.`];
   const body = record
-    ? exerciseMarkdown({ exercise, record })
+    ? formatExerciseMarkdown({ exercise, record })
     : `## ${markdownText(exercise.title)} (${markdownText(exercise.id)})`;
   const given = part.comments ?? [];
   const comments = given.length > 0 ? [`### ${words.comments}`] : [];

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { type PartName, partNames } from '#cluster';
 import { readCatalog, secretFiles } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { applyMutant, mutantsOf } from '../../grader/engine/testing/exercises.ts';
+import { applyMutant, readKillableMutants } from '../../grader/engine/testing/exercises.ts';
 import { nightly, splitCases } from '../../test/support/nightly.ts';
 import { loadReferences } from '../client/load-references.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
@@ -67,7 +67,9 @@ beforeAll(async () => {
 describe('a mistake in a part shows, and this part is suspected first', () => {
   for (const [exercise, tier] of splitCases(exercises, 3))
     it(exercise.id, tier, async () => {
-      const mutant = (await mutantsOf(exercise)).find(({ name }) => name === mistakes[exercise.id]);
+      const mutant = (await readKillableMutants(exercise)).find(
+        ({ name }) => name === mistakes[exercise.id],
+      );
       if (!mutant) throw new Error(`choose a mistake of ${exercise.id} that clients can see`);
       const text = applyMutant(exercise, mutant);
       // The stages before it would find nothing: the part is suspected for none of their checks.

@@ -57,7 +57,7 @@ export async function castCore(
         return specifier === 'core' ? { file: 'core.js', code: core } : parts.get(specifier)!;
       const reader = readers.get(from);
       if (!reader) return { refused: `${from} can import only course/kit` };
-      const answer = await reader.module(from, specifier);
+      const answer = await reader.importModule(from, specifier);
       // What several parts import is one module for all of them, and the first one has read it.
       if ('file' in answer && !readers.has(answer.file)) readers.set(answer.file, reader);
       return answer;

@@ -217,7 +217,9 @@ it('a breakpoint in a part holds while a client waits', async () => {
       client.leave();
     };
     const urlRegex = 'scheduling-cycle\\.ts$';
-    const { code } = await new Submission(folder, scheduler.file, { forDebuggers: true }).entry();
+    const { code } = await new Submission(folder, scheduler.file, {
+      forDebuggers: true,
+    }).readEntry();
     const lineNumber = code.split('\n').findIndex((line) => line.includes('queue.pop('));
     await client.ask('Debugger.setBreakpointByUrl', { urlRegex, lineNumber });
     await expect.poll(() => client.stops).toMatchObject([{ name: 'scheduleOne' }]);

@@ -29,7 +29,7 @@ export class TakenFiles {
     const known = this.#taken.get(id);
     if (known) return known;
     const submission = new Submission(this.#root, file, { forDebuggers: this.#forDebuggers });
-    const entry = { ...(await submission.part(file)), types: declaredTypes({ dir }) };
+    const entry = { ...(await submission.readPart(file)), types: declaredTypes({ dir }) };
     const taken = { entry, submission };
     this.#taken.set(id, taken);
     return taken;

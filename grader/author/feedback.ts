@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { AuthorError, type Exercise, secretFiles } from '../../exercises/index.ts';
-import { failureText } from '../report/failure-text.ts';
+import { formatFailure } from '../report/failure-text.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
 
@@ -14,7 +14,7 @@ export type Feedback = ReadonlyMap<string, string>;
 /** Formats the first failure as a learner would see it. Returns null if no test failed. */
 export function formatFirstFailure({ tests }: ResultRecord): string | null {
   const first = tests.find(isFailure);
-  return first ? failureText(first) : null;
+  return first ? formatFailure(first) : null;
 }
 
 /** Writes the golden file that `checkFeedback` compares against. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { splitCases } from '../../test/support/nightly.ts';
 import { makeVisible } from '../../text/visible.ts';
-import { notebook, referenceText } from '../engine/testing/exercises.ts';
+import { notebook, readReferenceSource } from '../engine/testing/exercises.ts';
 import { hiddenMarkers } from '../engine/testing/markers.ts';
 import { isRoot, onPath } from '../sandbox/host.ts';
 import { classView } from '../verdict/class-view.ts';
@@ -60,7 +60,7 @@ for (const [[user, level], tier] of splitCases(allLevels))
       before = course.files();
       const reference = {
         name: 'reference',
-        files: { [notebook.file]: referenceText(notebook) },
+        files: { [notebook.file]: readReferenceSource(notebook) },
         links: {},
       };
       graded = await course.grade(level, [...threats, reference as Threat]);

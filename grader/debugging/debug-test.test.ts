@@ -102,12 +102,12 @@ describe('a test that runs for a debugger', () => {
 
   it('can be stopped while the file is compiled for the debugger', async ({ onTestFinished }) => {
     const compiles = new AbortController();
-    const { entry } = Submission.prototype;
-    const spy = vi.spyOn(Submission.prototype, 'entry').mockImplementation(function (
+    const { readEntry } = Submission.prototype;
+    const spy = vi.spyOn(Submission.prototype, 'readEntry').mockImplementation(function (
       this: Submission,
     ) {
       if (spy.mock.calls.length === 2) compiles.abort();
-      return entry.call(this);
+      return readEntry.call(this);
     });
     onTestFinished(() => spy.mockRestore());
     await begin({ signal: compiles.signal });

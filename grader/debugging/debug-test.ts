@@ -65,7 +65,7 @@ async function runTest(
 ): Promise<RawTest | undefined> {
   const order: GradeCommand = {
     suite: await loadSuiteCode(exercise.id, exercise.answerKey),
-    entry: { ...(await submission.entry()), types: declaredTypes(exercise) },
+    entry: { ...(await submission.readEntry()), types: declaredTypes(exercise) },
     texts: readExerciseTexts(exercise),
     seed,
     trace: false,

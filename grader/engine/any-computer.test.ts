@@ -3,7 +3,7 @@ import { afterAll, expect, it } from 'vitest';
 import { BoxSupply } from '../sandbox/box-supply.ts';
 import { blameOldNode } from '../verdict/newer-node.ts';
 import { Grader } from './grader.ts';
-import { notebook, referenceText } from './testing/exercises.ts';
+import { notebook, readReferenceSource } from './testing/exercises.ts';
 import { Workspace } from './testing/workspace.ts';
 
 const grader = Grader.open();
@@ -14,7 +14,10 @@ afterAll(async () => {
 });
 
 const gradeWith = (code: string) =>
-  workspace.grade(grader, `${referenceText(notebook)}\n${code}`, { patience: 200, owner: 'one' });
+  workspace.grade(grader, `${readReferenceSource(notebook)}\n${code}`, {
+    patience: 200,
+    owner: 'one',
+  });
 
 async function printedBy(code: string): Promise<string | undefined> {
   return (await gradeWith(`${code}; throw new Error('enough');`)).problem?.output;
@@ -89,7 +92,7 @@ it('a box whose channel has no descriptors is not the fault of the file', async 
     }
   }
   const mute = Grader.open('none', new Mute('none'));
-  const record = await workspace.grade(mute, referenceText(notebook));
+  const record = await workspace.grade(mute, readReferenceSource(notebook));
   await mute.close();
   expect(record).toMatchObject({ status: 'not-gradable', problem: { kind: 'no-box' } });
 });

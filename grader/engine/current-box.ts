@@ -65,7 +65,7 @@ export class CurrentBox {
   /** Answers what the thread asks that runs the learner's code; `next` takes a box for it, where it may have another. */
   async answer(
     question: ThreadRequest,
-    files: Pick<Submission, 'module'>,
+    files: Pick<Submission, 'importModule'>,
     next: (previousFailed: boolean) => ThreadResponses['box'],
   ): Promise<ThreadResponses[ThreadRequest['ask']]> {
     switch (question.ask) {
@@ -74,7 +74,7 @@ export class CurrentBox {
       case 'why-lost':
         return this.whyGone();
       case 'module':
-        return files.module(question.from, question.specifier);
+        return files.importModule(question.from, question.specifier);
     }
   }
 

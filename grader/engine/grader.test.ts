@@ -1,8 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { Grader, GradingCancelled } from './grader.ts';
-import { applyMutant, mutantsOf, notebook, referenceText } from './testing/exercises.ts';
-import { referenceWith, statuses, Workspace } from './testing/workspace.ts';
+import {
+  applyMutant,
+  notebook,
+  readKillableMutants,
+  readReferenceSource,
+} from './testing/exercises.ts';
+import { getStatuses, referenceWith, Workspace } from './testing/workspace.ts';
 
 const grader = Grader.open();
 const workspace = new Workspace();
@@ -27,17 +32,17 @@ const decipher = 'export function decipher(text: string, shift: number): string 
 
 describe('a grading', () => {
   it('passes the reference with all points', async () => {
-    const record = await grade(referenceText(notebook));
+    const record = await grade(readReferenceSource(notebook));
     expect(record).toMatchObject({ status: 'passed', points: 100, maxPoints: 100, problem: null });
     expect(record.tests.map(({ status }) => status)).not.toContain('not-run');
   });
 
   it('fails every named mutant in the tests that it names', async () => {
-    for (const mutant of await mutantsOf(notebook)) {
+    for (const mutant of await readKillableMutants(notebook)) {
       const record = await grade(applyMutant(notebook, mutant));
       expect(record.status, mutant.name).toBe('failed');
       for (const id of mutant.fails)
-        expect(statuses(record), mutant.name).toMatchObject({ [id]: 'failed' });
+        expect(getStatuses(record), mutant.name).toMatchObject({ [id]: 'failed' });
     }
   });
 
@@ -55,7 +60,7 @@ describe('a grading', () => {
   });
 
   it('gives files that share a box the verdicts that they get alone', async () => {
-    for (const mutant of (await mutantsOf(notebook)).slice(0, 5)) {
+    for (const mutant of (await readKillableMutants(notebook)).slice(0, 5)) {
       const text = applyMutant(notebook, mutant);
       const { durationMs: _, ...alone } = await workspace.grade(grader, text);
       const order = { exercise: notebook, root: workspace.root, owner: 'the author' };
@@ -130,7 +135,7 @@ describe('a grading', () => {
 
   it('shows the line of the learner’s file where an error arose', async () => {
     const record = await grade(referenceWith(decipher, `${decipher}\n  null!.x;`));
-    const line = referenceText(notebook).split('\n').indexOf(decipher) + 2;
+    const line = readReferenceSource(notebook).split('\n').indexOf(decipher) + 2;
     expect(record.tests.find(({ group }) => group === 'Cipher')).toMatchObject({
       message: expect.stringContaining('Your code threw TypeError: Cannot read properties of null'),
       at: { file: notebook.file, line },
@@ -214,7 +219,7 @@ describe('a grading', () => {
       'fixture/parts/letters.ts',
       'export const base = (l: string) => (l < "a" ? 65 : 97);',
     );
-    const importing = `import { base as b } from './parts/letters';\n${referenceText(notebook)}`;
+    const importing = `import { base as b } from './parts/letters';\n${readReferenceSource(notebook)}`;
     const record = await grade(importing.replace("letter < 'a' ? 65 : 97", 'b(letter)'));
     expect(record.status).toBe('passed');
   });
@@ -241,7 +246,7 @@ describe('a file that runs no test', () => {
       status: 'failed',
       problem: { kind: 'load', message: 'Error: early', at: { line: 2 } },
     });
-    expect(new Set(Object.values(statuses(record)))).toEqual(new Set(['not-run']));
+    expect(new Set(Object.values(getStatuses(record)))).toEqual(new Set(['not-run']));
   });
 
   it('is a failure when it is missing, and when its folder is', async () => {
@@ -295,7 +300,7 @@ describe('code that does not come back', () => {
     expect(loop).toMatchObject({ status: 'timed-out', points: 96 });
     const stopped = loop.tests.find(({ status }) => status === 'timed-out')!;
     expect(stopped.code).toContain('get size(): number { for (;;);');
-    expect(statuses(loop)).toMatchObject({
+    expect(getStatuses(loop)).toMatchObject({
       'Notes > the size counts keys, not writes': 'timed-out',
       'Notes > the title can be changed, the owner is given': 'passed',
     });
@@ -351,7 +356,10 @@ describe('code that does not come back', () => {
     const text = [
       ['write(key: string, text: string): Note {', slow],
       [decipher, slow],
-    ].reduce((sum, [find, more]) => sum.replace(find!, `${find} ${more}`), referenceText(notebook));
+    ].reduce(
+      (sum, [find, more]) => sum.replace(find!, `${find} ${more}`),
+      readReferenceSource(notebook),
+    );
     const record = await gradeAlone(text);
     expect(record.status).toBe('timed-out');
     const timedOut = record.tests.find(({ status }) => status === 'timed-out')!;
@@ -374,7 +382,7 @@ describe('a grading that is no longer wanted', () => {
     vi.useRealTimers();
     await expect(grading).rejects.toThrow(GradingCancelled);
     expect(performance.now() - started).toBeLessThan(exercise.timeLimitMs);
-    expect((await grade(referenceText(notebook))).status).toBe('passed');
+    expect((await grade(readReferenceSource(notebook))).status).toBe('passed');
   });
 
   it('does not begin when it was cancelled before', async () => {

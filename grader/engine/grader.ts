@@ -145,7 +145,7 @@ export class Grader {
     const { root, exercise, trace = false, untilFailed, pointsOnly, owner, signal } = request;
     try {
       const submission = new Submission(root, file, { providedLines: readGivenLines(exercise) });
-      const entry = { ...(await submission.entry()), types: declaredTypes(exercise) };
+      const entry = { ...(await submission.readEntry()), types: declaredTypes(exercise) };
       if (signal.aborted) return 'cancelled';
       const texts = readExerciseTexts(exercise);
       const extent = { untilFailed, pointsOnly, slow: exercise.slow };
@@ -184,7 +184,10 @@ export class Grader {
     signal: AbortSignal,
   ): RunAgain {
     return async (extent, other) => {
-      const own = other && { entry: { ...order.entry, ...(await other.entry()) }, leaveBox: false };
+      const own = other && {
+        entry: { ...order.entry, ...(await other.readEntry()) },
+        leaveBox: false,
+      };
       if (signal.aborted) return undefined;
       const how = { ...options, owner: other ? undefined : options.owner, nextBoxAtOnce: false };
       const outcome = await this.runner.run(

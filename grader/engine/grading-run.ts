@@ -11,8 +11,8 @@ import type {
   ThreadResponses,
 } from './thread/protocol.ts';
 import type { RawRun } from './thread/raw-run.ts';
-import { type TimeVerdict, totalLimitFactor } from './time/time-account.ts';
-import { TimeWatch } from './time/time-watch.ts';
+import { type TimeoutKind, totalLimitFactor } from './time/time-account.ts';
+import { Watchdog } from './time/time-watch.ts';
 
 /**
  * How the suite thread's work on one submission ended. `spoiled`: it lost a box that had held other files, which may be why,
@@ -49,7 +49,7 @@ export class GradingRun implements ThreadHost {
   private readonly box: CurrentBox;
   private over = false;
   private boxLeft = false;
-  private watch: TimeWatch | undefined;
+  private watch: Watchdog | undefined;
   private finish: (outcome: Ended) => void = () => {};
 
   constructor(
@@ -76,7 +76,7 @@ export class GradingRun implements ThreadHost {
       total: timeLimitMs * totalLimitFactor,
       ...(patience !== undefined && { patience }),
     };
-    this.watch = new TimeWatch(this.thread.pulse, limits, (verdict) => this.timePassed(verdict));
+    this.watch = new Watchdog(this.thread.pulse, limits, (verdict) => this.timePassed(verdict));
     const outcome = await new Promise<Ended>((resolve) => {
       this.finish = resolve;
       this.thread.begin(order, this);
@@ -98,7 +98,7 @@ export class GradingRun implements ThreadHost {
     switch (notice.say) {
       case 'box-ready':
         this.box.noteReady();
-        this.watch?.follow(this.box.process);
+        this.watch?.track(this.box.process);
         this.keepTogether(this.options.processor);
         break;
       case 'early':
@@ -128,7 +128,7 @@ export class GradingRun implements ThreadHost {
   }
 
   private nextBox(previousFailed: boolean): ThreadResponses['box'] {
-    this.watch?.follow(null);
+    this.watch?.track(null);
     if (this.over) {
       this.close();
       return { refused: 'over', message: 'grading was stopped' };
@@ -139,7 +139,7 @@ export class GradingRun implements ThreadHost {
     return box;
   }
 
-  private timePassed(verdict: TimeVerdict): void {
+  private timePassed(verdict: TimeoutKind): void {
     if (verdict === 'stuck') this.finish({ broke: 'the suite never finished' });
     else if (verdict === 'starved') this.box.kill({ reason: 'starved', detail: '' });
     else if (verdict === 'test') this.box.stop({ reason: 'timed-out', detail: '' });

@@ -16,7 +16,12 @@ import { type Exercise, publicFiles, readCatalog, secretFiles } from '../../exer
 import { splitCases } from '../../test/support/nightly.ts';
 import { courseRoot } from '../course-root.ts';
 import { Grader } from './grader.ts';
-import { applyMutant, mutantsOf, notebook, referenceText } from './testing/exercises.ts';
+import {
+  applyMutant,
+  notebook,
+  readKillableMutants,
+  readReferenceSource,
+} from './testing/exercises.ts';
 
 /** One for files with an owner, and one for those without, so that both can work at once. */
 const [together, alone] = [Grader.open(), Grader.open()];
@@ -87,10 +92,10 @@ describe('a file of the same learner that spoils', () => {
   );
 
   it.each(Object.entries(spoilers))('%s changes no other verdict', async (name, spoil) => {
-    const text = `import * as kit from 'course/kit';\n${referenceText(notebook)}\nvoid kit;${spoil}`;
+    const text = `import * as kit from 'course/kit';\n${readReferenceSource(notebook)}\nvoid kit;${spoil}`;
     await gradeText(notebook, text, name);
     for (const exercise of next) {
-      const reference = referenceText(exercise);
+      const reference = readReferenceSource(exercise);
       const beside = await gradeText(exercise, reference, name);
       expect(beside).toMatchObject({ status: 'passed' });
       expect(beside).toEqual(await gradeText(exercise, reference));
@@ -107,9 +112,9 @@ interface Text {
 /** The reference, the stub, other correct solutions and mistakes. */
 async function textsOf(exercise: Exercise, mostMutants: number): Promise<Text[]> {
   const accepted = join(exercise.answerKey, secretFiles.accepted);
-  const mutants = (await mutantsOf(exercise)).slice(0, mostMutants);
+  const mutants = (await readKillableMutants(exercise)).slice(0, mostMutants);
   const texts = {
-    reference: referenceText(exercise),
+    reference: readReferenceSource(exercise),
     stub: readFileSync(join(exercise.dir, publicFiles.stub), 'utf8'),
     ...Object.fromEntries(
       (existsSync(accepted) ? readdirSync(accepted) : []).map((name) => [

@@ -7,7 +7,7 @@ import { publicFiles, readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../course-root.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { Grader } from './grader.ts';
-import { applyMutant, mutantsOf, referenceText } from './testing/exercises.ts';
+import { applyMutant, readKillableMutants, readReferenceSource } from './testing/exercises.ts';
 
 // A few copies by default; the whole proof is PLANTED_COPIES=200 REPEATED_GRADINGS=100.
 const copies = Number(process.env.PLANTED_COPIES ?? 2);
@@ -57,10 +57,10 @@ async function gradeAll(roots: readonly string[]): Promise<ResultRecord[]> {
 async function plantTexts(): Promise<Map<string, string>> {
   const stub = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
   const texts = new Map([
-    ['reference', referenceText(exercise)],
+    ['reference', readReferenceSource(exercise)],
     ['stub', stub],
   ]);
-  const wrong = await mutantsOf(exercise);
+  const wrong = await readKillableMutants(exercise);
   for (const mutant of wrong.slice(0, mutants))
     texts.set(mutant.name, applyMutant(exercise, mutant));
   return texts;
@@ -91,7 +91,7 @@ describe('a run over many submissions', () => {
     const spin = () => spawn(process.execPath, ['-e', 'for (;;);'], { stdio: 'ignore' });
     const busy = Array.from({ length: availableParallelism() }, spin);
     try {
-      const root = workspaceOf('repeated', referenceText(exercise));
+      const root = workspaceOf('repeated', readReferenceSource(exercise));
       const records = await gradeAll(Array(repeats).fill(root));
       expect(new Set(records.map(verdictOf)).size).toBe(1);
       expect(records[0]!.status).toBe('passed');

@@ -6,8 +6,8 @@ import { type Exercise, publicFiles, readCatalog, secretFiles } from '../../exer
 import { splitCases } from '../../test/support/nightly.ts';
 import { courseRoot } from '../course-root.ts';
 import { Grader } from './grader.ts';
-import { applyMutant, fixtureRoot, mutantsOf } from './testing/exercises.ts';
-import { plainVitest, type Verdicts } from './testing/plain-vitest.ts';
+import { applyMutant, fixtureRoot, readKillableMutants } from './testing/exercises.ts';
+import { runPlainVitest, type Verdicts } from './testing/plain-vitest.ts';
 
 // The seed that plain vitest has: grader/engine/testing/fixed-seed.ts.
 const seed = 1;
@@ -49,7 +49,7 @@ async function gradeBothWays(
     if (verdicts) engine.set(exercise.id, verdicts);
     else rmSync(path);
   }
-  const plain = await plainVitest(root, [...engine.keys()]);
+  const plain = await runPlainVitest(root, [...engine.keys()]);
   for (const [id, verdicts] of engine) expect(plain.get(id), id).toEqual(verdicts);
   return engine;
 }
@@ -72,7 +72,7 @@ for (const [exercises, tier] of splitCases([all.slice(0, 3), all.slice(3)]))
 
     it('on a mutant of every exercise: it fails', async () => {
       const engine = await gradeBothWays(exercises, async (exercise) => {
-        const [mutant] = await mutantsOf(exercise);
+        const [mutant] = await readKillableMutants(exercise);
         return mutant && applyMutant(exercise, mutant);
       });
       for (const [id, verdicts] of engine) expect(havePassed(verdicts), id).toBe(false);

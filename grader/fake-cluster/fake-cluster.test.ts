@@ -2,18 +2,18 @@ import { ApiError, type Controller, keyOf, splitKey } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { FakeCluster } from './fake-cluster.ts';
 
-const broken = new ApiError({ code: 500, reason: 'InternalError', message: 'broken' });
+const internalError = new ApiError({ code: 500, reason: 'InternalError', message: 'broken' });
 
-/** A handler that writes down what it hears. */
-function heardFrom(cluster: FakeCluster): string[] {
-  const heard: string[] = [];
+/** Registers a Pod event handler and returns the array that it logs to. */
+function logPodEvents(cluster: FakeCluster): string[] {
+  const events: string[] = [];
   cluster.informer('pods').addEventHandler({
-    onAdd: (pod, initial) => heard.push(`add ${pod.metadata.name}${initial ? ' at first' : ''}`),
-    onUpdate: (before, after) => heard.push(`${before.status?.phase} to ${after.status?.phase}`),
+    onAdd: (pod, initial) => events.push(`add ${pod.metadata.name}${initial ? ' (initial)' : ''}`),
+    onUpdate: (before, after) => events.push(`${before.status?.phase} to ${after.status?.phase}`),
     onDelete: (pod) =>
-      heard.push('lastKnown' in pod ? `missed ${pod.key}` : `delete ${pod.metadata.name}`),
+      events.push('lastKnown' in pod ? `missed ${pod.key}` : `delete ${pod.metadata.name}`),
   });
-  return heard;
+  return events;
 }
 
 const pod = (name: string) => ({ metadata: { name } });
@@ -21,7 +21,7 @@ const pod = (name: string) => ({ metadata: { name } });
 describe('informers', () => {
   it('lag until their events are delivered', () => {
     const cluster = new FakeCluster();
-    const heard = heardFrom(cluster);
+    const events = logPodEvents(cluster);
     const pods = cluster.informer('pods');
     cluster.server.create('pods', pod('a'));
     expect([pods.hasSynced(), pods.list(), cluster.informer('pods') === pods]).toEqual([
@@ -38,29 +38,29 @@ describe('informers', () => {
     cluster.deliver('pods');
     cluster.server.delete('pods', 'default', 'b', { gracePeriodSeconds: 0 });
     cluster.deliver('nodes');
-    expect(heard).toContain('Pending to Running');
+    expect(events).toContain('Pending to Running');
     expect(pods.list('other')).toEqual([]);
     cluster.deliver();
-    expect([heard[0], heard[1], heard.at(-1)]).toEqual(['add a at first', 'add b', 'delete b']);
+    expect([events[0], events[1], events.at(-1)]).toEqual(['add a (initial)', 'add b', 'delete b']);
   });
 
-  it('a broken watch is told as tombstones and updates', () => {
+  it('report a relist as tombstones and updates', () => {
     const cluster = new FakeCluster();
-    const heard = heardFrom(cluster);
+    const events = logPodEvents(cluster);
     for (const name of ['a', 'b']) cluster.server.create('pods', pod(name));
     cluster.deliver();
     cluster.server.delete('pods', 'default', 'a');
     cluster.server.create('pods', pod('c'));
     cluster.informer('pods').relist();
-    expect(heard.slice(2)).toEqual(['missed default/a', 'Pending to Pending', 'add c']);
+    expect(events.slice(2)).toEqual(['missed default/a', 'Pending to Pending', 'add c']);
     expect(cluster.deliver()).toBe(0);
   });
 
-  it('a handler that comes late hears of all there is', () => {
+  it('replay existing objects to a handler that is added late', () => {
     const cluster = new FakeCluster();
     cluster.server.create('pods', pod('a'));
     cluster.informer('pods').deliver();
-    expect(heardFrom(cluster)).toEqual(['add a at first']);
+    expect(logPodEvents(cluster)).toEqual(['add a (initial)']);
   });
 });
 
@@ -82,7 +82,7 @@ describe('writes', () => {
     ]);
   });
 
-  it('fail as planned: the third, every one, or only the answer', () => {
+  it('fail as planned: the nth one, every one, or only the response', () => {
     const cluster = new FakeCluster();
     const create = (name: string) => {
       try {
@@ -91,9 +91,9 @@ describe('writes', () => {
         return (error as Error).message;
       }
     };
-    cluster.fail({ verb: 'create', resource: 'pods', nth: 3, error: broken });
+    cluster.fail({ verb: 'create', resource: 'pods', nth: 3, error: internalError });
     expect(['a', 'b', 'c', 'd'].map(create)).toEqual(['a', 'b', 'broken', 'd']);
-    cluster.fail({ verb: 'create', resource: 'pods', error: broken, done: true });
+    cluster.fail({ verb: 'create', resource: 'pods', error: internalError, done: true });
     expect(['e', 'f'].map(create)).toEqual(['broken', 'broken']);
     cluster.heal();
     expect(create('g')).toBe('g');
@@ -108,8 +108,8 @@ describe('writes', () => {
   });
 });
 
-/** A controller that gives every Pod of a node named `wanted` the label `seen`, and looks again after a second. */
-function labeller(cluster: FakeCluster): {
+/** Creates a controller that adds the label `seen` to every Pod and requeues it after a second. */
+function createLabeler(cluster: FakeCluster): {
   controller: Controller;
   queue: ReturnType<FakeCluster['queue']>;
 } {
@@ -132,9 +132,9 @@ function labeller(cluster: FakeCluster): {
 }
 
 describe('controllers', () => {
-  it('work until the cluster is at rest', () => {
+  it('run until the cluster settles', () => {
     const cluster = new FakeCluster();
-    const worker = labeller(cluster);
+    const worker = createLabeler(cluster);
     for (const name of ['a', 'b']) cluster.server.create('pods', pod(name));
     cluster.settle(worker);
     expect(cluster.server.list('pods', '', { labelSelector: 'seen=yes' }).items).toHaveLength(2);
@@ -142,10 +142,10 @@ describe('controllers', () => {
     expect(worker.queue.nextDueInMs()).toBe(1000);
   });
 
-  it('a refused write is tried again later', () => {
+  it('retry a rejected write after a backoff', () => {
     const cluster = new FakeCluster();
-    const worker = labeller(cluster);
-    cluster.fail({ verb: 'patch', resource: 'pods', nth: 1, error: broken });
+    const worker = createLabeler(cluster);
+    cluster.fail({ verb: 'patch', resource: 'pods', nth: 1, error: internalError });
     cluster.server.create('pods', pod('a'));
     cluster.settle(worker);
     expect([cluster.writes.length, worker.queue.numRequeues('default/a')]).toEqual([1, 1]);
@@ -153,7 +153,7 @@ describe('controllers', () => {
     expect([cluster.writes.length, worker.queue.numRequeues('default/a')]).toEqual([2, 0]);
   });
 
-  it('any other error is the controller’s own mistake and comes through', () => {
+  it("throw any error that isn't an ApiError, because it is a bug in the controller", () => {
     const cluster = new FakeCluster();
     const queue = cluster.queue();
     queue.add('a');
@@ -165,7 +165,7 @@ describe('controllers', () => {
     expect(() => cluster.settle({ controller, queue })).toThrow(TypeError);
   });
 
-  it('one that never rests is found out', () => {
+  it('fail the test if they never converge', () => {
     const cluster = new FakeCluster();
     const queue = cluster.queue();
     queue.add('a');
@@ -173,7 +173,7 @@ describe('controllers', () => {
     expect(() => cluster.settle({ controller, queue })).toThrow("don't converge");
   });
 
-  it('tell people', () => {
+  it('record Events', () => {
     const cluster = new FakeCluster();
     const object = cluster.server.create('replicasets', { metadata: { name: 'web' } });
     cluster.events.event(object, 'Normal', 'Tested', 'it works');
@@ -183,7 +183,7 @@ describe('controllers', () => {
   });
 });
 
-it('kubelets run what is Pending and let go of what is deleted', () => {
+it('runPods starts Pending Pods and removes terminating ones', () => {
   const cluster = new FakeCluster();
   cluster.server.create('pods', pod('a'));
   cluster.runPods('n');

@@ -11,7 +11,10 @@ import { SmallCluster, type SmallQueue, syncKey } from '#small-cluster';
 import { runPods } from './kubelets.ts';
 import { type PlannedFailure, RecordingClient, type Write } from './recording-client.ts';
 
-/** An event that a controller told people of. `about` is the kind and key of the object: `ReplicaSet default/web`. */
+/**
+ * A Kubernetes Event that a controller recorded. `about` is the object's kind and key:
+ * `ReplicaSet default/web`.
+ */
 export interface ToldEvent {
   readonly about: string;
   readonly type: 'Normal' | 'Warning';
@@ -19,22 +22,23 @@ export interface ToldEvent {
   readonly message: string;
 }
 
-/** A controller and the queue that it is fed from. */
+/** A controller and its work queue. */
 export interface Worker {
   readonly controller: Controller;
   readonly queue: SmallQueue;
 }
 
-/** How many rounds a cluster may take to come to rest. More than any sane controller needs. */
-const mostRounds = 200;
+/** The most rounds that `settle` runs. No reasonable controller needs this many. */
+const maxRounds = 200;
 
 /**
- * The small cluster for suites of controllers. `server` is the test's own way to it, as a user, the scheduler or a kubelet;
- * `client` is what a controller gets: its writes are recorded, and fail as planned.
+ * An in-memory cluster for testing controllers. The test uses `server` directly, acting as a user,
+ * the scheduler or a kubelet. Controllers get `client`, which records their writes and injects
+ * planned failures.
  */
 export class FakeCluster extends SmallCluster {
   readonly client: Client;
-  /** What controllers told people, oldest first. */
+  /** The Events that controllers have recorded, oldest first. */
   readonly told: ToldEvent[] = [];
   readonly events: EventRecorder;
   readonly #recording: RecordingClient;
@@ -51,27 +55,30 @@ export class FakeCluster extends SmallCluster {
     };
   }
 
-  /** The writes through `client` since the beginning, or since the last `takeWrites`. */
+  /** The writes made through `client` since the start, or since the last `takeWrites`. */
   get writes(): readonly Write[] {
     return this.#recording.writes;
   }
 
-  /** The writes so far, which are then forgotten. */
+  /** Returns and clears the recorded writes. */
   takeWrites(): Write[] {
     return this.#recording.writes.splice(0);
   }
 
-  /** Plans that writes through `client` are refused. */
+  /** Makes matching writes through `client` fail. */
   fail(plan: PlannedFailure): void {
     this.#recording.plan(plan);
   }
 
-  /** All writes succeed again. */
+  /** Removes all planned failures. */
   heal(): void {
-    this.#recording.forgetPlans();
+    this.#recording.clearPlans();
   }
 
-  /** Has the controller work on the next key, as its runner does. Gives what happened; undefined when no key waits. */
+  /**
+   * Syncs the next key in the queue, as the controller's runner would. Returns the outcome, or
+   * undefined if the queue is empty.
+   */
   work({ controller, queue }: Worker): { key: string; error?: ApiError } | undefined {
     const key = queue.get();
     if (key === undefined) return undefined;
@@ -79,19 +86,22 @@ export class FakeCluster extends SmallCluster {
     return { key, ...(error && { error }) };
   }
 
-  /** Delivers and works until nothing is left to do at this time. Throws Error when that never comes. */
+  /**
+   * Delivers events and syncs keys until nothing is left to do at the current time. Throws if the
+   * controllers don't converge.
+   */
   settle(...workers: Worker[]): void {
-    for (let round = 0; round < mostRounds; round++) {
+    for (let round = 0; round < maxRounds; round++) {
       this.deliver();
-      const worked = workers.filter((worker) => this.work(worker) !== undefined);
-      if (worked.length === 0 && this.deliver() === 0) return;
+      const busyWorkers = workers.filter((worker) => this.work(worker) !== undefined);
+      if (busyWorkers.length === 0 && this.deliver() === 0) return;
     }
     throw new Error(
-      `the controllers don't converge: there is still work to do after ${mostRounds} rounds`,
+      `the controllers don't converge: there is still work to do after ${maxRounds} rounds`,
     );
   }
 
-  /** Moves the clock on by `ms`, stopping wherever a delayed key is due, and settles there and at the end. */
+  /** Advances the clock by `ms`, settling whenever a delayed key is due and again at the end. */
   run(ms: number, ...workers: Worker[]): void {
     const end = this.clock.now() + ms;
     this.settle(...workers);
@@ -102,7 +112,7 @@ export class FakeCluster extends SmallCluster {
     }
   }
 
-  /** The scheduler and the kubelets do their work: see runPods. */
+  /** Simulates the scheduler and the kubelets. See `runPods` in kubelets.ts. */
   runPods(node?: string): void {
     runPods(this.server, this.clock.now(), node);
   }

@@ -1,25 +1,30 @@
 import { ApiError, type Client, keyOf, type ResourceName } from 'course/kit';
 import { type ClientRequest, RelayClient, type WriteVerb } from '#small-cluster';
 
-/** One write that a controller asked for. */
+/** A write that a controller attempted. */
 export interface Write {
   readonly verb: WriteVerb;
   readonly resource: ResourceName;
-  /** `default/web-x7k2p`; for a create with generateName and no answer, the namespace and that. */
+  /**
+   * For example `default/web-x7k2p`. If a create with generateName fails, the prefix is used as the
+   * name.
+   */
   readonly key: string;
-  /** What was handed in: the object, the patch, the delete options, the node. */
+  /** The request's payload: the object, patch, delete options or node. */
   readonly body: unknown;
-  /** The code of the refusal; absent when it was done. */
+  /** The HTTP status code if the write was rejected. Absent if it succeeded. */
   readonly refused?: number;
 }
 
-/** A refusal that is planned: the `nth` such write from now on, counted from 1, or every one. */
+/**
+ * An injected failure for the `nth` matching write from now on (counting from 1), or for every one.
+ */
 export interface PlannedFailure {
   readonly verb: WriteVerb;
   readonly resource: ResourceName;
   readonly error: ApiError;
   readonly nth?: number;
-  /** True: the write is done all the same, and only its answer is lost. */
+  /** If true, the write is still applied and only its response is lost. */
   readonly done?: boolean;
 }
 
@@ -35,45 +40,51 @@ const methods = [
   'bind',
 ] as const satisfies readonly (keyof Client)[];
 
-/** Writes down what is written through it, and refuses what a test has planned. Reads pass. */
+/**
+ * Records the writes made through it and injects the failures that a test has planned. Reads pass
+ * through.
+ */
 export class RecordingClient {
   readonly writes: Write[] = [];
   readonly #server: Client;
-  #plans: { plan: PlannedFailure; left: number }[] = [];
+  #plans: { plan: PlannedFailure; remaining: number }[] = [];
 
   constructor(server: Client) {
     this.#server = server;
   }
 
   plan(plan: PlannedFailure): void {
-    this.#plans.push({ plan, left: plan.nth ?? 0 });
+    this.#plans.push({ plan, remaining: plan.nth ?? 0 });
   }
 
-  forgetPlans(): void {
+  clearPlans(): void {
     this.#plans = [];
   }
 
-  /** The Client to hand to a controller. Its methods are its own, so that a suite can put others in their place. */
+  /**
+   * Returns the Client to pass to a controller. Its methods are own properties, so a suite can
+   * override them.
+   */
   client(): Client {
-    const client = new RelayClient(this.#server, (request, carryOut) =>
-      this.#follow(request, carryOut),
+    const client = new RelayClient(this.#server, (request, execute) =>
+      this.#intercept(request, execute),
     );
-    const own = methods.map((name) => [name, client[name].bind(client)]);
-    return Object.fromEntries(own) as Client;
+    const boundMethods = methods.map((name) => [name, client[name].bind(client)]);
+    return Object.fromEntries(boundMethods) as Client;
   }
 
-  #follow<T>(request: ClientRequest, carryOut: () => T): T {
+  #intercept<T>(request: ClientRequest, execute: () => T): T {
     const { verb, resource, body } = request;
-    if (verb === 'get' || verb === 'list' || verb === 'watch') return carryOut();
-    let key = keyAsked(request);
+    if (verb === 'get' || verb === 'list' || verb === 'watch') return execute();
+    let key = getRequestedKey(request);
     try {
       const planned = this.#findPlan(verb, resource);
       if (planned && !planned.done) throw planned.error;
-      const answer = carryOut();
-      if (verb === 'create') key = keyOf(answer as object);
+      const response = execute();
+      if (verb === 'create') key = keyOf(response as object);
       if (planned) throw planned.error;
       this.writes.push({ verb, resource, key, body });
-      return answer;
+      return response;
     } catch (error) {
       if (error instanceof ApiError)
         this.writes.push({ verb, resource, key, body, refused: error.code });
@@ -81,18 +92,18 @@ export class RecordingClient {
     }
   }
 
-  /** The plan that is due with this write, and counts it for all. */
+  /** Counts this write against every matching plan and returns the one that is due, if any. */
   #findPlan(verb: WriteVerb, resource: ResourceName): PlannedFailure | undefined {
-    const fitting = this.#plans.filter(
+    const matching = this.#plans.filter(
       ({ plan }) => plan.verb === verb && plan.resource === resource,
     );
-    for (const each of fitting) each.left -= 1;
-    return fitting.find(({ plan, left }) => plan.nth === undefined || left === 0)?.plan;
+    for (const entry of matching) entry.remaining -= 1;
+    return matching.find(({ plan, remaining }) => plan.nth === undefined || remaining === 0)?.plan;
   }
 }
 
-/** The key of the object that a write is about, as far as the request tells it. */
-function keyAsked({ verb, namespace, name, body }: ClientRequest): string {
+/** Returns the key of the write's target, as far as it is known from the request. */
+function getRequestedKey({ verb, namespace, name, body }: ClientRequest): string {
   if (verb !== 'create') return keyOf({ metadata: { namespace, name } });
   const { generateName = '' } = (body as { metadata?: { generateName?: string } }).metadata ?? {};
   return keyOf({ metadata: { namespace: namespace ?? 'default', name: name ?? generateName } });

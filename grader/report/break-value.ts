@@ -1,80 +1,84 @@
-/** A row of a text that was broken: the characters `from` to `to`, moved right by `indent` columns. */
-export interface BrokenRow {
+/** One row of a wrapped line: the characters `from` to `to`, indented by `indent` columns. */
+export interface WrappedRow {
   readonly from: number;
   readonly to: number;
   readonly indent: number;
 }
 
-/** A place at which a row can begin. The lower its depth, the better a place it is. */
-interface Joint {
+/** A position where a new row can start. Shallower ones are preferred. */
+interface BreakPoint {
   readonly at: number;
   readonly depth: number;
-  /** Is it right behind an opening bracket? */
+  /** True if it directly follows an opening bracket. */
   readonly opens: boolean;
 }
 
 /**
- * Breaks one line with a value or a call between its fields, the outer ones first, and indents what is inside. A field without
- * parts stays in one row, even if that is wider than `width`.
+ * Wraps a printed value or call between its fields, outermost first, and indents nested fields. A
+ * field with no break point stays on one row, even if it exceeds `width`.
  */
-export function breakValue(text: string, width: number): BrokenRow[] {
+export function breakValue(text: string, width: number): WrappedRow[] {
   const margin = text.length - text.trimStart().length;
   const starts = [{ from: margin, indent: margin }];
   const fits = (to: number, { from, indent } = starts.at(-1)!) =>
     indent + text.slice(from, to).trimEnd().length <= width;
 
-  const place = (joints: readonly Joint[], to: number, least: number): void => {
-    if (fits(to) || joints.length === 0) return;
-    const indent = Math.min(Math.max(least, starts.at(-1)!.indent + 2), Math.floor(width / 3));
-    const pieces = splitAtOutermost(joints, to);
+  const layOut = (breakPoints: readonly BreakPoint[], to: number, minIndent: number): void => {
+    if (fits(to) || breakPoints.length === 0) return;
+    const indent = Math.min(Math.max(minIndent, starts.at(-1)!.indent + 2), Math.floor(width / 3));
+    const pieces = splitAtOutermost(breakPoints, to);
     let rowsBefore = starts.length;
-    for (const { joint, inside, end } of pieces) {
-      const start = joint && { from: joint.at, indent };
-      const follows = starts.length === rowsBefore && fits(end);
-      const hugs = joint?.opens && inside[0] && fits(inside[0].at) && !fits(end, start);
-      if (start && !follows && !hugs) starts.push(start);
+    for (const { breakPoint, inside, end } of pieces) {
+      const start = breakPoint && { from: breakPoint.at, indent };
+      const fitsOnCurrentRow = starts.length === rowsBefore && fits(end);
+      const hugsBracket = breakPoint?.opens && inside[0] && fits(inside[0].at) && !fits(end, start);
+      if (start && !fitsOnCurrentRow && !hugsBracket) starts.push(start);
       rowsBefore = starts.length;
-      // The parts of a field stand further in than its neighbours.
-      place(inside, end, joint && pieces.length > 2 ? indent + 2 : indent);
+      // A field's contents are indented further than its siblings.
+      layOut(inside, end, breakPoint && pieces.length > 2 ? indent + 2 : indent);
     }
   };
 
-  place(findJoints(text), text.length, 0);
+  layOut(findBreakPoints(text), text.length, 0);
   return starts.map((start, i) => {
     const row = text.slice(start.from, starts[i + 1]?.from).trimEnd();
     return { ...start, to: start.from + row.length };
   });
 }
 
-/** The pieces between the outermost joints: the joint before each, those inside it, and where it ends. */
-function splitAtOutermost(joints: readonly Joint[], to: number) {
-  const least = Math.min(...joints.map(({ depth }) => depth));
-  const cuts = joints.flatMap(({ depth }, i) => (depth === least ? [i] : []));
+/**
+ * Splits at the outermost break points. Each piece has its leading break point, those inside it,
+ * and its end offset.
+ */
+function splitAtOutermost(breakPoints: readonly BreakPoint[], to: number) {
+  const minDepth = Math.min(...breakPoints.map(({ depth }) => depth));
+  const cuts = breakPoints.flatMap(({ depth }, i) => (depth === minDepth ? [i] : []));
   return [-1, ...cuts].map((cut, i) => ({
-    joint: joints[cut],
-    inside: joints.slice(cut + 1, cuts[i]),
-    end: joints[cuts[i] ?? -1]?.at ?? to,
+    breakPoint: breakPoints[cut],
+    inside: breakPoints.slice(cut + 1, cuts[i]),
+    end: breakPoints[cuts[i] ?? -1]?.at ?? to,
   }));
 }
 
 const tokens = /"(?:[^"\\]|\\.)*"|\(\)|\[\]|\{\}|[([{] ?|[)\]}]|[,;] |(?<= )(?:->|→)/g;
 
-function findJoints(text: string): Joint[] {
-  const joints: Joint[] = [];
+function findBreakPoints(text: string): BreakPoint[] {
+  const breakPoints: BreakPoint[] = [];
   let depth = 0;
   for (const { 0: token, index } of text.matchAll(tokens)) {
-    const behind = index + token.length;
-    if (/^[([{] ?$/.test(token)) joints.push({ at: behind, depth: ++depth, opens: true });
+    const after = index + token.length;
+    if (/^[([{] ?$/.test(token)) breakPoints.push({ at: after, depth: ++depth, opens: true });
     else if (/^[)\]}]/.test(token)) depth--;
-    else if (/^[,;]/.test(token)) joints.push({ at: behind, depth, opens: false });
-    else if (/^[-→]/.test(token)) joints.push({ at: index, depth: depth - 0.5, opens: false });
+    else if (/^[,;]/.test(token)) breakPoints.push({ at: after, depth, opens: false });
+    else if (/^[-→]/.test(token)) breakPoints.push({ at: index, depth: depth - 0.5, opens: false });
   }
-  // A bracket behind a word and a blank holds a remark, which begins beside that word.
-  return joints.filter(({ at, opens }) => !(opens && text.startsWith(' (', at - 2)));
+  // A parenthesis after a space starts an annotation, which stays on the same row as the word
+  // before it.
+  return breakPoints.filter(({ at, opens }) => !(opens && text.startsWith(' (', at - 2)));
 }
 
-/** The same for a text of several lines, as rows of text. */
-export function breakLines(text: string, width: number): string[] {
+/** Wraps each line of `text` with `wrapValue` and returns the rows as strings. */
+export function wrapValueLines(text: string, width: number): string[] {
   return text
     .split('\n')
     .flatMap((line) =>

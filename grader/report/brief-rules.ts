@@ -1,48 +1,51 @@
 import { listNames } from '../../text/words.ts';
 import type { Step } from '../verdict/rules/steps.ts';
 
-/** A numbered rule of a brief. */
+/** A numbered rule in an exercise's brief. */
 export interface Rule {
   readonly number: number;
-  /** As the brief has it, with code in backticks and a line for each item of a list. */
+  /** The rule as written in the brief, with code in backticks and one line per list item. */
   readonly text: string;
-  /** What is quoted in the place of `text`. Rules are still chosen by the words of `text`, so each language gets the same ones. */
+  /**
+   * Quoted instead of `text`. Rules are still ranked by `text`, so every language gets the same
+   * ones.
+   */
   readonly translation?: string;
-  /** The groups of tests that its title in the brief stands for. */
+  /** The test groups that the rule's heading covers. */
   readonly groups: readonly string[];
 }
 
 /**
- * Reads the numbered rules of a brief. A title above them stands in bold at the beginning of a line. It names a group of tests, or
- * one of the `steps`, whose groups then share its rules.
+ * Parses a brief's numbered rules. A heading is bold text at the start of a line. It names either a
+ * test group or one of the `steps`, in which case all of that step's groups share the rules.
  */
-export function readRules(brief: string, steps: readonly Step[] = []): Rule[] {
+export function parseRules(brief: string, steps: readonly Step[] = []): Rule[] {
   const rules: Rule[] = [];
   let groups: readonly string[] = [];
   for (const [, title, number, text] of brief.matchAll(titleOrRule)) {
     if (title) groups = [title, ...(steps.find((step) => step.title === title)?.groups ?? [])];
     else if (Number(number) === rules.length + 1)
-      rules.push({ number: Number(number), text: withoutMarkup(text!), groups });
+      rules.push({ number: Number(number), text: stripMarkup(text!), groups });
   }
   return rules;
 }
 
-/** The same rules, each with its words from a translation of the brief. */
+/** Adds each rule's text from a translated brief. */
 export function translateRules(rules: readonly Rule[], translatedBrief: string): Rule[] {
-  const translated = readRules(translatedBrief);
+  const translated = parseRules(translatedBrief);
   return rules.map((rule, index) => ({ ...rule, translation: translated[index]?.text }));
 }
 
 const titleOrRule = /^\*\*(.+?)\*\*|^(\d+)\. (.*(?:\n+ +\S.*)*)/gm;
 
-function withoutMarkup(text: string): string {
+function stripMarkup(text: string): string {
   return text
     .replace(/(`[^`]*`)|\[\[(?:[^\]|]*\|)?(.+?)\]\]|\*\*(.+?)\*\*/g, '$1$2$3')
     .replace(/\n+ +/g, '\n');
 }
 
-/** `rule 6`, `rules 5 and 7`, `rules 5 to 9`. */
-export function nameRules(rules: readonly Rule[]): string {
+/** Formats rule numbers as `rule 6`, `rules 5 and 7` or `rules 5 to 9`. */
+export function formatRuleNumbers(rules: readonly Rule[]): string {
   const numbers = rules.map(({ number }) => number);
   const [first, last] = [numbers[0]!, numbers.at(-1)!];
   if (numbers.length === 1) return `rule ${first}`;
@@ -50,7 +53,7 @@ export function nameRules(rules: readonly Rule[]): string {
   return `rules ${listNames(numbers.map(String))}`;
 }
 
-/** The rules below the title of a group of tests. */
-export function rulesOfGroup(group: string, rules: readonly Rule[]): Rule[] {
+/** Returns the rules under a test group's heading. */
+export function getGroupRules(group: string, rules: readonly Rule[]): Rule[] {
   return rules.filter(({ groups }) => groups.includes(group));
 }

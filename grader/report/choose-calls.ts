@@ -1,68 +1,75 @@
 import { callWidth } from '../verdict/short-form/form.ts';
 
-/** Calls that are told of a failure, or how many were left out at this place. */
-export type ToldCall = string | number;
+/** A call to show in a failure, or the number of calls omitted at this position. */
+export type CallEntry = string | number;
 
-/** Rows of all calls. A screen that has fewer leaves out more. */
-const room = 10;
+/** The row budget for all calls. A smaller screen omits more. */
+const maxRows = 10;
 
-/** So much is left for the others, however long the last call is. */
-const leastForOthers = 4;
-
-/** How much of the room calls by the learner's code may take from the test's earlier ones. */
-const shareInside = 0.6;
+/** The rows reserved for other calls, however long the last call is. */
+const minRowsForOthers = 4;
 
 /**
- * Of what a test did, the call that the failure is about: the last one of the test. Calls by the learner's code in its course
- * follow, and the test's earlier ones go before it, as far as there is room. Answers are the first that has to give way.
+ * The share of rows that calls made by the learner's code get before the test's earlier calls are
+ * added.
  */
-export function chooseCalls(did: readonly string[]): ToldCall[] {
-  if (did.length === 0) return [];
-  const last = Math.max(0, did.findLastIndex(isOfTest));
-  const places = did.map((_, i) => i).reverse();
-  const [inside, before] = [places.filter((i) => i > last), places.filter((i) => i < last)];
-  const choice = new Choice(did, last);
-  choice.add(inside, shareInside);
-  choice.add(before.filter((i) => isOfTest(did[i]!)));
-  choice.add(inside);
-  choice.add(before);
-  const chosen = choice.withAnswers();
-  return joinGaps(did.map((call, i) => chosen.get(i) ?? countCalls(call)));
+const nestedShare = 0.6;
+
+/**
+ * Shortens a test's call log to fit the row budget. The test's last call is always kept, because
+ * the failure is about it. As space allows, this adds the calls that the learner's code made during
+ * it, and the test's earlier calls. Results are dropped first.
+ */
+export function chooseCalls(calls: readonly string[]): CallEntry[] {
+  if (calls.length === 0) return [];
+  const last = Math.max(0, calls.findLastIndex(isTestCall));
+  const indexes = calls.map((_, i) => i).reverse();
+  const [nested, before] = [indexes.filter((i) => i > last), indexes.filter((i) => i < last)];
+  const selection = new CallSelection(calls, last);
+  selection.add(nested, nestedShare);
+  selection.add(before.filter((i) => isTestCall(calls[i]!)));
+  selection.add(nested);
+  selection.add(before);
+  const chosen = selection.withResults();
+  return mergeGaps(calls.map((call, i) => chosen.get(i) ?? countCalls(call)));
 }
 
-/** Calls that have been given room. */
-class Choice {
+/** The calls selected so far and the rows that remain. */
+class CallSelection {
   private readonly chosen = new Map<number, string>();
-  private left: number;
+  private rowsLeft: number;
 
   constructor(
-    private readonly did: readonly string[],
+    private readonly calls: readonly string[],
     last: number,
   ) {
-    this.chosen.set(last, did[last]!);
-    this.left = Math.max(leastForOthers, room - countRows(did[last]!));
+    this.chosen.set(last, calls[last]!);
+    this.rowsLeft = Math.max(minRowsForOthers, maxRows - countRows(calls[last]!));
   }
 
-  /** Adds calls without their answers until this share of the room is used up. */
-  add(places: readonly number[], share = 1): void {
-    const kept = this.left * (1 - share);
-    for (const i of places.filter((place) => !this.chosen.has(place))) {
-      const call = withoutAnswer(this.did[i]!);
-      if (this.left - countRows(call) < kept) return;
+  /** Adds calls, without their results, until this share of the remaining rows is used. */
+  add(indexes: readonly number[], share = 1): void {
+    const reserved = this.rowsLeft * (1 - share);
+    for (const i of indexes.filter((index) => !this.chosen.has(index))) {
+      const call = omitResult(this.calls[i]!);
+      if (this.rowsLeft - countRows(call) < reserved) return;
       this.chosen.set(i, call);
-      this.left -= countRows(call);
+      this.rowsLeft -= countRows(call);
     }
   }
 
-  /** All that were added, with the answers for which there is still room: first those to the test. */
-  withAnswers(): ReadonlyMap<number, string> {
-    const places = [...this.chosen.keys()];
-    const ofTest = places.filter((i) => isOfTest(this.did[i]!));
-    for (const i of new Set([...ofTest, ...places])) {
-      const more = countRows(this.did[i]!) - countRows(this.chosen.get(i)!);
-      if (more > this.left) continue;
-      this.chosen.set(i, this.did[i]!);
-      this.left -= more;
+  /**
+   * Returns the selected calls with as many results as still fit, starting with those of the test's
+   * own calls.
+   */
+  withResults(): ReadonlyMap<number, string> {
+    const indexes = [...this.chosen.keys()];
+    const testCalls = indexes.filter((i) => isTestCall(this.calls[i]!));
+    for (const i of new Set([...testCalls, ...indexes])) {
+      const extraRows = countRows(this.calls[i]!) - countRows(this.chosen.get(i)!);
+      if (extraRows > this.rowsLeft) continue;
+      this.chosen.set(i, this.calls[i]!);
+      this.rowsLeft -= extraRows;
     }
     return this.chosen;
   }
@@ -72,37 +79,43 @@ function countRows(call: string): number {
   return call.split('\n').reduce((sum, line) => sum + Math.ceil(line.length / callWidth), 0);
 }
 
-/** A long answer stands at the end of a call of one line, or in the last lines of a longer one. */
-function withoutAnswer(call: string): string {
+/**
+ * Replaces a call's result with `...`. The result is at the end of a one-line call, or in the last
+ * lines of a longer one.
+ */
+function omitResult(call: string): string {
   if (!call.includes('\n')) return call.replace(/\) -> (?!threw ).*$/, ') -> ...');
   if (/^.*\) -> \[\n/.test(call)) return call.replace(/\[\n.*/s, '...');
-  const [asked = '', answer] = call.split(/\n +-> (?!threw )/);
-  return answer === undefined ? call : asked.replace(/\)$/m, ') -> ...');
+  const [invocation = '', result] = call.split(/\n +-> (?!threw )/);
+  return result === undefined ? call : invocation.replace(/\)$/m, ') -> ...');
 }
 
-/** What happened in the course of a call is indented; a line of dots counts calls that were left out before. */
-function isOfTest(call: string): boolean {
+/**
+ * Nested calls are indented, and a line starting with dots counts calls that were already omitted.
+ */
+function isTestCall(call: string): boolean {
   return /^[^\s.]/.test(call);
 }
 
-const gap = /^\.\.\. (\d+) (?:more|earlier)/;
-const repeated = / \((\d+) times\)$/m;
+const gapPattern = /^\.\.\. (\d+) (?:more|earlier)/;
+const repeatPattern = / \((\d+) times\)$/m;
 
-/** How many calls this stands for. */
-export function countCalls(call: ToldCall): number {
+/** Returns how many calls an entry represents. */
+export function countCalls(call: CallEntry): number {
   return typeof call === 'number'
     ? call
-    : Number((gap.exec(call) ?? repeated.exec(call))?.[1] ?? 1);
+    : Number((gapPattern.exec(call) ?? repeatPattern.exec(call))?.[1] ?? 1);
 }
 
-/** One number for all calls that are left out at a place, also for those that were before. */
-function joinGaps(told: readonly ToldCall[]): ToldCall[] {
-  const joined: ToldCall[] = [];
-  for (const call of told) {
-    const before = joined.at(-1);
-    const isGap = typeof call === 'number' || gap.test(call);
-    const wasGap = typeof before === 'number' || (before !== undefined && gap.test(before));
-    if (isGap && wasGap) joined[joined.length - 1] = countCalls(before) + countCalls(call);
+/** Merges adjacent gaps into one count, including gaps that were already in the log. */
+function mergeGaps(entries: readonly CallEntry[]): CallEntry[] {
+  const joined: CallEntry[] = [];
+  for (const call of entries) {
+    const previous = joined.at(-1);
+    const isGap = typeof call === 'number' || gapPattern.test(call);
+    const wasGap =
+      typeof previous === 'number' || (previous !== undefined && gapPattern.test(previous));
+    if (isGap && wasGap) joined[joined.length - 1] = countCalls(previous) + countCalls(call);
     else joined.push(call);
   }
   return joined;

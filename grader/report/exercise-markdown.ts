@@ -1,16 +1,19 @@
 import type { ResultRecord } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
-import { failureText } from './failure-text.ts';
+import { formatFailure } from './failure-text.ts';
 import { type Graded, groupRows } from './graded.ts';
 import { markdownCode, markdownText } from './markdown-text.ts';
 import { notRunText, waitingText } from './not-decided.ts';
 import { signOf, verdictWords } from './verdict-words.ts';
 import { words } from './wording.ts';
 
-const inFull = 5;
+const maxDetailedFailures = 5;
 
-/** One exercise in Markdown: its groups with points, the first failures in full, the others by name, and what is to be written next. */
-export function exerciseMarkdown({ exercise, record }: Graded): string {
+/**
+ * Formats one exercise as Markdown: its groups and points, the first failures in full, the rest by
+ * name, and what to implement next.
+ */
+export function formatExerciseMarkdown({ exercise, record }: Graded): string {
   const groups = groupRows({ exercise, record }).map(
     ({ group, standing, good, all, earned, worth }) =>
       `| ${words.sign[standing]} ${markdownText(group)} | ${good} of ${all} | ${earned} of ${worth} |`,
@@ -22,7 +25,7 @@ export function exerciseMarkdown({ exercise, record }: Graded): string {
     record.tests.length > 0
       ? ['| Group | Tests | Points |', '|---|---|---:|', ...groups].join('\n')
       : '',
-    ...failuresMarkdown(record),
+    ...formatFailures(record),
     markdownText(waitingText(record.tests)),
     record.problem ? '' : notRunText(record.tests),
   ]
@@ -30,15 +33,17 @@ export function exerciseMarkdown({ exercise, record }: Graded): string {
     .join('\n\n');
 }
 
-/** What the record says of failures; a class's view may have nothing to say of one but its name. */
-function failuresMarkdown(record: ResultRecord): string[] {
+/** Formats the failures. The class view of a record may have nothing but a failure's name. */
+function formatFailures(record: ResultRecord): string[] {
   const failed = record.tests.filter(isFailure);
-  const full = failed.filter((test) => test.message || test.at || test.output).slice(0, inFull);
-  const named = failed.filter((test) => !full.includes(test));
-  const list = named.map(({ group, name }) => `- ✗ ${markdownText(`${group}: ${name}`)}`);
+  const detailed = failed
+    .filter((test) => test.message || test.at || test.output)
+    .slice(0, maxDetailedFailures);
+  const nameOnly = failed.filter((test) => !detailed.includes(test));
+  const list = nameOnly.map(({ group, name }) => `- ✗ ${markdownText(`${group}: ${name}`)}`);
   return [
-    ...full.map((test) => markdownCode(failureText(test))),
-    full.length > 0 && list.length > 0 ? words.folded(list.length) : '',
+    ...detailed.map((test) => markdownCode(formatFailure(test))),
+    detailed.length > 0 && list.length > 0 ? words.folded(list.length) : '',
     list.join('\n'),
   ];
 }

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { madeTest } from '../verdict/testing/made-record.ts';
-import { readRules } from './brief-rules.ts';
+import { parseRules } from './brief-rules.ts';
 import { splitFailure } from './failure-parts.ts';
-import { failureText } from './failure-text.ts';
+import { formatFailure } from './failure-text.ts';
 
-const rules = readRules('**Put**\n1. One.\n2. Two.\n**Get**\n3. Three.\n4. Four.');
-const failing = (name: string, message: string) =>
+const rules = parseRules('**Put**\n1. One.\n2. Two.\n**Get**\n3. Three.\n4. Four.');
+const createFailedTest = (name: string, message: string) =>
   madeTest('Get', name, { status: 'failed', message, expected: '1', received: '2' });
 
 it.each([
@@ -16,8 +16,8 @@ it.each([
   ['works', 'A case, rule 1.', [1], 'A case.'],
   ['works', 'Rule 1 says so.', [1], 'Rule 1 says so.'],
   ['works', 'A case.', [3, 4], 'A case.'],
-])('“%s” with “%s” is about the rules %j', (name, message, numbers, remark) => {
-  const parts = splitFailure(failing(name, message), rules);
+])('the name “%s” with the message “%s” refers to rules %j', (name, message, numbers, remark) => {
+  const parts = splitFailure(createFailedTest(name, message), rules);
   expect(parts.rules.map(({ number }) => number)).toEqual(numbers);
   expect(parts).toMatchObject({ name: 'works', remark });
 });
@@ -26,35 +26,38 @@ it.each([
   'Your file remembers state from an earlier call.',
   '`pick` changed its argument `nodes`: it reordered the array.',
   '`store.range` threw a plain `Error`, but here it must throw an `EtcdError`.',
-])('no rule is blamed beside: %s', (cause) => {
-  const parts = splitFailure(failing('works (rule 2)', `${cause}\nRule 2: a case.`), rules);
+])('blames no rule if the cause is: %s', (cause) => {
+  const parts = splitFailure(
+    createFailedTest('works (rule 2)', `${cause}\nRule 2: a case.`),
+    rules,
+  );
   expect(parts).toMatchObject({ name: 'works', cause, rules: [], remark: 'a case.' });
 });
 
-it('the text quotes the rule, and tells random input behind the values', () => {
-  const test = failing('works (rule 2)', 'A case.\nFound with random input.\n[7]');
-  expect(failureText(test, { rules, fold: true })).toMatch(
+it('quotes the rule and prints random input after the values', () => {
+  const test = createFailedTest('works (rule 2)', 'A case.\nFound with random input.\n[7]');
+  expect(formatFailure(test, { rules, fold: true })).toMatch(
     /^✗ Get: works\n {2}Rule 2: Two\.\n\n {2}A case\.\n.*expected.*received.*\[7\]$/s,
   );
 });
 
-it('a rule that says what the differing field is comes first, also if the test names others', () => {
-  const all = readRules('**Get**\n1. Add.\n2. `size` is a sum.\n3. Sort.');
+it('ranks the rule that defines the differing field first, even if the test mentions others', () => {
+  const all = parseRules('**Get**\n1. Add.\n2. `size` is a sum.\n3. Sort.');
   const differences = [{ at: '[2].size', expected: '1', received: '2' }];
-  const test = { ...failing('works (rule 1)', ''), differences };
-  expect(splitFailure(test, all).nearest.map(({ number }) => number)).toEqual([2, 1]);
-  expect(failureText(test)).toContain('size in item 3 of the array');
+  const test = { ...createFailedTest('works (rule 1)', ''), differences };
+  expect(splitFailure(test, all).mostRelevant.map(({ number }) => number)).toEqual([2, 1]);
+  expect(formatFailure(test)).toContain('size in item 3 of the array');
 });
 
-it('quotes only the rule that the remark blames, even if another one names the field', () => {
-  const all = readRules('**Get**\n1. `size` is a sum.\n2. An empty list has no result.');
+it('quotes only the rule that the note blames, even if another one mentions the field', () => {
+  const all = parseRules('**Get**\n1. `size` is a sum.\n2. An empty list has no result.');
   const differences = [{ at: 'size', expected: null, received: '0' }];
-  const test = { ...failing('works (rules 1, 2)', 'Rule 2: an empty list.'), differences };
+  const test = { ...createFailedTest('works (rules 1, 2)', 'Rule 2: an empty list.'), differences };
   expect(splitFailure(test, all).rules.map(({ number }) => number)).toEqual([2]);
 });
 
-it('the lines that led to a place follow it', () => {
+it('lists the calling lines after the location', () => {
   const at = { file: 'a.ts', line: 6, column: 1 };
-  const test = { ...failing('works', ''), at, calledFrom: [9, 12] };
-  expect(failureText(test)).toContain('a.ts:6:1, called from lines 9, 12');
+  const test = { ...createFailedTest('works', ''), at, calledFrom: [9, 12] };
+  expect(formatFailure(test)).toContain('a.ts:6:1, called from lines 9, 12');
 });

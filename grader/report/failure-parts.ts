@@ -1,64 +1,74 @@
 import type { TestResult } from '../verdict/record.ts';
-import { type Rule, rulesOfGroup } from './brief-rules.ts';
+import { getGroupRules, type Rule } from './brief-rules.ts';
 import { rankRules } from './rank-rules.ts';
 
-/** What the name and the message of a failed test say, taken apart so that each part can have its place. */
+/** A failed test's name and message, split into parts that can be laid out separately. */
 export interface FailureParts {
-  /** The test's name, without the numbers of `rules`. */
+  /** The test's name without its rule numbers. */
   readonly name: string;
-  /** A mistake that the grader has recognised by itself. */
+  /** A mistake that the grader diagnosed by itself. */
   readonly cause: string;
-  /** The rules that the test names, else those of its group. With a cause there are none: the file can obey them all. */
+  /**
+   * The rules that the test mentions, or else those of its group. Empty if there is a `cause`,
+   * because the file may follow all of them.
+   */
   readonly rules: readonly Rule[];
-  /** Those of them that are worth quoting, the nearest to the failure first. */
-  readonly nearest: readonly Rule[];
-  /** What the suite says of this case. */
-  readonly remark: string;
-  /** The random input that shows the mistake. */
+  /** The rules worth quoting, most relevant first. */
+  readonly mostRelevant: readonly Rule[];
+  /** The suite's note about this case. */
+  readonly note: string;
+  /** The random input that exposes the mistake. */
   readonly input: string;
 }
 
-const mention = String.raw`[Rr]ules? (\d+(?:(?:, | and | to )\d+)*)`;
-const inName = new RegExp(String.raw` \(${mention}\)$`);
-const beforeRemark = new RegExp(String.raw`^${mention}(?:[:;.]\s+|\.?$)`);
-const behindRemark = new RegExp(String.raw`, ${mention}(?=\.?$)`, 'm');
+const ruleMention = String.raw`[Rr]ules? (\d+(?:(?:, | and | to )\d+)*)`;
+const mentionInName = new RegExp(String.raw` \(${ruleMention}\)$`);
+const leadingMention = new RegExp(String.raw`^${ruleMention}(?:[:;.]\s+|\.?$)`);
+const trailingMention = new RegExp(String.raw`, ${ruleMention}(?=\.?$)`, 'm');
 
-/** The engine tells a cause in the first line of a message. */
-const recognisedCause =
+/** The engine puts a diagnosed cause on the first line of a message. */
+const causePattern =
   /^(?:Your file remembers|Your code (?:returned|gave) a Promise|`[^`]+` (?:changed its argument|threw |returned an error)).*/;
-const randomInput = /^Found with random input\./m;
+const randomInputPattern = /^Found with random input\./m;
 
-/** Takes a failure apart. Without any rules of a brief, name and remark keep their numbers. */
-export function splitFailure(test: TestResult, all: readonly Rule[]): FailureParts {
-  const cause = recognisedCause.exec(test.message)?.[0] ?? '';
+/**
+ * Splits a failure into its parts. If there are no rules, the name and the note keep their rule
+ * numbers.
+ */
+export function splitFailure(test: TestResult, allRules: readonly Rule[]): FailureParts {
+  const cause = causePattern.exec(test.message)?.[0] ?? '';
   const rest = test.message.slice(cause.length).trim();
-  const end = randomInput.exec(rest)?.index ?? rest.length;
-  const [remark, input] = [rest.slice(0, end).trim(), rest.slice(end)];
-  if (all.length === 0) return { name: test.name, cause, rules: [], nearest: [], remark, input };
-  const named = cause ? [] : findRules(test, remark, all);
-  // A remark that names rules has diagnosed this very case, so no other rule may join them.
-  const isDiagnosed = beforeRemark.test(remark) || behindRemark.test(remark);
-  const nearest = cause ? [] : rankRules(test, named, isDiagnosed ? named : all);
+  const end = randomInputPattern.exec(rest)?.index ?? rest.length;
+  const [note, input] = [rest.slice(0, end).trim(), rest.slice(end)];
+  if (allRules.length === 0)
+    return { name: test.name, cause, rules: [], mostRelevant: [], note, input };
+  const mentioned = cause ? [] : findRules(test, note, allRules);
+  // A note that mentions rules has already diagnosed this case, so no other rules are added.
+  const isDiagnosed = leadingMention.test(note) || trailingMention.test(note);
+  const mostRelevant = cause ? [] : rankRules(test, mentioned, isDiagnosed ? mentioned : allRules);
   return {
-    name: test.name.replace(inName, ''),
+    name: test.name.replace(mentionInName, ''),
     cause,
-    rules: all.filter((rule) => named.includes(rule) || nearest.includes(rule)),
-    nearest,
-    remark: remark.replace(beforeRemark, '').replace(behindRemark, ''),
+    rules: allRules.filter((rule) => mentioned.includes(rule) || mostRelevant.includes(rule)),
+    mostRelevant,
+    note: note.replace(leadingMention, '').replace(trailingMention, ''),
     input,
   };
 }
 
-/** A remark is about one case of the test, so the rules that it names come nearest. */
-function findRules({ name, group }: TestResult, remark: string, all: readonly Rule[]): Rule[] {
-  const named =
-    beforeRemark.exec(remark) ??
-    behindRemark.exec(remark) ??
-    inName.exec(name) ??
-    new RegExp(String.raw`\b${mention}`).exec(remark);
-  const ranges = [...(named?.[1] ?? '').matchAll(/(\d+)(?: to (\d+))?/g)];
-  const rules = all.filter(({ number }) =>
+/**
+ * Returns the rules that a failure mentions. The note takes precedence over the name, because it is
+ * about one specific case.
+ */
+function findRules({ name, group }: TestResult, note: string, allRules: readonly Rule[]): Rule[] {
+  const mentioned =
+    leadingMention.exec(note) ??
+    trailingMention.exec(note) ??
+    mentionInName.exec(name) ??
+    new RegExp(String.raw`\b${ruleMention}`).exec(note);
+  const ranges = [...(mentioned?.[1] ?? '').matchAll(/(\d+)(?: to (\d+))?/g)];
+  const rules = allRules.filter(({ number }) =>
     ranges.some(([, first, last = first]) => number >= Number(first) && number <= Number(last)),
   );
-  return rules.length > 0 ? rules : rulesOfGroup(group, all);
+  return rules.length > 0 ? rules : getGroupRules(group, allRules);
 }

@@ -1,7 +1,7 @@
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
-import { exerciseMarkdown } from './exercise-markdown.ts';
-import { failureText } from './failure-text.ts';
+import { formatExerciseMarkdown } from './exercise-markdown.ts';
+import { formatFailure } from './failure-text.ts';
 import type { Graded } from './graded.ts';
 import { markdownText } from './markdown-text.ts';
 import { signOf, verdictWords } from './verdict-words.ts';
@@ -14,7 +14,7 @@ export function githubSummary(graded: readonly Graded[]): string {
       `| ${markdownText(exercise.id)} | ${signOf(record)} ${verdictWords(record)} | ${record.points} of ${record.maxPoints} |`,
   );
   const table = ['| Exercise | Verdict | Points |', '|---|---|---:|', ...rows].join('\n');
-  return `${[table, ...graded.map(exerciseMarkdown)].join('\n\n')}\n`;
+  return `${[table, ...graded.map(formatExerciseMarkdown)].join('\n\n')}\n`;
 }
 
 /** GitHub shows that many annotations of a level for each step of a workflow, and drops the others. */
@@ -72,7 +72,7 @@ function failuresOf(record: ResultRecord): Annotation[] {
     file: test.at?.file ?? submission.file,
     line: test.at?.line ?? 1,
     title: `${test.group}: ${test.name}`,
-    message: failureText(test),
+    message: formatFailure(test),
   }));
 }
 

@@ -1,6 +1,6 @@
 import { makeVisible } from '../../text/index.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
-import { failureText } from './failure-text.ts';
+import { formatFailure } from './failure-text.ts';
 import { type Graded, groupRows, isTrouble } from './graded.ts';
 import { notRunText, waitingText } from './not-decided.ts';
 import { words } from './wording.ts';
@@ -45,6 +45,6 @@ function casesOf({ exercise, record }: Graded, several: boolean): object[] {
 function outputOf(record: Graded['record'], group: string): string {
   if (record.tests.length === 0) return record.problem ? words.problem(record.problem) : '';
   const own = record.tests.filter((test) => test.group === group);
-  const failed = own.filter(isFailure).map((test) => failureText(test));
+  const failed = own.filter(isFailure).map((test) => formatFailure(test));
   return [...failed, waitingText(own), notRunText(own)].filter(Boolean).join('\n\n');
 }

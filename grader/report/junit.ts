@@ -1,7 +1,7 @@
 import { type Markup, markup } from '../../text/index.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { stepWaitedFor } from '../verdict/rules/judge-tests.ts';
-import { failureText } from './failure-text.ts';
+import { formatFailure } from './failure-text.ts';
 import { type Graded, isTrouble } from './graded.ts';
 import { words } from './wording.ts';
 
@@ -99,5 +99,5 @@ function failureOf(test: TestResult): Markup {
   const step = stepWaitedFor(test);
   if (step !== null)
     return markup`<failure type="not-written-yet" message="${words.notWritten(step)}"/>`;
-  return markup`<failure type="${test.status}" message="${test.message || words.status.failed}">${failureText(test)}</failure>`;
+  return markup`<failure type="${test.status}" message="${test.message || words.status.failed}">${formatFailure(test)}</failure>`;
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { classView } from '../verdict/class-view.ts';
 import { madeExercise as exercise, madeRecord } from '../verdict/testing/made-record.ts';
-import { exerciseMarkdown } from './exercise-markdown.ts';
-import { exercismResults } from './exercism.ts';
+import { formatExerciseMarkdown } from './exercise-markdown.ts';
+import { toExercismResults } from './exercism.ts';
 import { githubAnnotations, githubSummary } from './github.ts';
 import type { Graded } from './graded.ts';
 import { gradescopeResults } from './gradescope.ts';
@@ -38,7 +38,7 @@ describe.each([
   ['as a class sees it', seen],
 ])('a work of which nothing is wrong but not all is written, %s', (_, one) => {
   it('is told so in Markdown, and its tests are no failures', () => {
-    const text = decodeEntities(exerciseMarkdown(one));
+    const text = decodeEntities(formatExerciseMarkdown(one));
     expect(text).toContain('○ **in progress**, 60 of 100 points');
     expect(text).toContain('| ○ B | 0 of 2 | 0 of 40 |');
     expect(text).toContain(sentence);
@@ -69,7 +69,7 @@ describe.each([
   });
 
   it('is told so to Exercism', () => {
-    expect(exercismResults(one)).toMatchObject({
+    expect(toExercismResults(one)).toMatchObject({
       status: 'fail',
       tests: [{ status: 'pass' }, { status: 'fail', message: step }, { message: step }],
     });
@@ -78,7 +78,7 @@ describe.each([
 
 describe('a work with something wrong and something not written', () => {
   it('is not there yet, and both are told apart', () => {
-    const text = decodeEntities(exerciseMarkdown(mixed));
+    const text = decodeEntities(formatExerciseMarkdown(mixed));
     expect(text).toContain('✗ **not passing yet**');
     expect(text).toContain('✗ B: two');
     expect(text).not.toContain('B: three');
@@ -95,7 +95,7 @@ describe('a work with something wrong and something not written', () => {
 it('tests that were not run are counted, not told as failures', () => {
   const one = makeGraded([good!, { ...bad!, status: 'not-run', message: '' }]);
   const notRun = '1 test was skipped because';
-  expect(exerciseMarkdown(one)).toContain(notRun);
+  expect(formatExerciseMarkdown(one)).toContain(notRun);
   expect(gradescopeResults([one])).toMatchObject({
     tests: [{}, { output: expect.stringMatching(new RegExp(`^${notRun}`)) }],
   });
@@ -104,7 +104,7 @@ it('tests that were not run are counted, not told as failures', () => {
 it('a step that a learner names is text and nothing more', () => {
   const received = 'NotImplemented: not implemented yet: step 1: <script>`[a](x)\u001b[2J';
   const one = makeGraded([good!, { ...waiting[0]!, received }]);
-  const markdown = exerciseMarkdown(one);
+  const markdown = formatExerciseMarkdown(one);
   expect(markdown).not.toContain('](');
   for (const text of [markdown, junitXml([{ name: '', graded: [one] }])]) {
     expect(text).not.toContain('<script>');

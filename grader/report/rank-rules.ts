@@ -1,5 +1,5 @@
 import type { TestResult } from '../verdict/record.ts';
-import { type Rule, rulesOfGroup } from './brief-rules.ts';
+import { getGroupRules, type Rule } from './brief-rules.ts';
 
 /** No more rules than these are quoted. */
 const mostQuoted = 3;
@@ -11,7 +11,7 @@ const mostQuoted = 3;
 export function rankRules(test: TestResult, named: readonly Rule[], all: readonly Rule[]): Rule[] {
   const fields = listFields(test);
   const namesField = ({ text }: Rule) => listCodeWords(text).some((word) => fields.includes(word));
-  const others = rulesOfGroup(test.group, all).filter((rule) => !named.includes(rule));
+  const others = getGroupRules(test.group, all).filter((rule) => !named.includes(rule));
   const joining = named.some(namesField)
     ? others.filter(({ text }) => fields.some((field) => text.startsWith(`\`${field}\``)))
     : others.filter(namesField).slice(0, 1);

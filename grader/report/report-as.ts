@@ -1,4 +1,4 @@
-import { exercismResults } from './exercism.ts';
+import { toExercismResults } from './exercism.ts';
 import { githubAnnotations } from './github.ts';
 import type { Graded } from './graded.ts';
 import { gradescopeResults } from './gradescope.ts';
@@ -25,7 +25,7 @@ export function reportAs(reporter: Reporter, graded: readonly Graded[], root = '
     case 'gradescope':
       return pretty(gradescopeResults(graded));
     case 'exercism':
-      return pretty(exercismResults(graded[0]!));
+      return pretty(toExercismResults(graded[0]!));
     case 'github':
       return githubAnnotations(graded, root);
   }

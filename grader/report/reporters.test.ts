@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { madeExercise as exercise, madeRecord } from '../verdict/testing/made-record.ts';
-import { exerciseMarkdown } from './exercise-markdown.ts';
-import { exercismResults } from './exercism.ts';
+import { formatExerciseMarkdown } from './exercise-markdown.ts';
+import { toExercismResults } from './exercism.ts';
 import { githubAnnotations, githubSummary } from './github.ts';
 import { gradescopeResults } from './gradescope.ts';
 import { junitXml } from './junit.ts';
@@ -96,7 +96,7 @@ describe('GitHub', () => {
   });
 
   it('keeps what a learner wrote inside its code block', () => {
-    const text = exerciseMarkdown(graded);
+    const text = formatExerciseMarkdown(graded);
     const fences = text.split('\n').filter((line) => /^`{3,}/.test(line));
     expect(fences).toEqual(['``````text', '``````']);
     expect(text.slice(0, text.indexOf('``````'))).not.toMatch(/<script>|\]\(|@all/);
@@ -105,7 +105,7 @@ describe('GitHub', () => {
 
 describe('Exercism', () => {
   it('gets each test', () => {
-    expect(exercismResults(graded)).toMatchObject({
+    expect(toExercismResults(graded)).toMatchObject({
       version: 2,
       status: 'fail',
       tests: [
@@ -116,7 +116,7 @@ describe('Exercism', () => {
   });
 
   it('gets an error when nothing ran', () => {
-    expect(exercismResults(trouble)).toMatchObject({
+    expect(toExercismResults(trouble)).toMatchObject({
       status: 'error',
       message: expect.stringContaining('it broke'),
     });

@@ -9,7 +9,7 @@ import {
   type Step,
   stepInFront,
 } from '../verdict/rules/steps.ts';
-import { failureText } from './failure-text.ts';
+import { formatFailure } from './failure-text.ts';
 import { type Paint, plainPaint } from './paint.ts';
 import { type TextOptions, typeErrorText } from './text.ts';
 import { words } from './wording.ts';
@@ -41,7 +41,7 @@ export function stepReport(
     record.problem
       ? paint('bad', words.problem(record.problem))
       : headline(judged, front, failures.length > 0, paint),
-    ...told.map((test) => failureText(test, { paint, fold: !unfold, rules })),
+    ...told.map((test) => formatFailure(test, { paint, fold: !unfold, rules })),
     failures.length > told.length ? words.moreFail(failures.length - told.length) : '',
     ...listAdvice(record).map(words.advice),
     told.length > 0 ? words.toRead(record.exercise) : nextText(record, front),

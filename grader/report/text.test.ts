@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../exercises/catalog.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { madeRecord, madeTest } from '../verdict/testing/made-record.ts';
-import { failureText } from './failure-text.ts';
+import { formatFailure } from './failure-text.ts';
 import { ansiPaint } from './paint.ts';
 import { textReport } from './text.ts';
 
@@ -51,20 +51,20 @@ const nothing = { tests: [], points: 0 };
 describe('what a learner reads', () => {
   it('shows what came, also when it stands in the message by chance; what was thrown is told once', () => {
     const tellsReceived = (message: string, received: string) =>
-      failureText({ ...failed, message, received }).includes('received');
+      formatFailure({ ...failed, message, received }).includes('received');
     expect(tellsReceived('Revision after 3 puts.', '3')).toBe(true);
     expect(tellsReceived('Your code threw RangeError: no.', 'RangeError: no')).toBe(false);
   });
 
   it('a long label does not run into its value', () => {
     const differences = [{ at: '[0]', expected: '"b"', received: '"a"' }];
-    const text = failureText({ ...failed, expected: '["b"]', received: '["a"]', differences });
+    const text = formatFailure({ ...failed, expected: '["b"]', received: '["a"]', differences });
     expect(text).toContain('  expected, in full ["b"]\n');
   });
 
   it('a call may have several lines', () => {
     const did = ['drain(1) gives\n  a\n  b'];
-    expect(failureText({ ...failed, did })).toContain('\n    drain(1) gives\n      a\n      b\n');
+    expect(formatFailure({ ...failed, did })).toContain('\n    drain(1) gives\n      a\n      b\n');
   });
 
   it.each([

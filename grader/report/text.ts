@@ -3,7 +3,7 @@ import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
 import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
 import type { Rule } from './brief-rules.ts';
-import { failureText } from './failure-text.ts';
+import { formatFailure } from './failure-text.ts';
 import { groupRows, isOnlyWaiting, type ReportedExercise } from './graded.ts';
 import { notRunText, waitingText } from './not-decided.ts';
 import { type Paint, plainPaint } from './paint.ts';
@@ -35,7 +35,7 @@ export function textReport(
     headline(record, paint),
     record.tests.length > 0 ? groups(record, exercise, paint) : '',
     record.problem ? problemText(record, paint) : '',
-    ...unfolded.map((test) => failureText(test, { paint, fold: !unfold, rules })),
+    ...unfolded.map((test) => formatFailure(test, { paint, fold: !unfold, rules })),
     foldedText(failed.slice(unfolded.length), paint),
     waitingText(record.tests),
     record.problem ? '' : notRunText(record.tests),

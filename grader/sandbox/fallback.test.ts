@@ -2,7 +2,7 @@ import { chmodSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { notebook, referenceText } from '../engine/testing/exercises.ts';
+import { notebook, readReferenceSource } from '../engine/testing/exercises.ts';
 import { Workspace } from '../engine/testing/workspace.ts';
 import { isRoot, onPath } from './host.ts';
 
@@ -41,7 +41,7 @@ async function gradeReference(demand: 'auto' | 'required' | 'none') {
   const { Grader } = await import('../engine/grader.ts');
   const grader = Grader.open(demand);
   try {
-    return await workspace.grade(grader, referenceText(notebook));
+    return await workspace.grade(grader, readReferenceSource(notebook));
   } finally {
     await grader.close();
   }

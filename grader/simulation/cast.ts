@@ -79,7 +79,7 @@ async function placeInOneBox(
   const submission = new Submission(root, learners[0]!.file);
   const own = new Map<string, EntryFile>();
   for (const each of learners) {
-    const part = await requirePlayable(each, () => submission.part(each.file));
+    const part = await requirePlayable(each, () => submission.readPart(each.file));
     own.set(each.id, { ...part, types: declaredTypes(each) });
   }
   const codes = new Map(references.map(({ id, reference }) => [id, reference]));
@@ -90,7 +90,7 @@ async function placeInOneBox(
 function openOwnPart(exercise: Exercise, root: string): Promise<OwnCode> {
   return requirePlayable(exercise, async () => {
     const submission = new Submission(root, exercise.file);
-    const entry = { ...(await submission.entry()), types: declaredTypes(exercise) };
+    const entry = { ...(await submission.readEntry()), types: declaredTypes(exercise) };
     return { id: exercise.id, entry, files: submission, timeLimitMs: exercise.timeLimitMs };
   });
 }

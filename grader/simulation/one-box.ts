@@ -2,7 +2,7 @@ import type { EntryFile } from '../boundary/session.ts';
 import type { Submission } from '../engine/submission/submission.ts';
 
 /** What a learner's box asks for while a simulation is played in it. */
-export type BoxFiles = Pick<Submission, 'module' | 'place'>;
+export type BoxFiles = Pick<Submission, 'importModule' | 'place'>;
 
 /** A simulation with all of its parts, as files of one box. */
 export interface OneBox {
@@ -38,8 +38,8 @@ export function packOneBox({ simulation, own, references, submission }: OneBoxCo
       return simulation.begin({}, seed, parts);
     };`;
   const files: BoxFiles = {
-    async module(from, specifier) {
-      if (from !== stage) return submission.module(from, specifier);
+    async importModule(from, specifier) {
+      if (from !== stage) return submission.importModule(from, specifier);
       if (specifier === 'simulation') return { file: 'simulation.js', code: simulation };
       const reference = references.get(specifier);
       return reference === undefined

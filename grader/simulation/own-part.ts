@@ -2,8 +2,8 @@ import type { EntryFile } from '../boundary/session.ts';
 import { CurrentBox } from '../engine/current-box.ts';
 import type { ThreadRequest, ThreadResponses } from '../engine/thread/protocol.ts';
 import { ThreadStatus } from '../engine/thread/thread-status.ts';
-import type { TimeVerdict } from '../engine/time/time-account.ts';
-import { TimeWatch } from '../engine/time/time-watch.ts';
+import type { TimeoutKind } from '../engine/time/time-account.ts';
+import { Watchdog } from '../engine/time/time-watch.ts';
 import type { BoxSupply } from '../sandbox/box-supply.ts';
 import type { BoxFiles } from './one-box.ts';
 
@@ -11,7 +11,7 @@ import type { BoxFiles } from './one-box.ts';
 export class OwnPart {
   readonly pulse = new ThreadStatus();
   private readonly box: CurrentBox;
-  private watch: TimeWatch | undefined;
+  private watch: Watchdog | undefined;
 
   constructor(
     readonly id: string,
@@ -32,8 +32,8 @@ export class OwnPart {
   /** Watches the time while an order is carried out; `stuck` is told when the simulation itself does not end. */
   startWatch(stuck: () => void): void {
     const limits = { test: this.timeLimitMs, total: Number.POSITIVE_INFINITY };
-    this.watch = new TimeWatch(this.pulse, limits, (verdict) => this.timePassed(verdict, stuck));
-    this.watch.follow(this.box.process);
+    this.watch = new Watchdog(this.pulse, limits, (verdict) => this.timePassed(verdict, stuck));
+    this.watch.track(this.box.process);
   }
 
   stopWatch(): void {
@@ -43,7 +43,7 @@ export class OwnPart {
 
   boxReady(): void {
     this.box.noteReady();
-    this.watch?.follow(this.box.process);
+    this.watch?.track(this.box.process);
   }
 
   answer(question: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]> {
@@ -73,7 +73,7 @@ export class OwnPart {
     return this.box.next(previousFailed);
   }
 
-  private timePassed(verdict: TimeVerdict, stuck: () => void): void {
+  private timePassed(verdict: TimeoutKind, stuck: () => void): void {
     if (verdict === 'stuck') stuck();
     else this.box.kill({ reason: verdict === 'starved' ? 'starved' : 'timed-out', detail: '' });
   }

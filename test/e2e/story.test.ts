@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { course } from '../../bin/testing/course-process.ts';
 import { storyOf } from '../../cluster/index.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
-import { applyMutant, mutantsOf } from '../../grader/engine/testing/exercises.ts';
+import { applyMutant, readKillableMutants } from '../../grader/engine/testing/exercises.ts';
 import { courseRoot, simulationParts } from '../../grader/index.ts';
 import { splitCases } from '../support/nightly.ts';
 
@@ -45,7 +45,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 describe('a mistake in one of the learner’s files is blamed on that file', () => {
   for (const [[id, name], tier] of splitCases(mistakes, 2))
     it(`${id} ${name}`, tier, async () => {
-      const mutant = (await mutantsOf(exercise(id))).find((each) => each.name === name)!;
+      const mutant = (await readKillableMutants(exercise(id))).find((each) => each.name === name)!;
       writeFileSync(mine(id), applyMutant(exercise(id), mutant));
       const { code, out, err } = course(folder, ['story', '--bisect', '--with', ...parts]);
       putRight(id);

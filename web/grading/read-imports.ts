@@ -12,7 +12,7 @@ export async function readImports(entry: ModuleFile, files: BoxFiles): Promise<I
     imports[file] = {};
     for (const [, , specifier = ''] of code.matchAll(requireCall)) {
       if (specifier === 'course/kit') continue;
-      const answer = await files.module(file, specifier);
+      const answer = await files.importModule(file, specifier);
       imports[file][specifier] = answer;
       if ('code' in answer) waiting.push(answer);
     }

@@ -5,8 +5,8 @@ import { splitFailure } from '../../report/failure-parts.ts';
 import type { ResultRecord } from '../../verdict/record.ts';
 import { isFailure } from '../../verdict/rules/judge-tests.ts';
 import { type GradeRequest, Grader } from '../grader.ts';
-import { referenceText } from '../testing/exercises.ts';
-import { statuses, Workspace } from '../testing/workspace.ts';
+import { readReferenceSource } from '../testing/exercises.ts';
+import { getStatuses, Workspace } from '../testing/workspace.ts';
 
 const grader = Grader.open();
 const catalog = readCatalog(courseRoot);
@@ -22,7 +22,7 @@ type Mistake = readonly [find: string, replace: string, above?: string];
 
 function grade(id: string, [find, replace, above]: Mistake, how: Partial<GradeRequest> = {}) {
   const exercise = catalog.find((each) => each.id === id)!;
-  const text = referenceText(exercise);
+  const text = readReferenceSource(exercise);
   if (!text.includes(find)) throw new Error(`the reference does not hold ${find}`);
   workspace.write(exercise.file, `${above ?? ''}\n${text.replace(find, () => replace)}`);
   return grader.grade({ exercise, root: workspace.root, ...how });
@@ -235,7 +235,7 @@ it('the first test that runs out of time is told at once, and later tests still 
   const first = tests.findIndex(({ status }) => status === 'timed-out');
   expect(tests[first]!.code).toContain('while');
   expect(new Set(tests.slice(first + 1).map(({ status }) => status))).toEqual(new Set(['not-run']));
-  expect(statuses(record)[tests[first]!.id]).toBe('timed-out');
+  expect(getStatuses(record)[tests[first]!.id]).toBe('timed-out');
   expect(record.points).toBeGreaterThan(points);
 });
 

@@ -39,7 +39,7 @@ export async function explainFailure(
   const given = readGivenLines(exercise);
   const cause = await findCause({
     failed,
-    variables: submission.listTexts().flatMap(([file, text]) => findVariables(file, text, given)),
+    variables: submission.listSources().flatMap(([file, text]) => findVariables(file, text, given)),
     usesChance: submission.listCode().some((code) => chance.test(code)),
     runFile: again,
     runReference: () => runReference(exercise, (reference) => again('calls', reference)),

@@ -7,8 +7,8 @@ import { nightly, splitCases } from '../../../test/support/nightly.ts';
 import { courseRoot } from '../../course-root.ts';
 import { Stage, steps } from '../../simulation/testing/stage.ts';
 import { Grader } from '../grader.ts';
-import { referenceText } from '../testing/exercises.ts';
-import { plainVitest } from '../testing/plain-vitest.ts';
+import { readReferenceSource } from '../testing/exercises.ts';
+import { runPlainVitest } from '../testing/plain-vitest.ts';
 import { restyle, styles } from '../testing/restyle.ts';
 import { declaredTypes } from './declared-types.ts';
 
@@ -41,7 +41,7 @@ describe.each(styles)('a reference whose results have %s', (style) => {
 
   it('passes under plain vitest as well', nightly, async () => {
     write(locks, restyle(locks, style));
-    const verdicts = (await plainVitest(root, [locks.id])).get(locks.id)!;
+    const verdicts = (await runPlainVitest(root, [locks.id])).get(locks.id)!;
     expect(new Set(Object.values(verdicts))).toEqual(new Set([true]));
   });
 });
@@ -51,7 +51,7 @@ it('a file gets its own object back from a suite', async () => {
     const [plainAcquire, plainRelease] = [acquire, release];
     acquire = (...args) => ({ ...plainAcquire(...args), mark: 'my own claim' });
     release = (etcd, claim) => (console.log(claim.mark), plainRelease(etcd, claim));`;
-  write(locks, referenceText(locks) + additions);
+  write(locks, readReferenceSource(locks) + additions);
   const { status, tests } = await grader.grade({ exercise: locks, root, patience: 200 });
   expect(status).toBe('passed');
   expect(tests.map(({ output }) => output).join()).toContain('my own claim');

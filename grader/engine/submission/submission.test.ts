@@ -19,7 +19,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const write = (file: string, text: string | Buffer) => writeFileSync(join(root, file), text);
 const getReadError = async (file: string) => {
   try {
-    await new Submission(root, file).entry();
+    await new Submission(root, file).readEntry();
   } catch (error) {
     return error;
   }
@@ -29,7 +29,7 @@ const getReadError = async (file: string) => {
 describe('the graded file', () => {
   it('is read and compiled to JavaScript', async () => {
     const submission = new Submission(root, 'etcd/store.ts');
-    const { file, code } = await submission.entry();
+    const { file, code } = await submission.readEntry();
     expect(file).toBe('etcd/store.ts');
     expect(code).toContain('exports');
     expect(submission.hash).toMatch(/^[0-9a-f]{16}$/);
@@ -39,7 +39,7 @@ describe('the graded file', () => {
     const text = Buffer.from("\ufeffexport const name = 'Zoë';", 'utf16le');
     for (const bytes of [text, Buffer.from(text).swap16()]) {
       write('etcd/store.ts', bytes);
-      expect((await new Submission(root, 'etcd/store.ts').entry()).code).toMatch(/Zo(ë|\\xEB)/);
+      expect((await new Submission(root, 'etcd/store.ts').readEntry()).code).toMatch(/Zo(ë|\\xEB)/);
     }
   });
 
@@ -60,14 +60,14 @@ describe('the graded file', () => {
 
   it('can import a directory with an index.ts, and gets an explanation for importing JSON', async () => {
     const submission = new Submission(root, 'etcd/store.ts');
-    await submission.entry();
+    await submission.readEntry();
     mkdirSync(join(root, 'etcd/parts'));
     write('etcd/parts/index.ts', 'export const b = 2;');
     write('etcd/data.json', '{}');
-    expect(await submission.module('etcd/store.ts', './parts')).toMatchObject({
+    expect(await submission.importModule('etcd/store.ts', './parts')).toMatchObject({
       file: 'etcd/parts/index.ts',
     });
-    expect(await submission.module('etcd/store.ts', './data.json')).toEqual({
+    expect(await submission.importModule('etcd/store.ts', './data.json')).toEqual({
       refused: expect.stringContaining('put the data in one'),
     });
   });
@@ -140,8 +140,8 @@ describe('the graded file', () => {
 describe('imports in the graded code', () => {
   const importModule = async (specifier: string, from = 'etcd/store.ts') => {
     const submission = new Submission(root, 'etcd/store.ts');
-    await submission.entry();
-    return submission.module(from, specifier);
+    await submission.readEntry();
+    return submission.importModule(from, specifier);
   };
 
   it('resolve to workspace files, with or without an extension', async () => {
@@ -202,21 +202,21 @@ describe('imports in the graded code', () => {
 
   it('are limited to 64 files', async () => {
     const submission = new Submission(root, 'etcd/store.ts');
-    await submission.entry();
+    await submission.readEntry();
     for (let i = 0; i < 70; i++) write(`etcd/m${i}.ts`, '');
     const responses = [];
     for (let i = 0; i < 70; i++)
-      responses.push(await submission.module('etcd/store.ts', `./m${i}`));
+      responses.push(await submission.importModule('etcd/store.ts', `./m${i}`));
     expect(responses.filter((response) => 'refused' in response)).toHaveLength(7);
-    expect(await submission.module('etcd/store.ts', './m0')).toHaveProperty('code');
+    expect(await submission.importModule('etcd/store.ts', './m0')).toHaveProperty('code');
   });
 
   it('ignore import attributes', async () => {
     write('etcd/store.ts', "import x from '../data.json' with { type: 'text' }; export { x };");
     write('etcd/data.json', '{}');
     const submission = new Submission(root, 'etcd/store.ts');
-    expect((await submission.entry()).code).toContain('require("../data.json")');
-    expect(await submission.module('etcd/store.ts', './data.json')).toHaveProperty('refused');
+    expect((await submission.readEntry()).code).toContain('require("../data.json")');
+    expect(await submission.importModule('etcd/store.ts', './data.json')).toHaveProperty('refused');
   });
 });
 
@@ -240,7 +240,7 @@ describe("an error's location in the learner's file", () => {
     const submission = new Submission(root, 'etcd/store.ts', {
       providedLines: new Set(providedLines),
     });
-    const { file, code } = await submission.entry();
+    const { file, code } = await submission.readEntry();
     const { compileFunction } = await import('node:vm');
     const module = { exports: {} as Record<string, never> };
     compileFunction(code, ['exports', 'require', 'module'], { filename: file })(
@@ -282,7 +282,7 @@ describe("an error's location in the learner's file", () => {
     ['thousands of incomplete locations', 'a.ts:1:'.repeat(9_000)],
   ])('is null for a stack with %s', async (_, stack) => {
     const submission = new Submission(root, 'etcd/store.ts');
-    await submission.entry();
+    await submission.readEntry();
     expect(submission.place(stack)).toBeNull();
   });
 });

@@ -48,7 +48,7 @@ export class Submission {
   }
 
   /** Reads and compiles the graded file. Throws SubmissionProblem. */
-  async entry(): Promise<{ file: string; code: string }> {
+  async readEntry(): Promise<{ file: string; code: string }> {
     const text = this.folder.read(this.file);
     this.hash = hashText(text);
     return { file: this.file, code: (await this.compile(this.file, text)).code };
@@ -58,12 +58,12 @@ export class Submission {
    * Reads and compiles another exercise's file that runs alongside the graded one. Throws
    * SubmissionProblem.
    */
-  async part(file: string): Promise<{ file: string; code: string }> {
+  async readPart(file: string): Promise<{ file: string; code: string }> {
     return { file, code: (await this.compile(file, this.folder.read(file))).code };
   }
 
   /** Resolves and compiles the import `specifier` in the file `from`. Never throws. */
-  async module(from: string, specifier: string): Promise<ModuleAnswer> {
+  async importModule(from: string, specifier: string): Promise<ModuleAnswer> {
     try {
       const file = this.resolve(from, specifier);
       const cached = this.modules.get(file);
@@ -122,7 +122,7 @@ export class Submission {
   }
 
   /** Returns the original source of every file read so far. */
-  listTexts(): [file: string, text: string][] {
+  listSources(): [file: string, text: string][] {
     return Array.from(this.modules, ([file, { text }]) => [file, text]);
   }
 

@@ -5,24 +5,24 @@ import { type Exercise, readCatalog, secretFiles } from '../../../exercises/cata
 import type { Mutant } from '../../author/mutant.ts';
 import { readMutants } from '../../author/read-mutants.ts';
 
-/** A course of one exercise, made for the grader's tests. */
+/** A course with a single exercise, for the grader's own tests. */
 export const fixtureRoot = fileURLToPath(new URL('./fixture', import.meta.url));
 
-/** The exercise that uses everything that may cross the boundary. */
+/** The fixture exercise. It uses every kind of value that can cross the sandbox boundary. */
 export const notebook: Exercise = readCatalog(fixtureRoot)[0]!;
 
-/** The text of an exercise's reference. */
-export function referenceText({ answerKey }: Exercise): string {
+/** Returns the source of an exercise's reference solution. */
+export function readReferenceSource({ answerKey }: Exercise): string {
   return readFileSync(join(answerKey, secretFiles.reference), 'utf8');
 }
 
-/** The named mutants of an exercise that a test can tell from the reference. */
-export async function mutantsOf({ answerKey }: Exercise): Promise<Mutant[]> {
+/** Returns an exercise's named mutants, except those that are equivalent to the reference. */
+export async function readKillableMutants({ answerKey }: Exercise): Promise<Mutant[]> {
   const mutants = await readMutants(join(answerKey, secretFiles.mutants));
   return mutants.filter(({ equivalent }) => equivalent === undefined);
 }
 
-/** A mutant's text. */
+/** Returns the reference solution's source with the mutation applied. */
 export function applyMutant(exercise: Exercise, { find, replace }: Mutant): string {
-  return referenceText(exercise).replace(find, () => replace);
+  return readReferenceSource(exercise).replace(find, () => replace);
 }

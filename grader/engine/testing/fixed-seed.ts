@@ -1,5 +1,5 @@
 import fc from 'fast-check';
 import { seed } from '../tools/suite-tools.ts';
 
-// Under plain vitest random input comes from one seed too, so that two runs are one verdict.
+// Seeds fast-check under plain vitest too, so that every run has the same result.
 fc.configureGlobal({ seed: seed() });

@@ -1,4 +1,4 @@
 import { hidden } from './fixture/grader/answer-keys/fixture/notebook/hidden.ts';
 
-/** Texts of the fixture's suite that stand only on the expected side. */
+/** Strings that the fixture's suite only uses as expected values. */
 export const hiddenMarkers: readonly string[] = Object.values(hidden);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { courseRoot } from '../../course-root.ts';
 
-/** Test ids and how they ended: true for a pass. */
+/** Maps each test id to whether the test passed. */
 export type Verdicts = Record<string, boolean>;
 
 interface VitestReport {
@@ -18,8 +18,11 @@ interface VitestReport {
   }[];
 }
 
-/** Runs the hidden suites of these exercises under plain vitest on a folder of submissions; gives the verdicts by the exercise's id. */
-export async function plainVitest(
+/**
+ * Runs the exercises' hidden suites under plain vitest against a directory of submissions. Returns
+ * the results by exercise id.
+ */
+export async function runPlainVitest(
   submissions: string,
   ids: readonly string[],
 ): Promise<Map<string, Verdicts>> {
@@ -39,7 +42,10 @@ export async function plainVitest(
   );
 }
 
-/** vitest ends with an error when tests fail; only a missing report is one here. */
+/**
+ * Ignores vitest's exit code, which is nonzero when tests fail. Only a missing report is an error
+ * here.
+ */
 function runVitest(submissions: string, ids: readonly string[], output: string): Promise<void> {
   const vitest = join(courseRoot, 'node_modules/vitest/vitest.mjs');
   const suites = ids.map((id) => `answer-keys/${id}/`);

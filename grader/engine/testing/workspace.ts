@@ -3,30 +3,30 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { ResultRecord } from '../../verdict/record.ts';
 import type { GradeRequest, Grader } from '../grader.ts';
-import { notebook, referenceText } from './exercises.ts';
+import { notebook, readReferenceSource } from './exercises.ts';
 
-/** The exercise's own time limit, or a shorter one. */
-type HowToGrade = Pick<GradeRequest, 'owner' | 'patience'> & { readonly timeLimitMs?: number };
+/** `timeLimitMs` defaults to the exercise's own limit. */
+type GradeOptions = Pick<GradeRequest, 'owner' | 'patience'> & { readonly timeLimitMs?: number };
 
-/** A learner's folder for the fixture exercise, thrown away with the test. */
+/** A temporary learner directory for the fixture exercise. */
 export class Workspace {
   readonly root = mkdtempSync(join(tmpdir(), 'workspace-'));
 
-  /** Writes a file, relative to the workspace. */
+  /** `file` is relative to the workspace. */
   write(file: string, text: string): void {
     const path = join(this.root, file);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text);
   }
 
-  /** Grades a text as the solution. */
+  /** Writes `text` as the solution and grades it. */
   grade(
     grader: Grader,
     text: string,
-    { timeLimitMs = notebook.timeLimitMs, ...how }: HowToGrade = {},
+    { timeLimitMs = notebook.timeLimitMs, ...options }: GradeOptions = {},
   ): Promise<ResultRecord> {
     this.write(notebook.file, text);
-    return grader.grade({ exercise: { ...notebook, timeLimitMs }, root: this.root, ...how });
+    return grader.grade({ exercise: { ...notebook, timeLimitMs }, root: this.root, ...options });
   }
 
   remove(): void {
@@ -34,14 +34,14 @@ export class Workspace {
   }
 }
 
-/** The reference with one piece replaced, which must occur in it. */
+/** Returns the reference solution with `find` replaced. Throws if `find` doesn't occur. */
 export function referenceWith(find: string, replace: string): string {
-  const text = referenceText(notebook);
+  const text = readReferenceSource(notebook);
   if (!text.includes(find)) throw new Error(`the reference does not hold ${find}`);
   return text.replace(find, () => replace);
 }
 
-/** How the tests of a record ended, by id. */
-export function statuses({ tests }: ResultRecord): Record<string, string> {
+/** Returns each test's status by id. */
+export function getStatuses({ tests }: ResultRecord): Record<string, string> {
   return Object.fromEntries(tests.map(({ id, status }) => [id, status]));
 }

@@ -1,71 +1,83 @@
-/** What is seen of a grading from one look to the next. */
-export interface Look {
-  /** Milliseconds since the look before. */
-  readonly passedMs: number;
-  /** Number of the test that runs. */
+/** One measurement of a running grading. */
+export interface TimeSample {
+  /** Wall-clock time since the previous sample. */
+  readonly elapsedMs: number;
+  /** The number of the current test. */
   readonly test: number;
-  /** True while the suite waits for the learner's code. */
+  /** True while the suite is waiting for the learner's code. */
   readonly waiting: boolean;
-  /** CPU time the learner's processes used since the look before. */
+  /** CPU time that the learner's processes used since the previous sample. */
   readonly cpuMs: number;
-  /** True when neither they nor the suite's thread want the CPU. */
+  /** True if neither those processes nor the suite thread are runnable. */
   readonly asleep: boolean;
 }
 
-/** How long things may take, in milliseconds. */
+/** Time limits in milliseconds. */
 export interface TimeLimits {
   readonly test: number;
   readonly total: number;
-  /** Where a machine is loaded, a test may take this many times its limit by the clock on the wall; 10 when absent. */
-  readonly patience?: number;
+  /**
+   * On a loaded machine, a test may take this many times its limit in wall-clock time. Defaults to
+   * 10.
+   */
+  readonly wallClockFactor?: number;
 }
 
-/** What a look leads to: too much time of the learner's in one test or in all, no time to be had, or a suite that does not end. */
-export type TimeVerdict = 'test' | 'total' | 'starved' | 'stuck';
+/**
+ * The limit that was exceeded: the learner's time for one `test` or in `total`, or wall-clock time
+ * because the learner's code got too little CPU (`starved`) or the suite itself hangs (`stuck`).
+ */
+export type TimeoutKind = 'test' | 'total' | 'starved' | 'stuck';
 
-/** All tests together may take this many times the limit of one. */
+/** All tests together may take this many times the limit for one test. */
 export const totalLimitFactor = 5;
-/** How often a look comes. */
-export const lookEveryMs = 100;
-const usualPatience = 10;
-/** A look that comes much later says that the machine stood still, and the learner's code with it. */
-const longestMs = 1000;
+export const sampleIntervalMs = 100;
+const defaultWallClockFactor = 10;
+/**
+ * A longer gap between samples means that the machine was suspended, and the learner's code with
+ * it.
+ */
+const maxSampleGapMs = 1000;
 
 /**
- * Charges time to the learner's code. Only what it uses or sleeps away counts, not what a busy machine withholds:
- * the same file must get the same verdict whatever else runs.
+ * Charges time to the learner's code. Only time spent computing or sleeping counts, not time spent
+ * waiting for a busy CPU, so a file gets the same verdict under any load.
  */
-export class TimeAccount {
+export class TimeBudget {
   private test = -1;
   private charged = { test: 0, total: 0 };
-  private onTheWall = 0;
+  private wallClockMs = 0;
 
   constructor(private readonly limits: TimeLimits) {}
 
-  /** Enters one look; says whether a limit is passed. */
-  enter(seen: Look): TimeVerdict | null {
-    const look = { ...seen, passedMs: Math.min(seen.passedMs, longestMs) };
-    if (look.test !== this.test) this.startTest(look.test);
-    // What a test uses beyond its limit depends on how soon it is stopped.
-    const charge = Math.min(chargeFor(look), this.limits.test - this.charged.test);
+  /** Records a sample and returns the limit that has been exceeded, if any. */
+  record(rawSample: TimeSample): TimeoutKind | null {
+    const sample = { ...rawSample, elapsedMs: Math.min(rawSample.elapsedMs, maxSampleGapMs) };
+    if (sample.test !== this.test) this.startTest(sample.test);
+    // Time beyond the test's limit isn't charged, because it depends on how quickly we stop the
+    // test.
+    const charge = Math.min(getChargeMs(sample), this.limits.test - this.charged.test);
     this.charged.test += charge;
     this.charged.total += charge;
-    this.onTheWall += look.passedMs;
+    this.wallClockMs += sample.elapsedMs;
     if (this.charged.total >= this.limits.total) return 'total';
     if (this.charged.test >= this.limits.test) return 'test';
-    const { test, patience = usualPatience } = this.limits;
-    if (this.onTheWall < test * patience) return null;
-    return look.waiting ? 'starved' : 'stuck';
+    const { test, wallClockFactor = defaultWallClockFactor } = this.limits;
+    if (this.wallClockMs < test * wallClockFactor) return null;
+    return sample.waiting ? 'starved' : 'stuck';
   }
 
   private startTest(test: number): void {
     this.test = test;
     this.charged.test = 0;
-    this.onTheWall = 0;
+    this.wallClockMs = 0;
   }
 }
 
-/** A look sees only a moment. If it is late, the code may sleep only because the grader stood still. */
-function chargeFor({ passedMs, waiting, cpuMs, asleep }: Look): number {
-  return Math.max(cpuMs, waiting && asleep ? Math.min(passedMs, lookEveryMs) : 0);
+/**
+ * A sample only shows one instant. If it is late, the code may be asleep just because the grader
+ * was stalled, so sleep counts for at most one interval.
+ */
+function getChargeMs({ elapsedMs, waiting, cpuMs, asleep }: TimeSample): number {
+  return Math.max(cpuMs, waiting && asleep ? Math.min(elapsedMs, sampleIntervalMs) : 0);
 }

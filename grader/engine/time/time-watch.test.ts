@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { BoxProcess } from '../../sandbox/box-process.ts';
 import { ThreadStatus } from '../thread/thread-status.ts';
-import type { TimeVerdict } from './time-account.ts';
-import { TimeWatch } from './time-watch.ts';
+import type { TimeoutKind } from './time-account.ts';
+import { Watchdog } from './time-watch.ts';
 
 beforeEach(() => vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] }));
 afterEach(() => {
@@ -10,34 +10,40 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** The kernel tells nothing of this one, as of each process where there is no /proc. */
-const box = { pid: 2 ** 30 } as BoxProcess;
+/** The kernel knows nothing about this pid, like any pid on a system without /proc. */
+const sandbox = { pid: 2 ** 30 } as BoxProcess;
 
-/** Watches a call that never ends, on a computer that gives a process this share of a core. Gives the seconds until it is stopped. */
-function watchEndlessCall(share: number): [seconds: number, verdict: TimeVerdict] {
-  const begun = performance.now();
+/**
+ * Watches an endless call on a machine where a process gets `share` of a core. Returns the seconds
+ * until it times out.
+ */
+function watchEndlessCall(share: number): [seconds: number, verdict: TimeoutKind] {
+  const startedAt = performance.now();
   let usedMs = 0;
   vi.spyOn(process, 'cpuUsage').mockImplementation(() => ({ user: usedMs * 1000, system: 0 }));
   const spins = vi.spyOn(globalThis, 'setImmediate');
-  const pulse = new ThreadStatus();
-  let verdict: TimeVerdict | undefined;
-  const watch = new TimeWatch(pulse, { test: 3000, total: 15_000 }, (passed) => {
-    verdict = passed;
+  const status = new ThreadStatus();
+  let verdict: TimeoutKind | undefined;
+  const watchdog = new Watchdog(status, { test: 3000, total: 15_000 }, (exceeded) => {
+    verdict = exceeded;
   });
-  watch.follow(box);
-  pulse.waiting = true;
+  watchdog.track(sandbox);
+  status.waiting = true;
   while (!verdict) {
     if (spins.mock.calls.length > 0) usedMs += 100 * share;
     vi.advanceTimersByTime(100);
   }
-  watch.stop();
-  return [Math.round((performance.now() - begun) / 1000), verdict];
+  watchdog.stop();
+  return [Math.round((performance.now() - startedAt) / 1000), verdict];
 }
 
 it.each([
   [1, 3, 'test'],
   [0.25, 12, 'test'],
   [0.01, 30, 'starved'],
-])('without /proc and with %d of a core, an endless loop ends after %i s', (share, ...end) => {
-  expect(watchEndlessCall(share)).toEqual(end);
-});
+])(
+  'without /proc and with %d of a core, stops an endless loop after %i s',
+  (share, ...expected) => {
+    expect(watchEndlessCall(share)).toEqual(expected);
+  },
+);

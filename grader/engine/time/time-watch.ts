@@ -2,29 +2,32 @@ import type { BoxProcess } from '../../sandbox/box-process.ts';
 import { Pacer } from '../../sandbox/pacer.ts';
 import { isThreadAsleep, ProcessTree } from '../../sandbox/process-tree.ts';
 import type { ThreadStatus } from '../thread/thread-status.ts';
-import { lookEveryMs, TimeAccount, type TimeLimits, type TimeVerdict } from './time-account.ts';
+import { sampleIntervalMs, TimeBudget, type TimeLimits, type TimeoutKind } from './time-account.ts';
 
-/** Looks at a running grading from the main thread, which never waits for the learner's code. */
-export class TimeWatch {
-  private readonly account: TimeAccount;
+/**
+ * Enforces a grading's time limits. It samples from the main thread, which never blocks on the
+ * learner's code.
+ */
+export class Watchdog {
+  private readonly budget: TimeBudget;
   private readonly timer: NodeJS.Timeout;
-  private lookedAt = performance.now();
+  private lastSampleAt = performance.now();
   private tree: ProcessTree | null = null;
   private readonly pacer = new Pacer();
-  private waits = -1;
+  private lastWaitCount = -1;
 
   constructor(
-    private readonly pulse: ThreadStatus,
+    private readonly status: ThreadStatus,
     limits: TimeLimits,
-    private readonly passed: (verdict: TimeVerdict) => void,
+    private readonly onTimeout: (exceeded: TimeoutKind) => void,
   ) {
-    this.account = new TimeAccount(limits);
-    this.timer = setInterval(() => this.look(), lookEveryMs);
+    this.budget = new TimeBudget(limits);
+    this.timer = setInterval(() => this.sample(), sampleIntervalMs);
   }
 
-  /** The box whose time counts from now on; null while there is none, or none that is ready. */
-  follow(box: BoxProcess | null): void {
-    this.tree = box?.pid === undefined ? null : new ProcessTree(box.pid);
+  /** Sets the sandbox whose time is charged from now on. Pass null while no sandbox is ready. */
+  track(sandbox: BoxProcess | null): void {
+    this.tree = sandbox?.pid === undefined ? null : new ProcessTree(sandbox.pid);
   }
 
   stop(): void {
@@ -32,32 +35,33 @@ export class TimeWatch {
     this.pacer.rest();
   }
 
-  private look(): void {
+  private sample(): void {
     const now = performance.now();
-    const passedMs = now - this.lookedAt;
-    this.lookedAt = now;
+    const elapsedMs = now - this.lastSampleAt;
+    this.lastSampleAt = now;
     const times = this.tree?.look() ?? null;
-    const waiting = this.tree !== null && this.pulse.waiting;
-    const estimatedMs = this.estimate(waiting && times === null);
-    const verdict = this.account.enter({
-      passedMs,
-      test: this.pulse.testCount,
+    const waiting = this.tree !== null && this.status.waiting;
+    const estimatedMs = this.estimateCpuMs(waiting && times === null);
+    const exceeded = this.budget.record({
+      elapsedMs,
+      test: this.status.testCount,
       waiting,
-      cpuMs: times?.cpuMs ?? Math.min(estimatedMs, passedMs),
-      asleep: times?.asleep === true && isThreadAsleep(this.pulse.threadId),
+      cpuMs: times?.cpuMs ?? Math.min(estimatedMs, elapsedMs),
+      asleep: times?.asleep === true && isThreadAsleep(this.status.threadId),
     });
-    if (verdict) this.passed(verdict);
+    if (exceeded) this.onTimeout(exceeded);
   }
 
   /**
-   * The box's CPU time where the kernel does not tell it. While suite and box take turns, the suite's own work stands for that of
-   * the box, which gets as few turns on a busy computer. During one long call, the pacer runs beside it.
+   * Estimates the sandbox's CPU time when the kernel doesn't report it. While the suite and the
+   * sandbox take turns, the suite's own CPU time is the estimate, because a busy machine slows both
+   * down alike. During a single long call, the pacer runs alongside instead.
    */
-  private estimate(isNeeded: boolean): number {
-    const { waitCount } = this.pulse;
-    if (isNeeded && waitCount === this.waits) this.pacer.run();
+  private estimateCpuMs(isNeeded: boolean): number {
+    const { waitCount } = this.status;
+    if (isNeeded && waitCount === this.lastWaitCount) this.pacer.run();
     else this.pacer.rest();
-    this.waits = waitCount;
+    this.lastWaitCount = waitCount;
     const usedMs = this.pacer.look();
     return isNeeded ? usedMs : 0;
   }

@@ -14,7 +14,7 @@ class Phonebook {
   }
 
   findName(number: string): string | undefined {
-    for (const [name, each] of this.#numbers) if (each === number) return name;
+    for (const [name, candidate] of this.#numbers) if (candidate === number) return name;
     return undefined;
   }
 
@@ -23,14 +23,14 @@ class Phonebook {
   }
 }
 
-it('counts the entries that a call goes through', () => {
+it('counts the entries that a call iterates over', () => {
   const book = new Phonebook();
   for (let i = 0; i < 50; i++) book.add(`person ${i}`, `number ${i}`);
   expect(countLooks(book, ['findNumber', 'person 49'])).toBe(0);
   expect(countLooks(book, ['findName', 'number 49'])).toBeGreaterThanOrEqual(50);
 });
 
-it('counts what many calls leave behind', () => {
+it('counts the entries that repeated calls leave behind', () => {
   expect(countLeft(new Phonebook(), [['add', 'Ada', '1']], 50)).toBe(1);
   expect(countLeft(new Phonebook(), [['call', 'Ada']], 50)).toBe(50);
 });
@@ -41,10 +41,13 @@ it('finds the line that fills the largest collection', () => {
   expect((cause as Error).stack).toContain('Phonebook.call');
 });
 
-it('leaves the language as it was, also if a call throws', () => {
+it('restores the built-in methods even if a call throws', () => {
   const methods = () => [Map.prototype.set, Array.prototype.push, Map.prototype.keys];
   const before = methods();
-  for (const count of [countLooks, (on: object, call: [string]) => countLeft(on, [call], 1)])
+  for (const count of [
+    countLooks,
+    (target: object, call: [string]) => countLeft(target, [call], 1),
+  ])
     expect(() => count(new Phonebook(), ['nothing'])).toThrow(TypeError);
   expect(methods()).toEqual(before);
 });

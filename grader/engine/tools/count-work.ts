@@ -1,34 +1,47 @@
 import { runBeside } from './run-beside.ts';
 
-/** A method of the learner's object, and its arguments. */
+/** A method name on the learner's object, followed by its arguments. */
 type Call = readonly [method: string, ...args: unknown[]];
 
 /**
- * How many entries this call of a learner's object goes through: those of a map, of an object, and of arrays and sets by their
- * methods. It is the same number on every machine. A loop over an array or a set is not seen: node would be slower for ever
- * after somebody has listened to it.
+ * Counts the entries that a call iterates over, as a measure of work that is the same on every
+ * machine. It covers maps, objects, and the methods of arrays and sets. A `for` loop over an array
+ * or set isn't counted, because patching their iterators would slow Node down permanently.
  */
 export function countLooks(target: object, call: Call): number {
-  return runBeside(target, watchCalls, 'looks', target as Methods, [call], 1)[0];
+  return runBeside(target, measureCalls, 'visits', target as Methods, [call], 1)[0];
 }
 
-/** Makes these calls so many times. Gives how many entries the largest array, map or set has in the end that they put something into. */
+/**
+ * Repeats the calls `times` times and returns the final size of the largest array, map or set that
+ * they added to.
+ */
 export function countLeft(target: object, calls: readonly Call[], times: number): number {
   return findLeak(target, calls, times).size;
 }
 
-/** The largest collection that some calls leave behind. */
+/** The largest collection that a series of calls leaves behind. */
 export interface Leak {
   readonly size: number;
-  /** Make this the `cause` of a failure to show the line that fills the collection. Missing if it has few entries. */
+  /**
+   * Use this as the `cause` of a failure to show the line that fills the collection. Missing if the
+   * collection is small.
+   */
   readonly cause?: unknown;
 }
 
 /** Like `countLeft`, but also finds the line of the learner's code that fills the collection. */
 export function findLeak(target: object, calls: readonly Call[], times: number): Leak {
-  const [size, rethrow] = runBeside(target, watchCalls, 'left', target as Methods, calls, times);
+  const [size, rethrow] = runBeside(
+    target,
+    measureCalls,
+    'retained',
+    target as Methods,
+    calls,
+    times,
+  );
   try {
-    // A stack leaves the sandbox only with an error that is thrown.
+    // A stack trace only leaves the sandbox with a thrown error.
     rethrow();
     return { size };
   } catch (cause) {
@@ -40,71 +53,79 @@ type Method = (this: unknown, ...args: unknown[]) => unknown;
 type Methods = Record<string | symbol, Method>;
 type Entries = { readonly size?: number; readonly length?: number };
 
-/** Goes to the learner's code as text, so it uses nothing of this file. While it listens, it only counts up indexes itself. */
-function watchCalls(
-  what: 'looks' | 'left',
+/**
+ * Runs the calls with the built-in collection methods patched. This function is sent to the sandbox
+ * as source text, so it can't use anything else in this file. While the patches are active, it only
+ * uses indexed loops, which aren't counted.
+ */
+function measureCalls(
+  metric: 'visits' | 'retained',
   target: Methods,
   calls: readonly Call[],
   times: number,
 ): [count: number, rethrow: () => void] {
   const { apply } = Reflect;
   const { set } = Map.prototype;
-  // A stack is costly, so only a collection of this size gets one.
-  const large = 20;
+  // Capturing a stack is expensive, so only collections of at least this size get one.
+  const minSizeForStack = 20;
   const filled = new Map<Entries, Error | undefined>();
-  const usual: [Methods, string | symbol, Method][] = [];
-  let looks = 0;
+  const originals: [Methods, string | symbol, Method][] = [];
+  let visits = 0;
 
   const sizeOf = ({ size, length = 0 }: Entries) => size ?? length;
-  const listen = (
-    to: object,
+  const patch = (
+    owner: object,
     names: (string | symbol)[],
-    hear: (on: Entries, gave: Entries) => void,
+    onCall: (collection: Entries, result: Entries) => void,
   ) => {
     for (let i = 0; i < names.length; i++) {
-      const [methods, name] = [to as Methods, names[i]!];
+      const [methods, name] = [owner as Methods, names[i]!];
       const method = methods[name]!;
-      usual[usual.length] = [methods, name, method];
+      originals[originals.length] = [methods, name, method];
       methods[name] = function (...args) {
-        const gave = apply(method, this, args);
-        hear(this as Entries, gave as Entries);
-        return gave;
+        const result = apply(method, this, args);
+        onCall(this as Entries, result as Entries);
+        return result;
       };
     }
   };
-  const listenToLooks = () => {
-    const all = (on: Entries) => {
-      looks += sizeOf(on);
+  const patchIteration = () => {
+    const countEntries = (collection: Entries) => {
+      visits += sizeOf(collection);
     };
     const searches = ['includes', 'indexOf', 'find', 'findIndex', 'findLast', 'some', 'every'];
     const walks = ['filter', 'map', 'flatMap', 'forEach', 'reduce'];
-    listen(Map.prototype, [Symbol.iterator, 'entries', 'keys', 'values', 'forEach'], all);
-    listen(Set.prototype, ['forEach'], all);
-    listen(Object, ['keys', 'values', 'entries'], (_on, gave) => all(gave));
-    listen(Array.prototype, [...searches, ...walks], all);
+    patch(Map.prototype, [Symbol.iterator, 'entries', 'keys', 'values', 'forEach'], countEntries);
+    patch(Set.prototype, ['forEach'], countEntries);
+    patch(Object, ['keys', 'values', 'entries'], (_collection, result) => countEntries(result));
+    patch(Array.prototype, [...searches, ...walks], countEntries);
   };
-  const listenToFilling = () => {
-    const fill = (on: Entries) => {
-      const origin = filled.get(on) ?? (sizeOf(on) >= large ? new Error('it grows') : undefined);
-      apply(set, filled, [on, origin]);
+  const patchInsertion = () => {
+    const trackGrowth = (collection: Entries) => {
+      const origin =
+        filled.get(collection) ??
+        (sizeOf(collection) >= minSizeForStack ? new Error('it grows') : undefined);
+      apply(set, filled, [collection, origin]);
     };
-    listen(Map.prototype, ['set'], fill);
-    listen(Array.prototype, ['push', 'unshift'], fill);
-    listen(Set.prototype, ['add'], fill);
+    patch(Map.prototype, ['set'], trackGrowth);
+    patch(Array.prototype, ['push', 'unshift'], trackGrowth);
+    patch(Set.prototype, ['add'], trackGrowth);
   };
 
-  const work = calls.map(([method, ...args]) => ({ method: target[method]!, args }));
+  const resolvedCalls = calls.map(([method, ...args]) => ({ method: target[method]!, args }));
   try {
-    if (what === 'looks') listenToLooks();
-    else listenToFilling();
-    for (let turn = 0; turn < times; turn++)
-      for (let i = 0; i < work.length; i++) apply(work[i]!.method, target, work[i]!.args);
+    if (metric === 'visits') patchIteration();
+    else patchInsertion();
+    for (let round = 0; round < times; round++)
+      for (let i = 0; i < resolvedCalls.length; i++)
+        apply(resolvedCalls[i]!.method, target, resolvedCalls[i]!.args);
   } finally {
-    for (let i = 0; i < usual.length; i++) usual[i]![0][usual[i]![1]] = usual[i]![2];
+    for (let i = 0; i < originals.length; i++)
+      originals[i]![0][originals[i]![1]] = originals[i]![2];
   }
   const [largest = {}, origin] = [...filled].sort(([a], [b]) => sizeOf(b) - sizeOf(a))[0] ?? [];
   const rethrow = () => {
     if (origin) throw origin;
   };
-  return [what === 'looks' ? looks : sizeOf(largest), rethrow];
+  return [metric === 'visits' ? visits : sizeOf(largest), rethrow];
 }

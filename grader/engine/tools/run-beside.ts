@@ -1,10 +1,11 @@
 import { remoteBatch } from '../../boundary/remote-batch.ts';
-import { batchInPlace } from './batch-in-place.ts';
+import { runBatchLocally } from './batch-in-place.ts';
 
 /**
- * Runs a function of the suite's own where the learner's code runs, beside `target`, which is something of the learner's.
- * The function goes there as text, so it can use only its arguments and what every program has. What it gives stays there:
- * the learner's code then uses it directly, with its own `this`.
+ * Runs one of the suite's functions inside the sandbox, next to `target`, which must come from the
+ * learner's code. The function is sent as source text, so it can only use its arguments and the
+ * standard globals. Its result stays in the sandbox, where the learner's code can use it directly,
+ * with its own `this`.
  */
 export function runBeside<Args extends unknown[], Result>(
   target: object,
@@ -13,13 +14,13 @@ export function runBeside<Args extends unknown[], Result>(
 ): Result {
   const steps = [
     { on: target, get: 'constructor' },
-    // The constructor of a class, and of a function, is Function, which makes functions of text.
+    // The constructor of any class or function is `Function`, which compiles source text.
     { on: 0, get: 'constructor' },
     { on: 1, args: [`return ${work}`] },
     { on: 2 },
     { on: 3, args },
   ];
-  const outcome = (remoteBatch(steps) ?? batchInPlace(steps)).at(-1)!;
+  const outcome = (remoteBatch(steps) ?? runBatchLocally(steps)).at(-1)!;
   if ('error' in outcome) throw outcome.error;
   return outcome.value as Result;
 }

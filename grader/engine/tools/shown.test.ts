@@ -16,8 +16,8 @@ class Counter {
   }
 }
 
-/** A stand-in for a graded object, which keeps what it is told. */
-function makeGraded() {
+/** Creates a fake proxy of a graded object that records what is logged to it. */
+function createFakeGraded() {
   const notes: unknown[] = [];
   const note = (label: string, args: unknown, value: unknown) => notes.push([label, args, value]);
   const encode = (value: unknown) => value;
@@ -26,16 +26,16 @@ function makeGraded() {
   return { notes, names, object: { [remote]: { sender: { note, name, encode } } } };
 }
 
-it('does what the part does and tells each call with its arguments and its result', () => {
-  const { notes, object } = makeGraded();
+it('forwards each call and logs its arguments and result', () => {
+  const { notes, object } = createFakeGraded();
   const counter = shown(new Counter(), 'counter', object);
   expect(counter.add(2)).toBe(2);
   expect(counter.count).toBe(2);
   expect(notes).toEqual([['counter.add', [2], 2]]);
 });
 
-it('tells the calls of what a call gives, too', () => {
-  const { notes, object } = makeGraded();
+it('also logs calls on returned objects', () => {
+  const { notes, object } = createFakeGraded();
   const counter = shown(new Counter(), 'counter', object);
   expect(counter.open().twice(3)).toBe(6);
   expect(counter.count).toBe(6);
@@ -45,14 +45,14 @@ it('tells the calls of what a call gives, too', () => {
   ]);
 });
 
-it('names the part, so that calls by the learner are told under that name', () => {
-  const { names, object } = makeGraded();
+it("registers the name, so that the learner's calls are logged under it", () => {
+  const { names, object } = createFakeGraded();
   const counter = new Counter();
   shown(counter, 'counter', object);
   expect(names.get(counter)).toBe('counter');
 });
 
-it('is the part itself where nothing is behind a stand-in', () => {
+it("returns the part unchanged if the graded object isn't in a sandbox", () => {
   const counter = new Counter();
   expect(shown(counter, 'counter', {})).toBe(counter);
 });

@@ -4,46 +4,53 @@ import { shapeOf } from '../../boundary/shape.ts';
 type Callable = (...args: unknown[]) => unknown;
 
 /**
- * Stands for `part`, something of the suite's own that it gave to the graded object. Each call of a method is done as
- * ever and shown among the calls that the test made on `graded`: `store.put("a", "x") -> { revision: 2 }`. Without
- * that, whoever reads a failure would not see what happened on this side. What is done before a call by the learner's
- * code is answered stands between that call and its answer. The learner's calls of it bear the name too. Under plain
- * vitest it is `part` itself.
+ * Wraps `part`, a suite object that was passed to the `graded` object, so that calls on it appear
+ * in a failure's call log: `store.put("a", "x") -> { revision: 2 }`. Otherwise the reader wouldn't
+ * see what happened on the suite's side. Calls made while a call from the learner's code is pending
+ * are listed between that call and its result. The learner's own calls on `part` also use `name`.
+ * Under plain vitest, this returns `part` unchanged.
  */
 export function shown<Part extends object>(part: Part, name: string, graded: object): Part {
-  const behind = remoteOf(graded);
-  if (!behind) return part;
-  namePart(behind, part, name);
-  return tellCallsOf(part, name, behind);
+  const remoteTarget = remoteOf(graded);
+  if (!remoteTarget) return part;
+  namePart(remoteTarget, part, name);
+  return withCallLogging(part, name, remoteTarget);
 }
 
-function tellCallsOf<Part extends object>(part: Part, name: string, behind: Remote): Part {
+function withCallLogging<Part extends object>(
+  part: Part,
+  name: string,
+  remoteTarget: Remote,
+): Part {
   return new Proxy(part, {
     get: (target, key) => {
       const value: unknown = Reflect.get(target, key, target);
       if (typeof value !== 'function' || typeof key === 'symbol') return value;
       return (...args: unknown[]) =>
-        tellCall(value as Callable, target, args, `${name}.${key}`, behind);
+        callAndLog(value as Callable, target, args, `${name}.${key}`, remoteTarget);
     },
   });
 }
 
-/** What a call gives is told, unless it has methods itself: then their calls are. */
-function tellCall(
+/**
+ * Makes a call and logs it. If the result has methods, their calls are logged instead of the result
+ * itself.
+ */
+function callAndLog(
   call: Callable,
-  on: object,
+  receiver: object,
   args: unknown[],
   label: string,
-  behind: Remote,
+  remoteTarget: Remote,
 ): unknown {
-  const result = call.apply(on, args);
-  const isPart = hasMethods(result);
-  noteCall(behind, label, args, isPart ? undefined : result);
-  return isPart ? tellCallsOf(result, `${label}()`, behind) : result;
+  const result = call.apply(receiver, args);
+  const shouldWrap = hasMethods(result);
+  noteCall(remoteTarget, label, args, shouldWrap ? undefined : result);
+  return shouldWrap ? withCallLogging(result, `${label}()`, remoteTarget) : result;
 }
 
 function hasMethods(value: unknown): value is object {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
-  const own = Object.values(value).some((each) => typeof each === 'function');
-  return own || shapeOf(value).methods.length > 0;
+  const hasOwnMethods = Object.values(value).some((each) => typeof each === 'function');
+  return hasOwnMethods || shapeOf(value).methods.length > 0;
 }

@@ -1,4 +1,5 @@
-// What a suite imports as `#suite`. The same calls work on the learner's code in the box and, under plain vitest, in place.
+// The module that suites import as `#suite`. Its functions work both on learner code in a sandbox
+// and locally under plain vitest.
 import { callWithCopies, remoteOf } from '../../boundary/remote.ts';
 import {
   type BatchOutcome,
@@ -6,7 +7,7 @@ import {
   remoteBatch,
   remoteCalls,
 } from '../../boundary/remote-batch.ts';
-import { batchInPlace, call, callsInPlace } from './batch-in-place.ts';
+import { invoke, runBatchLocally, runCallsLocally } from './batch-in-place.ts';
 
 export { quiet } from '../../boundary/quiet.ts';
 export { FakeCluster, type ToldEvent, type Worker } from '../../fake-cluster/fake-cluster.ts';
@@ -20,81 +21,91 @@ export type { BatchOutcome, BatchStep };
 
 type Callable = (...args: never[]) => unknown;
 
-let current = 1;
-let asked = false;
+let currentSeed = 1;
+let seedWasRead = false;
 
-/** The grading's seed, a whole number from 0 up. fast-check is seeded with it already. The failure of a test that asks for it tells it. */
+/**
+ * Returns the grading's seed, a non-negative integer. fast-check is already seeded with it. If a
+ * test calls this and fails, the report includes the seed.
+ */
 export function seed(): number {
-  asked = true;
-  return current;
+  seedWasRead = true;
+  return currentSeed;
 }
 
-/** For the engine alone: whether the seed was asked for since this was last called. */
+/** Engine only: returns whether `seed` has been called since the last call to this function. */
 export function takeSeedAsked(): boolean {
-  const was = asked;
-  asked = false;
-  return was;
+  const wasRead = seedWasRead;
+  seedWasRead = false;
+  return wasRead;
 }
 
-/** For the engine alone: sets the seed of the next grading. */
+/** Engine only: sets the seed for the next grading. */
 export function setSeed(value: number): void {
-  current = value;
+  currentSeed = value;
 }
 
-type Told = () => readonly string[];
+type LazyLines = () => readonly string[];
 
-/** What a test tells of itself. */
-interface Attached {
-  trace?: Told;
-  calls?: Told;
+/** The extra information that a test has attached to its result. */
+interface Attachments {
+  trace?: LazyLines;
+  calls?: LazyLines;
   advice?: string;
 }
 
-let attached: Attached = {};
+let attachments: Attachments = {};
 
 /**
- * What `course trace` tells of this test if it fails: what happened in the learner's run, in order, one sentence each.
- * It is asked for only then, and only the last one counts. A test that attaches none is told by its calls.
+ * Sets what `course trace` prints if this test fails: the events of the learner's run in order, one
+ * sentence each. The callback only runs on failure, and the last one attached wins. Without one,
+ * the trace lists the test's calls.
  */
-export function attachTrace(sentences: Told): void {
-  attached.trace = sentences;
+export function attachTrace(sentences: LazyLines): void {
+  attachments.trace = sentences;
 }
 
 /**
- * What a failure of this test shows as "What the test did", in place of its calls with all of their arguments: for those
- * in which what matters would be lost. One text a call, beginning with the call as code; it may have several lines.
- * It is asked for only if the test fails, and only the last one counts.
+ * Replaces the call log under "What the test did", for tests where the full arguments would bury
+ * what matters. Return one string per call, starting with the call as code. It may span several
+ * lines. The callback only runs on failure, and the last one attached wins.
  */
-export function attachCalls(calls: Told): void {
-  attached.calls = calls;
+export function attachCalls(calls: LazyLines): void {
+  attachments.calls = calls;
 }
 
 /**
- * What a learner reads when the exercise is passed; it costs no point. For a fault that the suite has accepted in a released
- * version: a file that has passed must go on passing, but its author should know.
+ * Shows the learner a tip once the exercise passes, without costing points. Use it for a bug that a
+ * released version of the suite accepted: a file that passed must keep passing, but its author
+ * should know.
  */
 export function advise(text: string): void {
-  attached.advice = text;
+  attachments.advice = text;
 }
 
-/** For the engine alone: keeps what the present test has attached; what this gives puts it back. */
+/**
+ * Engine only: snapshots the current test's attachments and returns a function that restores them.
+ */
 export function keepAttached(): () => void {
-  const kept = { ...attached };
+  const snapshot = { ...attachments };
   return () => {
-    attached = { ...kept };
+    attachments = { ...snapshot };
   };
 }
 
-/** For the engine alone: what the present test has attached, once. Only who asks it pays for it. */
-export function takeAttached(): Readonly<Attached> {
-  const taken = attached;
-  attached = {};
+/**
+ * Engine only: returns and clears the current test's attachments. The callbacks aren't evaluated.
+ */
+export function takeAttached(): Readonly<Attachments> {
+  const taken = attachments;
+  attachments = {};
   return taken;
 }
 
 /**
- * Many calls in one crossing. For an object each call is `[method, ...args]`; for a function `[...args]`.
- * Gives `{ value }` or `{ error }` for each, in order; an error does not stop the rest.
+ * Makes many calls in one round trip to the sandbox. Each call is `[method, ...args]` for an
+ * object, or `[...args]` for a function. Returns `{ value }` or `{ error }` for each, in order. An
+ * error doesn't stop the remaining calls.
  */
 export function batch(target: object, calls: readonly (readonly unknown[])[]): BatchOutcome[] {
   if (typeof target === 'function') return batchAll(calls.map((args) => ({ on: target, args })));
@@ -102,36 +113,36 @@ export function batch(target: object, calls: readonly (readonly unknown[])[]): B
 }
 
 /**
- * Many steps in one crossing, on any of the learner's classes, objects and functions:
- * `{ new: Store, args }`, `{ on: store, method: 'put', args }`, `{ on: match, args }` or `{ on: store, get: 'revision' }`.
- * A number in place of the target is an earlier step of the same batch, counted from 0, and means what that step gave;
- * when that step failed, those aimed at it fail with its error.
- * Gives `{ value }` or `{ error }` for each, in order; an error does not stop the rest.
+ * Runs many steps in one round trip, on any of the learner's classes, objects and functions:
+ * `{ new: Store, args }`, `{ on: store, method: 'put', args }`, `{ on: match, args }` or
+ * `{ on: store, get: 'revision' }`. A numeric target refers to the result of an earlier step in the
+ * batch, counting from 0. If that step failed, steps that target it fail with the same error.
+ * Returns `{ value }` or `{ error }` for each, in order. An error doesn't stop the remaining steps.
  */
 export function batchAll(steps: readonly BatchStep[]): BatchOutcome[] {
-  return remoteBatch(steps) ?? batchInPlace(steps);
+  return remoteBatch(steps) ?? runBatchLocally(steps);
 }
 
 /**
- * Many steps in one crossing, as `batchAll` takes them, for a test that would otherwise make them one by one:
- * gives their values, throws the first error, and shows each as a call of its own when the test fails.
+ * Like `batchAll`, but behaves like separate calls: it returns the values, throws the first error,
+ * and lists each step as its own call if the test fails.
  */
 export function callAll(steps: readonly BatchStep[]): unknown[] {
-  return remoteCalls(steps) ?? callsInPlace(steps);
+  return remoteCalls(steps) ?? runCallsLocally(steps);
 }
 
 /**
- * Calls a function, or a method given as `[target, 'method']`, and gives the arguments back as they are after the call:
- * the way to check that an argument was not modified.
+ * Calls a function, or a method passed as `[target, 'method']`, and also returns the arguments as
+ * they are after the call. Use it to check that an argument wasn't modified.
  */
 export function copyBack(
-  what: Callable | readonly [object, string],
+  callee: Callable | readonly [object, string],
   ...args: unknown[]
 ): { value: unknown; args: unknown[] } {
-  const [target, method] = typeof what === 'function' ? [what, null] : what;
-  const behind = remoteOf(target);
-  if (behind) return callWithCopies(behind, method, args);
-  // A function has nothing to be changed, and cannot be cloned.
+  const [target, method] = typeof callee === 'function' ? [callee, null] : callee;
+  const remoteTarget = remoteOf(target);
+  if (remoteTarget) return callWithCopies(remoteTarget, method, args);
+  // Functions can't be cloned, and have no data to modify.
   const copies = args.map((arg) => (typeof arg === 'function' ? arg : structuredClone(arg)));
-  return { value: call(target, method, copies), args: copies };
+  return { value: invoke(target, method, copies), args: copies };
 }

@@ -11,7 +11,7 @@ import {
 import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
 import { seededRandom } from '../../../exercises/kit/random.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { applyMutant, mutantsOf } from '../../../grader/engine/testing/exercises.ts';
+import { applyMutant, readKillableMutants } from '../../../grader/engine/testing/exercises.ts';
 import { openGrader, type ResultRecord, sandboxReport } from '../../../grader/index.ts';
 import { killOneOf, startCourse, waitForEnd } from './course-process.ts';
 import { gradeWithWorkers } from './grade-with-workers.ts';
@@ -49,7 +49,7 @@ describe.skipIf(!boxed)(`a class of ${learners} (seed ${seed})`, { timeout: 1_20
     for (const exercise of exercises)
       mutants.set(
         exercise.id,
-        (await mutantsOf(exercise)).map((mutant) => applyMutant(exercise, mutant)),
+        (await readKillableMutants(exercise)).map((mutant) => applyMutant(exercise, mutant)),
       );
     made = new MadeUpClass(dir, exercises, mutants, seed);
     await made.make(learners);

@@ -9,7 +9,11 @@ import { openFileStore } from '../../../classroom/store/file-store.ts';
 import { type Exercise, publicFiles, readCatalog } from '../../../exercises/catalog.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { applyMutant, mutantsOf, referenceText } from '../../../grader/engine/testing/exercises.ts';
+import {
+  applyMutant,
+  readKillableMutants,
+  readReferenceSource,
+} from '../../../grader/engine/testing/exercises.ts';
 import { type ResultRecord, sandboxReport } from '../../../grader/index.ts';
 import { groupRows } from '../../../grader/report/graded.ts';
 
@@ -98,10 +102,10 @@ function pickVerdict({ durationMs, typeErrors, ...record }: ResultRecord, exerci
 }
 
 async function textOf(exercise: Exercise, kind: (typeof kinds)[number]): Promise<string> {
-  if (kind === 'reference') return referenceText(exercise);
+  if (kind === 'reference') return readReferenceSource(exercise);
   if (kind === 'stub') return readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
   if (kind === 'hostile') return hostile[exercise.id]!;
-  return applyMutant(exercise, (await mutantsOf(exercise))[0]!);
+  return applyMutant(exercise, (await readKillableMutants(exercise))[0]!);
 }
 
 /** What the command printed; that a work does not pass is no failure of the command. */

@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { course } from '../../../bin/testing/course-process.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
-import { applyMutant, mutantsOf, referenceText } from '../../../grader/engine/testing/exercises.ts';
+import {
+  applyMutant,
+  readKillableMutants,
+  readReferenceSource,
+} from '../../../grader/engine/testing/exercises.ts';
 import { courseRoot } from '../../../grader/index.ts';
 
 const catalog = readCatalog(courseRoot);
@@ -14,7 +18,7 @@ const write = (id: string, text: string) =>
   writeFileSync(join(folder, 'my-cluster', exercise(id).file), text);
 /** Writes a file with one of the mistakes that the exercise's tests know. */
 const writeMistake = async (id: string, mistake: string) => {
-  const mutant = (await mutantsOf(exercise(id))).find(({ name }) => name === mistake)!;
+  const mutant = (await readKillableMutants(exercise(id))).find(({ name }) => name === mistake)!;
   write(id, applyMutant(exercise(id), mutant));
 };
 const blame = (...ids: string[]) => course(folder, ['cluster', 'blame', '--with', ...ids]);
@@ -22,7 +26,7 @@ const blame = (...ids: string[]) => course(folder, ['cluster', 'blame', '--with'
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'course-blame-'));
   course(folder, ['init']);
-  write('etcd/watch', referenceText(exercise('etcd/watch')));
+  write('etcd/watch', readReferenceSource(exercise('etcd/watch')));
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -51,7 +55,7 @@ it('when nothing is found, it says what was tried, and not that all is right', (
 });
 
 it('the file that lets a refusal through is to blame, and not the one that refuses', async () => {
-  write('etcd/mvcc-store', referenceText(exercise('etcd/mvcc-store')));
+  write('etcd/mvcc-store', readReferenceSource(exercise('etcd/mvcc-store')));
   await writeMistake('etcd/watch', 'ends-nobody-at-the-compacted-revision-itself');
   const { code, out } = blame('etcd/mvcc-store', 'etcd/watch');
   expect(out).toContain('The problem is in your etcd/watch.');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { course } from '../../../bin/testing/course-process.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
-import { applyMutant, mutantsOf } from '../../../grader/engine/testing/exercises.ts';
+import { applyMutant, readKillableMutants } from '../../../grader/engine/testing/exercises.ts';
 import { courseRoot } from '../../../grader/index.ts';
 
 let folder: string;
@@ -25,7 +25,9 @@ it('a cluster of references does right what an area asks for', () => {
 
 it('the file with a mistake is named, with what it does wrong', async () => {
   const exercise = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;
-  const mutant = (await mutantsOf(exercise)).find(({ name }) => name === 'shows-what-was-deleted')!;
+  const mutant = (await readKillableMutants(exercise)).find(
+    ({ name }) => name === 'shows-what-was-deleted',
+  )!;
   writeFileSync(join(folder, 'my-cluster', exercise.file), applyMutant(exercise, mutant));
   const words = ['cluster', 'check', '--with', exercise.id, '--only', 'instrumentation'];
   const { code, out } = course(folder, words);

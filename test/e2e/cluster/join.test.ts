@@ -8,7 +8,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { course } from '../../../bin/testing/course-process.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
-import { referenceText } from '../../../grader/engine/testing/exercises.ts';
+import { readReferenceSource } from '../../../grader/engine/testing/exercises.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { findMissingProgram, KubeApiserver } from '../../oracle/kube-apiserver.ts';
 import type { Server } from '../../oracle/server.ts';
@@ -59,7 +59,7 @@ const hear = (text: string) =>
 const save = (text: string) => writeFileSync(join(folder, 'my-cluster', cycle.file), text);
 /** The reference, which does something else first when it binds the Pod with this name. */
 const withDetour = (name: string, code: string) =>
-  referenceText(cycle).replace(
+  readReferenceSource(cycle).replace(
     'const nodeName = pod.spec!.nodeName!;',
     (line) => `${line} if (pod.metadata?.name === '${name}') { ${code} }`,
   );
@@ -113,7 +113,7 @@ describe.skipIf(missing)('cluster join', () => {
     ];
     children.push(spawn(kubeScheduler!, flags, { env: {}, stdio: 'ignore' }));
     course(folder, ['init']);
-    save(referenceText(cycle));
+    save(readReferenceSource(cycle));
     await createCluster();
   });
 
@@ -193,7 +193,7 @@ describe.skipIf(missing)('cluster join', () => {
   });
 
   it('keeps the earlier file if a saved one does not pass', async () => {
-    save(referenceText(cycle).replace('Math.max(...scores', 'Math.min(...scores'));
+    save(readReferenceSource(cycle).replace('Math.max(...scores', 'Math.min(...scores'));
     await hear("The scheduler isn't using the scheduler/scheduling-cycle.ts you saved");
   });
 

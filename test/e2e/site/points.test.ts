@@ -10,7 +10,11 @@ import { playPassed, playUnfinished } from '../../../cluster/scenes/rehearse-sce
 import { unfinishedFiles } from '../../../cluster/scenes/testing/unfinished-files.ts';
 import { storyOf } from '../../../cluster/story/story-home.ts';
 import { publicFiles, readCatalog } from '../../../exercises/catalog.ts';
-import { applyMutant, mutantsOf, referenceText } from '../../../grader/engine/testing/exercises.ts';
+import {
+  applyMutant,
+  readKillableMutants,
+  readReferenceSource,
+} from '../../../grader/engine/testing/exercises.ts';
 import {
   courseRoot,
   type Input,
@@ -135,10 +139,10 @@ for (const [kind, options, ids] of [
       const { id, file, dir } = exercise;
 
       it(`gives the points of the command in ${id}`, tierOf(id), async () => {
-        const passed = await gradeInBoth(id, { [file]: referenceText(exercise) });
+        const passed = await gradeInBoth(id, { [file]: readReferenceSource(exercise) });
         expect(passed).toMatchObject({ status: 'passed', sandbox: 'browser' });
         const stub = readFileSync(join(dir, publicFiles.stub), 'utf8');
-        const [mutant] = await mutantsOf(exercise);
+        const [mutant] = await readKillableMutants(exercise);
         for (const text of [stub, applyMutant(exercise, mutant!)])
           expect((await gradeInBoth(id, { [file]: text })).points).toBeLessThan(passed.points);
       });
@@ -148,13 +152,15 @@ for (const [kind, options, ids] of [
       it(`plays ${id} with references and with the learner's file`, tierOf(id), async () => {
         const part = find(simulationParts(id)[0]!);
         expect((await playInBoth(id, {})).length).toBeGreaterThan(1);
-        await playInBoth(id, { [part.file]: referenceText(part) });
+        await playInBoth(id, { [part.file]: readReferenceSource(part) });
       });
 
     for (const id of [...catalog.filter((each) => each.hasScene).map(({ id }) => id), finaleId])
       it(`plays the scene ${id} with files that pass`, id === finaleId ? {} : nightly, async () => {
         const exercises = Object.keys((await loadScene(id)).listens).map(find);
-        const files = Object.fromEntries(exercises.map((each) => [each.file, referenceText(each)]));
+        const files = Object.fromEntries(
+          exercises.map((each) => [each.file, readReferenceSource(each)]),
+        );
         const events = await watchInBoth(id, files);
         expect(events.at(-1)).toMatchObject({ ok: true });
         expect(JSON.stringify(events)).not.toMatch(/\breal\b/);
@@ -175,7 +181,7 @@ for (const [kind, options, ids] of [
 
     it('says which exercise needs the installed course', async () => {
       const record = await grade(needsInstall.id, {
-        [needsInstall.file]: referenceText(needsInstall),
+        [needsInstall.file]: readReferenceSource(needsInstall),
       });
       expect(record.status).toBe('not-gradable');
       expect(record.problem?.message).toContain('installed course');
@@ -183,8 +189,8 @@ for (const [kind, options, ids] of [
 
     it('narrows results to the types of the stub', async () => {
       const store = find('etcd/mvcc-store');
-      const text = referenceText(store).replace('modRevision: revision,', '$& mine: 1,');
-      expect(text).not.toBe(referenceText(store));
+      const text = readReferenceSource(store).replace('modRevision: revision,', '$& mine: 1,');
+      expect(text).not.toBe(readReferenceSource(store));
       expect((await gradeInBoth(store.id, { [store.file]: text })).status).toBe('passed');
     });
 
@@ -205,7 +211,7 @@ for (const [kind, options, ids] of [
       const files = {
         [warmUp.file]: "export { chooseNode } from '../lib/a.ts';",
         'lib/a.ts': "export * from './b';",
-        'lib/b.ts': referenceText(warmUp),
+        'lib/b.ts': readReferenceSource(warmUp),
       };
       expect((await gradeInBoth(warmUp.id, files)).status).toBe('passed');
     });
@@ -223,7 +229,7 @@ for (const [kind, options, ids] of [
 
     it('ends what is endless without a loop, and goes on with the other tests', async () => {
       const endless = 'const f = (n: number): number => (n ? f(n - 1) + f(n - 1) : 1);';
-      const text = `${referenceText(warmUp).replace(/^ {2}const ready/m, 'if (nodes.length === 0) f(99);\n$&')}\n${endless}`;
+      const text = `${readReferenceSource(warmUp).replace(/^ {2}const ready/m, 'if (nodes.length === 0) f(99);\n$&')}\n${endless}`;
       const { status, tests, points } = await grade(
         warmUp.id,
         { [warmUp.file]: text },

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { course } from '../../../bin/testing/course-process.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
-import { referenceText } from '../../../grader/engine/testing/exercises.ts';
+import { readReferenceSource } from '../../../grader/engine/testing/exercises.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
 import { inBrowsers } from './in-browsers.ts';
@@ -32,7 +32,7 @@ function finishShortWay(): [string, string][] {
   const workspace = join(folder, 'my-cluster');
   course(folder, ['init']);
   for (const exercise of readCatalog(courseRoot).filter(({ heart }) => heart)) {
-    writeFileSync(join(workspace, exercise.file), referenceText(exercise));
+    writeFileSync(join(workspace, exercise.file), readReferenceSource(exercise));
     course(workspace, ['grade', exercise.id]);
   }
   return readdirSync(workspace, { recursive: true, encoding: 'utf8' })
@@ -97,7 +97,7 @@ inBrowsers((stage) => {
       await visitor.tab.read(`(() => {
       const clipboardData = new DataTransfer();
       const event = new ClipboardEvent('paste', { clipboardData, bubbles: true });
-      event.clipboardData.setData('text/plain', ${JSON.stringify(referenceText(exercise))});
+      event.clipboardData.setData('text/plain', ${JSON.stringify(readReferenceSource(exercise))});
       document.activeElement.dispatchEvent(event);
     })()`);
       await visitor.waitFor('100 of 100');

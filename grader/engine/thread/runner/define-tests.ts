@@ -7,7 +7,7 @@ import {
 } from './definition.ts';
 import type { HookName } from './group.ts';
 import { parseTable, type Table } from './table.ts';
-import { formatTitle, type Title, titleText } from './title.ts';
+import { formatTitle, type Title, titleToString } from './title.ts';
 
 type Register = (title: string, body: (() => unknown) | null, skipped: boolean) => void;
 type Define = (title: Title, ...rest: DefinitionArgs) => void;
@@ -56,7 +56,7 @@ function withTables(register: Register): Define {
   const defineOne: Define = (title, ...rest) => {
     const { body, skipped } = parseDefinition(rest);
     rejectTestContext(body, 0);
-    register(titleText(title), body, skipped);
+    register(titleToString(title), body, skipped);
   };
   return Object.assign(defineOne, {
     each: defineTable(register, 'each'),
@@ -75,7 +75,7 @@ function defineTable(register: Register, kind: 'each' | 'for'): DefineTable {
       for (const [i, testCase] of cases.entries()) {
         const items: unknown[] = Array.isArray(testCase) ? testCase : [testCase];
         const run = body && (() => body(...(spread ? items : [testCase])));
-        register(formatTitle(titleText(title), items, i), run, skipped);
+        register(formatTitle(titleToString(title), items, i), run, skipped);
       }
     };
   };

@@ -1,10 +1,10 @@
 import { chai } from '@vitest/expect';
 
-/** What stands in a title for `%s` and the like. */
-export function formatItem(sign: string, item: unknown): string {
-  switch (sign) {
+/** Formats one argument for a printf-style placeholder such as `%s` in a test title. */
+export function formatPlaceholder(placeholder: string, item: unknown): string {
+  switch (placeholder) {
     case '%s':
-      return formatText(item);
+      return formatString(item);
     case '%d':
       return formatNumber(item, typeof item === 'symbol' ? () => Number.NaN : Number);
     case '%i':
@@ -16,16 +16,16 @@ export function formatItem(sign: string, item: unknown): string {
     case '%c':
       return '';
     case '%%':
-      // vitest writes an item after each percent sign.
+      // vitest consumes an argument for `%%` too, and prints it after the percent sign.
       return `% ${typeof item === 'object' && item !== null ? inspect(item) : String(item)}`;
     default:
       return inspect(item);
   }
 }
 
-/** A value in at most 40 letters or so. */
+/** Formats a value, truncated to about 40 characters. */
 export function inspectBriefly(value: unknown): string {
-  // Its type says that it gives nothing.
+  // chai's types wrongly declare that this returns void.
   return chai.util.objDisplay(value as object) as unknown as string;
 }
 
@@ -39,19 +39,19 @@ function inspect(value: unknown): string {
   }
 }
 
-function formatText(item: unknown): string {
+function formatString(item: unknown): string {
   if (typeof item === 'bigint') return `${item}n`;
   if (Object.is(item, -0)) return '-0';
   if (typeof item !== 'object' || item === null) return String(item);
-  // An object without a prototype has no toString at all.
-  const hasText = (item.toString ?? plainText) !== plainText;
-  return hasText ? item.toString() : inspect(item);
+  // An object with a null prototype has no toString.
+  const hasCustomToString = (item.toString ?? defaultToString) !== defaultToString;
+  return hasCustomToString ? item.toString() : inspect(item);
 }
 
-const plainText = Object.prototype.toString;
+const defaultToString = Object.prototype.toString;
 
-function formatNumber(item: unknown, read: (item: unknown) => number): string {
-  return typeof item === 'bigint' ? `${item}n` : String(read(item));
+function formatNumber(item: unknown, parse: (item: unknown) => number): string {
+  return typeof item === 'bigint' ? `${item}n` : String(parse(item));
 }
 
 function formatJson(item: unknown): string {

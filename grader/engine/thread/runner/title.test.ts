@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { formatTitle } from './title.ts';
 
 const long = 'x'.repeat(60);
-const circle: Record<string, unknown> = {};
-circle.self = circle;
+const circular: Record<string, unknown> = {};
+circular.self = circular;
 
 const titles: readonly (readonly [template: string, ...items: unknown[]])[] = [
   ['%s and %s', 'a'],
@@ -12,7 +12,7 @@ const titles: readonly (readonly [template: string, ...items: unknown[]])[] = [
   ['%d, %d, %d', '12', 12n, Symbol('s')],
   ['%i, %i', '12.5 Pods', 12n],
   ['%f and %f', -0, 0.5],
-  ['%j and %j', { a: [1, 'b'] }, circle],
+  ['%j and %j', { a: [1, 'b'] }, circular],
   ['%o and %O', [1, 'b', new Map([[1, long]])], long],
   ['%c%x%', 1],
   ['%% of %s, which is 5%%', 'a', 'b', 'c'],
@@ -24,6 +24,6 @@ const titles: readonly (readonly [template: string, ...items: unknown[]])[] = [
 ];
 
 for (const [template, ...items] of titles)
-  it.each([items])(template, (...given) => {
-    expect(formatTitle(template, given, 0)).toBe(expect.getState().currentTestName);
+  it.each([items])(template, (...args) => {
+    expect(formatTitle(template, args, 0)).toBe(expect.getState().currentTestName);
   });

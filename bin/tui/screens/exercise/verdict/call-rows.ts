@@ -1,4 +1,4 @@
-import { chooseCalls, countCalls, type ToldCall } from '../../../../../grader/index.ts';
+import { type CallEntry, chooseCalls, countCalls } from '../../../../../grader/index.ts';
 import { type Line, span } from '../../../../../text/index.ts';
 import type { TestResult } from '../../../ports.ts';
 import { words } from '../wording.ts';
@@ -36,7 +36,7 @@ export function callRows(
   const failed = isTight
     ? whole.map((call) => fromWrongItem(withoutLongAnswer(call, width), differences?.[0]?.at))
     : whole;
-  const rowsOf = (calls: readonly ToldCall[]) => rowsOfCalls(calls, width);
+  const rowsOf = (calls: readonly CallEntry[]) => rowsOfCalls(calls, width);
   // One row that counts calls is enough.
   const rest = typeof after.at(-1) === 'number' ? after.slice(0, -1) : after;
   for (let first = 0; first <= before.length; first++) {
@@ -65,7 +65,7 @@ function splitCalls(did: readonly string[]) {
   };
 }
 
-function withoutLongAnswer(call: ToldCall, width: number): ToldCall {
+function withoutLongAnswer(call: CallEntry, width: number): CallEntry {
   if (typeof call === 'number' || hasThrown(call)) return call;
   const [, asked, answer = ''] = /^(.*\)) -> (.*)$/.exec(call) ?? [];
   return answer.length > width ? `${asked} -> ...` : call;
@@ -78,7 +78,7 @@ function withoutToldError(call: string, message: string): string {
 }
 
 /** An answer that is a list of objects, one below the other, begins with the one that differs `at` this place. */
-function fromWrongItem(call: ToldCall, at = ''): ToldCall {
+function fromWrongItem(call: CallEntry, at = ''): CallEntry {
   const index = Number(/^\[(\d+)\]/.exec(at)?.[1] ?? 0);
   const [, asked, indent, list] = /^(.*?-> \[\n)( +)(\{.*)$/s.exec(String(call)) ?? [];
   const items = list?.split(new RegExp(`\\n${indent}(?=\\S)`)) ?? [];
@@ -89,7 +89,7 @@ function fromWrongItem(call: ToldCall, at = ''): ToldCall {
   );
 }
 
-function rowsOfCalls(calls: readonly ToldCall[], width: number): Line[] {
+function rowsOfCalls(calls: readonly CallEntry[], width: number): Line[] {
   return calls.flatMap((call) =>
     typeof call === 'string'
       ? wrapValueText(call, width)
@@ -98,17 +98,17 @@ function rowsOfCalls(calls: readonly ToldCall[], width: number): Line[] {
 }
 
 /** A constructor alone is not worth a row that says it is left out. */
-function earlierRows(calls: readonly ToldCall[]): Line[] {
+function earlierRows(calls: readonly CallEntry[]): Line[] {
   if (calls.every((call) => String(call).startsWith('new '))) return [];
   const count = calls.reduce<number>((sum, call) => sum + countCalls(call), 0);
   return [[span(words.earlierCalls(count), 'muted')]];
 }
 
 /** It begins as code does. Calls by the learner's code are indented, and a suite can add sentences. */
-function isCallOfTest(call: ToldCall): boolean {
+function isCallOfTest(call: CallEntry): boolean {
   return typeof call === 'string' && /^(new )?[A-Za-z_$][\w$.]*(\(| ->| →| =)/.test(call);
 }
 
-function hasThrown(call: ToldCall): boolean {
+function hasThrown(call: CallEntry): boolean {
   return String(call).includes('-> threw ');
 }

@@ -1,4 +1,4 @@
-import { type FailureParts, numberCode, tellCallers } from '../../../../../grader/index.ts';
+import { type FailureParts, formatCallers, numberCode } from '../../../../../grader/index.ts';
 import {
   indentLines,
   type Line,
@@ -97,7 +97,7 @@ function layOutGist(
   shares: Shares,
 ): { gist: Line[]; remark: Line[] } {
   const width = setting.width - margin.length - labelWidth;
-  const remark = labelLines('note', wrapRecordText(parts.remark, width));
+  const remark = labelLines('note', wrapRecordText(parts.note, width));
   // Without values, the remark is all that says what went wrong.
   const isAbove = values.length === 0 || remark.length <= shares.remark;
   const gist = [
@@ -125,7 +125,7 @@ function placeRows(
 ): Line[] {
   if (!at) return [];
   const quoted = wrapRecordText(code ? numberCode(code, at.line) : '', width);
-  const place = [placeSpan(at, setting), { text: tellCallers(calledFrom) }];
+  const place = [placeSpan(at, setting), { text: formatCallers(calledFrom) }];
   return [
     ...(calledFrom ? wrapLine(place, width) : [place.slice(0, 1)]),
     ...cutRows(quoted, most, width),

@@ -1,10 +1,10 @@
 import {
+  formatRuleNumbers,
   type GroupPoints,
+  getGroupRules,
   judgeTests,
   listGroupPoints,
-  nameRules,
   nextStep,
-  rulesOfGroup,
   type TestsState,
 } from '../../../../../grader/index.ts';
 import { widthOf } from '../../../../../text/index.ts';
@@ -87,13 +87,13 @@ function factsOf(
   { rules, isAssigned }: VerdictSetting,
 ): Facts {
   const standing = judgeTests(tests);
-  const own = rulesOfGroup(points.group, rules);
+  const own = getGroupRules(points.group, rules);
   return {
     passed: tests.filter(({ status }) => status === 'passed').length,
     all: tests.length,
     points: isAssigned ? null : points,
     step: standing === 'waiting' ? (nextStep(tests)?.split(':')[0] ?? null) : null,
-    rules: own.length > 0 ? nameRules(own) : null,
+    rules: own.length > 0 ? formatRuleNumbers(own) : null,
   };
 }
 

@@ -4,7 +4,7 @@ import { ruleRows } from './rule-rows.ts';
 
 it('the nearest rule stays whole, and the others give way to their numbers', () => {
   const rules = [1, 2, 3].map((number) => ({ number, text: 'One.\nTwo.', groups: [] }));
-  expect(ruleRows({ rules, nearest: rules.toReversed() }, 40, 4).map(plainText)).toEqual([
+  expect(ruleRows({ rules, mostRelevant: rules.toReversed() }, 40, 4).map(plainText)).toEqual([
     'rule 3    One.',
     '          Two.',
     'see       rules 1 and 2 in the brief (Tab)',

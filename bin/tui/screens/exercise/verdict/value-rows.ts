@@ -1,4 +1,4 @@
-import { isReceivedTold, joinAlike, namePlace } from '../../../../../grader/index.ts';
+import { isReceivedInMessage, joinAlike, namePlace } from '../../../../../grader/index.ts';
 import { type Line, plainText, span, wrapLine } from '../../../../../text/index.ts';
 import type { Difference, TestResult } from '../../../ports.ts';
 import { words } from '../wording.ts';
@@ -62,7 +62,7 @@ export function moreValueRows(test: TestResult, width: number): Line[] {
 /** What was expected and what came. Where both are there, what differs between them is marked. */
 function fitWhole(test: TestResult, width: number): Fit {
   const { expected } = test;
-  const received = isReceivedTold(test) ? null : test.received;
+  const received = isReceivedInMessage(test) ? null : test.received;
   const rows = wrapBoth(expected, received, width, { marks: true });
   const hasLines = expected?.includes('\n') && received?.includes('\n');
   const compared = hasLines ? compareRows(expected!, received!, width) : null;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeSteps, readRules, stepsOf } from '../../../../../grader/index.ts';
+import { judgeSteps, parseRules, stepsOf } from '../../../../../grader/index.ts';
 import { plainText } from '../../../../../text/line.ts';
 import { passedRecord } from '../../../fixture/records.ts';
 import type { ResultRecord, TestResult } from '../../../ports.ts';
@@ -42,7 +42,7 @@ const groups = Object.entries(points).map(([group, worth], i) => ({
 }));
 const record: ResultRecord = { ...passedRecord, status: 'failed', points: 50, groups, tests };
 
-const rules = readRules('**Delete**\n\n1. `delete` counts the keys.\n2. It keeps the past.');
+const rules = parseRules('**Delete**\n\n1. `delete` counts the keys.\n2. It keeps the past.');
 
 function screen(height: number, changes: Partial<TestResult> = {}, worked: string[] = []) {
   const changed = { ...record, tests: tests.with(2, { ...tests[2]!, ...changes }) };
