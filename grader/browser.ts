@@ -36,7 +36,7 @@ export { SuiteRunner } from './engine/suite-runner.ts';
 export type { GradeCommand, SuiteCode } from './engine/thread/protocol.ts';
 export type { RawRun } from './engine/thread/raw-run.ts';
 export { runGrading } from './engine/thread/run-grading.ts';
-export { totalLimitFactor } from './engine/time/time-account.ts';
+export { totalLimitFactor } from './engine/time/time-budget.ts';
 export type { SimulationCode } from './simulation/built-simulation.ts';
 export { type Cast, partsOf, placeParts } from './simulation/cast.ts';
 export { loadTrusted } from './simulation/load-simulation.ts';

@@ -14,7 +14,6 @@ export * from './lazy.ts';
 export { MachineFault } from './machine-fault.ts';
 export { maxFileBytes } from './max-file-size.ts';
 export { listModulePaths } from './module-paths.ts';
-export { breakValue } from './report/break-value.ts';
 export {
   formatRuleNumbers,
   getGroupRules,
@@ -25,7 +24,7 @@ export {
 export { type CallEntry, chooseCalls, countCalls } from './report/choose-calls.ts';
 export { formatExerciseMarkdown } from './report/exercise-markdown.ts';
 export { type FailureParts, splitFailure } from './report/failure-parts.ts';
-export { formatCallers, formatFailure, isReceivedInMessage } from './report/failure-text.ts';
+export { formatCallers, formatFailure, isReceivedInMessage } from './report/format-failure.ts';
 export { githubSummary } from './report/github.ts';
 export type { Graded } from './report/graded.ts';
 export { groupRows, isOnlyWaiting, type ReportedExercise } from './report/graded.ts';
@@ -44,6 +43,7 @@ export { stepReport } from './report/step-report.ts';
 export { textReport, typeErrorText } from './report/text.ts';
 export { likelyTypeError, tellTypeError } from './report/type-remarks.ts';
 export { words } from './report/wording.ts';
+export { breakValue } from './report/wrap-value.ts';
 export type { SandboxDemand } from './sandbox/box-supply.ts';
 export { findOwnProcessor } from './sandbox/processors.ts';
 export { simulationParts, simulationTitle } from './simulation/built-simulation.ts';

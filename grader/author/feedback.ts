@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { AuthorError, type Exercise, secretFiles } from '../../exercises/index.ts';
-import { formatFailure } from '../report/failure-text.ts';
+import { formatFailure } from '../report/format-failure.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
 

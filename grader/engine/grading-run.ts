@@ -11,8 +11,8 @@ import type {
   ThreadResponses,
 } from './thread/protocol.ts';
 import type { RawRun } from './thread/raw-run.ts';
-import { type TimeoutKind, totalLimitFactor } from './time/time-account.ts';
-import { Watchdog } from './time/time-watch.ts';
+import { type TimeoutKind, totalLimitFactor } from './time/time-budget.ts';
+import { Watchdog } from './time/watchdog.ts';
 
 /**
  * How the suite thread's work on one submission ended. `spoiled`: it lost a box that had held other files, which may be why,

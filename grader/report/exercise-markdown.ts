@@ -1,6 +1,6 @@
 import type { ResultRecord } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
-import { formatFailure } from './failure-text.ts';
+import { formatFailure } from './format-failure.ts';
 import { type Graded, groupRows } from './graded.ts';
 import { markdownCode, markdownText } from './markdown-text.ts';
 import { notRunText, waitingText } from './not-decided.ts';

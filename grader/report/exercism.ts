@@ -1,7 +1,7 @@
 import { makeVisible } from '../../text/index.ts';
 import type { TestResult } from '../verdict/record.ts';
 import { stepWaitedFor } from '../verdict/rules/judge-tests.ts';
-import { formatFailure } from './failure-text.ts';
+import { formatFailure } from './format-failure.ts';
 import { type Graded, isTrouble } from './graded.ts';
 import { words } from './wording.ts';
 

@@ -1,7 +1,7 @@
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
-import { formatFailure } from './failure-text.ts';
+import { formatFailure } from './format-failure.ts';
 import type { Graded } from './graded.ts';
 import { markdownText } from './markdown-text.ts';
 import { signOf, verdictWords } from './verdict-words.ts';

@@ -1,6 +1,6 @@
 import { makeVisible } from '../../text/index.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
-import { formatFailure } from './failure-text.ts';
+import { formatFailure } from './format-failure.ts';
 import { type Graded, groupRows, isTrouble } from './graded.ts';
 import { notRunText, waitingText } from './not-decided.ts';
 import { words } from './wording.ts';

@@ -9,7 +9,7 @@ import {
   type Step,
   stepInFront,
 } from '../verdict/rules/steps.ts';
-import { formatFailure } from './failure-text.ts';
+import { formatFailure } from './format-failure.ts';
 import { type Paint, plainPaint } from './paint.ts';
 import { type TextOptions, typeErrorText } from './text.ts';
 import { words } from './wording.ts';

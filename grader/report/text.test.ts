@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../exercises/catalog.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { madeRecord, madeTest } from '../verdict/testing/made-record.ts';
-import { formatFailure } from './failure-text.ts';
+import { formatFailure } from './format-failure.ts';
 import { ansiPaint } from './paint.ts';
 import { textReport } from './text.ts';
 

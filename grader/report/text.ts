@@ -3,7 +3,7 @@ import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
 import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
 import type { Rule } from './brief-rules.ts';
-import { formatFailure } from './failure-text.ts';
+import { formatFailure } from './format-failure.ts';
 import { groupRows, isOnlyWaiting, type ReportedExercise } from './graded.ts';
 import { notRunText, waitingText } from './not-decided.ts';
 import { type Paint, plainPaint } from './paint.ts';

@@ -2,8 +2,8 @@ import type { EntryFile } from '../boundary/session.ts';
 import { CurrentBox } from '../engine/current-box.ts';
 import type { ThreadRequest, ThreadResponses } from '../engine/thread/protocol.ts';
 import { ThreadStatus } from '../engine/thread/thread-status.ts';
-import type { TimeoutKind } from '../engine/time/time-account.ts';
-import { Watchdog } from '../engine/time/time-watch.ts';
+import type { TimeoutKind } from '../engine/time/time-budget.ts';
+import { Watchdog } from '../engine/time/watchdog.ts';
 import type { BoxSupply } from '../sandbox/box-supply.ts';
 import type { BoxFiles } from './one-box.ts';
 

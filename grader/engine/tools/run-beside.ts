@@ -1,5 +1,5 @@
 import { remoteBatch } from '../../boundary/remote-batch.ts';
-import { runBatchLocally } from './batch-in-place.ts';
+import { runBatchLocally } from './local-batch.ts';
 
 /**
  * Runs one of the suite's functions inside the sandbox, next to `target`, which must come from the

@@ -7,7 +7,7 @@ import {
   remoteBatch,
   remoteCalls,
 } from '../../boundary/remote-batch.ts';
-import { invoke, runBatchLocally, runCallsLocally } from './batch-in-place.ts';
+import { invoke, runBatchLocally, runCallsLocally } from './local-batch.ts';
 
 export { quiet } from '../../boundary/quiet.ts';
 export { FakeCluster, type ToldEvent, type Worker } from '../../fake-cluster/fake-cluster.ts';

@@ -1,4 +1,4 @@
-import { formatPlaceholder, inspectBriefly } from './title-item.ts';
+import { formatPlaceholder, inspectBriefly } from './format-placeholder.ts';
 
 /** A string, or a function or class whose name is used as the title. */
 export type Title = string | { readonly name: string };

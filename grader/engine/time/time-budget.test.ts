@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TimeBudget, type TimeoutKind, type TimeSample } from './time-account.ts';
+import { TimeBudget, type TimeoutKind, type TimeSample } from './time-budget.ts';
 
 const limits = { test: 3000, total: 15_000 };
 const busySecond: TimeSample = {

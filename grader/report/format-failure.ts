@@ -1,5 +1,4 @@
 import type { Difference, TestResult } from '../verdict/record.ts';
-import { wrapValueLines } from './break-value.ts';
 import { formatRuleNumbers, type Rule } from './brief-rules.ts';
 import { chooseCalls } from './choose-calls.ts';
 import { type FailureParts, splitFailure } from './failure-parts.ts';
@@ -8,6 +7,7 @@ import { namePlace } from './name-place.ts';
 import { numberCode } from './number-code.ts';
 import { type Paint, plainPaint, type Tone } from './paint.ts';
 import { words } from './wording.ts';
+import { wrapValueLines } from './wrap-value.ts';
 
 export interface FailureOptions {
   readonly paint?: Paint;

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { BoxProcess } from '../../sandbox/box-process.ts';
 import { ThreadStatus } from '../thread/thread-status.ts';
-import type { TimeoutKind } from './time-account.ts';
-import { Watchdog } from './time-watch.ts';
+import type { TimeoutKind } from './time-budget.ts';
+import { Watchdog } from './watchdog.ts';
 
 beforeEach(() => vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] }));
 afterEach(() => {

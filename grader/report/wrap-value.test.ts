@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { wrapValueLines } from './break-value.ts';
+import { wrapValueLines } from './wrap-value.ts';
 
 it('wraps a call before its result, and a value between its outer fields', () => {
   const call = 'f({ meta: { name: "a", uid: "u" }, spec: { replicas: 1 } }) -> { done: true }';

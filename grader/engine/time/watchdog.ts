@@ -2,7 +2,7 @@ import type { BoxProcess } from '../../sandbox/box-process.ts';
 import { Pacer } from '../../sandbox/pacer.ts';
 import { isThreadAsleep, ProcessTree } from '../../sandbox/process-tree.ts';
 import type { ThreadStatus } from '../thread/thread-status.ts';
-import { sampleIntervalMs, TimeBudget, type TimeLimits, type TimeoutKind } from './time-account.ts';
+import { sampleIntervalMs, TimeBudget, type TimeLimits, type TimeoutKind } from './time-budget.ts';
 
 /**
  * Enforces a grading's time limits. It samples from the main thread, which never blocks on the
