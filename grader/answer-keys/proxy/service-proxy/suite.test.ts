@@ -2,7 +2,7 @@
 // rules instead of comparing their text.
 // @seed 1832591373
 
-import { testAnyCluster } from './groups/any-cluster.ts';
+import { testRandomClusters } from './groups/any-cluster.ts';
 import { testDestinations } from './groups/destinations.ts';
 import { testEndpoints } from './groups/endpoints.ts';
 import { testWholeNode } from './groups/whole-node.ts';
@@ -10,4 +10,4 @@ import { testWholeNode } from './groups/whole-node.ts';
 testEndpoints();
 testDestinations();
 testWholeNode();
-testAnyCluster();
+testRandomClusters();

@@ -1,21 +1,21 @@
 import type { FieldError } from 'course/kit';
 
-/** What a call comes to: the fields that its InvalidSelectorError names, or what it returned. */
-export function outcomeOf(call: () => unknown): unknown {
+/** Runs `call` and returns either its result or the fields named by its InvalidSelectorError. */
+export function captureOutcome(call: () => unknown): unknown {
   try {
     return { returned: call() };
   } catch (error) {
-    return throwsFor(...fieldsIn(error));
+    return invalidSelectorOutcome(...getErrorFields(error));
   }
 }
 
-/** The outcome of a call that throws an InvalidSelectorError with errors for these fields. */
-export function throwsFor(...fields: string[]): unknown {
+/** Returns the expected outcome of a call that throws an InvalidSelectorError for these fields. */
+export function invalidSelectorOutcome(...fields: string[]): unknown {
   return { thrown: 'InvalidSelectorError', fields };
 }
 
-/** The fields that an InvalidSelectorError names. Throws any other error on. */
-export function fieldsIn(error: unknown): string[] {
+/** Returns the fields named by an InvalidSelectorError. Rethrows any other error. */
+export function getErrorFields(error: unknown): string[] {
   const { name, errors } = error as Error & { errors?: FieldError[] };
   if (name !== 'InvalidSelectorError' || !Array.isArray(errors)) throw error;
   return errors.map(({ field }) => field);

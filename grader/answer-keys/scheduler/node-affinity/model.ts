@@ -6,66 +6,70 @@ import type {
   PreferredSchedulingTerm,
 } from 'course/kit';
 
-// The model thinks in sets of nodes: what a value selects, then complements, intersections, unions.
+// An independent model of node affinity, based on sets of nodes and their complements,
+// intersections and unions.
 
-/** The nodes that a selector without malformed terms matches. */
-export function selected(all: readonly Node[], { nodeSelectorTerms }: NodeSelector): Node[] {
-  const union = nodeSelectorTerms.flatMap((term) => selectedByTerm(all, term));
-  return all.filter((node) => union.includes(node));
+/** Returns the nodes that a well-formed selector matches. */
+export function matchingNodes(nodes: readonly Node[], { nodeSelectorTerms }: NodeSelector): Node[] {
+  const union = nodeSelectorTerms.flatMap((term) => matchingTerm(nodes, term));
+  return nodes.filter((node) => union.includes(node));
 }
 
-function selectedByTerm(all: readonly Node[], term: NodeSelectorTerm): Node[] {
+function matchingTerm(nodes: readonly Node[], term: NodeSelectorTerm): Node[] {
   const requirements = [
-    ...(term.matchExpressions ?? []).map((r) => byExpression(all, r)),
-    ...(term.matchFields ?? []).map((r) => byName(all, r)),
+    ...(term.matchExpressions ?? []).map((requirement) => byExpression(nodes, requirement)),
+    ...(term.matchFields ?? []).map((requirement) => byName(nodes, requirement)),
   ];
   if (requirements.length === 0) return [];
-  return all.filter((node) => requirements.every((set) => set.includes(node)));
+  return nodes.filter((node) => requirements.every((set) => set.includes(node)));
 }
 
-function byExpression(all: readonly Node[], r: NodeSelectorRequirement): Node[] {
-  const { key, operator, values = [] } = r;
-  const having = all.filter((node) => labels(node).has(key));
-  const listed = having.filter((node) => values.includes(labels(node).get(key)!));
-  const numbered = having.filter((node) => /^\d+$/.test(labels(node).get(key)!));
-  const above = (node: Node) => Number(labels(node).get(key)) - Number(values[0]);
+function byExpression(nodes: readonly Node[], requirement: NodeSelectorRequirement): Node[] {
+  const { key, operator, values = [] } = requirement;
+  const withKey = nodes.filter((node) => getLabels(node).has(key));
+  const listed = withKey.filter((node) => values.includes(getLabels(node).get(key)!));
+  const numeric = withKey.filter((node) => /^\d+$/.test(getLabels(node).get(key)!));
+  const difference = (node: Node) => Number(getLabels(node).get(key)) - Number(values[0]);
   switch (operator) {
     case 'In':
       return listed;
     case 'NotIn':
-      return without(all, listed);
+      return without(nodes, listed);
     case 'Exists':
-      return having;
+      return withKey;
     case 'DoesNotExist':
-      return without(all, having);
+      return without(nodes, withKey);
     case 'Gt':
-      return numbered.filter((node) => above(node) > 0);
+      return numeric.filter((node) => difference(node) > 0);
     default:
-      return numbered.filter((node) => above(node) < 0);
+      return numeric.filter((node) => difference(node) < 0);
   }
 }
 
-function byName(all: readonly Node[], { operator, values = [] }: NodeSelectorRequirement): Node[] {
-  const named = all.filter((node) => node.metadata?.name === values[0]);
-  return operator === 'In' ? named : without(all, named);
+function byName(
+  nodes: readonly Node[],
+  { operator, values = [] }: NodeSelectorRequirement,
+): Node[] {
+  const named = nodes.filter((node) => node.metadata?.name === values[0]);
+  return operator === 'In' ? named : without(nodes, named);
 }
 
-function without(all: readonly Node[], some: readonly Node[]): Node[] {
-  return all.filter((node) => !some.includes(node));
+function without(nodes: readonly Node[], excluded: readonly Node[]): Node[] {
+  return nodes.filter((node) => !excluded.includes(node));
 }
 
-function labels(node: Node): Map<string, string> {
+function getLabels(node: Node): Map<string, string> {
   return new Map(Object.entries(node.metadata?.labels ?? {}));
 }
 
-/** The scores of all nodes for preferences without malformed terms. */
-export function scores(
-  all: readonly Node[],
+/** Returns each node's score for well-formed preferences. */
+export function expectedScores(
+  nodes: readonly Node[],
   preferences: readonly PreferredSchedulingTerm[],
 ): number[] {
-  const sums = all.map((node) =>
+  const sums = nodes.map((node) =>
     preferences
-      .filter(({ preference }) => selectedByTerm(all, preference).includes(node))
+      .filter(({ preference }) => matchingTerm(nodes, preference).includes(node))
       .reduce((sum, { weight }) => sum + BigInt(weight), 0n),
   );
   const highest = sums.toSorted((a, b) => Number(b - a))[0] ?? 0n;

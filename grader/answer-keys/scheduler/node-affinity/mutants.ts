@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with node affinity. */
+/** Common mistakes in node affinity. */
 export const mutants: Mutant[] = [
   {
     name: 'not-in-needs-the-label',

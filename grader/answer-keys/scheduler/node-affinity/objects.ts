@@ -7,12 +7,11 @@ import type {
   PreferredSchedulingTerm,
 } from 'course/kit';
 
-/** A node with a name and labels. */
 export function node(name: string, labels: Record<string, string> = {}): Node {
   return { metadata: { name, labels } };
 }
 
-/** One requirement, as it stands in matchExpressions: `expression('zone', 'In', 'eu-1', 'eu-2')`. */
+/** Creates a `matchExpressions` requirement: `expression('zone', 'In', 'eu-1', 'eu-2')`. */
 export function expression(
   key: string,
   operator: string,
@@ -21,28 +20,28 @@ export function expression(
   return { key, operator, values };
 }
 
-/** One requirement on the node's name, as it stands in matchFields. */
+/** Creates a `matchFields` requirement on the node's name. */
 export function nodeName(operator: string, ...values: string[]): NodeSelectorRequirement {
   return { key: 'metadata.name', operator, values };
 }
 
-/** A term of expressions only. */
+/** Creates a term that has only expressions. */
 export function term(...matchExpressions: NodeSelectorRequirement[]): NodeSelectorTerm {
   return { matchExpressions };
 }
 
-/** A selector of several terms. */
+/** Creates a selector that matches if any of the terms does. */
 export function anyOf(...nodeSelectorTerms: NodeSelectorTerm[]): NodeSelector {
   return { nodeSelectorTerms };
 }
 
-/** A selector of one term of expressions. */
+/** Creates a selector with a single term, so that all the expressions must match. */
 export function allOf(...expressions: NodeSelectorRequirement[]): NodeSelector {
   return anyOf(term(...expressions));
 }
 
-/** A pod with a nodeSelector, a required node affinity, or both. */
-export function podOn(nodeSelector?: Record<string, string>, required?: NodeSelector): Pod {
+/** Creates a Pod with a nodeSelector, a required node affinity, or both. */
+export function podRequiring(nodeSelector?: Record<string, string>, required?: NodeSelector): Pod {
   const nodeAffinity = required && { requiredDuringSchedulingIgnoredDuringExecution: required };
   return {
     spec: {
@@ -53,18 +52,18 @@ export function podOn(nodeSelector?: Record<string, string>, required?: NodeSele
   };
 }
 
-/** A preference: a weight and the term it rewards. */
+/** Creates a preferred scheduling term. */
 export function prefer(weight: number, preference: NodeSelectorTerm): PreferredSchedulingTerm {
   return { weight, preference };
 }
 
-/** A pod that only prefers. */
+/** Creates a Pod that has only preferred node affinity. */
 export function podPreferring(...preferences: PreferredSchedulingTerm[]): Pod {
   const nodeAffinity = { preferredDuringSchedulingIgnoredDuringExecution: preferences };
   return { spec: { containers: [], affinity: { nodeAffinity } } };
 }
 
-/** A Pod with the name that other Pods have had: only its spec says what it wants. */
-export function named(pod: Pod): Pod {
+/** Gives a Pod a fixed name, to check that solutions go by the spec and don't cache by name. */
+export function withReusedName(pod: Pod): Pod {
   return { ...pod, metadata: { namespace: 'shop', name: 'web-0' } };
 }

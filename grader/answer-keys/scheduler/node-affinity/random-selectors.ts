@@ -13,13 +13,15 @@ const value = fc.constantFrom('', 'a', 'ab', '4', '16', '016', '4294967298');
 const number = fc.constantFrom('3', '4', '15', '16', '100', '2147483648');
 const nodeNames = namesLike('node');
 
-/** A few nodes with different names and labels out of a small world. */
-export const nodes: fc.Arbitrary<Node[]> = fc
+/** One to five nodes with distinct names and labels from a small set. */
+export const anyNodes: fc.Arbitrary<Node[]> = fc
   .array(fc.dictionary(key, value, { maxKeys: 3, noNullPrototype: true }), {
     minLength: 1,
     maxLength: 5,
   })
-  .map((sets) => sets.map((labels, i) => ({ metadata: { name: nodeNames[i]!, labels } })));
+  .map((labelSets) =>
+    labelSets.map((labels, i) => ({ metadata: { name: nodeNames[i]!, labels } })),
+  );
 
 const values = fc.array(value, { minLength: 1, maxLength: 3 });
 const expression: fc.Arbitrary<NodeSelectorRequirement> = fc.oneof(
@@ -37,7 +39,7 @@ const field: fc.Arbitrary<NodeSelectorRequirement> = fc.record({
   values: fc.constantFrom(...nodeNames.slice(0, 3).map((name) => [name])),
 });
 
-/** A well-formed term, sometimes empty. */
+/** A well-formed term, which may be empty. */
 export const term: fc.Arbitrary<NodeSelectorTerm> = fc.record(
   {
     matchExpressions: fc.array(expression, { maxLength: 3 }),
@@ -50,12 +52,12 @@ export const term: fc.Arbitrary<NodeSelectorTerm> = fc.record(
 );
 
 /** A well-formed selector. */
-export const selector: fc.Arbitrary<NodeSelector> = fc.record({
+export const anySelector: fc.Arbitrary<NodeSelector> = fc.record({
   nodeSelectorTerms: fc.array(term, { maxLength: 3 }),
 });
 
-/** The preferences of one pod, all well-formed; some empty, none of weight 0. */
-export const preferences: fc.Arbitrary<PreferredSchedulingTerm[]> = fc.array(
+/** A Pod's preferences. All are well-formed and have a nonzero weight, but some are empty. */
+export const anyPreferences: fc.Arbitrary<PreferredSchedulingTerm[]> = fc.array(
   fc.record({
     weight: fc.integer({ min: 1, max: 100 }),
     preference: fc.oneof(
@@ -66,11 +68,11 @@ export const preferences: fc.Arbitrary<PreferredSchedulingTerm[]> = fc.array(
   { maxLength: 6 },
 );
 
-/** Good and malformed terms mixed, and what the model needs to know about the mixture. */
+/** A selector that mixes valid and malformed terms, with the details that the model needs. */
 export interface FlawedSelector {
   readonly selector: NodeSelector;
   readonly goodTerms: NodeSelectorTerm[];
-  /** What an error has to name. */
+  /** The paths that the error must report. */
   readonly badPaths: string[];
 }
 
@@ -85,7 +87,7 @@ const badExpression = fc.constantFrom<[NodeSelectorRequirement, string]>(
   [{ key: 'cores', operator: 'Lt', values: ['v2'] }, 'values'],
 );
 
-/** A term whose last expression is malformed, and the path to it. */
+/** A term whose last expression is malformed, and the path of the invalid field. */
 const badTerm = fc
   .tuple(fc.array(expression, { maxLength: 2 }), badExpression)
   .map(([good, [bad, part]]) => ({
@@ -93,10 +95,10 @@ const badTerm = fc
     bad: `matchExpressions[${good.length}].${part}`,
   }));
 
-const goodTerm = term.map((term) => ({ term, bad: '' }));
+const goodTerm = term.map((valid) => ({ term: valid, bad: '' }));
 
-/** A selector in which terms may be malformed. */
-export const flawedSelector: fc.Arbitrary<FlawedSelector> = fc
+/** A selector whose terms may be malformed. */
+export const anyFlawedSelector: fc.Arbitrary<FlawedSelector> = fc
   .array(fc.oneof(goodTerm, badTerm), { minLength: 1, maxLength: 4 })
   .map((terms) => ({
     selector: { nodeSelectorTerms: terms.map(({ term }) => term) },

@@ -1,13 +1,13 @@
 // @seed 1150082260
 import { describe } from 'vitest';
-import { filterNodes } from './groups/filter.ts';
-import { refuseMalformedSelectors } from './groups/malformed-selectors.ts';
-import { matchOneExpression } from './groups/operators.ts';
-import { scoreNodes } from './groups/score.ts';
-import { matchTerms } from './groups/terms.ts';
+import { testFilter } from './groups/filter.ts';
+import { testMalformedSelectors } from './groups/malformed-selectors.ts';
+import { testOperators } from './groups/operators.ts';
+import { testScore } from './groups/score.ts';
+import { testTerms } from './groups/terms.ts';
 
-describe('Operators', matchOneExpression);
-describe('Terms', matchTerms);
-describe('Malformed selectors', refuseMalformedSelectors);
-describe('Filter', filterNodes);
-describe('Score', scoreNodes);
+describe('Operators', testOperators);
+describe('Terms', testTerms);
+describe('Malformed selectors', testMalformedSelectors);
+describe('Filter', testFilter);
+describe('Score', testScore);

@@ -10,19 +10,22 @@ import {
   expression,
   node,
   nodeName,
-  podOn,
   podPreferring,
+  podRequiring,
   prefer,
   term,
 } from './objects.ts';
 
-// What Kubernetes' own test tables settle, retyped as data of this course (k8s.io v0.32, kubernetes v1.32).
-// Left out: a nil node, addedAffinity, PreFilter results and queueing hints, which the exercise does not have.
+// Cases transcribed from the Kubernetes test tables (k8s.io v0.32, kubernetes v1.32). Cases for a
+// nil node, addedAffinity, PreFilter results and queueing hints are omitted, because the exercise
+// doesn't cover them.
 
-/** The test file upstream, the test function, and which case of its table. */
+/** A case's upstream source: the file, the test function and the case name. */
 export type Origin = readonly [file: string, test: string, name: string];
 
-/** A selector on a node: does it match, or which parts of it are malformed? */
+/**
+ * A selector and a node. `expected` is whether they match, or the paths of the malformed fields.
+ */
 export interface MatchCase {
   readonly origin: Origin;
   readonly selector: NodeSelector;
@@ -30,7 +33,7 @@ export interface MatchCase {
   readonly expected: boolean | string[];
 }
 
-/** A pod on a node: may it run there? */
+/** A Pod, a node, and whether the Pod may run there. */
 export interface FilterCase {
   readonly origin: Origin;
   readonly pod: Pod;
@@ -38,7 +41,7 @@ export interface FilterCase {
   readonly fits: boolean;
 }
 
-/** A pod on several nodes: the scores, or which parts of its preferences are malformed. */
+/** A Pod and several nodes. `expected` is the scores, or the paths of the malformed preferences. */
 export interface ScoreCase {
   readonly origin: Origin;
   readonly pod: Pod;
@@ -63,7 +66,7 @@ const host1Mislabeled = node('host_1', { label_1: 'label_1_val-failed' });
 const invalidKey = term(expression('invalid key', 'In', 'label_value'));
 const badHosts = 'nodeSelectorTerms[0].matchFields[0].values';
 
-// biome-ignore format: a table, a case a line
+// biome-ignore format: one case per line
 const selectors: [test: string, name: string, Expected, NodeSelectorTerm[], Node][] = [
   ['TestNodeSelectorMatch', 'invalid field selector and label selector', [badHosts, 'nodeSelectorTerms[2].matchExpressions[0].key'], [twoHosts, label1OnHost1, invalidKey], node('host_3')],
   ['TestNodeSelectorMatch', 'node matches field selector, but not labels', false, [label1OnHost1], node('host_1')],
@@ -80,8 +83,9 @@ const selectors: [test: string, name: string, Expected, NodeSelectorTerm[], Node
   ['TestMatchNodeSelectorTerms', 'two terms, one mismatched', true, [label1, host1], host1Mislabeled],
 ];
 
-// Requirements alone upstream; here each table row is one term on a node with these labels.
-// biome-ignore format: a table, a case a line
+// Upstream tests these requirements on their own. Here each row becomes one term, matched against a
+// node with these labels.
+// biome-ignore format: one case per line
 const requirements: [test: string, name: string, Expected, Labels, ...[key: string, operator: string, ...values: string[]][]][] = [
   ['TestNodeSelectorRequirementsAsSelector', '0 and 1, nil and empty', false, { foo: 'bar' }],
   ['TestNodeSelectorRequirementsAsSelector', '2', true, { foo: 'baz' }, ['foo', 'In', 'bar', 'baz']],
@@ -115,7 +119,7 @@ const requirements: [test: string, name: string, Expected, Labels, ...[key: stri
   ['TestRequirementSelectorMatching', '8', false, { z: 'v2' }, ['z', 'Gt', '1']],
 ];
 
-const fileOf: Record<string, string> = {
+const fileByTest: Record<string, string> = {
   TestNodeSelectorMatch: nodeaffinity,
   TestNodeSelectorRequirementsAsSelector: nodeaffinity,
   TestMatchNodeSelectorTerms: corev1,
@@ -124,16 +128,16 @@ const fileOf: Record<string, string> = {
 };
 
 export const matchCases: MatchCase[] = [
-  ...selectors.map(([test, name, expected, terms, on]) => ({
-    origin: [fileOf[test]!, test, name] as const,
+  ...selectors.map(([test, name, expected, terms, testNode]) => ({
+    origin: [fileByTest[test]!, test, name] as const,
     selector: anyOf(...terms),
-    node: on,
+    node: testNode,
     expected,
   })),
-  ...requirements.map(([test, name, expected, has, ...expressions]) => ({
-    origin: [fileOf[test]!, test, name] as const,
+  ...requirements.map(([test, name, expected, nodeLabels, ...expressions]) => ({
+    origin: [fileByTest[test]!, test, name] as const,
     selector: anyOf(term(...expressions.map((each) => expression(...each)))),
-    node: node('', has),
+    node: node('', nodeLabels),
     expected: Array.isArray(expected)
       ? expected.map((part) => `nodeSelectorTerms[0].matchExpressions[0].${part}`)
       : expected,
@@ -155,12 +159,12 @@ const fooOnNode1: NodeSelectorTerm = { ...onNode1, ...fooIsBar };
 const invalidValue = term(expression('foo', 'NotIn', 'invalid value: ___@#$%^'));
 const noRequired: Pod = { spec: { containers: [], affinity: { nodeAffinity: {} } } };
 
-// biome-ignore format: a table, a case a line
+// biome-ignore format: one case per line
 const inBothFiles: [name: string, fits: boolean, Pod, Node][] = [
-  ['missing labels', false, podOn(foo), node('')],
-  ['same labels', true, podOn(foo), node('', foo)],
-  ['node labels are superset', true, podOn(foo), node('', { ...foo, baz: 'blah' })],
-  ['node labels are subset', false, podOn({ ...foo, baz: 'blah' }), node('', foo)],
+  ['missing labels', false, podRequiring(foo), node('')],
+  ['same labels', true, podRequiring(foo), node('', foo)],
+  ['node labels are superset', true, podRequiring(foo), node('', { ...foo, baz: 'blah' })],
+  ['node labels are subset', false, podRequiring({ ...foo, baz: 'blah' }), node('', foo)],
   ['In matches', true, required(term(expression('foo', 'In', 'bar', 'value2'))), node('', foo)],
   ['Gt matches', true, required(term(expression('kernel-version', 'Gt', '0204'))), node('', { 'kernel-version': '0206' })],
   ['NotIn matches', true, required(term(expression('mem-type', 'NotIn', 'DDR', 'DDR2'))), node('', { 'mem-type': 'DDR3' })],
@@ -172,8 +176,8 @@ const inBothFiles: [name: string, fits: boolean, Pod, Node][] = [
   ['multiple matchExpressions ANDed, match', true, required(term(hasGpu, expression('GPU', 'NotIn', 'AMD', 'INTER'))), node('', gpu)],
   ['multiple matchExpressions ANDed, no match', false, required(term(hasGpu, expression('GPU', 'In', 'AMD', 'INTER'))), node('', gpu)],
   ['multiple NodeSelectorTerms ORed', true, required(fooIsBar, term(expression('diffkey', 'In', 'wrong', 'value2'))), node('', foo)],
-  ['Affinity and NodeSelector, both satisfied', true, podOn(foo, fooExists), node('', foo)],
-  ['Affinity matches, NodeSelector does not', false, podOn(foo, fooExists), node('', { foo: 'barrrrrr' })],
+  ['Affinity and NodeSelector, both satisfied', true, podRequiring(foo, fooExists), node('', foo)],
+  ['Affinity matches, NodeSelector does not', false, podRequiring(foo, fooExists), node('', { foo: 'barrrrrr' })],
   ['invalid value in Affinity term', false, required(invalidValue), node('', foo)],
   ['matchFields match', true, required(onNode1), node('node1')],
   ['matchFields do not match', false, required(onNode1), node('node2')],
@@ -182,7 +186,7 @@ const inBothFiles: [name: string, fits: boolean, Pod, Node][] = [
   ['two terms: neither matches', false, required(onNode1, fooIsOther), node('node2', foo)],
 ];
 
-// biome-ignore format: a table, a case a line
+// biome-ignore format: one case per line
 const inOneFile: [Origin, fits: boolean, Pod, Node][] = [
   [[nodeaffinity, 'TestPodMatchesNodeSelectorAndAffinityTerms', 'no selector'], true, {}, node('')],
   [[nodeaffinity, 'TestPodMatchesNodeSelectorAndAffinityTerms', 'nil and empty []NodeSelectorTerm'], false, required(), node('', foo)],
@@ -193,29 +197,33 @@ const inOneFile: [Origin, fits: boolean, Pod, Node][] = [
 ];
 
 export const filterCases: FilterCase[] = [
-  ...inBothFiles.map(([name, fits, pod, on]): FilterCase => {
+  ...inBothFiles.map(([name, fits, pod, testNode]): FilterCase => {
     const test = 'TestPodMatchesNodeSelectorAndAffinityTerms (and TestNodeAffinity of the plugin)';
-    return { origin: [nodeaffinity, test, name], pod, node: on, fits };
+    return { origin: [nodeaffinity, test, name], pod, node: testNode, fits };
   }),
-  ...inOneFile.map(([origin, fits, pod, on]) => ({ origin, pod, node: on, fits })),
+  ...inOneFile.map(([origin, fits, pod, testNode]) => ({ origin, pod, node: testNode, fits })),
 ];
 
 function required(...terms: NodeSelectorTerm[]): Pod {
-  return podOn(undefined, anyOf(...terms));
+  return podRequiring(undefined, anyOf(...terms));
 }
 
 const keyIsValue = expression('key', 'In', 'value');
-const all = [expression('foo', 'In', 'bar'), keyIsValue, expression('az', 'In', 'az1')];
+const allExpressions = [expression('foo', 'In', 'bar'), keyIsValue, expression('az', 'In', 'az1')];
 const affinity1 = [prefer(2, fooIsBar)];
-const affinity2 = [prefer(2, fooIsBar), prefer(4, term(keyIsValue)), prefer(5, term(...all))];
+const affinity2 = [
+  prefer(2, fooIsBar),
+  prefer(4, term(keyIsValue)),
+  prefer(5, term(...allExpressions)),
+];
 const n1 = node('', foo);
 const n2 = node('', { key: 'value' });
 const n3 = node('', { az: 'az1' });
 const n4 = node('', { abc: 'az11', def: 'az22' });
 const n5 = node('', { ...foo, key: 'value', az: 'az1' });
 
-// biome-ignore format: a table, a case a line
-const scaled: [name: string, PreferredSchedulingTerm[], Node[], expected: number[]][] = [
+// biome-ignore format: one case per line
+const scaledScores: [name: string, PreferredSchedulingTerm[], Node[], expected: number[]][] = [
   ['NodeAffinity is nil', [], [n1, n2, n3], [0, 0, 0]],
   ['no node matches', affinity1, [n4, n2, n3], [0, 0, 0]],
   ['only node1 matches', affinity1, [n1, n2, n3], [100, 0, 0]],
@@ -224,24 +232,25 @@ const scaled: [name: string, PreferredSchedulingTerm[], Node[], expected: number
 
 const unknown = term(expression('unknown_label', 'In', 'unknown_label_val'));
 
-// Upstream tells one node's sum before it is scaled. Beside a node with the sum 100 it stays as it is.
-// biome-ignore format: a table, a case a line
-const sums: [name: string, PreferredSchedulingTerm[], Node, expected: number | string[]][] = [
+// Upstream checks a single node's sum before scaling. Adding a second node whose sum is 100 makes
+// the scaled score equal that sum.
+// biome-ignore format: one case per line
+const rawSums: [name: string, PreferredSchedulingTerm[], Node, expected: number | string[]][] = [
   ['invalid field selector and label selector', [prefer(1, twoHosts), prefer(1, label1OnHost1), prefer(1, invalidKey)], node('host_1'), ['[0].matchFields[0].values', '[2].matchExpressions[0].key']],
   ['invalid field selector but no weight', [prefer(0, twoHosts)], node('host_1'), 0],
   ['first and third term match', [prefer(5, host1), prefer(7, unknown), prefer(11, label1)], host1Labeled, 16],
 ];
-const hundred = prefer(100, { matchFields: [nodeName('In', 'hundred')] });
+const weight100Preference = prefer(100, { matchFields: [nodeName('In', 'hundred')] });
 
 export const scoreCases: ScoreCase[] = [
-  ...scaled.map(([name, preferences, nodes, expected]): ScoreCase => {
+  ...scaledScores.map(([name, preferences, nodes, expected]): ScoreCase => {
     const origin: Origin = [plugin, 'TestNodeAffinityPriority', name];
     return { origin, pod: podPreferring(...preferences), nodes, expected };
   }),
-  ...sums.map(([name, preferences, on, expected]) => ({
+  ...rawSums.map(([name, preferences, testNode, expected]) => ({
     origin: [nodeaffinity, 'TestPreferredSchedulingTermsScore', name] as const,
-    pod: podPreferring(...preferences, hundred),
-    nodes: [on, node('hundred')],
+    pod: podPreferring(...preferences, weight100Preference),
+    nodes: [testNode, node('hundred')],
     expected: typeof expected === 'number' ? [expected, 100] : expected,
   })),
 ];

@@ -3,15 +3,15 @@ import { describe, expect, it } from 'vitest';
 import { filterNodeAffinity, matchNodeSelector, scoreNodeAffinity } from './reference.ts';
 import { filterCases, matchCases, type Origin, scoreCases } from './upstream-cases.ts';
 
-describe('the reference agrees with the test tables of Kubernetes', () => {
-  for (const { origin, selector, node: on, expected } of matchCases)
-    it(titled(origin), () => {
-      expect(answer(() => matchNodeSelector(selector, on))).toEqual(expected);
+describe('the reference solution passes the upstream Kubernetes test cases', () => {
+  for (const { origin, selector, node, expected } of matchCases)
+    it(formatTitle(origin), () => {
+      expect(resultOrErrorPaths(() => matchNodeSelector(selector, node))).toEqual(expected);
     });
 
-  for (const { origin, pod, node: on, fits } of filterCases)
-    it(titled(origin), () => {
-      expect(filterNodeAffinity(pod, on)).toEqual(
+  for (const { origin, pod, node, fits } of filterCases)
+    it(formatTitle(origin), () => {
+      expect(filterNodeAffinity(pod, node)).toEqual(
         fits
           ? { code: 'Success', reasons: [] }
           : {
@@ -22,13 +22,13 @@ describe('the reference agrees with the test tables of Kubernetes', () => {
     });
 
   for (const { origin, pod, nodes, expected } of scoreCases)
-    it(titled(origin), () => {
-      expect(answer(() => scoreNodeAffinity(pod, nodes))).toEqual(expected);
+    it(formatTitle(origin), () => {
+      expect(resultOrErrorPaths(() => scoreNodeAffinity(pod, nodes))).toEqual(expected);
     });
 });
 
-/** What a call returned, or the paths in the error it threw. */
-function answer(call: () => unknown): unknown {
+/** Returns the call's result, or the field paths of its InvalidSelectorError. */
+function resultOrErrorPaths(call: () => unknown): unknown {
   try {
     return call();
   } catch (error) {
@@ -37,6 +37,6 @@ function answer(call: () => unknown): unknown {
   }
 }
 
-function titled([file, test, name]: Origin): string {
+function formatTitle([file, test, name]: Origin): string {
   return `${file.split('/').at(-1)} ${test}: ${name}`;
 }

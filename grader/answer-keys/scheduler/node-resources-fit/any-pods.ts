@@ -4,80 +4,91 @@ import { casesOf } from '#cases';
 import { namesLike, namespaces, oneOf, withGaps } from '#lifelike';
 import { container, type List, mi, numbered, sidecar } from './objects.ts';
 
-/** The resources of the random cases, and what one of each is in the numbers of `podRequest`. */
+/**
+ * The resources used in random cases, each with the factor that converts it to the units of
+ * `podRequest`.
+ */
 const units = { cpu: 1, memory: mi, 'example.com/gpu': 1, 'hugepages-2Mi': mi } as const;
 type Resource = keyof typeof units;
 export const resources = Object.keys(units) as Resource[];
 
-/** Thousandths of a CPU, MiB, or pieces. Any of them can be missing. */
-type Ask = Partial<Readonly<Record<Resource, number>>>;
+/** Resource amounts in millicores, MiB or device counts. Any of them may be missing. */
+type Amounts = Partial<Readonly<Record<Resource, number>>>;
 
-/** The containers of a Pod, in the order in which they start. */
-interface Life {
-  readonly inits: readonly (Ask & { readonly stays: boolean })[];
-  readonly mains: readonly Ask[];
-  readonly overhead: Ask;
+/** A Pod's containers, in start order. An init container with `stays` is a sidecar. */
+interface PodShape {
+  readonly inits: readonly (Amounts & { readonly stays: boolean })[];
+  readonly mains: readonly Amounts[];
+  readonly overhead: Amounts;
 }
 
-/** A node: what it has for Pods, and the Pods on it. */
-interface Place {
+/**
+ * A node: its allocatable resources (`has`), its Pod limit (`places`) and the Pods on it (`lives`).
+ */
+interface NodeShape {
   readonly name: string;
-  readonly has: Ask;
+  readonly has: Amounts;
   readonly places: number;
-  readonly lives: readonly Life[];
+  readonly lives: readonly PodShape[];
 }
 
+/** A new Pod (`life`), the candidate nodes, and the resource weights for scoring. */
 interface Case {
-  readonly life: Life;
-  readonly nodes: readonly Place[];
-  readonly weights: Ask;
+  readonly life: PodShape;
+  readonly nodes: readonly NodeShape[];
+  readonly weights: Amounts;
 }
 
-/** Mostly small, and now and then more than 32 bits can count in bytes. */
+/**
+ * Generates mostly small amounts, and occasionally one that overflows 32 bits when converted to
+ * bytes.
+ */
 const anyAmount = (max: number) =>
   fc.oneof(
     { weight: 9, arbitrary: fc.nat(max) },
     { weight: 1, arbitrary: oneOf([3_000_000, 6_000_000]) },
   );
-const anyAsk = (max: number, pieces: number): fc.Arbitrary<Ask> =>
-  withGaps<Required<Ask>>({
+const anyAmounts = (max: number, maxCount: number): fc.Arbitrary<Amounts> =>
+  withGaps<Required<Amounts>>({
     cpu: anyAmount(max),
     memory: anyAmount(max),
-    'example.com/gpu': fc.nat(pieces),
-    'hugepages-2Mi': fc.nat(pieces).map((pages) => 2 * pages),
+    'example.com/gpu': fc.nat(maxCount),
+    'hugepages-2Mi': fc.nat(maxCount).map((pages) => 2 * pages),
   })
-    // The apiserver takes huge pages only beside CPU or memory.
-    .map((ask) => {
-      const { 'hugepages-2Mi': _, ...rest } = ask;
-      return 'cpu' in ask || 'memory' in ask ? ask : rest;
+    // The apiserver accepts huge pages only together with CPU or memory.
+    .map((amounts) => {
+      const { 'hugepages-2Mi': _, ...rest } = amounts;
+      return 'cpu' in amounts || 'memory' in amounts ? amounts : rest;
     });
-const anyInit = fc.tuple(anyAsk(900, 2), fc.boolean()).map(([ask, stays]) => ({ ...ask, stays }));
-const anyLife: fc.Arbitrary<Life> = fc.record({
+const anyInit = fc
+  .tuple(anyAmounts(900, 2), fc.boolean())
+  .map(([amounts, stays]) => ({ ...amounts, stays }));
+const anyPod: fc.Arbitrary<PodShape> = fc.record({
   inits: fc.array(anyInit, { maxLength: 4 }),
-  mains: fc.array(anyAsk(900, 2), { minLength: 1, maxLength: 3 }),
-  overhead: fc.oneof(fc.constant({}), fc.constant({}), anyAsk(900, 0)),
+  mains: fc.array(anyAmounts(900, 2), { minLength: 1, maxLength: 3 }),
+  overhead: fc.oneof(fc.constant({}), fc.constant({}), anyAmounts(900, 0)),
 });
-const smallLife = fc.record({
+const anySmallPod = fc.record({
   inits: fc.constant([]),
-  mains: fc.array(anyAsk(300, 1), { minLength: 1, maxLength: 1 }),
+  mains: fc.array(anyAmounts(300, 1), { minLength: 1, maxLength: 1 }),
   overhead: fc.constant({}),
 });
-const anyPlace: fc.Arbitrary<Place> = fc.record({
+const anyNode: fc.Arbitrary<NodeShape> = fc.record({
   name: oneOf(namesLike('node')),
-  has: anyAsk(4000, 6),
+  has: anyAmounts(4000, 6),
   places: oneOf([110, 110, 2, 1]),
   lives: fc.oneof(
-    { weight: 8, arbitrary: fc.array(anyLife, { maxLength: 2 }) },
-    { weight: 1, arbitrary: fc.array(smallLife, { minLength: 11, maxLength: 13 }) },
+    { weight: 8, arbitrary: fc.array(anyPod, { maxLength: 2 }) },
+    { weight: 1, arbitrary: fc.array(anySmallPod, { minLength: 11, maxLength: 13 }) },
   ),
 });
 
-/** Many Pods, each with one to three nodes. */
+/** Generates 70 cases, each with a Pod and one to three nodes. */
 export const anyCases: fc.Arbitrary<Case[]> = casesOf(
   fc.record({
-    life: anyLife,
-    nodes: fc.uniqueArray(anyPlace, { minLength: 1, maxLength: 3, selector: ({ name }) => name }),
-    weights: oneOf<Ask>([
+    life: anyPod,
+    nodes: fc.uniqueArray(anyNode, { minLength: 1, maxLength: 3, selector: ({ name }) => name }),
+    weights: oneOf<Amounts>([
       { cpu: 1, memory: 1 },
       { cpu: 1, 'example.com/gpu': 3, memory: 2 },
     ]),
@@ -85,18 +96,25 @@ export const anyCases: fc.Arbitrary<Case[]> = casesOf(
   70,
 );
 
-/** The same, but no Pod has more than one container. */
-export const anyPlainCases: fc.Arbitrary<Case[]> = anyCases.map((cases) => {
-  const plain = ({ mains }: Life): Life => ({ inits: [], mains: mains.slice(0, 1), overhead: {} });
+/** Like `anyCases`, but every Pod has a single container. */
+export const anySingleContainerCases: fc.Arbitrary<Case[]> = anyCases.map((cases) => {
+  const firstContainerOnly = ({ mains }: PodShape): PodShape => ({
+    inits: [],
+    mains: mains.slice(0, 1),
+    overhead: {},
+  });
   return cases.map(({ life, nodes, weights }) => ({
-    life: plain(life),
-    nodes: nodes.map((on) => ({ ...on, lives: on.lives.map(plain) })),
+    life: firstContainerOnly(life),
+    nodes: nodes.map((node) => ({ ...node, lives: node.lives.map(firstContainerOnly) })),
     weights,
   }));
 });
 
-/** The new Pod, and those on a node, with the facts that every real Pod has. Equal names are in other namespaces. */
-export function podOf({ inits, mains, overhead }: Life, i = -1): Pod {
+/**
+ * Builds a realistic Pod, either the new one (the default) or the `i`th existing one. Pods with the
+ * same name are in different namespaces.
+ */
+export function createPod({ inits, mains, overhead }: PodShape, i = -1): Pod {
   const namespace = namespaces[(i + 1) % 3]!;
   return {
     metadata: { namespace, name: `web-${Math.floor((i + 1) / 3)}` },
@@ -104,100 +122,113 @@ export function podOf({ inits, mains, overhead }: Life, i = -1): Pod {
       restartPolicy: 'Always',
       initContainers: numbered(
         'init',
-        inits.map((own) => (own.stays ? sidecar : container)(listOf(own))),
+        inits.map((requested) =>
+          (requested.stays ? sidecar : container)(toResourceList(requested)),
+        ),
       ),
       containers: numbered(
         'c',
-        mains.map((own): Container => container(listOf(own))),
+        mains.map((requested): Container => container(toResourceList(requested))),
       ),
-      overhead: listOf(overhead),
+      overhead: toResourceList(overhead),
     },
     status: { phase: i % 2 === 0 ? 'Running' : 'Pending' },
   };
 }
 
-/** The machine has more than it gives to Pods. */
-export function nodeOf({ name, has, places, lives }: Place, at = 0): NodeInfo {
+/** Builds a node whose capacity is larger than its allocatable resources. */
+export function createNodeInfo({ name, has, places, lives }: NodeShape, nodeIndex = 0): NodeInfo {
   const capacity = { cpu: '64', memory: '64Gi', 'example.com/gpu': '8', pods: '250' };
-  const allocatable = { ...listOf(has), pods: `${places}` };
+  const allocatable = { ...toResourceList(has), pods: `${places}` };
   return {
     node: { metadata: { name }, status: { capacity, allocatable } },
-    pods: lives.map((life, i) => podOf(life, 100 * at + i)),
+    pods: lives.map((life, i) => createPod(life, 100 * nodeIndex + i)),
   };
 }
 
-function listOf(ask: Ask): List {
-  const written = resources.flatMap((name): [string, string][] => {
+function toResourceList(amounts: Amounts): List {
+  const entries = resources.flatMap((name): [string, string][] => {
     const suffix = name === 'cpu' ? 'm' : units[name] === mi ? 'Mi' : '';
-    return ask[name] === undefined ? [] : [[name, `${ask[name]}${suffix}`]];
+    return amounts[name] === undefined ? [] : [[name, `${amounts[name]}${suffix}`]];
   });
-  return Object.fromEntries(written);
+  return Object.fromEntries(entries);
 }
 
-/** What a node has of a resource, as `podRequest` counts it. */
-export function capacityOf({ has }: Place, resource: Resource): number {
+/** Returns a node's allocatable amount of a resource, in the units of `podRequest`. */
+export function getAllocatable({ has }: NodeShape, resource: Resource): number {
   return (has[resource] ?? 0) * units[resource];
 }
 
-/** What the Pod requests of one resource. The model goes through all moments, in whole numbers. */
-export function findMost(life: Life, resource: Resource, ifMissing = 0): number {
+/**
+ * Returns a Pod's peak request for a resource, by checking every stage of its startup with integer
+ * arithmetic.
+ */
+export function peakRequest(pod: PodShape, resource: Resource, ifMissing = 0): number {
   const unit = units[resource];
-  const amountOf = ({ [resource]: own }: Ask) => (own === undefined ? ifMissing : own * unit);
-  const moments = life.inits.map((init, i) => {
-    const before = life.inits.slice(0, i).filter(({ stays }) => stays);
-    return add([...before, init].map(amountOf));
+  const amountOf = ({ [resource]: requested }: Amounts) =>
+    requested === undefined ? ifMissing : requested * unit;
+  const initStages = pod.inits.map((init, i) => {
+    const before = pod.inits.slice(0, i).filter(({ stays }) => stays);
+    return addUp([...before, init].map(amountOf));
   });
-  const stayed = life.inits.filter(({ stays }) => stays);
-  const last = add([...stayed, ...life.mains].map(amountOf));
-  return Math.max(last, ...moments) + (life.overhead[resource] ?? 0) * unit;
+  const sidecars = pod.inits.filter(({ stays }) => stays);
+  const steadyState = addUp([...sidecars, ...pod.mains].map(amountOf));
+  return Math.max(steadyState, ...initStages) + (pod.overhead[resource] ?? 0) * unit;
 }
 
-/** What several Pods request together. */
-export function sumOf(lives: readonly Life[], resource: Resource, ifMissing = 0): number {
-  return add(lives.map((life) => findMost(life, resource, ifMissing)));
+/** Returns the total request of several Pods. */
+export function totalRequest(pods: readonly PodShape[], resource: Resource, ifMissing = 0): number {
+  return addUp(pods.map((pod) => peakRequest(pod, resource, ifMissing)));
 }
 
-function add(numbers: readonly number[]): number {
+function addUp(numbers: readonly number[]): number {
   return numbers.reduce((sum, each) => sum + each, 0);
 }
 
-/** The score of a node for the new Pod. */
-export function scoreOf({ life, weights }: Case, on: Place): number {
-  const ifMissing: Ask = { cpu: 100, memory: 200 * mi };
+/** Returns a node's expected score for the new Pod. */
+export function expectedScore({ life, weights }: Case, node: NodeShape): number {
+  const ifMissing: Amounts = { cpu: 100, memory: 200 * mi };
   const counted = resources.filter(
     (name) =>
-      weights[name] && capacityOf(on, name) > 0 && (name in ifMissing || findMost(life, name) > 0),
+      weights[name] &&
+      getAllocatable(node, name) > 0 &&
+      (name in ifMissing || peakRequest(life, name) > 0),
   );
-  let [points, sum] = [0n, 0n];
+  let [weightedTotal, totalWeight] = [0n, 0n];
   for (const name of counted) {
-    const has = BigInt(capacityOf(on, name));
-    const left = has - BigInt(sumOf([life, ...on.lives], name, ifMissing[name]));
+    const allocatable = BigInt(getAllocatable(node, name));
+    const free = allocatable - BigInt(totalRequest([life, ...node.lives], name, ifMissing[name]));
     const weight = BigInt(weights[name]!);
-    points += left < 0n ? 0n : weight * ((left * 100n) / has);
-    sum += weight;
+    weightedTotal += free < 0n ? 0n : weight * ((free * 100n) / allocatable);
+    totalWeight += weight;
   }
-  return sum === 0n ? 0 : Number(points / sum);
+  return totalWeight === 0n ? 0 : Number(weightedTotal / totalWeight);
 }
 
-/** Says in words who comes to which nodes. */
-export function describeCase(life: Life, ...nodes: readonly Place[]): string {
-  const places = nodes.map(
-    ({ has, places: room, lives }) =>
-      `${describeAsk(has)}${room < 110 ? ` and ${room} Pod slots` : ''}, with ${lives.map(describeLife).join(' and ') || 'no Pods'}`,
+/** Describes the new Pod and the nodes for a failure message. */
+export function describeCase(pod: PodShape, ...nodes: readonly NodeShape[]): string {
+  const descriptions = nodes.map(
+    ({ has, places: podLimit, lives }) =>
+      `${describeAmounts(has)}${podLimit < 110 ? ` and ${podLimit} Pod slots` : ''}, with ${lives.map(describePod).join(' and ') || 'no Pods'}`,
   );
-  return `The new Pod is ${describeLife(life)}. ${nodes.length > 1 ? 'The nodes have' : 'The node has'} ${places.join('; then ')}`;
+  return `The new Pod is ${describePod(pod)}. ${nodes.length > 1 ? 'The nodes have' : 'The node has'} ${descriptions.join('; then ')}`;
 }
 
-function describeLife({ inits, mains, overhead }: Life): string {
+function describePod({ inits, mains, overhead }: PodShape): string {
   const parts = [
-    ...inits.map((own) => `${own.stays ? 'sidecar' : 'init container'} ${describeAsk(own)}`),
-    ...mains.map((own) => `container ${describeAsk(own)}`),
-    ...(Object.keys(overhead).length > 0 ? [`overhead ${describeAsk(overhead)}`] : []),
+    ...inits.map(
+      (requested) =>
+        `${requested.stays ? 'sidecar' : 'init container'} ${describeAmounts(requested)}`,
+    ),
+    ...mains.map((requested) => `container ${describeAmounts(requested)}`),
+    ...(Object.keys(overhead).length > 0 ? [`overhead ${describeAmounts(overhead)}`] : []),
   ];
   return `a Pod (${parts.join(', ') || 'no containers'})`;
 }
 
-function describeAsk(ask: Ask): string {
-  const told = Object.entries(listOf(ask)).map(([name, quantity]) => `${quantity} ${name}`);
-  return told.join(' ') || 'nothing';
+function describeAmounts(amounts: Amounts): string {
+  const parts = Object.entries(toResourceList(amounts)).map(
+    ([name, quantity]) => `${quantity} ${name}`,
+  );
+  return parts.join(' ') || 'nothing';
 }

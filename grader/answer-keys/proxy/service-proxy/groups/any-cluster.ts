@@ -5,12 +5,15 @@ import { expectOutcomes } from '../expect-outcomes.ts';
 import { rulesFor } from '../generate-rules.ts';
 import { formatFixture, getPorts, type PortFixture, type ServiceFixture } from '../objects.ts';
 
-const policy = fc.constantFrom('Cluster' as const, 'Local' as const);
-const fate = fc.tuple(
+const anyPolicy = fc.constantFrom('Cluster' as const, 'Local' as const);
+const anyEndpoint = fc.tuple(
   fc.constantFrom('here', 'elsewhere'),
   fc.constantFrom('ready', 'leaving', 'gone', 'sick'),
 );
-/** The ports of one Service. The last two have one number for two protocols, as DNS does. */
+/**
+ * Possible port lists for a Service. The last one uses the same number for two protocols, as DNS
+ * does.
+ */
 const ports: readonly (readonly PortFixture[])[] = [
   [{ name: 'p80', port: 80 }],
   [{ name: 'p80', port: 80, target: 8080 }],
@@ -23,17 +26,17 @@ const ports: readonly (readonly PortFixture[])[] = [
     { name: 'dns-tcp', port: 53, target: 5353 },
   ],
 ];
-const service = fc.record({
-  internal: policy,
-  external: policy,
+const anyService = fc.record({
+  internal: anyPolicy,
+  external: anyPolicy,
   ports: oneOf(ports),
   hasNodePort: fc.boolean(),
   addresses: fc.nat({ max: 2 }),
   affinitySeconds: oneOf([undefined, 60, 10_800]),
-  fates: fc.array(fate, { maxLength: 4 }),
+  fates: fc.array(anyEndpoint, { maxLength: 4 }),
 });
 
-/** Endpoints in each place, with each way from outside. */
+/** Combines each placement of endpoints with a node port and with external IPs. */
 const examples: readonly Omit<ServiceFixture, 'name' | 'clusterIP'>[] = [
   '10.180.0.9 here ready, 10.180.0.10 here ready, 10.180.2.1 elsewhere ready',
   '10.180.0.9 here leaving, 10.180.2.1 elsewhere ready',
@@ -55,11 +58,11 @@ const examples: readonly Omit<ServiceFixture, 'name' | 'clusterIP'>[] = [
 
 type Cluster = readonly ServiceFixture[];
 
-/** Services of one name in several namespaces. */
-const cluster: fc.Arbitrary<Cluster> = fc
-  .array(service, { minLength: 1, maxLength: 3 })
+/** Generates Services that share a name but live in different namespaces. */
+const anyCluster: fc.Arbitrary<Cluster> = fc
+  .array(anyService, { minLength: 1, maxLength: 3 })
   .map((services) => {
-    const plans = services.map(
+    const fixtures = services.map(
       (
         { internal, external, ports, hasNodePort, addresses, affinitySeconds, fates },
         i,
@@ -78,86 +81,93 @@ const cluster: fc.Arbitrary<Cluster> = fc
         endpoints: fates.map((each, n) => [`10.180.${i}.${n + 9}`, ...each].join(' ')).join(', '),
       }),
     );
-    return Object.assign(plans, { [fc.toStringMethod]: () => plans.map(formatFixture).join('\n') });
+    return Object.assign(fixtures, {
+      [fc.toStringMethod]: () => fixtures.map(formatFixture).join('\n'),
+    });
   });
 
-/** Preserving the client IP: what the rules of the brief say, read off the list of endpoints without any chain. */
-export function testAnyCluster(): void {
+/**
+ * Compares the learner's rules with a model that computes the outcomes directly from the list of
+ * endpoints, without any chains.
+ */
+export function testRandomClusters(): void {
   describe('Preserving the client IP', () => {
     for (const internal of ['Cluster', 'Local'] as const)
       for (const external of ['Cluster', 'Local'] as const)
         it(`combines internalPolicy ${internal} with externalPolicy ${external} (rules 6 to 13)`, () => {
-          for (const plan of examples)
-            checkCluster([{ name: 'web', clusterIP: '172.30.0.1', internal, external, ...plan }]);
+          for (const fixture of examples)
+            checkCluster([
+              { name: 'web', clusterIP: '172.30.0.1', internal, external, ...fixture },
+            ]);
         });
 
     it('routes every packet as the brief specifies, for random Services', () => {
-      fc.assert(fc.property(cluster, checkCluster), { numRuns: 40 });
+      fc.assert(fc.property(anyCluster, checkCluster), { numRuns: 40 });
     });
   });
 }
 
-function checkCluster(plans: Cluster): void {
-  const rules = rulesFor(...plans);
-  for (const plan of plans)
-    for (const port of getPorts(plan))
-      for (const [door, to, expected] of doorsOf(plan, port)) {
+function checkCluster(fixtures: Cluster): void {
+  const rules = rulesFor(...fixtures);
+  for (const fixture of fixtures)
+    for (const port of getPorts(fixture))
+      for (const [label, to, expected] of addressesOf(fixture, port)) {
         const protocol = port.protocol === 'UDP' ? 'udp' : 'tcp';
-        expectOutcomes(rules, expected, `${door} of ${plan.namespace}/web`, { to, protocol });
+        expectOutcomes(rules, expected, `${label} of ${fixture.namespace}/web`, { to, protocol });
       }
 }
 
-type Ends = Parameters<typeof expectOutcomes>[1];
+type Outcomes = Parameters<typeof expectOutcomes>[1];
 
-/** Every address at which one port can be reached, and where packets to it end. */
-function doorsOf(
-  plan: ServiceFixture,
+/** Returns every address at which a port is reachable, with the expected outcomes. */
+function addressesOf(
+  fixture: ServiceFixture,
   port: PortFixture,
-): [door: string, to: string, expected: Ends][] {
-  const external = externalEnds(plan, port);
+): [door: string, to: string, expected: Outcomes][] {
+  const external = externalOutcomes(fixture, port);
   return [
-    ['the cluster IP', `${plan.clusterIP}:${port.port}`, internalEnds(plan, port)],
+    ['the cluster IP', `${fixture.clusterIP}:${port.port}`, internalOutcomes(fixture, port)],
     ...(port.nodePort
-      ? [['the node port', `192.168.0.2:${port.nodePort}`, external] as [string, string, Ends]]
+      ? [['the node port', `192.168.0.2:${port.nodePort}`, external] as [string, string, Outcomes]]
       : []),
-    ...(plan.externalIPs ?? []).map((ip): [string, string, Ends] => {
+    ...(fixture.externalIPs ?? []).map((ip): [string, string, Outcomes] => {
       return ['an external address', `${ip}:${port.port}`, { outside: external.outside }];
     }),
   ];
 }
 
-function internalEnds({ endpoints, internal }: ServiceFixture, port: PortFixture) {
-  const onlyHere = internal === 'Local';
-  const masqueraded = spread(endpoints, port, onlyHere, true);
-  const pod = spread(endpoints, port, onlyHere, false);
+function internalOutcomes({ endpoints, internal }: ServiceFixture, port: PortFixture) {
+  const localOnly = internal === 'Local';
+  const masqueraded = balancedOutcomes(endpoints, port, localOnly, true);
+  const pod = balancedOutcomes(endpoints, port, localOnly, false);
   return { pod, node: masqueraded, outside: masqueraded };
 }
 
-function externalEnds({ endpoints, external }: ServiceFixture, port: PortFixture) {
-  const masqueraded = spread(endpoints, port, false, true);
+function externalOutcomes({ endpoints, external }: ServiceFixture, port: PortFixture) {
+  const masqueraded = balancedOutcomes(endpoints, port, false, true);
   if (external !== 'Local') return { pod: masqueraded, node: masqueraded, outside: masqueraded };
-  const pod = spread(endpoints, port, false, false);
-  return { pod, node: masqueraded, outside: spread(endpoints, port, true, false) };
+  const pod = balancedOutcomes(endpoints, port, false, false);
+  return { pod, node: masqueraded, outside: balancedOutcomes(endpoints, port, true, false) };
 }
 
-function spread(
+function balancedOutcomes(
   endpoints: string,
   { port, target = port }: PortFixture,
-  onlyHere: boolean,
+  localOnly: boolean,
   masquerade: boolean,
 ): string[] {
   const all = endpoints.split(', ');
-  if (usable(all).length === 0) return ['REJECT'];
-  const used = usable(onlyHere ? all.filter((each) => each.includes(' here ')) : all);
+  if (filterUsable(all).length === 0) return ['REJECT'];
+  const used = filterUsable(localOnly ? all.filter((each) => each.includes(' here ')) : all);
   if (used.length === 0) return ['DROP'];
   const share = used.length > 1 ? `${Number((100 / used.length).toFixed(1))}% ` : '';
-  const ends = used.map((each) => {
+  const outcomes = used.map((each) => {
     return `${share}to ${each.split(' ')[0]}:${target}${masquerade ? ', masqueraded' : ''}`;
   });
-  return ends.sort();
+  return outcomes.sort();
 }
 
-function usable(endpoints: readonly string[]): readonly string[] {
+function filterUsable(endpoints: readonly string[]): readonly string[] {
   const ready = endpoints.filter((each) => each.endsWith('ready'));
   return ready.length > 0 ? ready : endpoints.filter((each) => each.endsWith('leaving'));
 }

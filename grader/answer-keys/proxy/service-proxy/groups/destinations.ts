@@ -19,31 +19,37 @@ const endpoint = (address: string, local: boolean): EndpointInfo => ({
   serving: true,
   terminating: false,
 });
-const here = endpoint('10.180.0.1:80', true);
-const elsewhere = endpoint('10.180.2.1:80', false);
-const leaving = { ...here, ready: false, terminating: true };
-const everywhere: Usable = { cluster: [here, elsewhere], local: [here] };
-const onlyElsewhere: Usable = { cluster: [elsewhere], local: [] };
-/** Of the whole cluster only the one elsewhere is used, of this node the one that leaves. */
-const leavingHere: Usable = { cluster: [elsewhere], local: [leaving] };
-const nowhere: Usable = { cluster: [], local: [] };
+const localEndpoint = endpoint('10.180.0.1:80', true);
+const remoteEndpoint = endpoint('10.180.2.1:80', false);
+const terminatingEndpoint = { ...localEndpoint, ready: false, terminating: true };
+const localAndRemote: Usable = { cluster: [localEndpoint, remoteEndpoint], local: [localEndpoint] };
+const remoteOnly: Usable = { cluster: [remoteEndpoint], local: [] };
+/**
+ * Cluster-wide traffic uses only the remote endpoint, while local traffic falls back to the
+ * terminating one.
+ */
+const terminatingLocally: Usable = { cluster: [remoteEndpoint], local: [terminatingEndpoint] };
+const noEndpoints: Usable = { cluster: [], local: [] };
 
-/** What a function makes, with a simple chain in place of each that would pick an endpoint, whatever its name. */
-function rulesOf(
-  make: typeof clusterIPRules,
+/**
+ * Generates the rules and adds a stub for every SVC or SVL chain that they jump to, whatever its
+ * exact name.
+ */
+function rulesWithStubChains(
+  generate: typeof clusterIPRules,
   usable: Usable,
-  wishes: Partial<typeof port> = {},
+  overrides: Partial<typeof port> = {},
 ): RestoreResult {
-  const info = { ...port, ...wishes };
-  const name = make === clusterIPRules ? 'clusterIPRules' : 'externalRules';
-  const given = [
+  const info = { ...port, ...overrides };
+  const name = generate === clusterIPRules ? 'clusterIPRules' : 'externalRules';
+  const inputs = [
     formatPortInfo(info),
     `usable.cluster: ${formatEndpoints(usable.cluster)}`,
     `usable.local: ${formatEndpoints(usable.local)}`,
     `node.clusterCIDR: ${node.clusterCIDR}`,
   ];
-  const { nat, filter } = generateRules(`${name}(port, usable, node)`, given, () =>
-    make(info, usable, node),
+  const { nat, filter } = generateRules(`${name}(port, usable, node)`, inputs, () =>
+    generate(info, usable, node),
   );
   const jumps = nat.join('\n').matchAll(/-j\s+(KUBE-(SVC|SVL)-\w+)/g);
   const kinds = new Map(
@@ -55,7 +61,7 @@ function rulesOf(
   return restoreRules({ nat: [...nat, ...chains], filter });
 }
 
-/** The cluster IP, External traffic, Preserving the client IP. */
+/** Tests traffic to cluster IPs, node ports and external IPs under each traffic policy. */
 export function testDestinations(): void {
   describe('The cluster IP', () => {
     const toAny = {
@@ -71,7 +77,7 @@ export function testDestinations(): void {
 
     it('sends packets to any endpoint, and masquerades all but those from Pods', () => {
       expectOutcomes(
-        rulesOf(clusterIPRules, everywhere),
+        rulesWithStubChains(clusterIPRules, localAndRemote),
         toAny,
         citeRules('Rule 6', 'Rule 7', 'one endpoint is on this node, and one is elsewhere'),
       );
@@ -79,34 +85,40 @@ export function testDestinations(): void {
 
     it('sends packets to an endpoint on this node when the policy is Local', () => {
       const local = { internalPolicy: 'Local' } as const;
-      const rules = rulesOf(clusterIPRules, everywhere, local);
+      const rules = rulesWithStubChains(clusterIPRules, localAndRemote, local);
       expectOutcomes(rules, toLocal, citeRules('Rule 6', 'Rule 7', 'internalPolicy Local'));
-      const why = 'Rule 6: internalPolicy Local, and the endpoint on this node is terminating';
-      expectOutcomes(rulesOf(clusterIPRules, leavingHere, local), toLocal, why);
+      const message = 'Rule 6: internalPolicy Local, and the endpoint on this node is terminating';
+      expectOutcomes(
+        rulesWithStubChains(clusterIPRules, terminatingLocally, local),
+        toLocal,
+        message,
+      );
     });
 
     it('ignores the external traffic policy', () => {
-      const rules = rulesOf(clusterIPRules, onlyElsewhere, { externalPolicy: 'Local' });
+      const rules = rulesWithStubChains(clusterIPRules, remoteOnly, { externalPolicy: 'Local' });
       expectOutcome(send(rules), 'Rule 6: externalPolicy Local', ['to SVC']);
     });
 
     it("matches only the Service's own address, port and protocol", () => {
       for (const [usable, rule] of [
-        [everywhere, 'Rule 6'],
-        [nowhere, 'Rule 8, no endpoints'],
+        [localAndRemote, 'Rule 6'],
+        [noEndpoints, 'Rule 8, no endpoints'],
       ] as const) {
-        const rules = rulesOf(clusterIPRules, usable);
-        for (const [way, end, other] of [
+        const rules = rulesWithStubChains(clusterIPRules, usable);
+        for (const [options, outcome, difference] of [
           [{ to: '172.30.0.42:80' }, 'to 172.30.0.42:80', 'address'],
           [{ to: '172.30.0.41:81' }, 'to 172.30.0.41:81', 'port'],
           [{ protocol: 'udp' }, 'to 172.30.0.41:80', 'protocol'],
         ] as const)
-          expectOutcome(send(rules, way), `${rule}: a packet for a different ${other}`, [end]);
+          expectOutcome(send(rules, options), `${rule}: a packet for a different ${difference}`, [
+            outcome,
+          ]);
       }
     });
 
     it('handles a five-digit port', () => {
-      const rules = rulesOf(clusterIPRules, everywhere, { port: 50_051 });
+      const rules = rulesWithStubChains(clusterIPRules, localAndRemote, { port: 50_051 });
       const to = '172.30.0.41:50051';
       expectOutcome(send(rules, { to }), 'Rule 6: port 50051', ['to SVC']);
     });
@@ -114,13 +126,13 @@ export function testDestinations(): void {
     it('works for UDP, which DNS needs', () => {
       const udp = { protocol: 'udp' } as const;
       expectOutcomes(
-        rulesOf(clusterIPRules, everywhere, udp),
+        rulesWithStubChains(clusterIPRules, localAndRemote, udp),
         toAny,
         citeRules('Rule 6', 'Rule 7', 'udp'),
         udp,
       );
       expectOutcomes(
-        rulesOf(clusterIPRules, nowhere, udp),
+        rulesWithStubChains(clusterIPRules, noEndpoints, udp),
         forAllSenders('REJECT'),
         'Rule 8: udp',
         udp,
@@ -129,13 +141,13 @@ export function testDestinations(): void {
 
     it('rejects packets when there are no endpoints', () => {
       for (const internalPolicy of ['Cluster', 'Local'] as const) {
-        const rules = rulesOf(clusterIPRules, nowhere, { internalPolicy });
+        const rules = rulesWithStubChains(clusterIPRules, noEndpoints, { internalPolicy });
         expectOutcomes(rules, forAllSenders('REJECT'), `Rule 8: internalPolicy ${internalPolicy}`);
       }
     });
 
     it('drops packets when the policy is Local and all endpoints are on other nodes', () => {
-      const rules = rulesOf(clusterIPRules, onlyElsewhere, { internalPolicy: 'Local' });
+      const rules = rulesWithStubChains(clusterIPRules, remoteOnly, { internalPolicy: 'Local' });
       expectOutcomes(rules, forAllSenders('DROP'), 'Rule 8: internalPolicy Local');
     });
   });
@@ -146,7 +158,7 @@ export function testDestinations(): void {
 
   describe('External traffic', () => {
     it('sends node port traffic to any endpoint, always masqueraded', () => {
-      const rules = rulesOf(externalRules, everywhere, nodePort);
+      const rules = rulesWithStubChains(externalRules, localAndRemote, nodePort);
       expectOutcomes(
         rules,
         forAllSenders('to SVC, masqueraded'),
@@ -156,29 +168,32 @@ export function testDestinations(): void {
     });
 
     it('handles each external address like the node port', () => {
-      for (const [wishes, why] of [
+      for (const [overrides, message] of [
         [{ ...nodePort, ...externalIPs }, 'there is a node port too'],
         [externalIPs, 'there is no node port'],
       ] as const) {
-        const rules = rulesOf(externalRules, everywhere, wishes);
+        const rules = rulesWithStubChains(externalRules, localAndRemote, overrides);
         for (const ip of externalIPs.externalIPs)
           expectOutcome(
             send(rules, { to: `${ip}:80` }),
-            citeRules('Rules 9 and 10', 'Rule 10', `${ip}, ${why}`),
+            citeRules('Rules 9 and 10', 'Rule 10', `${ip}, ${message}`),
             ['to SVC, masqueraded'],
           );
       }
     });
 
     it('ignores the internal traffic policy', () => {
-      const wishes = { ...nodePort, internalPolicy: 'Local' } as const;
-      const rules = rulesOf(externalRules, onlyElsewhere, wishes);
-      const why = 'Rule 10: internalPolicy Local';
-      expectOutcomes(rules, forAllSenders('to SVC, masqueraded'), why, toNodePort);
+      const overrides = { ...nodePort, internalPolicy: 'Local' } as const;
+      const rules = rulesWithStubChains(externalRules, remoteOnly, overrides);
+      const message = 'Rule 10: internalPolicy Local';
+      expectOutcomes(rules, forAllSenders('to SVC, masqueraded'), message, toNodePort);
     });
 
     it('rejects all packets when there are no endpoints', () => {
-      const rules = rulesOf(externalRules, nowhere, { ...nodePort, ...externalIPs });
+      const rules = rulesWithStubChains(externalRules, noEndpoints, {
+        ...nodePort,
+        ...externalIPs,
+      });
       expectOutcomes(rules, forAllSenders('REJECT'), 'Rule 11: the node port', toNodePort);
       expectOutcomes(rules, { outside: ['REJECT'] }, 'Rule 11: an external address', {
         to: '5.6.7.8:80',
@@ -186,49 +201,51 @@ export function testDestinations(): void {
     });
 
     it('returns no iptables rules for a port with only a cluster IP', () => {
-      const why = 'Rule 9: no node port and no external address';
-      for (const usable of [everywhere, nowhere])
-        expect(externalRules(port, usable, node), why).toEqual({ nat: [], filter: [] });
+      const message = 'Rule 9: no node port and no external address';
+      for (const usable of [localAndRemote, noEndpoints])
+        expect(externalRules(port, usable, node), message).toEqual({ nat: [], filter: [] });
     });
   });
 
   describe('Preserving the client IP', () => {
     const local = { ...nodePort, ...externalIPs, externalPolicy: 'Local' } as const;
-    const endsWith = (outside: string) => ({
+    const withExternalOutcome = (outside: string) => ({
       pod: ['to SVC'],
       node: ['to SVC, masqueraded'],
       outside: [outside],
     });
 
     it('sends an external packet to an endpoint on this node and keeps its source', () => {
-      const rules = rulesOf(externalRules, everywhere, local);
+      const rules = rulesWithStubChains(externalRules, localAndRemote, local);
       expectOutcomes(
         rules,
-        endsWith('to SVL'),
+        withExternalOutcome('to SVL'),
         'Rule 12: one endpoint is on this node, and one is elsewhere',
         toNodePort,
       );
     });
 
     it('drops only external packets when all endpoints are on other nodes', () => {
-      const rules = rulesOf(externalRules, onlyElsewhere, local);
+      const rules = rulesWithStubChains(externalRules, remoteOnly, local);
       expectOutcomes(
         rules,
-        endsWith('DROP'),
+        withExternalOutcome('DROP'),
         'Rules 12 and 13: the endpoint is on another node',
         toNodePort,
       );
     });
 
     it('applies the Local policy to external addresses too', () => {
-      for (const [usable, end, why] of [
-        [everywhere, 'to SVL', 'one endpoint is on this node'],
-        [leavingHere, 'to SVL', 'the endpoint on this node is terminating'],
-        [onlyElsewhere, 'DROP', 'all endpoints are on other nodes'],
-        [nowhere, 'REJECT', 'there are no endpoints (rule 11)'],
+      for (const [usable, outcome, message] of [
+        [localAndRemote, 'to SVL', 'one endpoint is on this node'],
+        [terminatingLocally, 'to SVL', 'the endpoint on this node is terminating'],
+        [remoteOnly, 'DROP', 'all endpoints are on other nodes'],
+        [noEndpoints, 'REJECT', 'there are no endpoints (rule 11)'],
       ] as const) {
-        const rules = rulesOf(externalRules, usable, local);
-        expectOutcomes(rules, { outside: [end] }, `Rules 12 and 13: ${why}`, { to: '1.2.3.4:80' });
+        const rules = rulesWithStubChains(externalRules, usable, local);
+        expectOutcomes(rules, { outside: [outcome] }, `Rules 12 and 13: ${message}`, {
+          to: '1.2.3.4:80',
+        });
       }
     });
   });

@@ -10,7 +10,7 @@ const web: ServiceFixture = {
   endpoints: '10.180.0.1 here, 10.180.2.1 elsewhere',
 };
 
-/** Preserving the client IP, where all rules come together. */
+/** Tests the complete rule set for a node, where all the parts work together. */
 export function testWholeNode(): void {
   describe('Preserving the client IP', () => {
     it('routes each Service separately', () => {
@@ -19,24 +19,24 @@ export function testWholeNode(): void {
         clusterIP: '172.30.0.42',
         endpoints: '10.180.0.7 here',
       };
-      const gone: ServiceFixture = {
+      const withoutEndpoints: ServiceFixture = {
         name: 'gone',
         clusterIP: '172.30.0.43',
         nodePort: 30_081,
         endpoints: '',
       };
-      const rules = rulesFor(web, db, gone);
-      for (const [to, ends, why] of [
+      const rules = rulesFor(web, db, withoutEndpoints);
+      for (const [to, outcomes, reason] of [
         ['172.30.0.41:80', ['50% to 10.180.0.1:80', '50% to 10.180.2.1:80'], 'svc1'],
         ['172.30.0.42:80', ['to 10.180.0.7:80'], 'db'],
         ['192.168.0.2:30081', ['REJECT'], 'the node port of the Service named gone'],
         ['172.30.0.44:80', ['to 172.30.0.44:80'], 'no such Service'],
       ] as const)
-        expectOutcome(send(rules, { to }), `${to}: ${why}`, ends);
+        expectOutcome(send(rules, { to }), `${to}: ${reason}`, outcomes);
     });
 
     it('uses a terminating Pod during a rollout only if no other Pod is ready', () => {
-      for (const [endpoints, end, when] of [
+      for (const [endpoints, outcome, when] of [
         ['10.180.0.1 here', 'to 10.180.0.1:80', 'before'],
         [
           '10.180.0.1 here leaving, 10.180.0.2 here sick',
@@ -45,7 +45,7 @@ export function testWholeNode(): void {
         ],
         ['10.180.0.1 here leaving, 10.180.0.2 here', 'to 10.180.0.2:80', 'the new Pod is ready'],
       ] as const)
-        expectOutcome(send(rulesFor({ ...web, endpoints })), `Rule 1: ${when}`, [end]);
+        expectOutcome(send(rulesFor({ ...web, endpoints })), `Rule 1: ${when}`, [outcome]);
     });
 
     it('still sends external clients to a terminating Pod when the policy is Local', () => {
@@ -70,13 +70,13 @@ export function testWholeNode(): void {
       const rules = rulesFor({ ...web, nodePort: 30_080, affinitySeconds: 600 });
       const [first] = tracePaths(rules, { from: 'outside' });
       const recent = { [first?.remembered[0] ?? '']: { [senders.outside]: 500 } };
-      const back = { from: 'outside', host: { ...host, recent } } as const;
-      const same = `to ${first?.destination}:80, masqueraded`;
+      const returning = { from: 'outside', host: { ...host, recent } } as const;
+      const sameEndpoint = `to ${first?.destination}:80, masqueraded`;
       for (const to of ['172.30.0.41:80', '192.168.0.2:30080'])
         expectOutcome(
-          send(rules, { ...back, to }),
+          send(rules, { ...returning, to }),
           'Rules 3 and 5: affinity lasts 600 seconds, and 500 have passed',
-          [same],
+          [sameEndpoint],
         );
     });
   });

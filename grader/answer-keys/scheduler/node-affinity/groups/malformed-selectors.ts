@@ -4,10 +4,10 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { matchNodeSelector } from '#exercise/scheduler/node-affinity';
 import { batch } from '#suite';
-import { fieldsIn, outcomeOf, throwsFor } from '../bad-fields.ts';
-import { selected } from '../model.ts';
+import { captureOutcome, getErrorFields, invalidSelectorOutcome } from '../bad-fields.ts';
+import { matchingNodes } from '../model.ts';
 import { allOf, anyOf, expression, node, nodeName, term } from '../objects.ts';
-import { flawedSelector, nodes } from '../random-selectors.ts';
+import { anyFlawedSelector, anyNodes } from '../random-selectors.ts';
 
 const malformed = expression('cores', 'Gt', 'many');
 const ssd = expression('disk', 'In', 'ssd');
@@ -15,30 +15,30 @@ const ssd = expression('disk', 'In', 'ssd');
 const matches = (selector: NodeSelector, labels: Record<string, string>) =>
   matchNodeSelector(selector, node('node-1', labels));
 
-/** Rules 8 and 9. */
-export function refuseMalformedSelectors(): void {
+/** Tests rules 8 and 9 of the brief. */
+export function testMalformedSelectors(): void {
   it('throws for a malformed selector instead of returning false', () => {
-    const wrong = throwsFor('nodeSelectorTerms[0].matchExpressions[0].values');
+    const expected = invalidSelectorOutcome('nodeSelectorTerms[0].matchExpressions[0].values');
     expect(
-      outcomeOf(() => matches(allOf(malformed), { cores: '8' })),
+      captureOutcome(() => matches(allOf(malformed), { cores: '8' })),
       'rule 9: Gt (many)',
-    ).toEqual(wrong);
+    ).toEqual(expected);
   });
 
   it('throws for a malformed requirement even if its term would fail anyway', () => {
     const selector = allOf(expression('zone', 'In', 'eu-1'), malformed);
     expect(
-      outcomeOf(() => matches(selector, { zone: 'us-1' })),
+      captureOutcome(() => matches(selector, { zone: 'us-1' })),
       "rule 8: the zone doesn't match",
-    ).toEqual(throwsFor('nodeSelectorTerms[0].matchExpressions[1].values'));
+    ).toEqual(invalidSelectorOutcome('nodeSelectorTerms[0].matchExpressions[1].values'));
   });
 
   it('never matches a malformed term, even one that would otherwise match', () => {
     const selector = allOf(expression('zone', 'NotIn', '-1'));
     expect(
-      outcomeOf(() => matches(selector, { zone: 'eu-1' })),
+      captureOutcome(() => matches(selector, { zone: 'eu-1' })),
       'rule 8: zone NotIn (-1)',
-    ).toEqual(throwsFor('nodeSelectorTerms[0].matchExpressions[0].values'));
+    ).toEqual(invalidSelectorOutcome('nodeSelectorTerms[0].matchExpressions[0].values'));
   });
 
   it('ignores a malformed term when another term matches', () => {
@@ -49,22 +49,25 @@ export function refuseMalformedSelectors(): void {
   });
 
   it('still throws if a non-matching term comes before or after the malformed one', () => {
-    for (const [place, selector] of [
+    for (const [index, selector] of [
       anyOf(term(malformed), term(ssd)),
       anyOf(term(ssd), term(malformed)),
     ].entries())
       expect(
-        outcomeOf(() => matches(selector, { disk: 'hdd' })),
+        captureOutcome(() => matches(selector, { disk: 'hdd' })),
         'rule 9: no term matches',
-      ).toEqual(throwsFor(`nodeSelectorTerms[${place}].matchExpressions[0].values`));
+      ).toEqual(invalidSelectorOutcome(`nodeSelectorTerms[${index}].matchExpressions[0].values`));
   });
 
   it('throws for too few or too many values', () => {
-    for (const asked of [expression('zone', 'NotIn'), expression('disk', 'DoesNotExist', 'ssd')])
+    for (const requirement of [
+      expression('zone', 'NotIn'),
+      expression('disk', 'DoesNotExist', 'ssd'),
+    ])
       expect(
-        outcomeOf(() => matches(allOf(asked), {})),
-        `rule 8: ${asked.operator}`,
-      ).toEqual(throwsFor('nodeSelectorTerms[0].matchExpressions[0].values'));
+        captureOutcome(() => matches(allOf(requirement), {})),
+        `rule 8: ${requirement.operator}`,
+      ).toEqual(invalidSelectorOutcome('nodeSelectorTerms[0].matchExpressions[0].values'));
   });
 
   it('reports every malformed requirement by its path in the original selector', () => {
@@ -81,10 +84,10 @@ export function refuseMalformedSelectors(): void {
       term(malformed),
     );
     expect(
-      outcomeOf(() => matches(selector, { disk: 'ssd' })),
+      captureOutcome(() => matches(selector, { disk: 'ssd' })),
       'rules 8 and 9: all errors, in order',
     ).toEqual(
-      throwsFor(
+      invalidSelectorOutcome(
         'nodeSelectorTerms[1].matchExpressions[1].key',
         'nodeSelectorTerms[1].matchExpressions[2].operator',
         'nodeSelectorTerms[1].matchFields[1].values',
@@ -95,20 +98,23 @@ export function refuseMalformedSelectors(): void {
   });
 
   it('handles random selectors with malformed terms', () => {
-    const property = fc.property(casesOf(fc.tuple(nodes, flawedSelector), 60), (cases) => {
-      const calls = cases.flatMap(([all, flawed]) => all.map((on) => ({ all, flawed, on })));
-      const answers = batch(
-        matchNodeSelector,
-        calls.map(({ flawed, on }) => [flawed.selector, on] as const),
+    const property = fc.property(casesOf(fc.tuple(anyNodes, anyFlawedSelector), 60), (cases) => {
+      const calls = cases.flatMap(([allNodes, flawed]) =>
+        allNodes.map((testNode) => ({ allNodes, flawed, testNode })),
       );
-      for (const [i, { all, flawed, on }] of calls.entries()) {
+      const outcomes = batch(
+        matchNodeSelector,
+        calls.map(({ flawed, testNode }) => [flawed.selector, testNode] as const),
+      );
+      for (const [i, { allNodes, flawed, testNode }] of calls.entries()) {
         const { selector, goodTerms, badPaths } = flawed;
-        const isMatch = selected(all, anyOf(...goodTerms)).includes(on);
-        const answer = answers[i]!;
-        const got = 'error' in answer ? fieldsIn(answer.error) : answer.value;
-        expect(got, `${JSON.stringify(selector)} on ${JSON.stringify(on.metadata)}`).toEqual(
-          badPaths.length > 0 && !isMatch ? badPaths : isMatch,
-        );
+        const isMatch = matchingNodes(allNodes, anyOf(...goodTerms)).includes(testNode);
+        const outcome = outcomes[i]!;
+        const actual = 'error' in outcome ? getErrorFields(outcome.error) : outcome.value;
+        expect(
+          actual,
+          `${JSON.stringify(selector)} on ${JSON.stringify(testNode.metadata)}`,
+        ).toEqual(badPaths.length > 0 && !isMatch ? badPaths : isMatch);
       }
     });
     fc.assert(property, { numRuns: 1 });

@@ -4,28 +4,28 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { scoreNodeAffinity } from '#exercise/scheduler/node-affinity';
 import { batch, copyBack } from '#suite';
-import { outcomeOf, throwsFor } from '../bad-fields.ts';
-import { scores } from '../model.ts';
+import { captureOutcome, invalidSelectorOutcome } from '../bad-fields.ts';
+import { expectedScores } from '../model.ts';
 import {
   allOf,
   expression,
-  named,
   node,
   nodeName,
-  podOn,
   podPreferring,
+  podRequiring,
   prefer,
   term,
+  withReusedName,
 } from '../objects.ts';
-import { nodes, preferences } from '../random-selectors.ts';
+import { anyNodes, anyPreferences } from '../random-selectors.ts';
 
 const inZone = (zone: string) => term(expression('zone', 'In', zone));
 const eu1 = node('eu-1', { zone: 'eu-1' });
 const eu2 = node('eu-2', { zone: 'eu-2' });
 const us1 = node('us-1', { zone: 'us-1' });
 
-/** Rules 13 to 15. */
-export function scoreNodes(): void {
+/** Tests rules 13 to 15 of the brief. */
+export function testScore(): void {
   it('scores the best node 100 and the rest in proportion, keeping their order', () => {
     const manyCores = prefer(30, term(expression('cores', 'Gt', '4')));
     const outside = prefer(20, term(expression('zone', 'NotIn', 'eu-1')));
@@ -37,15 +37,15 @@ export function scoreNodes(): void {
   });
 
   it('scores every node 0 if the Pod has no preferences or none match', () => {
-    const requiring = podOn({ zone: 'eu-1' }, allOf(expression('zone', 'In', 'eu-1')));
+    const requiring = podRequiring({ zone: 'eu-1' }, allOf(expression('zone', 'In', 'eu-1')));
     const noNodeAffinity = { spec: { containers: [], affinity: {} } };
     const elsewhere = podPreferring(prefer(50, inZone('ap-1')));
-    for (const pod of [{}, podOn(), noNodeAffinity, podPreferring(), requiring, elsewhere])
+    for (const pod of [{}, podRequiring(), noNodeAffinity, podPreferring(), requiring, elsewhere])
       expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 14: all sums are 0').toEqual([0, 0]);
   });
 
   it("ignores the Pod's requirements, even on a node that the filter would reject", () => {
-    const pod = podOn({ zone: 'eu-1' });
+    const pod = podRequiring({ zone: 'eu-1' });
     pod.spec!.affinity = podPreferring(prefer(10, inZone('us-1'))).spec!.affinity;
     expect(scoreNodeAffinity(pod, [eu1, us1]), 'rule 13: only preferences count').toEqual([0, 100]);
   });
@@ -56,11 +56,11 @@ export function scoreNodes(): void {
     expect(scoreNodeAffinity(pod, [us1, eu2]), 'rule 14: eu-1 is gone').toEqual([0, 100]);
     expect(scoreNodeAffinity(pod, [us1]), 'rule 14: eu-2 is gone too').toEqual([0]);
     expect(scoreNodeAffinity(pod, []), 'rule 14: no node is left').toEqual([]);
-    const alike = (i: number): Node => ({
+    const copyOfEu2 = (i: number): Node => ({
       ...eu2,
       metadata: { ...eu2.metadata, name: `eu-2-${i}` },
     });
-    const many = [...Array.from({ length: 11 }, (_, i) => alike(i)), eu1];
+    const many = [...Array.from({ length: 11 }, (_, i) => copyOfEu2(i)), eu1];
     expect(scoreNodeAffinity(pod, many), 'rule 14: the last of 12 nodes is the best').toEqual([
       ...Array(11).fill(25),
       100,
@@ -69,20 +69,20 @@ export function scoreNodes(): void {
 
   it('uses the new preferences of a Pod recreated with the same name', () => {
     const [first, second] = ['eu-1', 'eu-2'].map((zone) =>
-      named(podPreferring(prefer(10, inZone(zone)))),
+      withReusedName(podPreferring(prefer(10, inZone(zone)))),
     );
     expect(scoreNodeAffinity(first!, [eu1, eu2]), 'rule 13: it prefers eu-1').toEqual([100, 0]);
     expect(scoreNodeAffinity(second!, [eu1, eu2]), 'rule 13: now eu-2').toEqual([0, 100]);
   });
 
   it('rounds down only once, at the end', () => {
-    const outOf = (best: number, other: number) => {
+    const scoresForWeights = (best: number, other: number) => {
       const pod = podPreferring(prefer(best, inZone('eu-1')), prefer(other, inZone('eu-2')));
       return scoreNodeAffinity(pod, [eu1, eu2]);
     };
-    expect(outOf(9, 8), 'rule 14: 800/9 is 88.89').toEqual([100, 88]);
-    expect(outOf(11, 4), 'rule 14: 400/11 is 36.36').toEqual([100, 36]);
-    expect(outOf(100, 29), 'rule 14: 2900/100 is 29').toEqual([100, 29]);
+    expect(scoresForWeights(9, 8), 'rule 14: 800/9 is 88.89').toEqual([100, 88]);
+    expect(scoresForWeights(11, 4), 'rule 14: 400/11 is 36.36').toEqual([100, 36]);
+    expect(scoresForWeights(100, 29), 'rule 14: 2900/100 is 29').toEqual([100, 29]);
   });
 
   it('counts every preference that matches in full, and no partial matches', () => {
@@ -133,35 +133,35 @@ export function scoreNodes(): void {
       ),
       prefer(5, { matchFields: [nodeName('In', 'a', 'b')] }),
     );
-    const wrong = throwsFor(
+    const expected = invalidSelectorOutcome(
       '[2].matchExpressions[1].values',
       '[2].matchExpressions[2].values',
       '[3].matchFields[0].values',
     );
     for (const nodes of [[eu1, us1], []])
       expect(
-        outcomeOf(() => scoreNodeAffinity(pod, nodes)),
+        captureOutcome(() => scoreNodeAffinity(pod, nodes)),
         `rule 15: errors, with ${nodes.length} nodes`,
-      ).toEqual(wrong);
+      ).toEqual(expected);
   });
 
   it("doesn't modify the Pod or the nodes", () => {
     const pod = podPreferring(prefer(1, inZone('us-1')), prefer(9, inZone('eu-1')));
-    const given = [pod, [us1, eu1, eu2]];
-    expect(copyBack(scoreNodeAffinity, ...given).args, 'rule 14: the arguments').toEqual(
-      structuredClone(given),
+    const input = [pod, [us1, eu1, eu2]];
+    expect(copyBack(scoreNodeAffinity, ...input).args, 'rule 14: the arguments').toEqual(
+      structuredClone(input),
     );
   });
 
   it('scores random preferences by their total weight', () => {
-    const property = fc.property(casesOf(fc.tuple(nodes, preferences), 60), (cases) => {
-      const answers = batch(
+    const property = fc.property(casesOf(fc.tuple(anyNodes, anyPreferences), 60), (cases) => {
+      const outcomes = batch(
         scoreNodeAffinity,
         cases.map(([all, preferred]) => [podPreferring(...preferred), all] as const),
       );
       for (const [i, [all, preferred]] of cases.entries())
-        expect(answers[i], JSON.stringify({ preferences: preferred, nodes: all })).toEqual({
-          value: scores(all, preferred),
+        expect(outcomes[i], JSON.stringify({ preferences: preferred, nodes: all })).toEqual({
+          value: expectedScores(all, preferred),
         });
     });
     fc.assert(property, { numRuns: 1 });

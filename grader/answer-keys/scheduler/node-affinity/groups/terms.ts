@@ -4,9 +4,9 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { matchNodeSelector } from '#exercise/scheduler/node-affinity';
 import { batch, callAll } from '#suite';
-import { selected } from '../model.ts';
+import { matchingNodes } from '../model.ts';
 import { allOf, anyOf, expression, node, nodeName, term } from '../objects.ts';
-import { nodes, selector } from '../random-selectors.ts';
+import { anyNodes, anySelector } from '../random-selectors.ts';
 
 const ssd = expression('disk', 'In', 'ssd');
 const large = expression('size', 'In', 'large');
@@ -14,8 +14,8 @@ const large = expression('size', 'In', 'large');
 const matches = (selector: NodeSelector, labels: Record<string, string>) =>
   matchNodeSelector(selector, node('node-1', labels));
 
-/** Rules 5 to 7. */
-export function matchTerms(): void {
+/** Tests rules 5 to 7 of the brief. */
+export function testTerms(): void {
   it('matches if any one term matches', () => {
     const either = anyOf(term(ssd), term(large));
     expect(matches(either, { disk: 'ssd', size: 'small' }), 'rule 5: the first term').toBe(true);
@@ -43,10 +43,13 @@ export function matchTerms(): void {
       ['rule 4: example.com/disk is not disk', ssd, node('a', { 'example.com/disk': 'ssd' })],
       ["rule 4: an annotation isn't a label", ssd, annotated],
     ] as const;
-    const answers = callAll(
-      cases.map(([, asked, on]) => ({ on: matchNodeSelector, args: [allOf(asked), on] })),
+    const results = callAll(
+      cases.map(([, criteria, testNode]) => ({
+        testNode: matchNodeSelector,
+        args: [allOf(criteria), testNode],
+      })),
     );
-    for (const [i, [why]] of cases.entries()) expect(answers[i], why).toBe(false);
+    for (const [i, [message]] of cases.entries()) expect(results[i], message).toBe(false);
   });
 
   it("requires a term's fields to match too", () => {
@@ -55,10 +58,11 @@ export function matchTerms(): void {
     const labels = { disk: 'ssd', size: 'large' };
     expect(matchNodeSelector(selector, node('a', labels)), 'rule 5: all match').toBe(true);
     expect(matchNodeSelector(selector, node('a2', labels)), 'rule 5: a different name').toBe(false);
-    const one = anyOf({ matchExpressions: [ssd], matchFields: [nodeName('In', 'a')] });
-    expect(matchNodeSelector(one, node('a', labels)), 'rule 5: one of each, and both match').toBe(
-      true,
-    );
+    const oneOfEach = anyOf({ matchExpressions: [ssd], matchFields: [nodeName('In', 'a')] });
+    expect(
+      matchNodeSelector(oneOfEach, node('a', labels)),
+      'rule 5: one of each, and both match',
+    ).toBe(true);
   });
 
   it('never matches an empty term, but still tries the other terms', () => {
@@ -109,22 +113,27 @@ export function matchTerms(): void {
   it("requires both a term's expressions and its fields", () => {
     const notAorB = [nodeName('NotIn', 'a'), nodeName('NotIn', 'b')];
     const both = anyOf({ matchExpressions: [ssd], matchFields: notAorB });
-    const on = (name: string, disk: string) => matchNodeSelector(both, node(name, { disk }));
-    expect(on('c', 'ssd'), 'rule 5: all match').toBe(true);
-    expect(on('b', 'ssd'), "rule 5: the last field doesn't match").toBe(false);
-    expect(on('c', 'hdd'), "rule 5: the expression doesn't match").toBe(false);
+    const matchesOn = (name: string, disk: string) => matchNodeSelector(both, node(name, { disk }));
+    expect(matchesOn('c', 'ssd'), 'rule 5: all match').toBe(true);
+    expect(matchesOn('b', 'ssd'), "rule 5: the last field doesn't match").toBe(false);
+    expect(matchesOn('c', 'hdd'), "rule 5: the expression doesn't match").toBe(false);
   });
 
   it('matches the right nodes for random selectors', () => {
-    const property = fc.property(casesOf(fc.tuple(nodes, selector), 60), (cases) => {
-      const calls = cases.flatMap(([all, asked]) => all.map((on) => ({ all, asked, on })));
-      const answers = batch(
-        matchNodeSelector,
-        calls.map(({ asked, on }) => [asked, on] as const),
+    const property = fc.property(casesOf(fc.tuple(anyNodes, anySelector), 60), (cases) => {
+      const calls = cases.flatMap(([allNodes, criteria]) =>
+        allNodes.map((testNode) => ({ allNodes, criteria, testNode })),
       );
-      for (const [i, { all, asked, on }] of calls.entries())
-        expect(answers[i], `${JSON.stringify(asked)} on ${JSON.stringify(on.metadata)}`).toEqual({
-          value: selected(all, asked).includes(on),
+      const results = batch(
+        matchNodeSelector,
+        calls.map(({ criteria, testNode }) => [criteria, testNode] as const),
+      );
+      for (const [i, { allNodes, criteria, testNode }] of calls.entries())
+        expect(
+          results[i],
+          `${JSON.stringify(criteria)} on ${JSON.stringify(testNode.metadata)}`,
+        ).toEqual({
+          value: matchingNodes(allNodes, criteria).includes(testNode),
         });
     });
     fc.assert(property, { numRuns: 1 });

@@ -1,98 +1,106 @@
 import type { FieldError, NodeSelector } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { outcomeOf, throwsFor } from '../bad-fields.ts';
+import { captureOutcome, invalidSelectorOutcome } from '../bad-fields.ts';
 import { allOf, anyOf, expression, node, nodeName } from '../objects.ts';
 import { matchNodeSelector } from '../reference.ts';
 
-// What the kit gives. The suite tests only what learners write.
+// Tests the selector validation that the kit provides. The hidden suite covers only what learners
+// write.
 
 const matches = (selector: NodeSelector, labels: Record<string, string>) =>
   matchNodeSelector(selector, node('node-1', labels));
 
-describe('Malformed selectors', () => {
-  /** The paths reported for one expression alone, on a node without labels. */
-  const alone = (key: string, operator: string, values?: string[]) =>
-    outcomeOf(() => matches(allOf({ key, operator, ...(values && { values }) }), {}));
-  /** The same for one requirement on the node's name. */
-  const fieldAlone = (operator: string, values?: string[]) => {
+describe('selector validation', () => {
+  /** Returns the outcome of matching a single expression against a node without labels. */
+  const tryExpression = (key: string, operator: string, values?: string[]) =>
+    captureOutcome(() => matches(allOf({ key, operator, ...(values && { values }) }), {}));
+  /** Returns the outcome of matching a single `matchFields` requirement on the node's name. */
+  const tryField = (operator: string, values?: string[]) => {
     const requirement = { key: 'metadata.name', operator, ...(values && { values }) };
-    return outcomeOf(() => matches(anyOf({ matchFields: [requirement] }), {}));
+    return captureOutcome(() => matches(anyOf({ matchFields: [requirement] }), {}));
   };
-  const inExpression = (part: string) =>
-    throwsFor(`nodeSelectorTerms[0].matchExpressions[0].${part}`);
-  const inField = (part: string) => throwsFor(`nodeSelectorTerms[0].matchFields[0].${part}`);
+  const expressionError = (part: string) =>
+    invalidSelectorOutcome(`nodeSelectorTerms[0].matchExpressions[0].${part}`);
+  const fieldError = (part: string) =>
+    invalidSelectorOutcome(`nodeSelectorTerms[0].matchFields[0].${part}`);
 
-  it('an unknown operator is an error, not a mismatch', () => {
+  it('reports an unknown operator as an error, not a mismatch', () => {
     for (const operator of ['Equals', 'in', 'NotExists', '', 'constructor'])
-      expect(alone('zone', operator, ['eu-1']), `"${operator}" is no operator`).toEqual(
-        inExpression('operator'),
+      expect(tryExpression('zone', operator, ['eu-1']), `"${operator}" is not an operator`).toEqual(
+        expressionError('operator'),
       );
   });
 
-  it('too few or too many values for the operator are an error', () => {
+  it('rejects too few or too many values for the operator', () => {
     for (const operator of ['In', 'NotIn', 'Gt', 'Lt']) {
-      expect(alone('zone', operator, []), `${operator} with an empty list`).toEqual(
-        inExpression('values'),
+      expect(tryExpression('zone', operator, []), `${operator} with an empty list`).toEqual(
+        expressionError('values'),
       );
-      expect(alone('zone', operator), `${operator} without values`).toEqual(inExpression('values'));
+      expect(tryExpression('zone', operator), `${operator} without values`).toEqual(
+        expressionError('values'),
+      );
     }
     for (const operator of ['Exists', 'DoesNotExist'])
-      expect(alone('zone', operator, ['a']), `${operator} with a value`).toEqual(
-        inExpression('values'),
+      expect(tryExpression('zone', operator, ['a']), `${operator} with a value`).toEqual(
+        expressionError('values'),
       );
     for (const operator of ['Gt', 'Lt'])
-      expect(alone('zone', operator, ['4', '8']), `${operator} with two values`).toEqual(
-        inExpression('values'),
+      expect(tryExpression('zone', operator, ['4', '8']), `${operator} with two values`).toEqual(
+        expressionError('values'),
       );
   });
 
-  it('Gt and Lt take only an integer', () => {
+  it('requires an integer for Gt and Lt', () => {
     for (const bound of ['', 'many', '8.0', '8e0', '0x8', '1_0', '-1', '9223372036854775808']) {
-      expect(alone('cores', 'Gt', [bound]), `Gt "${bound}"`).toEqual(inExpression('values'));
-      expect(alone('cores', 'Lt', [bound]), `Lt "${bound}"`).toEqual(inExpression('values'));
+      expect(tryExpression('cores', 'Gt', [bound]), `Gt "${bound}"`).toEqual(
+        expressionError('values'),
+      );
+      expect(tryExpression('cores', 'Lt', [bound]), `Lt "${bound}"`).toEqual(
+        expressionError('values'),
+      );
     }
-    expect(alone('cores', 'Gt', ['9223372036854775807'])).toEqual({ returned: false });
+    expect(tryExpression('cores', 'Gt', ['9223372036854775807'])).toEqual({ returned: false });
   });
 
-  it('a key must be a legal label key', () => {
+  it('requires a valid label key', () => {
     for (const key of ['', 'two words', '/zone', 'a/b/c', 'z'.repeat(64)])
-      expect(alone(key, 'DoesNotExist'), `key "${key}"`).toEqual(inExpression('key'));
-    expect(alone('topology.kubernetes.io/zone', 'Exists')).toEqual({ returned: false });
+      expect(tryExpression(key, 'DoesNotExist'), `key "${key}"`).toEqual(expressionError('key'));
+    expect(tryExpression('topology.kubernetes.io/zone', 'Exists')).toEqual({ returned: false });
   });
 
-  it('every value must be a legal label value', () => {
-    expect(alone('zone', 'NotIn', ['___@#$%^'])).toEqual(inExpression('values'));
-    expect(alone('zone', 'NotIn', ['eu-1', '-1'])).toEqual(inExpression('values'));
+  it('requires valid label values', () => {
+    expect(tryExpression('zone', 'NotIn', ['___@#$%^'])).toEqual(expressionError('values'));
+    expect(tryExpression('zone', 'NotIn', ['eu-1', '-1'])).toEqual(expressionError('values'));
   });
 
-  it('matchFields takes only In and NotIn, with exactly one value', () => {
+  it('allows only In and NotIn with exactly one value in matchFields', () => {
     for (const operator of ['Exists', 'DoesNotExist', 'Gt', 'Lt', 'Equals'])
-      expect(fieldAlone(operator, ['a']), `${operator} on a field`).toEqual(inField('operator'));
+      expect(tryField(operator, ['a']), `${operator} on a field`).toEqual(fieldError('operator'));
     for (const operator of ['In', 'NotIn'])
       for (const names of [undefined, [], ['node-1', 'node-2']])
         expect(
-          fieldAlone(operator, names),
+          tryField(operator, names),
           `${operator} with ${names?.length ?? 'no'} values`,
-        ).toEqual(inField('values'));
+        ).toEqual(fieldError('values'));
   });
 
-  it('a node name in matchFields may be longer than a label value', () => {
+  it('allows a node name in matchFields to be longer than a label value', () => {
     const long = `${'n'.repeat(60)}.example.com`;
     const selector = anyOf({ matchFields: [nodeName('In', long)] });
     expect(matchNodeSelector(selector, node(long))).toBe(true);
   });
 
-  it('each error says whether a value is unsupported or invalid, and why', () => {
+  it('gives each error a type (unsupported or invalid) and a detail', () => {
     const selector = allOf(expression('zone', 'Equals', 'eu-1'), expression('two words', 'Exists'));
-    const because = expect.stringMatching(/\S/);
-    expect(errorsOf(() => matches(selector, {}))).toEqual([
-      expect.objectContaining({ type: 'FieldValueNotSupported', detail: because }),
-      expect.objectContaining({ type: 'FieldValueInvalid', detail: because }),
+    const nonEmpty = expect.stringMatching(/\S/);
+    expect(captureErrors(() => matches(selector, {}))).toEqual([
+      expect.objectContaining({ type: 'FieldValueNotSupported', detail: nonEmpty }),
+      expect.objectContaining({ type: 'FieldValueInvalid', detail: nonEmpty }),
     ]);
   });
 });
 
-function errorsOf(call: () => unknown): readonly FieldError[] {
+function captureErrors(call: () => unknown): readonly FieldError[] {
   try {
     call();
     return [];

@@ -9,14 +9,14 @@ import {
 } from '#exercise/scheduler/node-resources-fit';
 import { attachCalls, batch, copyBack } from '#suite';
 import {
-  anyPlainCases,
-  capacityOf,
+  anySingleContainerCases,
+  createNodeInfo,
+  createPod,
   describeCase,
-  findMost,
-  nodeOf,
-  podOf,
+  getAllocatable,
+  peakRequest,
   resources,
-  sumOf,
+  totalRequest,
 } from '../any-pods.ts';
 import { listKindsOf } from '../kinds-of-pods.ts';
 import { container, gi, nodeInfo, pod, startingPod } from '../objects.ts';
@@ -219,17 +219,22 @@ export function checkRoom(): void {
   });
 
   it('handles random Pods and nodes', () => {
-    const property = fc.property(anyPlainCases, (cases) => {
+    const property = fc.property(anySingleContainerCases, (cases) => {
       const answers = batch(
         insufficientResources,
-        cases.map(({ life, nodes }) => [podOf(life), nodeOf(nodes[0]!)]),
+        cases.map(({ life, nodes }) => [createPod(life), createNodeInfo(nodes[0]!)]),
       );
       for (const [i, { life, nodes }] of cases.entries()) {
         const answer = answers[i]!;
         if ('error' in answer) throw answer.error;
         const on = nodes[0]!;
         const rows = resources.map((name) =>
-          row(name, findMost(life, name), sumOf(on.lives, name), capacityOf(on, name)),
+          row(
+            name,
+            peakRequest(life, name),
+            totalRequest(on.lives, name),
+            getAllocatable(on, name),
+          ),
         );
         const short = [places(on.lives.length, on.places), ...rows].filter(
           ({ requested, used, capacity }) => requested > 0 && requested + used > capacity,

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { scoreLeastAllocated } from '#exercise/scheduler/node-resources-fit';
 import { attachCalls, batch, copyBack } from '#suite';
-import { anyCases, describeCase, nodeOf, podOf, scoreOf } from '../any-pods.ts';
+import { anyCases, createNodeInfo, createPod, describeCase, expectedScore } from '../any-pods.ts';
 import { listKindsOf } from '../kinds-of-pods.ts';
 import { nodeInfo, pod, startingPod } from '../objects.ts';
 import { expectEach } from './expect-each.ts';
@@ -200,12 +200,16 @@ export function checkScore(): void {
     const property = fc.property(anyCases, (cases) => {
       const answers = batch(
         scoreLeastAllocated,
-        cases.map(({ life, nodes, weights }) => [podOf(life), nodes.map(nodeOf), weights]),
+        cases.map(({ life, nodes, weights }) => [
+          createPod(life),
+          nodes.map(createNodeInfo),
+          weights,
+        ]),
       );
       for (const [i, one] of cases.entries()) {
         const answer = answers[i]!;
         if ('error' in answer) throw answer.error;
-        const scores = one.nodes.map((on) => scoreOf(one, on));
+        const scores = one.nodes.map((on) => expectedScore(one, on));
         const about = `The weights are ${JSON.stringify(one.weights)}. ${describeCase(one.life, ...one.nodes)}`;
         expect(answer.value, about).toEqual(scores);
       }
