@@ -2,9 +2,9 @@
 // rules instead of comparing their text.
 // @seed 1832591373
 
-import { testRandomClusters } from './groups/any-cluster.ts';
 import { testDestinations } from './groups/destinations.ts';
 import { testEndpoints } from './groups/endpoints.ts';
+import { testRandomClusters } from './groups/random-clusters.ts';
 import { testWholeNode } from './groups/whole-node.ts';
 
 testEndpoints();

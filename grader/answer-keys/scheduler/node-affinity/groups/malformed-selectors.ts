@@ -4,10 +4,10 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { matchNodeSelector } from '#exercise/scheduler/node-affinity';
 import { batch } from '#suite';
-import { captureOutcome, getErrorFields, invalidSelectorOutcome } from '../bad-fields.ts';
 import { matchingNodes } from '../model.ts';
 import { allOf, anyOf, expression, node, nodeName, term } from '../objects.ts';
 import { anyFlawedSelector, anyNodes } from '../random-selectors.ts';
+import { captureOutcome, getErrorFields, invalidSelectorOutcome } from '../selector-errors.ts';
 
 const malformed = expression('cores', 'Gt', 'many');
 const ssd = expression('disk', 'In', 'ssd');

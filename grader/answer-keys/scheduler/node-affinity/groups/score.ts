@@ -4,7 +4,6 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { scoreNodeAffinity } from '#exercise/scheduler/node-affinity';
 import { batch, copyBack } from '#suite';
-import { captureOutcome, invalidSelectorOutcome } from '../bad-fields.ts';
 import { expectedScores } from '../model.ts';
 import {
   allOf,
@@ -18,6 +17,7 @@ import {
   withReusedName,
 } from '../objects.ts';
 import { anyNodes, anyPreferences } from '../random-selectors.ts';
+import { captureOutcome, invalidSelectorOutcome } from '../selector-errors.ts';
 
 const inZone = (zone: string) => term(expression('zone', 'In', zone));
 const eu1 = node('eu-1', { zone: 'eu-1' });

@@ -1,8 +1,8 @@
 import type { FieldError, NodeSelector } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { captureOutcome, invalidSelectorOutcome } from '../bad-fields.ts';
 import { allOf, anyOf, expression, node, nodeName } from '../objects.ts';
 import { matchNodeSelector } from '../reference.ts';
+import { captureOutcome, invalidSelectorOutcome } from '../selector-errors.ts';
 
 // Tests the selector validation that the kit provides. The hidden suite covers only what learners
 // write.
