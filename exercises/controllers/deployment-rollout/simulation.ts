@@ -2,7 +2,10 @@ import type { Simulation } from '#simulation';
 import type { RolloutPart } from './simulation/part.ts';
 import { RolloutWorld } from './simulation/rollout-world.ts';
 
-/** A Deployment that is rolled by the controller; ReplicaSets, Pods and a colleague who releases versions are played. */
+/**
+ * Shows the Deployment controller performing rolling updates. The ReplicaSet controller, the Pods
+ * and a colleague who releases new versions are simulated.
+ */
 export const simulation: Simulation<RolloutPart> = {
   title: 'A rolling update',
   about:

@@ -2,7 +2,10 @@ import type { Simulation } from '#simulation';
 import { GarbageWorld } from './simulation/garbage-world.ts';
 import type { GarbagePart } from './simulation/part.ts';
 
-/** Two Deployments and all that they own; the kubelet and a colleague are played. */
+/**
+ * Shows cascading deletion with two Deployments and their dependents. The kubelet and a colleague
+ * are simulated.
+ */
 export const simulation: Simulation<GarbagePart> = {
   title: 'Cascading deletion',
   about:

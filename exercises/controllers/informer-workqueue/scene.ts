@@ -1,138 +1,150 @@
 import type { ObjectEvent } from 'course/kit';
 import type { InformerMove as Move, Scene, Stage } from '#scene';
-import { exercise, Pipeline, replicas, Stop } from './scene/pipeline.ts';
+import { exercise, MismatchError, Pipeline, replicas } from './scene/pipeline.ts';
 
-/** Changes travel through the cache and the queue to a controller that keeps three Pods. Each step of the exercise has its act. */
+/**
+ * Shows changes flowing through the cache and the queue to a controller that maintains three Pods.
+ * There is one act for each step of the exercise.
+ */
 export const scene: Scene = {
   listens: { [exercise]: [] },
   besideCluster: true,
   async play(stage) {
-    const way = new Pipeline(stage);
+    const pipeline = new Pipeline(stage);
     try {
-      for (const act of [listFirst, watch, listAgain, queueKeys, work]) {
-        await act(stage, way);
-        await way.settle();
-        way.step++;
+      for (const act of [initialList, watch, relist, queueKeys, processKeys]) {
+        await act(stage, pipeline);
+        await pipeline.settle();
+        pipeline.step++;
       }
     } catch (error) {
-      if (error instanceof Stop) return error.mismatch;
+      if (error instanceof MismatchError) return error.mismatch;
       throw error;
     }
     return 'Every controller in your cluster now uses your cache and your queue.';
   },
 };
 
-async function listFirst(stage: Stage, way: Pipeline): Promise<void> {
+async function initialList(stage: Stage, pipeline: Pipeline): Promise<void> {
   await stage.step(
     `A controller wants ${replicas} Pods, which already exist. Your informer lists them.`,
     'kubectl get pods --show-labels',
   );
   const heard: string[] = [];
-  while (heard.length < replicas) heard.push(`add ${await way.create()}`);
-  await way.make(
-    [way.list()],
+  while (heard.length < replicas) heard.push(`add ${await pipeline.create()}`);
+  await pipeline.run(
+    [pipeline.list()],
     { heard },
     { asked: '#fill(web-1, web-2, web-3)', travels: ['apiserver', 'cache', 'list'] },
   );
   await stage.step('A second handler registers late. It must be notified of every Pod too.');
-  await way.make([{ do: 'join' }], { heard }, { travels: ['cache', 'handler', 'all Pods'] });
+  await pipeline.run([{ do: 'join' }], { heard }, { travels: ['cache', 'handler', 'all Pods'] });
 }
 
-async function watch(stage: Stage, way: Pipeline): Promise<void> {
+async function watch(stage: Stage, pipeline: Pipeline): Promise<void> {
   await stage.step(
     'The scene changes web-1 and deletes web-2.',
     'kubectl label pod web-1 version=v2 --overwrite',
     'kubectl delete pod web-2',
   );
-  await way.relabel('web-1', 'v2');
-  await way.make(
-    [event(way, 'MODIFIED', 'web-1')],
+  await pipeline.relabel('web-1', 'v2');
+  await pipeline.run(
+    [watchEvent(pipeline, 'MODIFIED', 'web-1')],
     { heard: ['update web-1 v1 to v2'] },
     { asked: '#apply(MODIFIED web-1 v2)', travels: ['apiserver', 'cache', 'MODIFIED web-1'] },
   );
-  await way.delete('web-2');
-  await way.make(
-    [event(way, 'DELETED', 'web-2')],
+  await pipeline.delete('web-2');
+  await pipeline.run(
+    [watchEvent(pipeline, 'DELETED', 'web-2')],
     { heard: ['delete web-2'] },
     { asked: '#apply(DELETED web-2)', travels: ['apiserver', 'cache', 'DELETED web-2'] },
   );
-  await replace(way);
+  await replacePod(pipeline);
 }
 
-async function listAgain(stage: Stage, way: Pipeline): Promise<void> {
+async function relist(stage: Stage, pipeline: Pipeline): Promise<void> {
   await stage.step(
     'The scene deletes web-3, but the event is lost. Your informer relists.',
     'kubectl delete pod web-3',
   );
-  await way.delete('web-3');
+  await pipeline.delete('web-3');
   const heard = ['update web-1', 'update web-4', 'tombstone web-3'];
-  await way.make(
-    [way.list()],
+  await pipeline.run(
+    [pipeline.list()],
     { heard },
     { asked: '#replace(web-1, web-4)', travels: ['apiserver', 'cache', 'new list'] },
   );
-  await replace(way);
+  await replacePod(pipeline);
 }
 
-async function queueKeys(stage: Stage, way: Pipeline): Promise<void> {
+async function queueKeys(stage: Stage, pipeline: Pipeline): Promise<void> {
   await stage.step(
     'The scene deletes web-4 and adds its key twice. A worker must replace it once.',
     'kubectl delete pod web-4',
   );
-  await way.delete('web-4');
+  await pipeline.delete('web-4');
   const key = `${stage.namespace}/web-4`;
   const add: Move = { do: 'add', key };
-  await way.make(
-    [event(way, 'DELETED', 'web-4'), add, { do: 'add', key: `${stage.namespace}/web-1` }, add],
+  await pipeline.run(
+    [
+      watchEvent(pipeline, 'DELETED', 'web-4'),
+      add,
+      { do: 'add', key: `${stage.namespace}/web-1` },
+      add,
+    ],
     { queue: ['web-4', 'web-1'] },
     { asked: 'add(web-4), add(web-1), add(web-4)', travels: ['handler', 'queue', '3 keys'] },
   );
-  await way.make([{ do: 'get' }], { taken: ['web-4'] }, { travels: ['queue', 'worker', 'a key'] });
+  await pipeline.run(
+    [{ do: 'get' }],
+    { taken: ['web-4'] },
+    { travels: ['queue', 'worker', 'a key'] },
+  );
   await stage.step('The key is added again while a worker holds it. It must wait for "done".');
-  await way.make([add], { queue: ['web-1'] }, { travels: ['handler', 'queue', 'web-4'] });
-  await replace(way);
-  await way.make(
+  await pipeline.run([add], { queue: ['web-1'] }, { travels: ['handler', 'queue', 'web-4'] });
+  await replacePod(pipeline);
+  await pipeline.run(
     [{ do: 'done', key }],
     { queue: ['web-1', 'web-4'] },
     { asked: 'done(web-4)', travels: ['worker', 'queue', 'done'] },
   );
 }
 
-async function work(stage: Stage, way: Pipeline): Promise<void> {
+async function processKeys(stage: Stage, pipeline: Pipeline): Promise<void> {
   await stage.step(
     'The scene deletes web-5. The first sync fails, so your worker must retry.',
     'kubectl delete pod web-5',
   );
-  await way.delete('web-5');
+  await pipeline.delete('web-5');
   const keys = ['web-5'];
-  await way.make(
-    [{ do: 'connect' }, event(way, 'DELETED', 'web-5')],
+  await pipeline.run(
+    [{ do: 'connect' }, watchEvent(pipeline, 'DELETED', 'web-5')],
     { queue: keys },
     { travels: ['handler', 'queue', 'a key'] },
   );
-  await way.make(
+  await pipeline.run(
     [{ do: 'work', fails: true }],
     { taken: keys, queue: keys },
     { asked: 'processNextWorkItem(), and sync throws', travels: ['queue', 'worker', 'web-5'] },
   );
-  await way.make(
+  await pipeline.run(
     [{ do: 'work', fails: false }],
     { taken: keys, queue: [] },
     { asked: 'processNextWorkItem(), and sync returns', travels: ['queue', 'worker', 'web-5'] },
   );
-  await replace(way);
+  await replacePod(pipeline);
 }
 
-/** The controller creates a Pod, and the watch tells of it. */
-async function replace(way: Pipeline): Promise<void> {
-  const name = await way.create();
-  await way.make(
-    [event(way, 'ADDED', name)],
+/** Replaces a deleted Pod, as the controller would, and delivers its watch event. */
+async function replacePod(pipeline: Pipeline): Promise<void> {
+  const name = await pipeline.create();
+  await pipeline.run(
+    [watchEvent(pipeline, 'ADDED', name)],
     { heard: [`add ${name}`] },
     { travels: ['apiserver', 'cache', `ADDED ${name}`] },
   );
 }
 
-function event(way: Pipeline, type: ObjectEvent['type'], name: string): Move {
-  return { do: 'event', event: { type, object: way.objectOf(name) } };
+function watchEvent(pipeline: Pipeline, type: ObjectEvent['type'], name: string): Move {
+  return { do: 'event', event: { type, object: pipeline.getPod(name) } };
 }

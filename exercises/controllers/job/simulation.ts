@@ -2,7 +2,10 @@ import type { Simulation } from '#simulation';
 import type { JobPart } from './simulation/job-part.ts';
 import { JobWorld } from './simulation/job-world.ts';
 
-/** A Job whose controller makes one request in each step, so that it can be interrupted between any two of them. */
+/**
+ * Shows a Job controller that makes one write per step, so that the user can interrupt it between
+ * any two writes.
+ */
 export const simulation: Simulation<JobPart> = {
   title: 'A Job that counts its Pods',
   about:

@@ -2,12 +2,15 @@ import type { Simulation } from '#simulation';
 import { NodeWorld } from './simulation/node-world.ts';
 import type { NodePart, TaintsPart } from './simulation/parts.ts';
 
-/** Whose rule it is that a toleration tolerates a taint. */
+/** The other exercise that the simulation needs, to decide whether a toleration matches a taint. */
 interface OtherParts {
   readonly 'scheduler/taints-tolerations': TaintsPart;
 }
 
-/** Six nodes in two zones, watched over by both controllers; kubelets, ReplicaSets and the scheduler are played. */
+/**
+ * Shows the node lifecycle and taint eviction controllers managing six nodes in two zones. The
+ * kubelets, ReplicaSets and scheduler are simulated.
+ */
 export const simulation: Simulation<NodePart, OtherParts> = {
   title: 'When nodes go silent',
   about:

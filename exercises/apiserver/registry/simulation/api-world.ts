@@ -47,7 +47,7 @@ export class ApiWorld implements SimulationRun, ApiView {
     this.watchers = ['', 'tier=front'].map(
       (selector, index) => new Watcher(index + 1, selector, this.tracedRegistry.registry),
     );
-    this.cache.take(this.tracedRegistry.registry.list(namespace));
+    this.cache.update(this.tracedRegistry.registry.list(namespace));
     this.request = randomValidRequest(this.random, this.cache);
     this.narration = [
       "An apiserver stores the dev namespace's Deployments in etcd. There aren't any yet. An object's version is the revision of its last write.",
@@ -173,7 +173,7 @@ export class ApiWorld implements SimulationRun, ApiView {
   private respond({ response, isRejected }: Outcome): void {
     this.response = response;
     if (!isRejected) this.narration.push(`The response is ${response}.`);
-    if (this.cache.take(this.tracedRegistry.registry.list(namespace)))
+    if (this.cache.update(this.tracedRegistry.registry.list(namespace)))
       this.pendingSteps = [
         () => void this.narration.push(...this.watchers.map((each) => each.receive(this.request))),
       ];

@@ -8,7 +8,7 @@ export class ObjectCache implements VersionHistory {
   private readonly versionsByName = new Map<string, readonly string[]>();
 
   /** Replaces the cached list. Returns true if anything changed since the previous one. */
-  take({ items, metadata }: KubernetesList<Stored<Unstructured>>): boolean {
+  update({ items, metadata }: KubernetesList<Stored<Unstructured>>): boolean {
     const hasChanged = metadata.resourceVersion !== this.revision;
     this.revision = metadata.resourceVersion ?? '';
     this.objects = items;

@@ -7,9 +7,9 @@ import {
 } from 'course/kit';
 import { type Choice, type Frame, type Line, line, type SimulationRun, span } from '#simulation';
 import { type Command, commands } from './commands.ts';
-import { lists } from './table.ts';
+import { resourceLists } from './table.ts';
 
-/** What the exercise's file exports. */
+/** The exports of the exercise's module that this simulation uses. */
 export interface RequestPart {
   parseRequestInfo(method: string, url: string): RequestInfo;
   findRow(lists: readonly APIResourceList[], info: RequestInfo): APIResource | undefined;
@@ -21,33 +21,36 @@ export interface RequestPart {
   ): string | undefined;
 }
 
-/** How far a command has come. */
-interface Journey {
+/** A command and the results of the stages it has been through so far. */
+interface CommandProgress {
   readonly command: Command;
   readonly url?: string;
   readonly info?: RequestInfo;
-  readonly answer?: string;
+  readonly result?: string;
 }
 
-/** Commands on their way to the apiserver, one after the other: from a word to a path, and from the path to a row. */
+/**
+ * Runs one kubectl command at a time: resolves its resource name to a path, then parses the path
+ * and finds its row in the resource table.
+ */
 export class RequestWorld implements SimulationRun {
   readonly #part: RequestPart;
   readonly #random: Random;
-  #journey: Journey | undefined;
-  #said = "You're in the shop namespace. You haven't run anything yet.";
+  #progress: CommandProgress | undefined;
+  #narration = "You're in the shop namespace. You haven't run anything yet.";
 
-  constructor(part: RequestPart, seed: number) {
-    this.#part = part;
+  constructor(field: RequestPart, seed: number) {
+    this.#part = field;
     this.#random = seededRandom(seed);
   }
 
   step(): void {
-    const journey = this.#journey;
-    if (!journey || journey.answer !== undefined)
-      this.#type(commands[this.#random.intn(commands.length)]!);
-    else if (journey.url === undefined) this.#findUrl(journey.command);
-    else if (!journey.info) this.#readRequest(journey, journey.url);
-    else this.#findRow(journey, journey.info);
+    const progress = this.#progress;
+    if (!progress || progress.result !== undefined)
+      this.#startCommand(commands[this.#random.intn(commands.length)]!);
+    else if (progress.url === undefined) this.#buildUrl(progress.command);
+    else if (!progress.info) this.#parseRequest(progress, progress.url);
+    else this.#findRow(progress, progress.info);
   }
 
   choices(): readonly Choice[] {
@@ -55,68 +58,76 @@ export class RequestWorld implements SimulationRun {
   }
 
   choose(id: string): void {
-    this.#type(commands.find((each) => each.id === id)!);
+    this.#startCommand(commands.find((each) => each.id === id)!);
   }
 
   frame(): Frame {
-    return { sentences: [this.#said], picture: this.#journey ? draw(this.#journey) : [] };
+    return {
+      sentences: [this.#narration],
+      picture: this.#progress ? drawProgress(this.#progress) : [],
+    };
   }
 
-  #type(command: Command): void {
-    this.#journey = { command };
-    this.#said = `You run: kubectl ${command.text}.`;
+  #startCommand(command: Command): void {
+    this.#progress = { command };
+    this.#narration = `You run: kubectl ${command.text}.`;
   }
 
-  #findUrl(command: Command): void {
+  #buildUrl(command: Command): void {
     const { resourceArg, name, pathSuffix, method } = command;
     const path =
-      resourceArg === undefined ? '' : this.#part.findPath(lists, resourceArg, 'shop', name);
+      resourceArg === undefined
+        ? ''
+        : this.#part.findPath(resourceLists, resourceArg, 'shop', name);
     if (path === undefined) {
-      this.#journey = { command, answer: 'no request' };
-      this.#said = `kubectl can't find the word ${resourceArg} in the table, so it sends nothing.`;
+      this.#progress = { command, result: 'no request' };
+      this.#narration = `kubectl can't find the word ${resourceArg} in the table, so it sends nothing.`;
       return;
     }
     const url = `${path}${pathSuffix}`;
-    this.#journey = { command, url };
-    const how =
+    this.#progress = { command, url };
+    const intro =
       resourceArg === undefined
         ? 'You supplied the path'
         : `The word ${resourceArg} is in the table`;
-    this.#said = `${how}, so kubectl sends ${method} ${url}.`;
+    this.#narration = `${intro}, so kubectl sends ${method} ${url}.`;
   }
 
-  #readRequest(journey: Journey, url: string): void {
-    const info = this.#part.parseRequestInfo(journey.command.method, url);
-    this.#journey = { ...journey, info };
-    this.#said = info.isResourceRequest
-      ? `The apiserver finds the verb ${info.verb} and the resource ${nameResource(info)}.`
+  #parseRequest(progress: CommandProgress, url: string): void {
+    const info = this.#part.parseRequestInfo(progress.command.method, url);
+    this.#progress = { ...progress, info };
+    this.#narration = info.isResourceRequest
+      ? `The apiserver finds the verb ${info.verb} and the resource ${formatResource(info)}.`
       : `The apiserver finds the verb ${info.verb}. This path doesn't refer to a resource.`;
   }
 
-  #findRow(journey: Journey, info: RequestInfo): void {
-    const row = info.isResourceRequest ? this.#part.findRow(lists, info) : undefined;
-    const [answer, why] = judge(info, row);
-    this.#journey = { ...journey, answer };
-    this.#said = why;
+  #findRow(progress: CommandProgress, info: RequestInfo): void {
+    const row = info.isResourceRequest ? this.#part.findRow(resourceLists, info) : undefined;
+    const [result, explanation] = describeResult(info, row);
+    this.#progress = { ...progress, result };
+    this.#narration = explanation;
   }
 }
 
-function judge(info: RequestInfo, row: APIResource | undefined): [answer: string, why: string] {
+function describeResult(
+  info: RequestInfo,
+  row: APIResource | undefined,
+): [answer: string, why: string] {
   if (!info.isResourceRequest)
     return ['no row needed', "This path doesn't need a row, so the apiserver responds right away."];
-  const name = nameResource(info);
+  const name = formatResource(info);
   if (!row) return ['404', `The table has no row ${name}, so the apiserver responds with 404.`];
   if (!row.verbs.includes(info.verb))
     return ['405', `The row ${name} doesn't have the verb ${info.verb}, so the response is 405.`];
-  const then = 'The apiserver goes ahead if a role allows it.';
-  return [`row ${row.name}`, `The row ${row.name} has the verb ${info.verb}. ${then}`];
+  const nextStep = 'The apiserver goes ahead if a role allows it.';
+  return [`row ${row.name}`, `The row ${row.name} has the verb ${info.verb}. ${nextStep}`];
 }
 
-function nameResource({ resource, subresource }: RequestInfo): string {
+function formatResource({ resource, subresource }: RequestInfo): string {
   return subresource === '' ? resource : `${resource}/${subresource}`;
 }
 
-function draw({ command, url, info, answer }: Journey): Line[] {
+function drawProgress({ command, url, info, result }: CommandProgress): Line[] {
   const lines = [line('you run      ', span(`kubectl ${command.text}`, 'strong'))];
   if (url !== undefined) {
     const [path = '', query] = url.split('?');
@@ -127,16 +138,16 @@ function draw({ command, url, info, answer }: Journey): Line[] {
     lines.push(line('apiserver    verb       ', span(info.verb, 'strong')));
     if (info.isResourceRequest) lines.push(...drawInfo(info));
   }
-  if (answer !== undefined) lines.push(line('result       ', span(answer, 'strong')));
+  if (result !== undefined) lines.push(line('result       ', span(result, 'strong')));
   return lines;
 }
 
 function drawInfo(info: RequestInfo): Line[] {
-  const parts = { group: info.apiGroup, namespace: info.namespace, name: info.name };
+  const fields = { group: info.apiGroup, namespace: info.namespace, name: info.name };
   return [
-    line('             resource   ', span(nameResource(info), 'strong')),
-    ...Object.entries(parts).map(([part, text]) =>
-      line(`             ${part.padEnd(11)}`, text === '' ? span('none', 'dim') : text),
+    line('             resource   ', span(formatResource(info), 'strong')),
+    ...Object.entries(fields).map(([field, text]) =>
+      line(`             ${field.padEnd(11)}`, text === '' ? span('none', 'dim') : text),
     ),
   ];
 }

@@ -1,35 +1,35 @@
 import type { APIResource, APIResourceList } from 'course/kit';
 
-const reading = ['get', 'list', 'watch'];
-const all = [...reading, 'create', 'update', 'patch', 'delete', 'deletecollection'];
-const changing = ['get', 'patch', 'update'];
+const readVerbs = ['get', 'list', 'watch'];
+const allVerbs = [...readVerbs, 'create', 'update', 'patch', 'delete', 'deletecollection'];
+const subresourceVerbs = ['get', 'patch', 'update'];
 
-function makeRow(name: string, kind: string, more: Partial<APIResource> = {}): APIResource {
+function createRow(name: string, kind: string, overrides: Partial<APIResource> = {}): APIResource {
   const singularName = name.includes('/') ? '' : kind.toLowerCase();
-  return { name, singularName, kind, namespaced: true, verbs: all, ...more };
+  return { name, singularName, kind, namespaced: true, verbs: allVerbs, ...overrides };
 }
 
-/** A small part of what an apiserver serves. */
-export const lists: readonly APIResourceList[] = [
+/** The resource table: a small subset of an apiserver's discovery data. */
+export const resourceLists: readonly APIResourceList[] = [
   {
     groupVersion: 'v1',
     resources: [
-      makeRow('namespaces', 'Namespace', {
+      createRow('namespaces', 'Namespace', {
         shortNames: ['ns'],
         namespaced: false,
-        verbs: all.filter((verb) => verb !== 'deletecollection'),
+        verbs: allVerbs.filter((verb) => verb !== 'deletecollection'),
       }),
-      makeRow('namespaces/status', 'Namespace', { namespaced: false, verbs: changing }),
-      makeRow('nodes', 'Node', { shortNames: ['no'], namespaced: false }),
-      makeRow('pods', 'Pod', { shortNames: ['po'] }),
-      makeRow('pods/log', 'Pod', { verbs: ['get'] }),
+      createRow('namespaces/status', 'Namespace', { namespaced: false, verbs: subresourceVerbs }),
+      createRow('nodes', 'Node', { shortNames: ['no'], namespaced: false }),
+      createRow('pods', 'Pod', { shortNames: ['po'] }),
+      createRow('pods/log', 'Pod', { verbs: ['get'] }),
     ],
   },
   {
     groupVersion: 'apps/v1',
     resources: [
-      makeRow('deployments', 'Deployment', { shortNames: ['deploy'] }),
-      makeRow('deployments/scale', 'Scale', { verbs: changing }),
+      createRow('deployments', 'Deployment', { shortNames: ['deploy'] }),
+      createRow('deployments/scale', 'Scale', { verbs: subresourceVerbs }),
     ],
   },
 ];

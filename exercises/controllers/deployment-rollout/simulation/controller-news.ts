@@ -2,28 +2,28 @@ import { type DeploymentCondition, type ReplicaSet, revisionOf } from 'course/ki
 import type { Write } from '#small-cluster';
 import { sizeOf, versionOf } from './part.ts';
 
-/** What the controller did to ReplicaSets, a sentence for each write. */
-export function controllerNews(writes: readonly Write[]): string[] {
+/** Describes the controller's writes to ReplicaSets, one sentence each. */
+export function describeWrites(writes: readonly Write[]): string[] {
   return writes
     .filter(({ resource }) => resource === 'replicasets')
     .map(({ verb, before, after }) => {
-      if (verb === 'create') return tellCreated(after as ReplicaSet);
+      if (verb === 'create') return describeCreate(after as ReplicaSet);
       return verb === 'delete'
-        ? tellDeleted(before as ReplicaSet)
-        : tellUpdated(before as ReplicaSet, after as ReplicaSet);
+        ? describeDelete(before as ReplicaSet)
+        : describeUpdate(before as ReplicaSet, after as ReplicaSet);
     })
-    .map((what) => `The Deployment controller ${what}.`);
+    .map((action) => `The Deployment controller ${action}.`);
 }
 
-function tellCreated(set: ReplicaSet): string {
+function describeCreate(set: ReplicaSet): string {
   return `creates ReplicaSet ${versionOf(set)} as revision ${revisionOf(set)}, with size ${sizeOf(set)}`;
 }
 
-function tellDeleted(set: ReplicaSet): string {
+function describeDelete(set: ReplicaSet): string {
   return `deletes the empty ReplicaSet ${versionOf(set)}, so you can no longer roll back to revision ${revisionOf(set)}`;
 }
 
-function tellUpdated(before: ReplicaSet, after: ReplicaSet): string {
+function describeUpdate(before: ReplicaSet, after: ReplicaSet): string {
   const [version, from, to] = [versionOf(after), sizeOf(before), sizeOf(after)];
   if (from !== to)
     return `scales ReplicaSet ${version} ${from < to ? 'up' : 'down'} from ${from} to ${to}`;
@@ -32,15 +32,18 @@ function tellUpdated(before: ReplicaSet, after: ReplicaSet): string {
   return `records on ReplicaSet ${version} which replica count its size is based on`;
 }
 
-/** Which conditions now say something else. */
-export function conditionNews(
+/** Describes the conditions whose status or reason has changed. */
+export function describeConditionChanges(
   before: readonly DeploymentCondition[] = [],
   after: readonly DeploymentCondition[] = [],
 ): string[] {
   return after
     .filter(
       ({ type, status, reason }) =>
-        !before.some((was) => was.type === type && was.status === status && was.reason === reason),
+        !before.some(
+          (previous) =>
+            previous.type === type && previous.status === status && previous.reason === reason,
+        ),
     )
     .map(
       ({ type, status, reason }) =>

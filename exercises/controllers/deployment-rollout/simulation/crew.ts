@@ -2,107 +2,113 @@ import type { Random, ReplicaSet, Stored } from 'course/kit';
 import { countNoun } from '#simulation';
 import { sizeOf, versionOf } from './part.ts';
 
-/** A Pod. `left` are the steps until its state ends. */
-interface Replica {
+/** A simulated Pod. `stepsLeft` counts down to its next state change. */
+interface FakePod {
   /** The name of its ReplicaSet. */
   readonly set: string;
   readonly version: string;
-  state: 'starting' | 'available' | 'failing' | 'ending';
-  left: number;
+  state: 'starting' | 'available' | 'failing' | 'terminating';
+  stepsLeft: number;
 }
 
-/** The ReplicaSet controller and the kubelets: they make and end Pods as the sizes say, start them, and report. */
-export class Crew {
+/**
+ * Stands in for the ReplicaSet controller and the kubelets: creates, starts and deletes Pods to
+ * match each ReplicaSet's size, and computes its status. Methods that change Pods return their
+ * narration.
+ */
+export class PodSimulator {
   /** Oldest first. */
-  readonly pods: Replica[] = [];
-  /** Versions whose Pods crash whenever they start. */
-  readonly broken = new Set<string>();
+  readonly pods: FakePod[] = [];
+  /** Versions whose Pods always crash on startup. */
+  readonly brokenVersions = new Set<string>();
 
   constructor(private readonly random: Random) {}
 
-  /** The Pods of a ReplicaSet in a state, or all that are not ending. */
-  of({ metadata }: Stored<ReplicaSet>, state?: Replica['state']): Replica[] {
-    const own = this.pods.filter(({ set }) => set === metadata.name);
-    return own.filter((pod) => (state ? pod.state === state : pod.state !== 'ending'));
+  /** Returns a ReplicaSet's Pods in the given state, or by default all that aren't terminating. */
+  podsOf({ metadata }: Stored<ReplicaSet>, state?: FakePod['state']): FakePod[] {
+    const owned = this.pods.filter(({ set }) => set === metadata.name);
+    return owned.filter((pod) => (state ? pod.state === state : pod.state !== 'terminating'));
   }
 
-  available(): Replica[] {
+  listAvailable(): FakePod[] {
     return this.pods.filter(({ state }) => state === 'available');
   }
 
-  /** Creates or ends the difference between a size and its Pods. */
-  match(set: Stored<ReplicaSet>): string[] {
-    const missing = sizeOf(set) - this.of(set).length;
-    if (missing > 0) return this.create(set, missing);
-    return missing < 0 ? this.end(set, -missing) : [];
+  /** Creates or deletes Pods until their number matches the ReplicaSet's size. */
+  reconcile(set: Stored<ReplicaSet>): string[] {
+    const missing = sizeOf(set) - this.podsOf(set).length;
+    if (missing > 0) return this.createPods(set, missing);
+    return missing < 0 ? this.deletePods(set, -missing) : [];
   }
 
-  /** One step of time passes for each Pod. */
-  pass(): string[] {
-    const told = new Map<string, number>();
+  /** Advances every Pod by one step. */
+  tick(): string[] {
+    const counts = new Map<string, number>();
     for (const pod of [...this.pods]) {
-      pod.left -= 1;
-      if (pod.left > 0) continue;
-      const what = this.next(pod);
-      if (what) told.set(what, (told.get(what) ?? 0) + 1);
+      pod.stepsLeft -= 1;
+      if (pod.stepsLeft > 0) continue;
+      const transition = this.transition(pod);
+      if (transition) counts.set(transition, (counts.get(transition) ?? 0) + 1);
     }
-    return [...told].map(([what, count]) => {
-      const [version, one, many] = what.split('|');
-      return `${countNoun(count, 'Pod')} of ${version} ${count === 1 ? one : many}.`;
+    return [...counts].map(([transition, count]) => {
+      const [version, singular, plural] = transition.split('|');
+      return `${countNoun(count, 'Pod')} of ${version} ${count === 1 ? singular : plural}.`;
     });
   }
 
-  /** A Pod that was available is not, for a while. */
-  fail(pod: Replica): string {
+  /** Makes an available Pod fail its readiness probe for a while. */
+  fail(pod: FakePod): string {
     pod.state = 'failing';
-    pod.left = 4;
+    pod.stepsLeft = 4;
     return `A Pod of ${pod.version} fails its readiness probe and is no longer available.`;
   }
 
-  /** What the ReplicaSet's status should say. */
-  report(set: Stored<ReplicaSet>): NonNullable<ReplicaSet['status']> {
-    const availableReplicas = this.of(set, 'available').length;
+  /** Computes a ReplicaSet's status from its Pods. */
+  computeStatus(set: Stored<ReplicaSet>): NonNullable<ReplicaSet['status']> {
+    const availableReplicas = this.podsOf(set, 'available').length;
     return {
-      replicas: this.of(set).length,
+      replicas: this.podsOf(set).length,
       readyReplicas: availableReplicas,
       availableReplicas,
       observedGeneration: set.metadata.generation ?? 0,
     };
   }
 
-  private create(set: Stored<ReplicaSet>, count: number): string[] {
+  private createPods(set: Stored<ReplicaSet>, count: number): string[] {
     const version = versionOf(set);
-    for (let made = 0; made < count; made++)
+    for (let i = 0; i < count; i++)
       this.pods.push({
         set: set.metadata.name,
         version,
         state: 'starting',
-        left: 2 + this.random.intn(2),
+        stepsLeft: 2 + this.random.intn(2),
       });
     return [`ReplicaSet ${version} creates ${countNoun(count, 'Pod')}.`];
   }
 
-  /** Who is not available goes first, then the youngest. */
-  private end(set: Stored<ReplicaSet>, count: number): string[] {
-    const byTurn = this.of(set)
+  /** Deletes unavailable Pods first, then the youngest. */
+  private deletePods(set: Stored<ReplicaSet>, count: number): string[] {
+    const deletionOrder = this.podsOf(set)
       .toReversed()
       .sort((a, b) => Number(a.state === 'available') - Number(b.state === 'available'));
-    const leaving = byTurn.slice(0, count);
-    const lost = leaving.filter(({ state }) => state === 'available').length;
-    for (const pod of leaving) Object.assign(pod, { state: 'ending', left: 2 });
+    const deleted = deletionOrder.slice(0, count);
+    const availableCount = deleted.filter(({ state }) => state === 'available').length;
+    for (const pod of deleted) Object.assign(pod, { state: 'terminating', stepsLeft: 2 });
     return [
-      `ReplicaSet ${versionOf(set)} deletes ${countNoun(count, 'Pod')}, ${howMany(lost, count)} available.`,
+      `ReplicaSet ${versionOf(set)} deletes ${countNoun(count, 'Pod')}, ${formatShare(availableCount, count)} available.`,
     ];
   }
 
-  /** What becomes of a Pod whose time in its state is over, as `version|one does|several do`. */
-  private next(pod: Replica): string | undefined {
-    if (pod.state === 'ending') {
+  /**
+   * Moves a Pod to its next state. Returns the narration as `version|singular verb|plural verb`.
+   */
+  private transition(pod: FakePod): string | undefined {
+    if (pod.state === 'terminating') {
       this.pods.splice(this.pods.indexOf(pod), 1);
       return `${pod.version}|is gone|are gone`;
     }
     if (pod.state === 'available') return undefined;
-    if (!this.broken.has(pod.version)) {
+    if (!this.brokenVersions.has(pod.version)) {
       pod.state = 'available';
       return `${pod.version}|becomes available|become available`;
     }
@@ -112,9 +118,9 @@ export class Crew {
   }
 }
 
-/** Fits before "available". */
-function howMany(some: number, all: number): string {
-  if (all === 1) return some === 1 ? 'which was' : 'which was not';
-  if (some === 0) return 'none of them';
-  return some === all ? 'all of them' : `${some} of them`;
+/** Returns a phrase such as "2 of them", to be followed by "available". */
+function formatShare(count: number, total: number): string {
+  if (total === 1) return count === 1 ? 'which was' : 'which was not';
+  if (count === 0) return 'none of them';
+  return count === total ? 'all of them' : `${count} of them`;
 }

@@ -4,18 +4,18 @@ import type {
   FencePosts,
 } from '#exercise/controllers/deployment-rollout';
 
-/** What the simulation needs of this exercise's file. */
+/** The exports of the exercise's module that this simulation uses. */
 export interface RolloutPart {
   fencePosts(deployment: Deployment): FencePosts;
   readonly DeploymentController: new (options: DeploymentControllerOptions) => Controller;
 }
 
-/** `v2`: what stands behind the colon of the image. */
+/** Returns the image tag, such as `v2`. */
 export function versionOf({ spec }: Deployment | ReplicaSet): string {
   return spec?.template?.spec?.containers[0]?.image?.split(':')[1] ?? '';
 }
 
-/** How many Pods are asked for. */
+/** Returns the desired number of replicas. */
 export function sizeOf({ spec }: Deployment | ReplicaSet): number {
   return spec?.replicas ?? 1;
 }

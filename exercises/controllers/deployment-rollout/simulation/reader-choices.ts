@@ -2,30 +2,32 @@ import { type Deployment, type ReplicaSet, revisionOf, type Stored } from 'cours
 import { type Choice, nextAfter, offer } from '#simulation';
 import { sizeOf, versionOf } from './part.ts';
 
-/** What can be chosen in turn. */
-const surges = [1, 3, '25%', 0] as const;
-const unavailables = [1, 3, '10%', 0] as const;
-const sizes = [6, 9, 3] as const;
-/** So many ReplicaSets fit into the picture. */
-const mostSets = 6;
+/** The values that the user can cycle through. */
+const maxSurgeValues = [1, 3, '25%', 0] as const;
+const maxUnavailableValues = [1, 3, '10%', 0] as const;
+const replicaCounts = [6, 9, 3] as const;
+/** The number of ReplicaSets that fit in the picture. */
+const maxReplicaSets = 6;
 
-/** What the choices depend on. */
+/** The state that the choices are derived from. */
 export interface RolloutView {
   readonly deployment: Stored<Deployment>;
   readonly sets: readonly Stored<ReplicaSet>[];
   readonly nextVersion: string;
-  readonly someAvailable: boolean;
+  readonly hasAvailablePods: boolean;
 }
 
-/** What the reader may do. */
-export function readerChoices(view: RolloutView): Choice[] {
-  const { deployment, nextVersion, someAvailable } = view;
-  const full =
-    view.sets.length >= mostSets ? `There are ${mostSets} ReplicaSets, the most that fit.` : '';
-  const { maxSurge, maxUnavailable } = nextStrategies(deployment);
+/** Returns the user's choices. */
+export function listChoices(view: RolloutView): Choice[] {
+  const { deployment, nextVersion, hasAvailablePods } = view;
+  const limitReason =
+    view.sets.length >= maxReplicaSets
+      ? `There are ${maxReplicaSets} ReplicaSets, the most that fit.`
+      : '';
+  const { maxSurge, maxUnavailable } = nextRollingUpdateValues(deployment);
   return [
-    offer('release', `release ${nextVersion}`, full),
-    offer('break', `release ${nextVersion}, which crashes`, full),
+    offer('release', `release ${nextVersion}`, limitReason),
+    offer('break', `release ${nextVersion}, which crashes`, limitReason),
     offerUndo(view),
     deployment.spec?.paused
       ? { id: 'resume', label: 'resume the Deployment' }
@@ -33,41 +35,47 @@ export function readerChoices(view: RolloutView): Choice[] {
     { id: 'scale', label: `scale to ${nextSize(deployment)}` },
     { id: 'surge', label: `set maxSurge to ${maxSurge}` },
     { id: 'unavailable', label: `set maxUnavailable to ${maxUnavailable}` },
-    offer('fail', 'make a Pod fail for a while', someAvailable ? '' : 'No Pod is available.'),
+    offer('fail', 'make a Pod fail for a while', hasAvailablePods ? '' : 'No Pod is available.'),
   ];
 }
 
-/** The ReplicaSet to which `kubectl rollout undo` would go back: that of the revision before; or why it cannot. */
-export function undoTarget({
+/**
+ * Returns the ReplicaSet of the previous revision, which `kubectl rollout undo` would roll back to,
+ * or the reason why it can't.
+ */
+export function findUndoTarget({
   deployment,
   sets,
 }: Pick<RolloutView, 'deployment' | 'sets'>): Stored<ReplicaSet> | string {
   if (deployment.spec?.paused) return "kubectl can't undo while paused.";
-  const present = sets.find((set) => versionOf(set) === versionOf(deployment));
-  if (!present) return `${versionOf(deployment)} has no ReplicaSet yet.`;
-  const earlier = sets.filter((set) => revisionOf(set) < revisionOf(present));
+  const current = sets.find((set) => versionOf(set) === versionOf(deployment));
+  if (!current) return `${versionOf(deployment)} has no ReplicaSet yet.`;
+  const earlier = sets.filter((set) => revisionOf(set) < revisionOf(current));
   const [last] = earlier.toSorted((a, b) => revisionOf(b) - revisionOf(a));
   return last ?? 'There is no earlier revision.';
 }
 
-/** What `scale` sets. */
+/** Returns the replica count that the `scale` choice sets. */
 export function nextSize(deployment: Deployment): number {
-  return nextAfter(sizes, sizeOf(deployment));
+  return nextAfter(replicaCounts, sizeOf(deployment));
 }
 
-/** What `surge` and `unavailable` set. The apiserver refuses 0 for both. */
-export function nextStrategies({ spec }: Deployment) {
+/**
+ * Returns the values that the `surge` and `unavailable` choices set. They can't both be 0, because
+ * the apiserver rejects that.
+ */
+export function nextRollingUpdateValues({ spec }: Deployment) {
   const { maxSurge, maxUnavailable } = spec?.strategy?.rollingUpdate ?? {};
-  const surge = nextAfter(surges, maxSurge);
-  const unavailable = nextAfter(unavailables, maxUnavailable);
+  const surge = nextAfter(maxSurgeValues, maxSurge);
+  const unavailable = nextAfter(maxUnavailableValues, maxUnavailable);
   return {
-    maxSurge: surge === 0 && maxUnavailable === 0 ? surges[0] : surge,
-    maxUnavailable: unavailable === 0 && maxSurge === 0 ? unavailables[0] : unavailable,
+    maxSurge: surge === 0 && maxUnavailable === 0 ? maxSurgeValues[0] : surge,
+    maxUnavailable: unavailable === 0 && maxSurge === 0 ? maxUnavailableValues[0] : unavailable,
   };
 }
 
 function offerUndo(view: RolloutView): Choice {
-  const target = undoTarget(view);
+  const target = findUndoTarget(view);
   return typeof target === 'string'
     ? { id: 'undo', label: 'undo', why: target }
     : { id: 'undo', label: `undo: roll back to ${versionOf(target)}` };

@@ -10,37 +10,37 @@ import {
 } from 'course/kit';
 import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
-import { conditionNews, controllerNews } from './controller-news.ts';
-import { Crew } from './crew.ts';
+import { describeConditionChanges, describeWrites } from './controller-news.ts';
+import { PodSimulator } from './crew.ts';
 import { type RolloutPart, sizeOf, versionOf } from './part.ts';
-import { readerChoices, undoTarget } from './reader-choices.ts';
-import { rolloutPicture } from './rollout-picture.ts';
+import { findUndoTarget, listChoices } from './reader-choices.ts';
+import { drawRollout } from './rollout-picture.ts';
 import {
-  makeFirstDeployment,
-  numberChange,
+  createInitialDeployment,
+  createTemplate,
+  findNumericChange,
   type SpecChange,
-  templateOf,
 } from './web-deployment.ts';
 
 const stepMs = 10_000;
 const key = 'default/web';
-/** A chance of one in so many, in each step. */
-const failure = 12;
-/** So many steps of rest, then the colleague releases something. */
-const restBeforeRelease = 2;
+/** In each step, a Pod fails with a chance of one in this many. */
+const failureOdds = 12;
+/** The colleague releases a new version after this many idle steps. */
+const idleStepsBeforeRelease = 2;
 
-/** The Deployment `web`, its controller, and everybody around it. */
+/** Simulates the Deployment `web` with its controller, its Pods and a colleague. */
 export class RolloutWorld implements SimulationRun {
   private readonly cluster = new SmallCluster();
   private readonly log = new WriteLog(this.cluster.server, () => this.cluster.server.revision);
   private readonly queue = this.cluster.queue();
   private readonly random: Random;
-  private readonly crew: Crew;
+  private readonly podSimulator: PodSimulator;
   private readonly controller: Controller;
-  private versions = 1;
-  private rest = 0;
-  /** Once the reader interferes, nobody else does. */
-  private inHand = false;
+  private latestVersion = 1;
+  private idleSteps = 0;
+  /** Set by the user's first choice. It turns off the colleague and random failures. */
+  private isManual = false;
   private said: string[];
 
   constructor(
@@ -48,8 +48,8 @@ export class RolloutWorld implements SimulationRun {
     seed: number,
   ) {
     this.random = seededRandom(seed);
-    this.crew = new Crew(this.random);
-    this.cluster.server.place('deployments', makeFirstDeployment());
+    this.podSimulator = new PodSimulator(this.random);
+    this.cluster.server.place('deployments', createInitialDeployment());
     const { cluster, log, queue } = this;
     this.controller = new part.DeploymentController({
       client: log.clientOf('controller'),
@@ -60,32 +60,38 @@ export class RolloutWorld implements SimulationRun {
       replicaSets: cluster.informer('replicasets'),
       pods: cluster.informer('pods'),
     });
-    for (let step = 0; step < 12 && this.rest <= restBeforeRelease; step++) this.pass();
+    for (let step = 0; step < 12 && this.idleSteps <= idleStepsBeforeRelease; step++) this.tick();
     this.said = [
-      `The Deployment web wants ${countNoun(sizeOf(this.deployment), 'Pod')} of v1 and has ${this.crew.available().length} available.`,
-      this.limitSentence(),
+      `The Deployment web wants ${countNoun(sizeOf(this.deployment), 'Pod')} of v1 and has ${this.podSimulator.listAvailable().length} available.`,
+      this.describeLimits(),
     ];
   }
 
   step(): void {
-    this.said = [...this.colleague(), ...this.pass()];
+    this.said = [...this.runRandomEvents(), ...this.tick()];
   }
 
   choices(): Choice[] {
-    return readerChoices(this.view);
+    return listChoices(this.view);
   }
 
   choose(id: string): void {
-    this.said = this.interfere(id);
-    if (!this.inHand)
+    this.said = this.applyChoice(id);
+    if (!this.isManual)
       this.said.push('From now on, only you change the Deployment, and no Pods fail at random.');
-    this.inHand = true;
+    this.isManual = true;
   }
 
   frame(): Frame {
-    const { deployment, sets, crew } = this;
-    const scene = { deployment, sets, crew, now: this.cluster.clock.now(), ...this.limits };
-    return { sentences: this.said, picture: rolloutPicture(scene) };
+    const { deployment, sets, podSimulator } = this;
+    const snapshot = {
+      deployment,
+      sets,
+      crew: podSimulator,
+      now: this.cluster.clock.now(),
+      ...this.limits,
+    };
+    return { sentences: this.said, picture: drawRollout(snapshot) };
   }
 
   private get deployment(): Stored<Deployment> {
@@ -101,86 +107,97 @@ export class RolloutWorld implements SimulationRun {
 
   private get view() {
     const { deployment, sets } = this;
-    const someAvailable = this.crew.available().length > 0;
-    return { deployment, sets, someAvailable, nextVersion: `v${this.versions + 1}` };
+    const hasAvailablePods = this.podSimulator.listAvailable().length > 0;
+    return { deployment, sets, hasAvailablePods, nextVersion: `v${this.latestVersion + 1}` };
   }
 
   private get limits() {
     const { deployment } = this;
     const { maxSurge, maxUnavailable } = this.part.fencePosts(deployment);
     const replicas = sizeOf(deployment);
-    return { most: replicas + maxSurge, fewest: replicas - maxUnavailable };
+    return { maxPods: replicas + maxSurge, minAvailable: replicas - maxUnavailable };
   }
 
-  private get ordered(): number {
+  private get requested(): number {
     return this.sets.reduce((sum, set) => sum + sizeOf(set), 0);
   }
 
-  /** All that run are of the present version and available. */
+  /** Whether all Pods run the current version and are available. */
   private get isComplete(): boolean {
-    const { deployment, sets, crew } = this;
-    const [first] = sets.filter((set) => sizeOf(set) > 0 || crew.of(set).length > 0);
+    const { deployment, sets, podSimulator } = this;
+    const [first] = sets.filter((set) => sizeOf(set) > 0 || podSimulator.podsOf(set).length > 0);
     return (
       first !== undefined &&
       versionOf(first) === versionOf(deployment) &&
-      sets.every((set) => set === first || (sizeOf(set) === 0 && crew.of(set).length === 0)) &&
-      crew.of(first, 'available').length === sizeOf(deployment) &&
+      sets.every(
+        (set) => set === first || (sizeOf(set) === 0 && podSimulator.podsOf(set).length === 0),
+      ) &&
+      podSimulator.podsOf(first, 'available').length === sizeOf(deployment) &&
       sizeOf(first) === sizeOf(deployment)
     );
   }
 
-  /** Ten seconds: a sync, then ReplicaSets and Pods do what follows from it. */
-  private pass(): string[] {
-    const told = this.sync();
-    for (const set of this.sets) told.push(...this.crew.match(set));
-    told.push(...this.crew.pass());
+  /** Advances ten seconds: the controller syncs, then the ReplicaSets and Pods react. */
+  private tick(): string[] {
+    const messages = this.sync();
+    for (const set of this.sets) messages.push(...this.podSimulator.reconcile(set));
+    messages.push(...this.podSimulator.tick());
     for (const set of this.sets)
-      this.cluster.server.updateStatus('replicasets', { ...set, status: this.crew.report(set) });
+      this.cluster.server.updateStatus('replicasets', {
+        ...set,
+        status: this.podSimulator.computeStatus(set),
+      });
     this.cluster.clock.advance(stepMs);
-    this.rest = this.isComplete ? this.rest + 1 : 0;
-    return told;
+    this.idleSteps = this.isComplete ? this.idleSteps + 1 : 0;
+    return messages;
   }
 
   private sync(): string[] {
     this.cluster.deliver();
     const before = this.deployment.status?.conditions;
-    const ordered = this.ordered;
+    const requestedBefore = this.requested;
     const error = syncKey(this.controller, this.queue, key);
-    const news = controllerNews(this.log.takeWrites());
-    const { most } = this.limits;
-    if (this.ordered > Math.max(ordered, most))
-      news.push(`Too many Pods: ${this.ordered} are requested, but at most ${most} are allowed.`);
-    if (error) news.push(refusal(error));
-    if (news.length === 0) news.push(this.idle());
-    return [...news, ...conditionNews(before, this.deployment.status?.conditions)];
+    const messages = describeWrites(this.log.takeWrites());
+    const { maxPods } = this.limits;
+    if (this.requested > Math.max(requestedBefore, maxPods))
+      messages.push(
+        `Too many Pods: ${this.requested} are requested, but at most ${maxPods} are allowed.`,
+      );
+    if (error) messages.push(describeSyncError(error));
+    if (messages.length === 0) messages.push(this.describeIdle());
+    return [...messages, ...describeConditionChanges(before, this.deployment.status?.conditions)];
   }
 
-  private idle(): string {
-    const { most, fewest } = this.limits;
+  private describeIdle(): string {
+    const { maxPods, minAvailable } = this.limits;
     if (this.deployment.spec?.paused)
       return "The Deployment is paused, so the controller doesn't scale anything.";
     if (this.isComplete)
       return `The Deployment has converged: ${countNoun(sizeOf(this.deployment), 'Pod')} of ${versionOf(this.deployment)}, all available.`;
-    return `The Deployment controller waits: ${this.ordered} requested, at most ${most}; ${this.crew.available().length} available, at least ${fewest}.`;
+    return `The Deployment controller waits: ${this.requested} requested, at most ${maxPods}; ${this.podSimulator.listAvailable().length} available, at least ${minAvailable}.`;
   }
 
-  /** Somebody else who works with this Deployment, and bad luck. */
-  private colleague(): string[] {
-    if (this.inHand) return [];
-    const available = this.crew.available();
+  /** Lets the colleague release or roll back, or fails a Pod at random. */
+  private runRandomEvents(): string[] {
+    if (this.isManual) return [];
+    const available = this.podSimulator.listAvailable();
     const { deployment } = this;
     if (deployment.status?.conditions?.some(({ reason }) => reason === 'ProgressDeadlineExceeded'))
       return this.undo('A colleague rolls back');
-    if (this.rest > restBeforeRelease)
-      return this.release('A colleague releases', this.versions > 1 && this.random.intn(2) === 0);
-    const unlucky = this.random.intn(failure) === 0 && available.length > 0;
-    return unlucky ? [this.crew.fail(available[this.random.intn(available.length)]!)] : [];
+    if (this.idleSteps > idleStepsBeforeRelease)
+      return this.release(
+        'A colleague releases',
+        this.latestVersion > 1 && this.random.intn(2) === 0,
+      );
+    const unlucky = this.random.intn(failureOdds) === 0 && available.length > 0;
+    return unlucky ? [this.podSimulator.fail(available[this.random.intn(available.length)]!)] : [];
   }
 
-  private interfere(id: string): string[] {
-    const available = this.crew.available();
-    const number = numberChange(id, this.deployment);
-    if (number) return [...this.edit(number.what, number.change), this.limitSentence()];
+  private applyChoice(id: string): string[] {
+    const available = this.podSimulator.listAvailable();
+    const numericChange = findNumericChange(id, this.deployment);
+    if (numericChange)
+      return [...this.edit(numericChange.description, numericChange.change), this.describeLimits()];
     switch (id) {
       case 'release':
       case 'break':
@@ -193,49 +210,49 @@ export class RolloutWorld implements SimulationRun {
           spec.paused = id === 'pause';
         });
       default:
-        return [this.crew.fail(available[this.random.intn(available.length)]!)];
+        return [this.podSimulator.fail(available[this.random.intn(available.length)]!)];
     }
   }
 
-  private release(who: string, broken: boolean): string[] {
-    this.versions += 1;
-    const version = `v${this.versions}`;
-    if (broken) this.crew.broken.add(version);
+  private release(intro: string, isBroken: boolean): string[] {
+    this.latestVersion += 1;
+    const version = `v${this.latestVersion}`;
+    if (isBroken) this.podSimulator.brokenVersions.add(version);
     return this.edit(
-      `${who} ${version}, which updates the Deployment template.${broken ? ' Its Pods will crash.' : ''}`,
+      `${intro} ${version}, which updates the Deployment template.${isBroken ? ' Its Pods will crash.' : ''}`,
       (spec) => {
-        spec.template = templateOf(version);
+        spec.template = createTemplate(version);
       },
     );
   }
 
-  private undo(who: string): string[] {
-    const target = undoTarget(this.view);
+  private undo(intro: string): string[] {
+    const target = findUndoTarget(this.view);
     if (typeof target === 'string') return [];
     const version = versionOf(target);
     return this.edit(
-      `${who}: the Deployment returns to the ${version} template, from revision ${revisionOf(target)}.`,
+      `${intro}: the Deployment returns to the ${version} template, from revision ${revisionOf(target)}.`,
       (spec) => {
-        spec.template = templateOf(version);
+        spec.template = createTemplate(version);
       },
     );
   }
 
-  private limitSentence(): string {
-    const { most, fewest } = this.limits;
-    return `At most ${countNoun(most, 'Pod')} can be requested, and at least ${fewest} should be available.`;
+  private describeLimits(): string {
+    const { maxPods, minAvailable } = this.limits;
+    return `At most ${countNoun(maxPods, 'Pod')} can be requested, and at least ${minAvailable} should be available.`;
   }
 
-  /** As `kubectl edit` would. */
-  private edit(what: string, change: SpecChange['change']): string[] {
+  /** Updates the Deployment's spec, like `kubectl edit`. */
+  private edit(description: string, change: SpecChange['change']): string[] {
     const { deployment } = this;
     change(deployment.spec!);
     this.cluster.server.update('deployments', deployment);
-    this.rest = 0;
-    return [what];
+    this.idleSteps = 0;
+    return [description];
   }
 }
 
-function refusal({ code, reason, message }: ApiError): string {
+function describeSyncError({ code, reason, message }: ApiError): string {
   return `The sync fails with ${code} ${reason} and will be retried: "${message}".`;
 }

@@ -1,33 +1,33 @@
 import type { Deployment, PodTemplateSpec } from 'course/kit';
-import { nextSize, nextStrategies } from './reader-choices.ts';
+import { nextRollingUpdateValues, nextSize } from './reader-choices.ts';
 
 type Spec = NonNullable<Deployment['spec']>;
 
-/** What a choice changes in a Deployment, and what is told of it. */
+/** A change to the Deployment's spec, and its narration. */
 export interface SpecChange {
-  readonly what: string;
+  readonly description: string;
   change(spec: Spec): void;
 }
 
-/** The choices that change a number. */
-export function numberChange(id: string, deployment: Deployment): SpecChange | undefined {
+/** Returns the change for a choice that sets a number, or undefined for other choices. */
+export function findNumericChange(id: string, deployment: Deployment): SpecChange | undefined {
   const replicas = nextSize(deployment);
-  const { maxSurge, maxUnavailable } = nextStrategies(deployment);
+  const { maxSurge, maxUnavailable } = nextRollingUpdateValues(deployment);
   const changes: Record<string, SpecChange> = {
     scale: {
-      what: `You scale the Deployment to ${replicas}.`,
+      description: `You scale the Deployment to ${replicas}.`,
       change: (spec) => {
         spec.replicas = replicas;
       },
     },
     surge: {
-      what: `You set maxSurge to ${maxSurge}.`,
+      description: `You set maxSurge to ${maxSurge}.`,
       change: ({ strategy }) => {
         strategy!.rollingUpdate!.maxSurge = maxSurge;
       },
     },
     unavailable: {
-      what: `You set maxUnavailable to ${maxUnavailable}.`,
+      description: `You set maxUnavailable to ${maxUnavailable}.`,
       change: ({ strategy }) => {
         strategy!.rollingUpdate!.maxUnavailable = maxUnavailable;
       },
@@ -36,16 +36,14 @@ export function numberChange(id: string, deployment: Deployment): SpecChange | u
   return changes[id];
 }
 
-/** The Pod template of a version. */
-export function templateOf(version: string): PodTemplateSpec {
+export function createTemplate(version: string): PodTemplateSpec {
   return {
     metadata: { labels: { app: 'web' } },
     spec: { containers: [{ name: 'web', image: `web:${version}` }] },
   };
 }
 
-/** The Deployment as it is at first. */
-export function makeFirstDeployment(): Deployment {
+export function createInitialDeployment(): Deployment {
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
@@ -56,7 +54,7 @@ export function makeFirstDeployment(): Deployment {
       revisionHistoryLimit: 2,
       selector: { matchLabels: { app: 'web' } },
       strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 1 } },
-      template: templateOf('v1'),
+      template: createTemplate('v1'),
     },
   };
 }

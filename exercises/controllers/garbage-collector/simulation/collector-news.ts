@@ -2,21 +2,23 @@ import type { KubernetesObject } from 'course/kit';
 import { listNames } from '#simulation';
 import type { Write } from '#small-cluster';
 
-/** What the garbage collector did to an object. */
-export function tellWrite({ verb, before = {}, after }: Write): string {
+/**
+ * Describes one of the garbage collector's writes as a phrase without a subject: `deletes pod-a`.
+ */
+export function describeWrite({ verb, before = {}, after }: Write): string {
   const name = before.metadata?.name ?? '';
-  if (verb === 'delete') return tellDeletion(name, after);
-  const [old, now] = [before, after ?? {}].map(finalizersOf);
-  if (old!.length > now!.length)
-    return `removes the ${old!.find((each) => !now!.includes(each))} finalizer from ${name}, so ${name} is gone`;
-  const left = ownersOf(after);
-  const lost = ownersOf(before).filter((owner) => !left.includes(owner));
-  if (lost.length === 0)
+  if (verb === 'delete') return describeDeletion(name, after);
+  const [oldFinalizers, newFinalizers] = [before, after ?? {}].map(finalizersOf);
+  if (oldFinalizers!.length > newFinalizers!.length)
+    return `removes the ${oldFinalizers!.find((each) => !newFinalizers!.includes(each))} finalizer from ${name}, so ${name} is gone`;
+  const remainingOwners = ownersOf(after);
+  const removedOwners = ownersOf(before).filter((owner) => !remainingOwners.includes(owner));
+  if (removedOwners.length === 0)
     return `updates the references of ${name} so that it no longer blocks any owner`;
-  return `removes the reference to ${listNames(lost)} from ${name}`;
+  return `removes the reference to ${listNames(removedOwners)} from ${name}`;
 }
 
-function tellDeletion(name: string, after: KubernetesObject | undefined): string {
+function describeDeletion(name: string, after: KubernetesObject | undefined): string {
   if (!after) return `deletes ${name}`;
   return finalizersOf(after).includes('foregroundDeletion')
     ? `deletes ${name} in the foreground, so ${name} waits for its own dependents`

@@ -1,36 +1,33 @@
 import type { KubernetesObject, Stored } from 'course/kit';
 import { Canvas, type Line, type Tone } from '#simulation';
-import type { Member } from './family.ts';
+import type { GraphObject } from './family.ts';
 
-/** A line of the picture. */
-export interface PicturedMember extends Member {
-  /** Undefined if it is gone. */
+/** One row of the picture. */
+export interface ObjectRow extends GraphObject {
+  /** Undefined if the object is gone. */
   readonly object: Stored<KubernetesObject> | undefined;
 }
 
 const columns = { kind: 15, owners: 28, state: 50 };
 
-/** All objects with their owners, and whose turn is next. */
-export function garbagePicture(
-  members: readonly PicturedMember[],
-  next: readonly string[],
-): Line[] {
+/** Draws all objects with their owners, followed by the garbage collector's queue. */
+export function drawOwnerGraph(rows: readonly ObjectRow[], queued: readonly string[]): Line[] {
   const canvas = new Canvas();
   canvas.put(1, 0, 'object', 'dim');
-  for (const [name, at] of Object.entries(columns)) canvas.put(at, 0, name, 'dim');
-  const uids = new Set(members.map(({ object }) => object?.metadata.uid));
-  for (const [index, { name, kind, depth, object }] of members.entries()) {
+  for (const [name, column] of Object.entries(columns)) canvas.put(column, 0, name, 'dim');
+  const uids = new Set(rows.map(({ object }) => object?.metadata.uid));
+  for (const [index, { name, kind, depth, object }] of rows.entries()) {
     const row = index + 2;
     canvas.put(1 + 2 * depth, row, name, object ? 'strong' : 'dim');
     canvas.put(columns.kind, row, kind, object ? 'plain' : 'dim');
-    canvas.put(columns.owners, row, tellOwners(object, uids));
-    canvas.put(columns.state, row, ...stateOf(object));
+    canvas.put(columns.owners, row, formatOwners(object, uids));
+    canvas.put(columns.state, row, ...formatState(object));
   }
-  canvas.put(1, members.length + 3, `next: ${next.join(', ') || 'nothing'}`, 'accent');
+  canvas.put(1, rows.length + 3, `next: ${queued.join(', ') || 'nothing'}`, 'accent');
   return canvas.lines();
 }
 
-function tellOwners(
+function formatOwners(
   object: Stored<KubernetesObject> | undefined,
   uids: ReadonlySet<unknown>,
 ): string {
@@ -38,7 +35,7 @@ function tellOwners(
   return references.map(({ name, uid }) => (uids.has(uid) ? name : `${name} (gone)`)).join(', ');
 }
 
-function stateOf(object: Stored<KubernetesObject> | undefined): [text: string, tone: Tone] {
+function formatState(object: Stored<KubernetesObject> | undefined): [text: string, tone: Tone] {
   if (!object) return ['gone', 'dim'];
   const { deletionTimestamp, finalizers = [] } = object.metadata;
   if (!deletionTimestamp) return ['there', 'good'];

@@ -1,6 +1,6 @@
 import type { ClusterObjectsParts, Controller } from 'course/kit';
 
-/** What the simulation needs of this exercise's file. */
+/** The exports of the exercise's module that this simulation uses. */
 export interface GarbagePart {
   readonly GarbageCollector: new (parts: ClusterObjectsParts) => Controller;
 }

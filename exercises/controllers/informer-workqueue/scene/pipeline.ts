@@ -4,20 +4,23 @@ import { type Call, countNoun, listPods, type Mismatch, type Stage, webSpec } fr
 import type { ItemPicture, PartPicture } from '#simulation';
 
 export const exercise = 'controllers/informer-workqueue';
-/** So many Pods the scene's controller wants. */
+/** The number of Pods that the scene's controller wants. */
 export const replicas = 3;
 
-/** What the brief demands after a move, beside a cache that is like the apiserver. Keys are without their namespace. */
-type Wanted = Partial<Pick<Outcome, 'heard' | 'queue' | 'taken'>>;
+/**
+ * The expected state after a move, apart from the cache, which must always match the apiserver.
+ * Keys omit the namespace.
+ */
+type Expected = Partial<Pick<Outcome, 'heard' | 'queue' | 'taken'>>;
 
-/** A move in few words. Without `asked`, it is not shown as a call. */
-interface Words {
+/** How a move is shown. It appears as a call only if `asked` is set. */
+interface MoveCaption {
   readonly asked?: string;
   readonly travels: readonly [from: string, to: string, label: string];
 }
 
-/** Ends the scene. */
-export class Stop extends Error {
+/** Thrown to end the scene at the first mismatch. */
+export class MismatchError extends Error {
   readonly mismatch: Mismatch;
 
   constructor(mismatch: Mismatch) {
@@ -26,19 +29,22 @@ export class Stop extends Error {
   }
 }
 
-/** The way from the apiserver through the learner's cache and queue to a controller, which the scene plays itself. */
+/**
+ * Drives events from the apiserver through the learner's cache and queue. The scene itself acts as
+ * the controller.
+ */
 export class Pipeline {
-  /** The step of the exercise that is played. */
+  /** The step of the exercise that is being shown. */
   step = 1;
-  /** The Pod that is gone and not replaced yet. */
-  #lost = '';
+  /** The name of the deleted Pod that hasn't been replaced yet. */
+  #deletedPod = '';
   readonly #stage: Stage;
   /** The version of each Pod in the apiserver. */
   readonly #pods = new Map<string, string>();
   readonly #moves: Move[] = [];
-  #made = 0;
-  #last: Outcome = { cache: [], heard: [], queue: [], taken: [] };
-  #rows: Record<keyof Wanted | 'cache', ItemPicture[]> = {
+  #createdCount = 0;
+  #lastOutcome: Outcome = { cache: [], heard: [], queue: [], taken: [] };
+  #rows: Record<keyof Expected | 'cache', ItemPicture[]> = {
     cache: [],
     heard: [],
     queue: [],
@@ -48,30 +54,30 @@ export class Pipeline {
 
   constructor(stage: Stage) {
     this.#stage = stage;
-    stage.draw((plain) => ({ ...plain, parts: this.#drawParts() }));
+    stage.draw((picture) => ({ ...picture, parts: this.#drawParts() }));
   }
 
-  /** The Pod as an informer gets it. */
-  objectOf(name: string): Stored<Pod> {
+  /** Returns a Pod as an informer would receive it. */
+  getPod(name: string): Stored<Pod> {
     const [{ namespace }, version] = [this.#stage, this.#pods.get(name) ?? 'v1'];
     const metadata = { namespace, name, uid: name, resourceVersion: version.slice(1) };
     return { metadata: { ...metadata, labels: { version } } } as unknown as Stored<Pod>;
   }
 
   list(): Move {
-    return { do: 'list', pods: [...this.#pods.keys()].map((name) => this.objectOf(name)) };
+    return { do: 'list', pods: [...this.#pods.keys()].map((name) => this.getPod(name)) };
   }
 
-  /** Gives the name of the new Pod. */
+  /** Creates a Pod and returns its name. */
   async create(): Promise<string> {
-    const name = `web-${++this.#made}`;
+    const name = `web-${++this.#createdCount}`;
     const spec = { ...webSpec(), terminationGracePeriodSeconds: 0 };
     await this.#stage.cluster.create('pods', {
       metadata: { name, labels: { version: 'v1' } },
       spec,
     });
     this.#pods.set(name, 'v1');
-    this.#lost = '';
+    this.#deletedPod = '';
     return name;
   }
 
@@ -83,90 +89,101 @@ export class Pipeline {
   async delete(name: string): Promise<void> {
     await this.#stage.cluster.delete('pods', name);
     this.#pods.delete(name);
-    this.#lost = name;
+    this.#deletedPod = name;
   }
 
-  /** Lets the Pods on the nodes follow. */
+  /** Waits until the Pods running on the nodes match the apiserver. */
   async settle(): Promise<void> {
-    await this.#stage.watch((plain) => {
-      const pods = listPods(plain);
+    await this.#stage.watch((picture) => {
+      const pods = listPods(picture);
       return pods.length === this.#pods.size && pods.every(({ state }) => state === 'running');
     });
   }
 
-  /** Makes the moves, and shows what comes of the last one. Throws Stop if that is wrong. */
-  async make(moves: Move[], wanted: Wanted, { asked, travels }: Words): Promise<void> {
+  /**
+   * Runs the moves and shows the outcome of the last one. Throws MismatchError if it isn't as
+   * expected.
+   */
+  async run(moves: Move[], expected: Expected, { asked, travels }: MoveCaption): Promise<void> {
     const stage = this.#stage;
     this.#moves.push(...moves);
     const { result } = await stage.call(exercise, 'pipeline.play', [...this.#moves]);
     const { value: outcome } = result as { value: Outcome };
-    const short = (key: string) =>
+    const shortenKey = (key: string) =>
       key.startsWith(`${stage.namespace}/`) ? key.split('/')[1]! : JSON.stringify(key);
-    const last = { ...outcome, queue: outcome.queue.map(short), taken: outcome.taken.map(short) };
-    this.#last = last;
+    const last = {
+      ...outcome,
+      queue: outcome.queue.map(shortenKey),
+      taken: outcome.taken.map(shortenKey),
+    };
+    this.#lastOutcome = last;
     this.#rows = {
-      cache: compare(last.cache, this.#listStored()),
-      heard: compare(last.heard, wanted.heard ?? last.heard),
-      queue: compare(last.queue, wanted.queue ?? last.queue),
-      taken: compare(last.taken, wanted.taken ?? last.taken),
+      cache: diffItems(last.cache, this.#listStored()),
+      heard: diffItems(last.heard, expected.heard ?? last.heard),
+      queue: diffItems(last.queue, expected.queue ?? last.queue),
+      taken: diffItems(last.taken, expected.taken ?? last.taken),
     };
     const [from, to, label] = travels;
-    const mismatch = this.#judge(wanted);
+    const mismatch = this.#findMismatch(expected);
     if (asked) {
       const [row, items] = this.step < 4 ? ['cache', last.cache] : ['queue', last.queue];
-      const words = { asked, answered: `the ${row} ${tell(items)}`, meaning: '' };
+      const caption = { asked, answered: `the ${row} ${describeItems(items)}`, meaning: '' };
       await stage.show('pipeline.play', ({ args }: Call<[Move[]]>) =>
         args[0].length === this.#moves.length
-          ? { ...words, travels: { from, to, label } }
+          ? { ...caption, travels: { from, to, label } }
           : undefined,
       );
     } else stage.seen(`The ${to} receives "${label}".`, { from, to, label });
-    if (mismatch) throw new Stop(await this.#showHarm(mismatch));
+    if (mismatch) throw new MismatchError(await this.#showConsequences(mismatch));
   }
 
-  #judge(wanted: Wanted): Mismatch | undefined {
-    const { cache, heard, queue, taken } = this.#last;
-    const isOff = (row: ItemPicture[]) => row.some(({ state }) => state);
-    if (isOff(this.#rows.cache)) {
+  #findMismatch(expected: Expected): Mismatch | undefined {
+    const { cache, heard, queue, taken } = this.#lastOutcome;
+    const hasMismatch = (row: ItemPicture[]) => row.some(({ state }) => state);
+    if (hasMismatch(this.#rows.cache)) {
       const stale = cache.filter((each) => !this.#listStored().includes(each));
       const missing = this.#listStored().filter((each) => !cache.includes(each));
-      const came = stale.length > 0 ? `still ${tell(stale)}` : `is missing ${missing.join(', ')}`;
+      const came =
+        stale.length > 0 ? `still ${describeItems(stale)}` : `is missing ${missing.join(', ')}`;
       return { wanted: 'a cache that matches the apiserver', came: `your cache ${came}` };
     }
-    if (isOff(this.#rows.heard))
+    if (hasMismatch(this.#rows.heard))
       return {
-        wanted: `the handler to receive ${wanted.heard!.join(', ')}`,
+        wanted: `the handler to receive ${expected.heard!.join(', ')}`,
         came: `it received ${heard.join(', ') || 'nothing'}`,
       };
-    if (isOff(this.#rows.taken))
+    if (hasMismatch(this.#rows.taken))
       return {
-        wanted: `the worker to get ${wanted.taken}`,
-        came: `it ${tell(taken, 'has no key')}`,
+        wanted: `the worker to get ${expected.taken}`,
+        came: `it ${describeItems(taken, 'has no key')}`,
       };
-    if (!wanted.queue || String(wanted.queue) === String(queue)) return undefined;
+    if (!expected.queue || String(expected.queue) === String(queue)) return undefined;
     return {
-      wanted: `${wanted.queue.join(', ') || 'no key'} in the queue`,
-      came: `your queue ${tell(queue)}`,
+      wanted: `${expected.queue.join(', ') || 'no key'} in the queue`,
+      came: `your queue ${describeItems(queue)}`,
     };
   }
 
-  /** The controller believes the cache and the queue. With a queue, each worker that gets the lost Pod's key replaces it. */
-  async #showHarm({ wanted, came }: Mismatch): Promise<Mismatch> {
-    const { cache, heard, queue, taken } = this.#last;
+  /**
+   * Shows the consequences of a mismatch by acting like a controller that trusts the cache and the
+   * queue. From step 4 on, every worker that gets the deleted Pod's key replaces it.
+   */
+  async #showConsequences({ wanted, came }: Mismatch): Promise<Mismatch> {
+    const { cache, heard, queue, taken } = this.#lastOutcome;
     const held = this.step === 4 ? this.#moves.filter((move) => move.do === 'get').length : 0;
     const workers =
-      queue.filter((key) => key === this.#lost).length +
-      (this.#lost && taken.length === 0 ? held : 0);
-    const isWoken = heard.length > 0;
-    const count = this.step < 4 ? (isWoken ? replicas - cache.length : 0) : workers;
-    for (let made = 0; made < count; made++) await this.create();
+      queue.filter((key) => key === this.#deletedPod).length +
+      (this.#deletedPod && taken.length === 0 ? held : 0);
+    const wasNotified = heard.length > 0;
+    const count = this.step < 4 ? (wasNotified ? replicas - cache.length : 0) : workers;
+    for (let i = 0; i < count; i++) await this.create();
     const { size } = this.#pods;
-    const isHarmed = size !== replicas;
-    if (isHarmed) this.#note = `wants ${countNoun(replicas, 'Pod')}, has ${size}`;
+    const hasWrongCount = size !== replicas;
+    if (hasWrongCount) this.#note = `wants ${countNoun(replicas, 'Pod')}, has ${size}`;
     await this.settle();
     return {
       wanted,
-      came: isHarmed
+      came: hasWrongCount
         ? `${came}. That leaves ${countNoun(size, 'Pod')} instead of ${replicas}`
         : came,
     };
@@ -178,12 +195,12 @@ export class Pipeline {
 
   #drawParts(): PartPicture[] {
     const { cache, heard, queue, taken } = this.#rows;
-    const later = (step: number) => (this.step < step ? { note: `from step ${step}` } : {});
+    const noteIfLater = (step: number) => (this.step < step ? { note: `from step ${step}` } : {});
     return [
       { name: 'apiserver', items: this.#listStored().map((text) => ({ text })) },
       { name: 'cache', mine: true, items: cache },
       { name: 'handler', items: heard },
-      { name: 'queue', mine: this.step >= 4, items: queue, ...later(4) },
+      { name: 'queue', mine: this.step >= 4, items: queue, ...noteIfLater(4) },
       {
         name: 'worker',
         mine: this.step === 5,
@@ -195,17 +212,20 @@ export class Pipeline {
   }
 }
 
-/** What is there, and behind it what is missing. Of two that are alike, the second is wrong. */
-function compare(there: readonly string[], wanted: readonly string[]): ItemPicture[] {
-  const left = [...wanted];
-  const items = there.map((text): ItemPicture => {
-    if (!left.includes(text)) return { text, state: 'wrong' };
-    left.splice(left.indexOf(text), 1);
+/**
+ * Returns the actual items followed by the missing ones. Unexpected items, including extra
+ * duplicates, are marked as wrong.
+ */
+function diffItems(actual: readonly string[], expected: readonly string[]): ItemPicture[] {
+  const unmatched = [...expected];
+  const items = actual.map((text): ItemPicture => {
+    if (!unmatched.includes(text)) return { text, state: 'wrong' };
+    unmatched.splice(unmatched.indexOf(text), 1);
     return { text };
   });
-  return [...items, ...left.map((text): ItemPicture => ({ text, state: 'missing' }))];
+  return [...items, ...unmatched.map((text): ItemPicture => ({ text, state: 'missing' }))];
 }
 
-function tell(items: readonly string[], none = 'is empty'): string {
-  return items.length > 0 ? `has ${items.join(', ')}` : none;
+function describeItems(items: readonly string[], emptyText = 'is empty'): string {
+  return items.length > 0 ? `has ${items.join(', ')}` : emptyText;
 }

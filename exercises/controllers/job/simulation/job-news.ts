@@ -2,39 +2,42 @@ import type { Job, JobStatus, Pod } from 'course/kit';
 import { listNames } from '#simulation';
 import type { Write } from '#small-cluster';
 
-/** Tells a write of the controller. `nameOf` gives the name of a Pod by its uid. */
-export function tellWrite(write: Write, nameOf: (uid: string) => string): string[] {
+/** Describes one of the controller's writes. `nameOf` maps a Pod's uid to its name. */
+export function describeWrite(write: Write, nameOf: (uid: string) => string): string[] {
   const { verb, resource, before, after } = write;
   const pod = ((after ?? before) as Pod).metadata?.name ?? '';
-  if (resource === 'jobs') return tellStatus((before as Job).status, (after as Job).status, nameOf);
+  if (resource === 'jobs')
+    return describeStatusChange((before as Job).status, (after as Job).status, nameOf);
   if (verb === 'create') return [`The controller creates Pod ${pod}.`];
   if (verb === 'delete') return [`The controller deletes Pod ${pod}.`];
-  const gone = after ? '' : `, so ${pod} disappears`;
-  return [`The controller removes the finalizer from ${pod}${gone}.`];
+  const suffix = after ? '' : `, so ${pod} disappears`;
+  return [`The controller removes the finalizer from ${pod}${suffix}.`];
 }
 
-function tellStatus(
+function describeStatusChange(
   before: JobStatus = {},
   after: JobStatus = {},
   nameOf: (uid: string) => string,
 ): string[] {
-  const told: string[] = [];
+  const messages: string[] = [];
   for (const outcome of ['succeeded', 'failed'] as const) {
-    const [old = [], now = []] = [before, after].map((s) => s.uncountedTerminatedPods?.[outcome]);
-    const counted = old.filter((uid) => !now.includes(uid)).map(nameOf);
-    const noted = now.filter((uid) => !old.includes(uid)).map(nameOf);
+    const [oldUids = [], newUids = []] = [before, after].map(
+      (s) => s.uncountedTerminatedPods?.[outcome],
+    );
+    const counted = oldUids.filter((uid) => !newUids.includes(uid)).map(nameOf);
+    const recorded = newUids.filter((uid) => !oldUids.includes(uid)).map(nameOf);
     if (counted.length > 0)
-      told.push(
+      messages.push(
         `The controller counts ${listNames(counted)}: ${outcome} is now ${after[outcome]}.`,
       );
-    if (noted.length > 0)
-      told.push(
-        `The controller records in the Job that ${listNames(noted)} ${noted.length === 1 ? 'has' : 'have'} ${outcome}.`,
+    if (recorded.length > 0)
+      messages.push(
+        `The controller records in the Job that ${listNames(recorded)} ${recorded.length === 1 ? 'has' : 'have'} ${outcome}.`,
       );
   }
-  const known = before.conditions?.map(({ type, status }) => `${type}${status}`) ?? [];
+  const oldConditions = before.conditions?.map(({ type, status }) => `${type}${status}`) ?? [];
   for (const { type, status, reason } of after.conditions ?? [])
-    if (!known.includes(`${type}${status}`))
-      told.push(`The Job gets the condition ${type}=${status}, with reason ${reason}.`);
-  return told;
+    if (!oldConditions.includes(`${type}${status}`))
+      messages.push(`The Job gets the condition ${type}=${status}, with reason ${reason}.`);
+  return messages;
 }

@@ -1,7 +1,7 @@
 import type { Controller } from 'course/kit';
 import type { JobControllerParts } from '#exercise/controllers/job';
 
-/** What the simulation needs of this exercise's file. */
+/** The exports of the exercise's module that this simulation uses. */
 export interface JobPart {
   readonly JobController: new (parts: JobControllerParts) => Controller;
 }

@@ -1,8 +1,8 @@
 import type { Job, Pod } from 'course/kit';
 import { Canvas, type Line, type Tone } from '#simulation';
 
-/** What the picture shows. */
-export interface JobScene {
+/** The state that the picture shows. */
+export interface JobSnapshot {
   readonly job: Job;
   readonly pods: readonly Pod[];
   readonly nameOf: (uid: string) => string;
@@ -10,13 +10,13 @@ export interface JobScene {
 
 const podRows = 9;
 
-/** The Job with its two numbers and its two lists, and its Pods. */
-export function jobPicture({ job, pods, nameOf }: JobScene): Line[] {
+/** Draws the Job's counters, its lists of uncounted Pods, and the Pods themselves. */
+export function drawJob({ job, pods, nameOf }: JobSnapshot): Line[] {
   const canvas = new Canvas();
   const { completions, parallelism, backoffLimit } = job.spec!;
   const { status = {} } = job;
-  const wish = `completions ${completions}  parallelism ${parallelism}  backoffLimit ${backoffLimit}`;
-  canvas.put(1, 0, `Job sum  ${wish}`, 'strong');
+  const specText = `completions ${completions}  parallelism ${parallelism}  backoffLimit ${backoffLimit}`;
+  canvas.put(1, 0, `Job sum  ${specText}`, 'strong');
   canvas.put(1, 1, 'counted', 'dim');
   canvas.put(10, 1, `succeeded ${status.succeeded ?? 0}`, 'good');
   canvas.put(34, 1, `failed ${status.failed ?? 0}`, 'bad');
@@ -24,13 +24,15 @@ export function jobPicture({ job, pods, nameOf }: JobScene): Line[] {
   const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {};
   canvas.put(10, 2, succeeded.map(nameOf).join(' ') || '-');
   canvas.put(34, 2, failed.map(nameOf).join(' ') || '-');
-  const condition = status.conditions?.findLast(({ status: is }) => is === 'True');
+  const condition = status.conditions?.findLast(
+    ({ status: conditionStatus }) => conditionStatus === 'True',
+  );
   if (condition) canvas.put(1, 3, `${condition.type}: ${condition.reason}`, 'warn');
   canvas.put(1, 4, 'Pod          phase       finalizer', 'dim');
   const shown = pods.slice(-podRows);
   for (const [row, pod] of shown.entries()) drawPod(canvas, 5 + row, pod);
-  const more = pods.length - shown.length;
-  if (more > 0) canvas.put(1, 5 + podRows, `and ${more} older`, 'dim');
+  const hiddenCount = pods.length - shown.length;
+  if (hiddenCount > 0) canvas.put(1, 5 + podRows, `and ${hiddenCount} older`, 'dim');
   return canvas.lines();
 }
 

@@ -16,28 +16,28 @@ import {
   type SimulationRun,
 } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
-import { tellWrite } from './job-news.ts';
+import { describeWrite } from './job-news.ts';
 import type { JobPart } from './job-part.ts';
-import { jobPicture } from './job-picture.ts';
-import { OneWrite } from './one-write.ts';
+import { drawJob } from './job-picture.ts';
+import { WriteLimiter } from './one-write.ts';
 
 const stepMs = 2000;
 const key = 'default/sum';
 
-/** The Job `sum`, its controller, and the machine on which its Pods run. */
+/** Simulates the Job `sum`, its controller and the kubelet that runs its Pods. */
 export class JobWorld implements SimulationRun {
   readonly #part: JobPart;
   readonly #random: Random;
   readonly #cluster = new SmallCluster();
   readonly #log = new WriteLog(this.#cluster.server, () => this.#cluster.server.revision);
-  readonly #gate = new OneWrite(this.#log.clientOf('controller'));
+  readonly #writeLimiter = new WriteLimiter(this.#log.clientOf('controller'));
   readonly #queue = this.#cluster.queue();
   #controller: Controller;
-  /** By uid, also of Pods that are gone. */
+  /** Pod names by uid, including deleted Pods. */
   readonly #names = new Map<string, string>();
-  /** By uid: the steps until a Pod ends. */
-  readonly #left = new Map<string, number>();
-  #said = ['The Job sum needs 5 Pods to succeed, and can run 2 at a time.'];
+  /** The number of steps until each Pod finishes, by uid. */
+  readonly #stepsLeft = new Map<string, number>();
+  #narration = ['The Job sum needs 5 Pods to succeed, and can run 2 at a time.'];
 
   constructor(part: JobPart, seed: number) {
     this.#part = part;
@@ -47,32 +47,34 @@ export class JobWorld implements SimulationRun {
   }
 
   step(): void {
-    this.#said = [...this.#workOnPods(), ...this.#sync()];
+    this.#narration = [...this.#runKubelet(), ...this.#sync()];
     this.#cluster.clock.advance(stepMs);
   }
 
   choices(): Choice[] {
-    const running = this.#pods.some(isRunning);
-    const ended = this.#pods.some((pod) => !isRunning(pod) && !pod.metadata.deletionTimestamp);
-    const isOver = this.#isOver;
+    const hasRunningPods = this.#pods.some(isRunning);
+    const hasFinishedPods = this.#pods.some(
+      (pod) => !isRunning(pod) && !pod.metadata.deletionTimestamp,
+    );
+    const isFinished = this.#isFinished;
     return [
-      offer('delete', 'delete all finished Pods', ended ? '' : 'There are none.'),
+      offer('delete', 'delete all finished Pods', hasFinishedPods ? '' : 'There are none.'),
       offer('crash', 'crash the controller'),
-      offer('fail', 'make a Pod fail', running ? '' : 'No Pod is running.'),
+      offer('fail', 'make a Pod fail', hasRunningPods ? '' : 'No Pod is running.'),
       this.#job.spec?.suspend
         ? offer('resume', 'resume the Job')
-        : offer('suspend', 'suspend the Job', isOver ? 'The Job has finished.' : ''),
-      offer('again', 'rerun the Job', isOver ? '' : "The Job hasn't finished yet."),
+        : offer('suspend', 'suspend the Job', isFinished ? 'The Job has finished.' : ''),
+      offer('again', 'rerun the Job', isFinished ? '' : "The Job hasn't finished yet."),
     ];
   }
 
   choose(id: string): void {
-    this.#said = this.#interfere(id);
+    this.#narration = this.#applyChoice(id);
   }
 
   frame(): Frame {
-    const scene = { job: this.#job, pods: this.#pods, nameOf: this.#nameOf };
-    return { sentences: this.#said, picture: jobPicture(scene) };
+    const snapshot = { job: this.#job, pods: this.#pods, nameOf: this.#nameOf };
+    return { sentences: this.#narration, picture: drawJob(snapshot) };
   }
 
   get #job(): Stored<Job> {
@@ -83,16 +85,16 @@ export class JobWorld implements SimulationRun {
     return this.#cluster.server.list('pods').items;
   }
 
-  get #isOver(): boolean {
-    const isEnd = (type: string) => type === 'Complete' || type === 'Failed';
-    return this.#job.status?.conditions?.some(({ type }) => isEnd(type)) ?? false;
+  get #isFinished(): boolean {
+    const isTerminal = (type: string) => type === 'Complete' || type === 'Failed';
+    return this.#job.status?.conditions?.some(({ type }) => isTerminal(type)) ?? false;
   }
 
   readonly #nameOf = (uid: string) => this.#names.get(uid) ?? uid;
 
   #startController(): Controller {
     const { clock } = this.#cluster;
-    const { client } = this.#gate;
+    const { client } = this.#writeLimiter;
     return new this.#part.JobController({ client, clock, events: { event: () => {} } });
   }
 
@@ -104,8 +106,8 @@ export class JobWorld implements SimulationRun {
     });
   }
 
-  /** What the kubelet does: Pods start, work for a while and end, and those that are deleted stop. */
-  #workOnPods(): string[] {
+  /** Acts as the kubelet: Pods start, run for a while and finish, and deleted Pods stop. */
+  #runKubelet(): string[] {
     const { server } = this.#cluster;
     return this.#pods.flatMap((pod) => {
       const { name, uid, deletionTimestamp } = pod.metadata;
@@ -114,20 +116,20 @@ export class JobWorld implements SimulationRun {
         server.delete('pods', 'default', name, { gracePeriodSeconds: 0 });
         return [];
       }
-      const left = (this.#left.get(uid) ?? 3 + this.#random.intn(3)) - 1;
-      this.#left.set(uid, left);
-      if (pod.status?.phase === 'Pending' || !pod.status?.phase) this.#report(pod, 'Running');
-      if (left > 0 || !isRunning(pod)) return [];
-      return this.#end(pod, this.#random.intn(4) === 0 ? 'Failed' : 'Succeeded');
+      const stepsLeft = (this.#stepsLeft.get(uid) ?? 3 + this.#random.intn(3)) - 1;
+      this.#stepsLeft.set(uid, stepsLeft);
+      if (pod.status?.phase === 'Pending' || !pod.status?.phase) this.#setPhase(pod, 'Running');
+      if (stepsLeft > 0 || !isRunning(pod)) return [];
+      return this.#finishPod(pod, this.#random.intn(4) === 0 ? 'Failed' : 'Succeeded');
     });
   }
 
-  #end(pod: Stored<Pod>, phase: 'Succeeded' | 'Failed'): string[] {
-    this.#report(pod, phase);
+  #finishPod(pod: Stored<Pod>, phase: 'Succeeded' | 'Failed'): string[] {
+    this.#setPhase(pod, phase);
     return [`Pod ${pod.metadata.name} has ${phase.toLowerCase()}.`];
   }
 
-  #report(pod: Stored<Pod>, phase: string): void {
+  #setPhase(pod: Stored<Pod>, phase: string): void {
     const finishedAt = formatTime(this.#cluster.clock.now());
     const state =
       phase === 'Running' ? { running: {} } : { terminated: { exitCode: 0, finishedAt } };
@@ -137,37 +139,37 @@ export class JobWorld implements SimulationRun {
   }
 
   #sync(): string[] {
-    this.#gate.allowNext();
+    this.#writeLimiter.allowNext();
     syncKey(this.#controller, this.#queue, key);
-    const told = this.#log.takeWrites().flatMap((write) => {
+    const messages = this.#log.takeWrites().flatMap((write) => {
       if (write.resource === 'pods' && write.after)
         this.#names.set(write.after.metadata?.uid ?? '', write.after.metadata?.name ?? '');
-      return tellWrite(write, this.#nameOf);
+      return describeWrite(write, this.#nameOf);
     });
-    return told.length > 0 ? told : [this.#tellRest()];
+    return messages.length > 0 ? messages : [this.#describeIdle()];
   }
 
-  #tellRest(): string {
+  #describeIdle(): string {
     const running = this.#pods.filter(isRunning).length;
-    if (this.#isOver) return 'The Job has finished, so the controller has nothing to do.';
+    if (this.#isFinished) return 'The Job has finished, so the controller has nothing to do.';
     if (this.#job.spec?.suspend) return 'The Job is suspended, so the controller creates no Pods.';
     if (running > 0)
       return `The controller has nothing to write. ${countNoun(running, 'Pod')} ${running === 1 ? 'is running' : 'are running'}.`;
     return 'The last Pod failed, so the controller waits before creating another.';
   }
 
-  #interfere(id: string): string[] {
+  #applyChoice(id: string): string[] {
     const { server } = this.#cluster;
     switch (id) {
       case 'delete':
-        return this.#deleteEnded();
+        return this.#deleteFinished();
       case 'crash':
         this.#controller = this.#startController();
         return [
           "The controller crashes. A new one starts, knowing only what's stored in the apiserver.",
         ];
       case 'fail':
-        return this.#end(this.#pods.find(isRunning)!, 'Failed');
+        return this.#finishPod(this.#pods.find(isRunning)!, 'Failed');
       case 'again':
         for (const { metadata } of this.#pods)
           server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
@@ -183,23 +185,23 @@ export class JobWorld implements SimulationRun {
     }
   }
 
-  #deleteEnded(): string[] {
-    const ended = this.#pods.filter((pod) => !isRunning(pod) && !pod.metadata.deletionTimestamp);
-    for (const { metadata } of ended)
+  #deleteFinished(): string[] {
+    const finished = this.#pods.filter((pod) => !isRunning(pod) && !pod.metadata.deletionTimestamp);
+    for (const { metadata } of finished)
       this.#cluster.server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
     const held = this.#pods.filter(({ metadata }) => metadata.deletionTimestamp);
-    const names = (pods: readonly Stored<Pod>[]) =>
+    const formatNames = (pods: readonly Stored<Pod>[]) =>
       listNames(pods.map(({ metadata }) => metadata.name));
     return [
-      `You delete ${names(ended)}.`,
+      `You delete ${formatNames(finished)}.`,
       held.length === 0
         ? "They're gone."
-        : `The apiserver keeps ${names(held)} because of the finalizer.`,
+        : `The apiserver keeps ${formatNames(held)} because of the finalizer.`,
     ];
   }
 }
 
 function isRunning({ metadata, status }: Pod): boolean {
-  const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed';
-  return !isOver && !metadata?.deletionTimestamp;
+  const isFinished = status?.phase === 'Succeeded' || status?.phase === 'Failed';
+  return !isFinished && !metadata?.deletionTimestamp;
 }

@@ -1,38 +1,41 @@
 import { ApiError, type Client, deepEqual, type Job } from 'course/kit';
 import { RelayClient } from '#small-cluster';
 
-const stopped = new ApiError({
+const writeLimitError = new ApiError({
   code: 503,
   reason: 'ServiceUnavailable',
   message: 'only one write in each step',
 });
 
-/** A client that lets one write through, and refuses all others until it is told to let the next one through. */
-export class OneWrite {
+/** Wraps a client to allow a single write. Further writes fail until `allowNext` is called. */
+export class WriteLimiter {
   readonly client: Client;
-  #isUsed = false;
+  #hasWritten = false;
 
   constructor(server: Client) {
-    this.client = new RelayClient(server, (request, carryOut) => {
+    this.client = new RelayClient(server, (request, forward) => {
       const { verb, body } = request;
-      if (verb === 'get' || verb === 'list' || verb === 'watch') return carryOut();
-      // Numbers such as `active` are only for people to read, so they cost nothing.
-      if (verb === 'updateStatus' && !isNews(server, body as Job)) return carryOut();
-      if (this.#isUsed) throw stopped;
-      this.#isUsed = true;
-      return carryOut();
+      if (verb === 'get' || verb === 'list' || verb === 'watch') return forward();
+      // Counters such as `active` are only informational, so updating them doesn't count as a
+      // write.
+      if (verb === 'updateStatus' && !isSignificantUpdate(server, body as Job)) return forward();
+      if (this.#hasWritten) throw writeLimitError;
+      this.#hasWritten = true;
+      return forward();
     });
   }
 
   allowNext(): void {
-    this.#isUsed = false;
+    this.#hasWritten = false;
   }
 }
 
-/** Whether the status says something new about Pods that have ended, or about the end of the Job. */
-function isNews(server: Client, { metadata, status = {} }: Job): boolean {
+/**
+ * Checks whether a status update changes the accounting of finished Pods or the Job's conditions.
+ */
+function isSignificantUpdate(server: Client, { metadata, status = {} }: Job): boolean {
   const { status: before = {} } = server.get('jobs', 'default', metadata?.name ?? '');
-  const told = ({
+  const pickSignificant = ({
     succeeded,
     failed,
     uncountedTerminatedPods: uids,
@@ -40,5 +43,5 @@ function isNews(server: Client, { metadata, status = {} }: Job): boolean {
   }: typeof status) => {
     return [succeeded, failed, uids?.succeeded, uids?.failed, conditions];
   };
-  return !deepEqual(told(before), told(status));
+  return !deepEqual(pickSignificant(before), pickSignificant(status));
 }

@@ -3,66 +3,78 @@ import { listNames } from '#simulation';
 import type { SmallCluster } from '#small-cluster';
 import { isEnding, readyOf } from './parts.ts';
 
-const leases = 'kube-node-lease';
-const pressures = ['MemoryPressure', 'DiskPressure', 'PIDPressure'] as const;
+const leaseNamespace = 'kube-node-lease';
+const pressureConditions = ['MemoryPressure', 'DiskPressure', 'PIDPressure'] as const;
 
-/** The kubelet of one node: says that it is there, starts and ends its Pods. Cut off, it does nothing that others see. */
-export class Kubelet {
-  cut = false;
-  /** When others last heard of it, by the world's clock. */
-  heardAt: number;
+/**
+ * A fake kubelet that sends heartbeats and starts and stops its node's Pods. While disconnected, it
+ * does nothing.
+ */
+export class FakeKubelet {
+  isDisconnected = false;
+  /** The time of its last heartbeat, on the simulation's clock. */
+  lastHeartbeatAt: number;
 
   constructor(
     private readonly cluster: SmallCluster,
     readonly name: string,
     zone: string,
-    /** By how much its clock is slow. */
-    private readonly slowMs: number,
+    /** How far the node's clock lags behind. */
+    private readonly clockLagMs: number,
   ) {
     const labels = { 'topology.kubernetes.io/zone': zone };
     cluster.server.place('nodes', {
       kind: 'Node',
       metadata: { name, labels },
-      status: { conditions: this.conditions() },
+      status: { conditions: this.healthyConditions() },
     });
     cluster.server.place('leases', {
-      metadata: { name, namespace: leases },
-      spec: { holderIdentity: name, renewTime: this.stamp() },
+      metadata: { name, namespace: leaseNamespace },
+      spec: { holderIdentity: name, renewTime: this.renewTime() },
     });
-    this.heardAt = cluster.clock.now();
+    this.lastHeartbeatAt = cluster.clock.now();
   }
 
-  /** Renews its Lease; posts its status when the apiserver has another one; sees to its Pods. */
-  work(): string[] {
-    if (this.cut) return [];
-    this.heardAt = this.cluster.clock.now();
-    const lease = this.cluster.server.get('leases', leases, this.name);
+  /**
+   * Renews the Lease, posts the node status if the stored one differs, and syncs the Pods. Returns
+   * the narration.
+   */
+  sync(): string[] {
+    if (this.isDisconnected) return [];
+    this.lastHeartbeatAt = this.cluster.clock.now();
+    const lease = this.cluster.server.get('leases', leaseNamespace, this.name);
     this.cluster.server.update('leases', {
       ...lease,
-      spec: { ...lease.spec, renewTime: this.stamp() },
+      spec: { ...lease.spec, renewTime: this.renewTime() },
     });
-    const own = this.pods();
-    const ending = own.filter(isEnding);
-    for (const { metadata } of ending)
+    const pods = this.listPods();
+    const terminating = pods.filter(isEnding);
+    for (const { metadata } of terminating)
       this.cluster.server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
-    const starting = own.filter((pod) => !isEnding(pod) && readyOf(pod) !== 'True');
-    for (const pod of starting) this.ready(pod);
+    const starting = pods.filter((pod) => !isEnding(pod) && readyOf(pod) !== 'True');
+    for (const pod of starting) this.markReady(pod);
     return [
       ...this.postStatus(),
-      ...this.tell(ending, (names) => `The kubelet on ${this.name} has stopped ${names}.`),
-      ...this.tell(
+      ...this.describePods(
+        terminating,
+        (names) => `The kubelet on ${this.name} has stopped ${names}.`,
+      ),
+      ...this.describePods(
         starting,
         (names) => `${names} ${starting.length === 1 ? 'is' : 'are'} ready on ${this.name}.`,
       ),
     ];
   }
 
-  private tell(pods: readonly Stored<Pod>[], sentence: (names: string) => string): string[] {
+  private describePods(
+    pods: readonly Stored<Pod>[],
+    sentence: (names: string) => string,
+  ): string[] {
     if (pods.length === 0) return [];
     return [sentence(listNames(pods.map(({ metadata }) => metadata.name)))];
   }
 
-  private pods(): Stored<Pod>[] {
+  private listPods(): Stored<Pod>[] {
     return this.cluster.server
       .list('pods')
       .items.filter(({ spec }) => spec?.nodeName === this.name);
@@ -74,26 +86,26 @@ export class Kubelet {
     if (before === 'True') return [];
     this.cluster.server.updateStatus('nodes', {
       ...node,
-      status: { conditions: this.conditions() },
+      status: { conditions: this.healthyConditions() },
     });
     return [`The kubelet on ${this.name} posts its status: Ready changes from ${before} to True.`];
   }
 
-  private ready(pod: Stored<Pod>): void {
+  private markReady(pod: Stored<Pod>): void {
     const conditions = [{ type: 'Ready', status: 'True' }];
     this.cluster.server.updateStatus('pods', { ...pod, status: { phase: 'Running', conditions } });
   }
 
-  private conditions(): NonNullable<NonNullable<Node['status']>['conditions']> {
-    const time = formatTime(this.cluster.clock.now() - this.slowMs);
+  private healthyConditions(): NonNullable<NonNullable<Node['status']>['conditions']> {
+    const time = formatTime(this.cluster.clock.now() - this.clockLagMs);
     const times = { lastHeartbeatTime: time, lastTransitionTime: time };
     return [
       { type: 'Ready', status: 'True', reason: 'KubeletReady', ...times },
-      ...pressures.map((type) => ({ type, status: 'False', ...times })),
+      ...pressureConditions.map((type) => ({ type, status: 'False', ...times })),
     ];
   }
 
-  private stamp(): string {
-    return formatMicroTime(this.cluster.clock.now() - this.slowMs);
+  private renewTime(): string {
+    return formatMicroTime(this.cluster.clock.now() - this.clockLagMs);
   }
 }

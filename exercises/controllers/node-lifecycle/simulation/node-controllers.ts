@@ -1,17 +1,20 @@
 import { type Controller, keyOf, type SyncResult } from 'course/kit';
 import { type SmallCluster, type SmallQueue, syncKey, WriteLog } from '#small-cluster';
-import { nodeNews } from './node-news.ts';
+import { describeWrites } from './node-news.ts';
 import { isEnding, type NodePart, type TaintsPart } from './parts.ts';
 
-/** The two controllers under test, with their queues, and what the second one plans. */
+/**
+ * Runs the exercise's two controllers with their queues, and tracks the evictions that are
+ * scheduled.
+ */
 export class NodeControllers {
   private readonly log: WriteLog;
   private readonly lifecycle: Controller & { monitor(): void };
   private readonly eviction: Controller;
   private readonly nodeQueue: SmallQueue;
   private readonly podQueue: SmallQueue;
-  /** When which Pod is to be looked at again, by key. */
-  private readonly plans = new Map<string, number>();
+  /** The time at which each Pod is due to be synced again, by key. */
+  private readonly requeueTimes = new Map<string, number>();
 
   constructor(
     private readonly cluster: SmallCluster,
@@ -36,56 +39,70 @@ export class NodeControllers {
     });
   }
 
-  /** Both look at everything that is due, and write. Says what they did and what they plan. */
-  work(): string[] {
+  /**
+   * Lets both controllers process everything that is due. Returns a narration of what they did and
+   * scheduled.
+   */
+  sync(): string[] {
     this.cluster.deliver();
     this.lifecycle.monitor();
-    const refused = this.drain(this.lifecycle, this.nodeQueue);
-    const planned = this.evict();
-    return [...nodeNews(this.log.takeWrites()), ...refused, ...planned];
+    const failures = this.drain(this.lifecycle, this.nodeQueue);
+    const evictions = this.syncEvictions();
+    return [...describeWrites(this.log.takeWrites()), ...failures, ...evictions];
   }
 
-  /** Seconds until a Pod is evicted, if that is planned. */
-  left(pod: string): number | undefined {
-    const at = this.plans.get(`default/${pod}`);
-    return at === undefined ? undefined : Math.round((at - this.cluster.clock.now()) / 1000);
+  /** Returns the seconds until a Pod is evicted, or undefined if no eviction is scheduled. */
+  secondsUntilEviction(pod: string): number | undefined {
+    const dueAt = this.requeueTimes.get(`default/${pod}`);
+    return dueAt === undefined ? undefined : Math.round((dueAt - this.cluster.clock.now()) / 1000);
   }
 
-  /** Works on all keys that are due now. What is asked back later is noted in `plans`. */
+  /**
+   * Syncs all keys that are due, recording requeues in `requeueTimes`. Returns a message for each
+   * failed sync.
+   */
   private drain(
     controller: Controller,
     queue: SmallQueue,
-    plans = new Map<string, number>(),
+    requeueTimes = new Map<string, number>(),
   ): string[] {
-    const refused: string[] = [];
+    const failures: string[] = [];
     this.cluster.deliver();
     for (let key = queue.get(); key !== undefined; key = queue.get()) {
-      const noting = { sync: (each: string) => this.note(each, controller.sync(each), plans) };
-      const error = syncKey(noting, queue, key);
+      const recording = {
+        sync: (each: string) => this.recordRequeue(each, controller.sync(each), requeueTimes),
+      };
+      const error = syncKey(recording, queue, key);
       if (error)
-        refused.push(`A sync of ${key} is rejected and will be retried: "${error.message}".`);
+        failures.push(`A sync of ${key} is rejected and will be retried: "${error.message}".`);
       this.cluster.deliver();
     }
-    return refused;
+    return failures;
   }
 
-  private note(key: string, result: SyncResult, plans: Map<string, number>): SyncResult {
-    if (result) plans.set(key, this.cluster.clock.now() + result.requeueAfterMs);
-    else plans.delete(key);
+  private recordRequeue(
+    key: string,
+    result: SyncResult,
+    requeueTimes: Map<string, number>,
+  ): SyncResult {
+    if (result) requeueTimes.set(key, this.cluster.clock.now() + result.requeueAfterMs);
+    else requeueTimes.delete(key);
     return result;
   }
 
-  /** The eviction controller works: what it plans and what it takes back. */
-  private evict(): string[] {
-    const before = new Set(this.plans.keys());
-    const refused = this.drain(this.eviction, this.podQueue, this.plans);
+  /** Runs the eviction controller and describes the evictions that it schedules or cancels. */
+  private syncEvictions(): string[] {
+    const before = new Set(this.requeueTimes.keys());
+    const failures = this.drain(this.eviction, this.podQueue, this.requeueTimes);
     const pods = this.cluster.server.list('pods').items.filter((pod) => !isEnding(pod));
-    const changed = pods.filter((pod) => before.has(keyOf(pod)) !== this.plans.has(keyOf(pod)));
+    const changed = pods.filter(
+      (pod) => before.has(keyOf(pod)) !== this.requeueTimes.has(keyOf(pod)),
+    );
     return [
-      ...refused,
+      ...failures,
       ...changed.map(({ metadata: { name }, spec }) => {
-        const left = this.left(name);
-        const time = left === undefined ? 'after all' : `for another ${left} s`;
+        const secondsLeft = this.secondsUntilEviction(name);
+        const time = secondsLeft === undefined ? 'after all' : `for another ${secondsLeft} s`;
         return `${name} can stay on ${spec?.nodeName} ${time}.`;
       }),
     ];

@@ -3,8 +3,8 @@ import { listNames } from '#simulation';
 import type { Write } from '#small-cluster';
 import { byText, readyOf, taintName } from './parts.ts';
 
-/** What the controllers wrote, in sentences; nodes to which the same happened share one. */
-export function nodeNews(writes: readonly Write[]): string[] {
+/** Describes the controllers' writes. Nodes with the same change share one sentence. */
+export function describeWrites(writes: readonly Write[]): string[] {
   const nodes = writes
     .filter(({ resource }) => resource === 'nodes')
     .map(({ before, after }) => [before as Node, after as Stored<Node>] as const);
@@ -14,13 +14,13 @@ export function nodeNews(writes: readonly Write[]): string[] {
       ([ready, names]) => `The controller sets Ready to ${ready} on ${listNames(names)}.`,
     ),
     ...byText(nodes.flatMap(([before, after]) => taintChanges(before, after))).map(
-      ([what, names]) => {
-        const [one, taint] = what.split(' ') as [string, string];
-        const verb = names.length === 1 ? one : one.slice(0, -1);
+      ([change, names]) => {
+        const [singularVerb, taint] = change.split(' ') as [string, string];
+        const verb = names.length === 1 ? singularVerb : singularVerb.slice(0, -1);
         return `${listNames(names)} ${verb} the taint ${taint}.`;
       },
     ),
-    ...notReady(writes),
+    ...describeNotReadyPods(writes),
     ...evicted.map(({ before }) => {
       const { metadata, spec } = before as Stored<Pod>;
       return `${metadata.name} is evicted from ${spec?.nodeName}.`;
@@ -33,16 +33,22 @@ function readyChange(before: Node, after: Stored<Node>): [string, string][] {
   return readyOf(before) === ready ? [] : [[ready, after.metadata.name]];
 }
 
-/** As `gets unreachable:NoExecute`. */
+/** Returns pairs of a change, such as `gets unreachable:NoExecute`, and the node's name. */
 function taintChanges(before: Node, after: Stored<Node>): [string, string][] {
-  const [had, has] = [before, after].map(({ spec }) => (spec?.taints ?? []).map(taintName));
-  const gets = has!.filter((taint) => !had!.includes(taint)).map((taint) => `gets ${taint}`);
-  const loses = had!.filter((taint) => !has!.includes(taint)).map((taint) => `loses ${taint}`);
-  return [...gets, ...loses].map((what) => [what, after.metadata.name]);
+  const [oldTaints, newTaints] = [before, after].map(({ spec }) =>
+    (spec?.taints ?? []).map(taintName),
+  );
+  const added = newTaints!
+    .filter((taint) => !oldTaints!.includes(taint))
+    .map((taint) => `gets ${taint}`);
+  const removed = oldTaints!
+    .filter((taint) => !newTaints!.includes(taint))
+    .map((taint) => `loses ${taint}`);
+  return [...added, ...removed].map((change) => [change, after.metadata.name]);
 }
 
-/** Those of one node share a sentence. */
-function notReady(writes: readonly Write[]): string[] {
+/** Describes the Pods that were marked not ready, one sentence per node. */
+function describeNotReadyPods(writes: readonly Write[]): string[] {
   const marked = writes
     .filter(({ resource, verb }) => resource === 'pods' && verb === 'updateStatus')
     .map(({ after }) => after as Stored<Pod>);

@@ -1,9 +1,9 @@
 import { type Random, seededRandom } from 'course/kit';
 import { type Choice, type Frame, listNames, type SimulationRun } from '#simulation';
 import { SmallCluster } from '#small-cluster';
-import { Kubelet } from './kubelet.ts';
+import { FakeKubelet } from './kubelet.ts';
 import { NodeControllers } from './node-controllers.ts';
-import { nodePicture, perTime, type ZoneView } from './node-picture.ts';
+import { drawNodes, formatRate, type ZoneView } from './node-picture.ts';
 import { byText, type NodePart, readyOf, type TaintsPart, taintName, zoneOf } from './parts.ts';
 import { readerChoices, repaired } from './reader-choices.ts';
 import { Workloads, workloadNames } from './workloads.ts';
@@ -18,7 +18,7 @@ const calmSteps = 2;
 export class NodeWorld implements SimulationRun {
   private readonly cluster = new SmallCluster();
   private readonly random: Random;
-  private readonly kubelets: readonly Kubelet[];
+  private readonly kubelets: readonly FakeKubelet[];
   private readonly workloads: Workloads;
   private readonly controllers: NodeControllers;
   private judged: readonly ZoneView[];
@@ -38,7 +38,7 @@ export class NodeWorld implements SimulationRun {
     this.random = seededRandom(seed);
     this.workloads = new Workloads(cluster, part, this.random);
     this.kubelets = Object.entries(zones).map(
-      ([name, zone]) => new Kubelet(cluster, name, zone, name === 'n6' ? hourMs : 0),
+      ([name, zone]) => new FakeKubelet(cluster, name, zone, name === 'n6' ? hourMs : 0),
     );
     for (const { name } of this.kubelets) this.workloads.placeAgent(name);
     this.workloads.fill();
@@ -80,21 +80,21 @@ export class NodeWorld implements SimulationRun {
 
   frame(): Frame {
     const { zones } = this;
-    const picture = nodePicture({
+    const picture = drawNodes({
       zones,
       workloads: this.readiness,
       nodes: this.cluster.server.list('nodes').items,
       pods: this.cluster.server.list('pods').items,
-      silence: (node) => this.silence(node),
-      left: (pod) => this.controllers.left(pod),
+      secondsSinceHeartbeat: (node) => this.silence(node),
+      secondsUntilEviction: (pod) => this.controllers.secondsUntilEviction(pod),
     });
     return { sentences: this.said, picture };
   }
 
   /** For how many seconds nothing was heard of a node. */
   private silence(name: string): number {
-    const { heardAt } = this.kubelet(name);
-    return (this.cluster.clock.now() - heardAt) / 1000;
+    const { lastHeartbeatAt } = this.kubelet(name);
+    return (this.cluster.clock.now() - lastHeartbeatAt) / 1000;
   }
 
   /** Whether the controllers have not yet drawn the conclusion from a node's silence. */
@@ -125,15 +125,15 @@ export class NodeWorld implements SimulationRun {
     );
   }
 
-  private kubelet(name: string): Kubelet {
+  private kubelet(name: string): FakeKubelet {
     return this.kubelets.find((each) => each.name === name)!;
   }
 
   /** Ten seconds: kubelets work, then the controllers, then ReplicaSets and the scheduler. */
   private pass(): string[] {
     this.cluster.clock.advance(stepMs);
-    const told = this.kubelets.flatMap((kubelet) => kubelet.work());
-    told.push(...this.controllers.work());
+    const told = this.kubelets.flatMap((kubelet) => kubelet.sync());
+    told.push(...this.controllers.sync());
     return [...told, ...this.waitingNews(), ...this.zoneNews(), ...this.workloads.fill()];
   }
 
@@ -162,12 +162,12 @@ export class NodeWorld implements SimulationRun {
       .filter(({ state, rate }, i) => state !== before[i]!.state || rate !== before[i]!.rate)
       .map(
         ({ name, state, rate }) =>
-          `Zone ${name} is in state ${state}: ${perTime(rate)} can get a NoExecute taint.`,
+          `Zone ${name} is in state ${state}: ${formatRate(rate)} can get a NoExecute taint.`,
       );
   }
 
   private misfortune(): string[] {
-    const cut = this.kubelets.find((each) => each.cut);
+    const cut = this.kubelets.find((each) => each.isDisconnected);
     if (cut) {
       this.silentSteps -= 1;
       return this.silentSteps > 0 ? [] : this.join([cut]);
@@ -184,12 +184,12 @@ export class NodeWorld implements SimulationRun {
     if (verb === 'taint' || verb === 'untaint') return [this.taint(verb === 'taint')];
     const chosen = which === 'all' ? this.kubelets : [this.kubelet(which!)];
     return verb === 'cut'
-      ? this.cut(chosen.filter(({ cut }) => !cut))
-      : this.join(chosen.filter(({ cut }) => cut));
+      ? this.cut(chosen.filter(({ isDisconnected }) => !isDisconnected))
+      : this.join(chosen.filter(({ isDisconnected }) => isDisconnected));
   }
 
-  private cut(chosen: readonly Kubelet[]): string[] {
-    for (const kubelet of chosen) kubelet.cut = true;
+  private cut(chosen: readonly FakeKubelet[]): string[] {
+    for (const kubelet of chosen) kubelet.isDisconnected = true;
     const names = listNames(chosen.map(({ name }) => name));
     return chosen.length === 1
       ? [
@@ -200,8 +200,8 @@ export class NodeWorld implements SimulationRun {
         ];
   }
 
-  private join(chosen: readonly Kubelet[]): string[] {
-    for (const kubelet of chosen) kubelet.cut = false;
+  private join(chosen: readonly FakeKubelet[]): string[] {
+    for (const kubelet of chosen) kubelet.isDisconnected = false;
     const names = listNames(chosen.map(({ name }) => name));
     return [`${names} ${chosen.length === 1 ? 'is' : 'are'} connected again.`];
   }
