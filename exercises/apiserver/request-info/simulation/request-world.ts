@@ -7,7 +7,7 @@ import {
 } from 'course/kit';
 import { type Choice, type Frame, type Line, line, type SimulationRun, span } from '#simulation';
 import { type Command, commands } from './commands.ts';
-import { resourceLists } from './table.ts';
+import { resourceLists } from './resource-lists.ts';
 
 /** The exports of the exercise's module that this simulation uses. */
 export interface RequestPart {

@@ -1,7 +1,7 @@
 import { type Deployment, parseTime, type ReplicaSet, revisionOf, type Stored } from 'course/kit';
 import { Canvas, type Line, type Tone } from '#simulation';
-import type { PodSimulator } from './crew.ts';
 import { sizeOf, versionOf } from './part.ts';
+import type { PodSimulator } from './pod-simulator.ts';
 
 /** The state that the picture shows. */
 export interface RolloutSnapshot {

@@ -10,10 +10,10 @@ import {
 } from 'course/kit';
 import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
-import { describeConditionChanges, describeWrites } from './controller-news.ts';
-import { PodSimulator } from './crew.ts';
+import { findUndoTarget, listChoices } from './choices.ts';
+import { describeConditionChanges, describeWrites } from './describe-writes.ts';
 import { type RolloutPart, sizeOf, versionOf } from './part.ts';
-import { findUndoTarget, listChoices } from './reader-choices.ts';
+import { PodSimulator } from './pod-simulator.ts';
 import { drawRollout } from './rollout-picture.ts';
 import {
   createInitialDeployment,

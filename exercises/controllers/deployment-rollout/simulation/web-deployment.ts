@@ -1,5 +1,5 @@
 import type { Deployment, PodTemplateSpec } from 'course/kit';
-import { nextRollingUpdateValues, nextSize } from './reader-choices.ts';
+import { nextRollingUpdateValues, nextSize } from './choices.ts';
 
 type Spec = NonNullable<Deployment['spec']>;
 

@@ -1,6 +1,6 @@
 import type { KubernetesObject, Stored } from 'course/kit';
 import { Canvas, type Line, type Tone } from '#simulation';
-import type { GraphObject } from './family.ts';
+import type { GraphObject } from './owner-graph.ts';
 
 /** One row of the picture. */
 export interface ObjectRow extends GraphObject {

@@ -7,9 +7,9 @@ import {
 } from 'course/kit';
 import { type Choice, type Frame, listNames, offer, type SimulationRun } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
-import { describeWrite } from './collector-news.ts';
-import { createOwnerGraph, findStored, ownerGraph, resources } from './family.ts';
+import { describeWrite } from './describe-write.ts';
 import { drawOwnerGraph } from './garbage-picture.ts';
+import { createOwnerGraph, findStored, ownerGraph, resources } from './owner-graph.ts';
 import type { GarbagePart } from './part.ts';
 
 /** The ways to delete the Deployment shop, by choice id. */

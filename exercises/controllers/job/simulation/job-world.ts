@@ -16,10 +16,10 @@ import {
   type SimulationRun,
 } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
-import { describeWrite } from './job-news.ts';
+import { describeWrite } from './describe-write.ts';
 import type { JobPart } from './job-part.ts';
 import { drawJob } from './job-picture.ts';
-import { WriteLimiter } from './one-write.ts';
+import { WriteLimiter } from './write-limiter.ts';
 
 const stepMs = 2000;
 const key = 'default/sum';

@@ -1,6 +1,6 @@
 import { type Controller, keyOf, type SyncResult } from 'course/kit';
 import { type SmallCluster, type SmallQueue, syncKey, WriteLog } from '#small-cluster';
-import { describeWrites } from './node-news.ts';
+import { describeWrites } from './describe-writes.ts';
 import { isEnding, type NodePart, type TaintsPart } from './parts.ts';
 
 /**

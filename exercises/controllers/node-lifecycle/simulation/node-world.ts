@@ -1,7 +1,7 @@
 import { type Random, seededRandom } from 'course/kit';
 import { type Choice, type Frame, listNames, type SimulationRun } from '#simulation';
 import { SmallCluster } from '#small-cluster';
-import { FakeKubelet } from './kubelet.ts';
+import { FakeKubelet } from './fake-kubelet.ts';
 import { NodeControllers } from './node-controllers.ts';
 import { drawNodes, formatRate, type ZoneView } from './node-picture.ts';
 import { byText, type NodePart, readyOf, type TaintsPart, taintName, zoneOf } from './parts.ts';

@@ -1,5 +1,5 @@
 import type { Choice } from '#simulation';
-import type { FakeKubelet } from './kubelet.ts';
+import type { FakeKubelet } from './fake-kubelet.ts';
 
 /** The node that can be tainted by hand. */
 export const repaired = 'n5';
