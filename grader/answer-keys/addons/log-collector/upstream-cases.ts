@@ -65,7 +65,7 @@ export const lineCases: readonly {
   ...['    ', '    4 spaces', '4 spaces    ', '\t', '\ttab', 'tab\t'].map((text) => ({
     origin: [tail, 'test_whitespace', `the text ${JSON.stringify(text)}`] as const,
     line: `${timestamp} stdout F ${text}`,
-    says: ['stdout', 'full', text] as const,
+    parsed: ['stdout', 'full', text] as const,
   })),
 ];
 
