@@ -8,11 +8,11 @@ export {
 } from './boundary/channel.ts';
 export type { DeclaredExports } from './boundary/declared/declared-type.ts';
 export { ChannelClosed } from './boundary/frame.ts';
-export type { ModuleAnswer, ModuleFile, Question, Reply } from './boundary/protocol.ts';
+export type { ModuleFile, ModuleResponse, Reply, SandboxQuery } from './boundary/protocol.ts';
 export { timers } from './boundary/realm/inside/timers.ts';
 export type { Compiled } from './boundary/realm/outside.ts';
 export { installPolyfills } from './boundary/realm/polyfills/install.ts';
-export { remoteModule } from './boundary/remote-module.ts';
+export { createRemoteModule } from './boundary/remote-module.ts';
 export { captureOutput, outputStream } from './boundary/sandbox-console.ts';
 export {
   type SandboxLoss,
@@ -21,8 +21,8 @@ export {
 } from './boundary/sandbox-loss.ts';
 export { createModuleLoader } from './boundary/sandbox-modules.ts';
 export { createRequestHandler, type ParsedFrame } from './boundary/sandbox-requests.ts';
-export { type BoxKeeper, type EntryFile, Session } from './boundary/session.ts';
-export { markInText } from './boundary/wire.ts';
+export { type EntryFile, type SandboxProvider, Session } from './boundary/session.ts';
+export { escapedTagMarker } from './boundary/wire.ts';
 export { readBuilt } from './bundle/built-file.ts';
 export { hashText } from './bundle/hash.ts';
 export { addEnclosingFunctions, type TypeErrors } from './enclosing-functions.ts';

@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import type { EntryFile, ModuleAnswer, Place, Submission } from '../../grader/hosting.ts';
+import type { EntryFile, ModuleResponse, Place, Submission } from '../../grader/hosting.ts';
 import { referenceCode } from '../../grader/hosting.ts';
 import { readCoreCode } from './core-code.ts';
 import type { TakenFiles } from './taken-files.ts';
@@ -21,7 +21,7 @@ export interface CoreCast {
   readonly stage: string;
   /** What it asks for by computed names. For a box that must get all files beforehand. */
   readonly parts?: readonly string[];
-  readonly module: (from: string, specifier: string) => Promise<ModuleAnswer>;
+  readonly module: (from: string, specifier: string) => Promise<ModuleResponse>;
   /** Where in the learner's own lines a stack leads. */
   readonly place: (stack: string) => Place | null;
 }

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import type { Duplex } from 'node:stream';
-import type { DebugPort, Question, Wire } from '../../grader/hosting.ts';
+import type { DebugPort, SandboxQuery, Wire } from '../../grader/hosting.ts';
 import {
   boxCommand,
   boxEnvironment,
@@ -127,7 +127,7 @@ export class CoreProcess {
     core.#serve = serve;
     try {
       await core.#load();
-      await core.#call('connect', tagged(Tag.mine, 1, 'function', 'ask', [], []), 1);
+      await core.#call('connect', tagged(Tag.senderRef, 1, 'function', 'ask', [], []), 1);
       await core.#run('begin', beginning, startFactor);
       return core;
     } catch (error) {
@@ -204,7 +204,7 @@ export class CoreProcess {
   async #receive(frame: Record<string, unknown>): Promise<void> {
     // What a part prints needs no answer, and nobody reads it here.
     if ('said' in frame) return;
-    const question = frame as unknown as Question;
+    const question = frame as unknown as SandboxQuery;
     if (question.ask === 'module')
       this.#frames.send(await this.cast.module(question.from, question.specifier));
     else if (question.ask === 'call' && this.#serve) await this.#answer(this.#serve, question.args);

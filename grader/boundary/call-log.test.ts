@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { printBriefly } from '../verdict/print-briefly.ts';
 import { CallLog } from './call-log.ts';
 import type { LoggedCall } from './logged-call.ts';
-import { printCall } from './print-call.ts';
+import { formatLoggedCall } from './print-call.ts';
 import type { Outcome } from './protocol.ts';
 import { Tag, tagged, type Wire } from './wire.ts';
 
@@ -17,7 +17,7 @@ interface TestCall {
   readonly outcome?: Outcome;
 }
 const print = ({ by = 'test', label = 'f', args, outcome }: TestCall) =>
-  printCall(
+  formatLoggedCall(
     { by, label, args: args ? () => args : null, outcome: outcome ? () => outcome : null },
     printBriefly,
     names,
@@ -43,9 +43,12 @@ it('shows the name and message of a thrown error', () => {
 });
 
 it('shows remote objects and functions by name', () => {
-  const args = [tagged(Tag.yours, 1), tagged(Tag.mine, 1, 'function', 'onEvent', [], [])];
+  const args = [
+    tagged(Tag.receiverRef, 1),
+    tagged(Tag.senderRef, 1, 'function', 'onEvent', [], []),
+  ];
   expect(print({ args })).toBe('f(store, function onEvent)');
-  expect(print({ by: 'learner', label: 'notify', args: [tagged(Tag.yours, 1)] })).toBe(
+  expect(print({ by: 'learner', label: 'notify', args: [tagged(Tag.receiverRef, 1)] })).toBe(
     '  your code called notify(the callback)',
   );
 });
@@ -109,8 +112,8 @@ it('keeps only the first and last calls of a long log', () => {
 it('omits batched calls after the last result that the suite read', () => {
   const log = new CallLog(({ label }) => label);
   const call = (label: string): LoggedCall => ({ by: 'test', label, args: null, outcome: null });
-  const addSteps = (lookedAt: number, ...labels: string[]) => {
-    const steps = { size: labels.length, calls: () => labels.map(call), lookedAt };
+  const addSteps = (lastReadIndex: number, ...labels: string[]) => {
+    const steps = { size: labels.length, calls: () => labels.map(call), lastReadIndex };
     log.add({ ...call(''), steps });
   };
   addSteps(0, 'a', 'b', 'c');
@@ -118,7 +121,7 @@ it('omits batched calls after the last result that the suite read', () => {
   expect(log.read()).toEqual(['a', 'b', 'c', 'd', 'e']);
   log.clear();
   addSteps(-1, 'a', 'b', 'c');
-  expect(log.read(), 'The suite has not looked at any answer').toEqual(['a', 'b', 'c']);
+  expect(log.read(), 'The suite read no result').toEqual(['a', 'b', 'c']);
   log.clear();
   addSteps(1, 'a', 'b', 'c');
   log.add(call('d'));
@@ -137,7 +140,7 @@ it('gives each call more characters when there are fewer calls, and the last cal
 });
 
 it("shows a call without its values if they can't be decoded", () => {
-  const log = new CallLog((call) => printCall(call, printBriefly, names, 360));
+  const log = new CallLog((call) => formatLoggedCall(call, printBriefly, names, 360));
   log.add({ by: 'learner', label: 'notify', args: () => [tagged(99)], outcome: null });
   expect(log.read()).toEqual(['notify(...)']);
 });

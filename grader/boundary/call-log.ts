@@ -1,6 +1,6 @@
 import type { FailureFocus, LoggedCall } from './logged-call.ts';
 import { omitCorrectCalls, omitEarlierCallbacks, omitMiddleCalls } from './omit-calls.ts';
-import { openLastBatch, spreadSteps } from './open-batch.ts';
+import { expandLastBatch, expandSteps } from './open-batch.ts';
 import type { Wire } from './wire.ts';
 
 /** Options for formatting one logged call. */
@@ -75,8 +75,12 @@ export class CallLog {
     const last = this.expandCalls(noFailure).findLast(({ by }) => by === 'test');
     if (!last?.outcome) return undefined;
     const { label, outcome } = last;
-    const options = { points: new Set(['undefined']), isLast: true };
-    const line = this.line({ by: 'test', label, args: null, outcome }, maxResultChars, options);
+    const options = { highlights: new Set(['undefined']), isLast: true };
+    const line = this.formatOne(
+      { by: 'test', label, args: null, outcome },
+      maxResultChars,
+      options,
+    );
     return { label, value: line.slice(`${label} -> `.length) };
   }
 
@@ -105,12 +109,12 @@ export class CallLog {
 
   /** Formats every retained call on one line, plus a line that counts the dropped ones. */
   readAll(): string[] {
-    const calls = spreadSteps(omitMiddleCalls(this.calls, headCalls, this.tailLimit));
+    const calls = expandSteps(omitMiddleCalls(this.calls, headCalls, this.tailLimit));
     return this.formatCalls(calls, { highlights: noFailure.highlights });
   }
 
   private expandCalls(failure: FailureFocus): LoggedCall[] {
-    return openLastBatch(spreadSteps(this.calls), failure);
+    return expandLastBatch(expandSteps(this.calls), failure);
   }
 
   private formatCalls(
@@ -121,7 +125,7 @@ export class CallLog {
     const maxChars = getCharsPerCall(calls.length);
     return calls.map((call) =>
       call.count === undefined
-        ? this.line(call, call === last ? getCharsPerCall(1) : maxChars, {
+        ? this.formatOne(call, call === last ? getCharsPerCall(1) : maxChars, {
             ...options,
             isLast: call === last,
           })
@@ -130,7 +134,7 @@ export class CallLog {
   }
 
   /** Formats one call. Its values come from the sandbox and may be malformed. */
-  private line(...[call, maxChars, options]: Parameters<CallFormatter>): string {
+  private formatOne(...[call, maxChars, options]: Parameters<CallFormatter>): string {
     try {
       return this.print(call, maxChars, options);
     } catch {

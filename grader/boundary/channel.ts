@@ -1,7 +1,7 @@
 import { ChannelClosed, type ChannelDescriptors, FrameStream } from './frame.ts';
-import type { ModuleAnswer, Outcome, Question, Renewal, Reply } from './protocol.ts';
+import type { ModuleResponse, Outcome, Reply, ResetMessage, SandboxQuery } from './protocol.ts';
 import type { Wire } from './wire.ts';
-import { caps, WireError } from './wire.ts';
+import { WireError, wireLimits } from './wire.ts';
 
 /** A frame from the sandbox, both parsed and as raw text. */
 export interface ReceivedFrame<Frame = Record<string, Wire>> {
@@ -16,7 +16,7 @@ export interface ReceivedFrame<Frame = Record<string, Wire>> {
 export interface QueryHost {
   call(ref: number, method: string | null, args: Wire, text: string): string;
   read(ref: number, key: string): string;
-  module(from: string, specifier: string): ModuleAnswer;
+  module(from: string, specifier: string): ModuleResponse;
   /** Called when the learner's code prints something. */
   onOutput(text: string): void;
 }
@@ -69,7 +69,7 @@ export class Channel {
    * ChannelClosed.
    */
   reset(): void {
-    this.send(stringify({ do: 'renew' } satisfies Renewal));
+    this.send(stringify({ do: 'renew' } satisfies ResetMessage));
   }
 
   /** Resets the byte count for the next test. */
@@ -100,7 +100,7 @@ export class Channel {
       for (;;) {
         const received = this.receive();
         if (!('said' in received.frame)) return received;
-        host.onOutput(String(received.frame.said).slice(0, caps.textBytes));
+        host.onOutput(String(received.frame.said).slice(0, wireLimits.textBytes));
       }
     } finally {
       this.onWait(false);
@@ -144,7 +144,8 @@ function toChannelBroken(error: unknown): unknown {
 }
 
 function parseReply(frame: Record<string, Wire>): Reply {
-  const printed = typeof frame.printed === 'string' ? frame.printed.slice(0, caps.textBytes) : '';
+  const printed =
+    typeof frame.printed === 'string' ? frame.printed.slice(0, wireLimits.textBytes) : '';
   const result = parseOutcome(frame);
   return 'value' in result ? { value: result.value, printed } : { threw: result.threw, printed };
 }
@@ -162,7 +163,7 @@ export function parseOutcome(value: Wire | undefined): Outcome {
  * WireError.
  */
 export function handleQuery(frame: Record<string, Wire>, text: string, host: QueryHost): string {
-  const query = frame as unknown as Question;
+  const query = frame as unknown as SandboxQuery;
   switch (query.ask) {
     case 'call':
       return host.call(query.ref, parseMethodName(query.method), query.args, text);

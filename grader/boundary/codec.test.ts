@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { Opaque } from './decode.ts';
 import type { Side } from './side.ts';
 import { twoSides } from './testing/two-sides.ts';
-import { caps, mark, Tag, tagged, type Wire, WireError } from './wire.ts';
+import { Tag, tagged, tagMarker, type Wire, WireError, wireLimits } from './wire.ts';
 
 const roundTrip = (value: unknown) => twoSides().toTrusted(value);
 
@@ -59,11 +59,11 @@ describe('a value sent across the sandbox boundary', () => {
   });
 
   it('preserves an array that starts with the tag marker', () => {
-    expect(roundTrip([mark, 1, [mark], { [mark]: mark }])).toEqual([
-      mark,
+    expect(roundTrip([tagMarker, 1, [tagMarker], { [tagMarker]: tagMarker }])).toEqual([
+      tagMarker,
       1,
-      [mark],
-      { [mark]: mark },
+      [tagMarker],
+      { [tagMarker]: tagMarker },
     ]);
   });
 
@@ -84,9 +84,11 @@ describe('a value sent across the sandbox boundary', () => {
     cyclic.push(cyclic);
     expect(() => roundTrip(cyclic)).toThrow(/is circular/);
     let deep: unknown = 0;
-    for (let i = 0; i <= caps.depth; i++) deep = [deep];
+    for (let i = 0; i <= wireLimits.depth; i++) deep = [deep];
     expect(() => roundTrip(deep)).toThrow(WireError);
-    expect(() => roundTrip(new Array(caps.nodes + 1).fill(0))).toThrow(/more than 400000 elements/);
+    expect(() => roundTrip(new Array(wireLimits.nodes + 1).fill(0))).toThrow(
+      /more than 400000 elements/,
+    );
     expect(() => roundTrip(10n ** 5000n)).toThrow(/digits/);
   });
 
@@ -153,21 +155,26 @@ describe('the decoder', () => {
 
   it.each<[string, Wire]>([
     ['an unknown tag', tagged(99)],
-    ['an unknown reference', tagged(Tag.yours, 7)],
-    ['a non-integer id', tagged(Tag.mine, 1.5, 'function', 'f', [], [])],
+    ['an unknown reference', tagged(Tag.receiverRef, 7)],
+    ['a non-integer id', tagged(Tag.senderRef, 1.5, 'function', 'f', [], [])],
     ['a date that is an object', tagged(Tag.date, { valueOf: 1 })],
     ['an unknown special number', tagged(Tag.number, '0x10')],
     ['a missing value', tagged(Tag.date)],
     ['a map entry with three items', tagged(Tag.map, [1, 2, 3])],
-    ['too many method names', tagged(Tag.object, 1, {}, new Array(caps.names + 1).fill('m'), [])],
+    [
+      'too many method names',
+      tagged(Tag.object, 1, {}, new Array(wireLimits.names + 1).fill('m'), []),
+    ],
   ])('rejects %s', (_, hostile) => {
     expect(() => receive(twoSides().trusted, hostile)).toThrow(WireError);
   });
 
   it("enforces the encoder's limits on depth and size", () => {
     let deep: Wire = 0;
-    for (let i = 0; i <= caps.depth; i++) deep = [deep];
+    for (let i = 0; i <= wireLimits.depth; i++) deep = [deep];
     expect(() => receive(twoSides().trusted, deep)).toThrow(WireError);
-    expect(() => receive(twoSides().trusted, new Array(caps.nodes + 2).fill(0))).toThrow(WireError);
+    expect(() => receive(twoSides().trusted, new Array(wireLimits.nodes + 2).fill(0))).toThrow(
+      WireError,
+    );
   });
 });

@@ -1,6 +1,14 @@
 import { decodeBytes } from './bytes.ts';
 import { isPlainData } from './plain-data.ts';
-import { caps, mark, markInText, type Reference, Tag, type Wire, WireError } from './wire.ts';
+import {
+  escapedTagMarker,
+  type Reference,
+  Tag,
+  tagMarker,
+  type Wire,
+  WireError,
+  wireLimits,
+} from './wire.ts';
 
 /** The hooks that the decoder needs from its side of the boundary. */
 export interface DecodeHooks {
@@ -31,7 +39,7 @@ export class Opaque {
  * source JSON as `text`, if available, to enable a fast path. Throws WireError for malformed input.
  */
 export function decode(wire: Wire, hooks: DecodeHooks, text?: string): unknown {
-  if (text && text.length < shortTextLength && !text.includes(markInText))
+  if (text && text.length < shortTextLength && !text.includes(escapedTagMarker))
     return requireValue(wire);
   return isPlainData(wire) ? wire : decodeAll(wire, hooks);
 }
@@ -42,7 +50,7 @@ export function decodeAll(wire: Wire, hooks: DecodeHooks): unknown {
 }
 
 /** JSON shorter than this can't exceed the limits on depth or size. */
-const shortTextLength = 2 * caps.depth;
+const shortTextLength = 2 * wireLimits.depth;
 
 const { keys, defineProperty } = Object;
 const { isArray } = Array;
@@ -52,11 +60,11 @@ class Decoder {
   constructor(private readonly hooks: DecodeHooks) {}
 
   decodeValue(wire: Wire | undefined, depth: number): unknown {
-    if (++this.nodes > caps.nodes || depth > caps.depth)
+    if (++this.nodes > wireLimits.nodes || depth > wireLimits.depth)
       throw new WireError('the value is too large');
     if (typeof wire !== 'object' || wire === null) return requireValue(wire);
     if (!isArray(wire)) return this.decodeFields(wire, depth + 1);
-    return wire[0] === mark
+    return wire[0] === tagMarker
       ? this.decodeTagged(wire, depth + 1)
       : this.decodeArray(wire, depth + 1);
   }
@@ -96,9 +104,9 @@ class Decoder {
         return decodeBytes(requireString(first));
       case Tag.error:
         return this.decodeError(wire, depth);
-      case Tag.mine:
+      case Tag.senderRef:
         return this.hooks.getProxy(decodeReference(wire));
-      case Tag.yours:
+      case Tag.receiverRef:
         return this.hooks.getLocal(requireId(first));
       case Tag.object:
         return this.decodeObject(wire, depth);
@@ -192,7 +200,7 @@ function requireId(wire: Wire | undefined): number {
 }
 
 function requireNames(wire: Wire | undefined): string[] {
-  if (!Array.isArray(wire) || wire.length > caps.names)
+  if (!Array.isArray(wire) || wire.length > wireLimits.names)
     throw new WireError('expected an array of names');
   return wire.map(requireString);
 }
@@ -217,7 +225,7 @@ function decodeSpecialNumber(wire: Wire | undefined): number {
 }
 
 function decodeBigint(digits: string): bigint {
-  if (digits.length > caps.bigintDigits || !/^-?\d+$/.test(digits))
+  if (digits.length > wireLimits.bigintDigits || !/^-?\d+$/.test(digits))
     throw new WireError('not a bigint');
   return BigInt(digits);
 }

@@ -1,8 +1,16 @@
 import { encodeBytes } from './bytes.ts';
 import { mayBeCallable } from './ours-to-call.ts';
 import { isPlainData } from './plain-data.ts';
-import { announcedShape, isStandIn, type Shape, shapeOf } from './shape.ts';
-import { caps, mark, type Reference, Tag, tagged, type Wire, WireError } from './wire.ts';
+import { getProxyShape, getShape, isRemoteProxy, type Shape } from './shape.ts';
+import {
+  type Reference,
+  Tag,
+  tagged,
+  tagMarker,
+  type Wire,
+  WireError,
+  wireLimits,
+} from './wire.ts';
 
 /** The hooks that the encoder needs from its side of the boundary. */
 export interface EncodeHooks {
@@ -37,8 +45,8 @@ class Encoder {
   constructor(private readonly hooks: EncodeHooks) {}
 
   encodeValue(value: unknown, depth: number): Wire {
-    if (++this.nodes > caps.nodes)
-      throw new WireError(`the value has more than ${caps.nodes} elements`);
+    if (++this.nodes > wireLimits.nodes)
+      throw new WireError(`the value has more than ${wireLimits.nodes} elements`);
     switch (typeof value) {
       case 'string':
       case 'boolean':
@@ -61,15 +69,15 @@ class Encoder {
   }
 
   private encodeObject(value: object, depth: number): Wire {
-    if (depth > caps.depth)
+    if (depth > wireLimits.depth)
       throw new WireError(
-        `the value is nested more than ${caps.depth} levels deep, or is circular`,
+        `the value is nested more than ${wireLimits.depth} levels deep, or is circular`,
       );
     const remoteId = this.hooks.getRemoteId(value);
-    if (remoteId !== undefined) return tagged(Tag.yours, remoteId);
+    if (remoteId !== undefined) return tagged(Tag.receiverRef, remoteId);
     const prototype = getPrototypeOf(value);
     if (prototype === objectPrototype)
-      return this.encodeWithMethods(value, depth, announcedShape(value));
+      return this.encodeWithMethods(value, depth, getProxyShape(value));
     if (prototype === arrayPrototype) return this.encodeArray(value as unknown[], depth);
     if (value instanceof Error) return this.encodeError(value, depth);
     if (this.hooks.isPassedByReference(value)) return this.encodeReference(value, 'instance');
@@ -101,11 +109,12 @@ class Encoder {
   private encodeWithMethods(
     value: object,
     depth: number,
-    { methods, getters } = shapeOf(value),
+    { methods, getters } = getShape(value),
   ): Wire {
     const ownMethods: string[] = [];
     const data = this.encodeFields(value, depth, ownMethods);
-    if (methods.length + ownMethods.length + getters.length === 0 && !isStandIn(value)) return data;
+    if (methods.length + ownMethods.length + getters.length === 0 && !isRemoteProxy(value))
+      return data;
     return tagged(
       Tag.object,
       this.hooks.register(value),
@@ -124,7 +133,7 @@ class Encoder {
       else if (wire !== items[i]) copy = [...(items.slice(0, i) as Wire[]), wire];
     }
     const list = copy ?? (items as Wire[]);
-    return items[0] === mark ? tagged(Tag.array, ...list) : list;
+    return items[0] === tagMarker ? tagged(Tag.array, ...list) : list;
   }
 
   /**
@@ -141,7 +150,7 @@ class Encoder {
       const key = names[i]!;
       const item = from[key];
       const isOwnMethod =
-        typeof item === 'function' && methods !== undefined && methods.length < caps.names;
+        typeof item === 'function' && methods !== undefined && methods.length < wireLimits.names;
       if (isOwnMethod && mayBeCallable(key)) {
         methods.push(key);
         copy ??= copyFirst(from, names, i);
@@ -167,13 +176,13 @@ class Encoder {
 
   private encodeReference(target: object, kind: Reference['kind']): Wire {
     const remoteId = this.hooks.getRemoteId(target);
-    if (remoteId !== undefined) return tagged(Tag.yours, remoteId);
-    const { methods, getters } = kind === 'instance' ? shapeOf(target) : emptyShape;
+    if (remoteId !== undefined) return tagged(Tag.receiverRef, remoteId);
+    const { methods, getters } = kind === 'instance' ? getShape(target) : emptyShape;
     const named = (kind === 'instance' ? target.constructor : target) as
       | { name?: unknown }
       | undefined;
     const id = this.hooks.register(target);
-    return tagged(Tag.mine, id, kind, truncateText(named?.name), [...methods], [...getters]);
+    return tagged(Tag.senderRef, id, kind, truncateText(named?.name), [...methods], [...getters]);
   }
 }
 
@@ -199,11 +208,11 @@ function encodeSpecialNumber(value: number): Wire {
 
 function encodeBigint(value: bigint): Wire {
   const digits = value.toString();
-  if (digits.length > caps.bigintDigits)
-    throw new WireError(`a bigint has more than ${caps.bigintDigits} digits`);
+  if (digits.length > wireLimits.bigintDigits)
+    throw new WireError(`a bigint has more than ${wireLimits.bigintDigits} digits`);
   return tagged(Tag.bigint, digits);
 }
 
 function truncateText(value: unknown): string {
-  return typeof value === 'string' ? value.slice(0, caps.textBytes) : '';
+  return typeof value === 'string' ? value.slice(0, wireLimits.textBytes) : '';
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
 import { ChannelClosed, FrameStream } from './frame.ts';
-import { caps, WireError } from './wire.ts';
+import { WireError, wireLimits } from './wire.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-frames-'));
 const opened: number[] = [];
@@ -54,8 +54,10 @@ describe('FrameStream', () => {
   });
 
   it('neither sends nor reads frames above the size limit', () => {
-    expect(() => createPipe().send('x'.repeat(caps.frameBytes + 1))).toThrow(WireError);
-    expect(() => createPipe(header(caps.frameBytes + 1)).receive()).toThrow(/exceeds the limit/);
+    expect(() => createPipe().send('x'.repeat(wireLimits.frameBytes + 1))).toThrow(WireError);
+    expect(() => createPipe(header(wireLimits.frameBytes + 1)).receive()).toThrow(
+      /exceeds the limit/,
+    );
     expect(() => createPipe(header(0xffffffff)).receive()).toThrow(WireError);
   });
 

@@ -1,5 +1,5 @@
 import { readSync, writeSync } from 'node:fs';
-import { caps, WireError } from './wire.ts';
+import { WireError, wireLimits } from './wire.ts';
 
 /** Thrown when the other side has closed its end of the pipe. */
 export class ChannelClosed extends Error {
@@ -53,8 +53,8 @@ export class FrameStream {
 
   private sendLarge(body: string): void {
     const length = Buffer.byteLength(body, 'utf8');
-    if (length > caps.frameBytes)
-      throw new WireError(`the value is ${length} bytes; the limit is ${caps.frameBytes}`);
+    if (length > wireLimits.frameBytes)
+      throw new WireError(`the value is ${length} bytes; the limit is ${wireLimits.frameBytes}`);
     const frame = Buffer.allocUnsafe(headerBytes + length);
     frame.write(body, headerBytes, 'utf8');
     this.writeFrame(frame, length);
@@ -81,8 +81,10 @@ export class FrameStream {
    */
   receive(): string {
     const length = this.header.getUint32(this.consume(headerBytes));
-    if (length > caps.frameBytes)
-      throw new WireError(`a frame of ${length} bytes exceeds the limit of ${caps.frameBytes}`);
+    if (length > wireLimits.frameBytes)
+      throw new WireError(
+        `a frame of ${length} bytes exceeds the limit of ${wireLimits.frameBytes}`,
+      );
     this.bytesReceived += length;
     if (length > bufferBytes) return this.consumeLarge(length).toString('utf8');
     const offset = this.consume(length);

@@ -51,7 +51,7 @@ export interface LoggedBatch {
   readonly size: number;
   readonly calls: Lazy<LoggedCall[]>;
   /** The 0-based index of the result that the suite read last. */
-  lookedAt: number;
+  lastReadIndex: number;
 }
 
 /** Describes what a test failed on, so that the call log can focus on it. */

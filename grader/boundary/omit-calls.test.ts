@@ -55,7 +55,7 @@ describe('repeated calls to one function', () => {
 
   it('shows only the call that returned the compared value', () => {
     expect(read([true, true, false], true, false)).toEqual(['f [2]']);
-    expect(read([{ name: 'a' }, { name: 'b' }], 'c', 'b')).toEqual(['f [1]']);
+    expect(read([{ setLabel: 'a' }, { setLabel: 'b' }], 'c', 'b')).toEqual(['f [1]']);
   });
 
   it('shows only the wrong call when several were compared at once', () => {
@@ -68,7 +68,7 @@ describe('repeated calls to one function', () => {
       2,
     );
     expect(
-      read([1, 2], 3, 2, tagged(Tag.yours, 1)),
+      read([1, 2], 3, 2, tagged(Tag.receiverRef, 1)),
       'The calls received a stateful object',
     ).toHaveLength(2);
   });

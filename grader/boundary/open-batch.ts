@@ -1,52 +1,57 @@
 import type { FailureFocus, LoggedBatch, LoggedCall } from './logged-call.ts';
 
-/** So many calls of a batch are told where none of them is known to be the wrong one. */
-const fewCalls = 4;
+/** The maximum number of calls to show from a batch. */
+const maxShownCalls = 4;
 
 /**
- * The calls with those that were made at once as if one by one, each as its own. A suite that looks at the answers one by one
- * stops at the wrong one, so the calls after that tell nothing.
+ * Expands the batches that are shown as individual calls. A suite that checks results in order
+ * stops at the first wrong one, so the calls after it are dropped.
  */
-export function spreadSteps(calls: readonly LoggedCall[]): LoggedCall[] {
+export function expandSteps(calls: readonly LoggedCall[]): LoggedCall[] {
   return calls.flatMap((call, i) => {
     if (!call.steps) return [call];
-    const made = readCalls(call.steps);
-    const { lookedAt } = call.steps;
-    return lookedAt >= 0 && isLastOfTest(calls, i) ? made.slice(0, lookedAt + 1) : [...made];
+    const stepCalls = readCalls(call.steps);
+    const { lastReadIndex } = call.steps;
+    return lastReadIndex >= 0 && isLastTestCall(calls, i)
+      ? stepCalls.slice(0, lastReadIndex + 1)
+      : [...stepCalls];
   });
 }
 
-/** The calls with those of the last batch, which is most likely what a failure is about, in place of its one line. */
-export function openLastBatch(calls: readonly LoggedCall[], failing: FailureFocus): LoggedCall[] {
-  const place = calls.findLastIndex(({ batch }) => batch);
-  const { batch } = calls[place] ?? {};
-  if (!batch || !isLastOfTest(calls, place)) return [...calls];
-  return calls.toSpliced(place, 1, ...callsOf(calls[place]!, batch, failing));
+/**
+ * Replaces the last batch's summary line with its relevant calls, since the failure is most likely
+ * about them.
+ */
+export function expandLastBatch(calls: readonly LoggedCall[], failure: FailureFocus): LoggedCall[] {
+  const index = calls.findLastIndex(({ batch }) => batch);
+  const { batch } = calls[index] ?? {};
+  if (!batch || !isLastTestCall(calls, index)) return [...calls];
+  return calls.toSpliced(index, 1, ...selectBatchCalls(calls[index]!, batch, failure));
 }
 
-/** A batch before other calls of the test has only made something ready. */
-function isLastOfTest(calls: readonly LoggedCall[], place: number): boolean {
-  return !calls.slice(place + 1).some(({ by }) => by === 'test');
+/** Returns whether no other test call follows. A batch that is followed by one was only setup. */
+function isLastTestCall(calls: readonly LoggedCall[], index: number): boolean {
+  return !calls.slice(index + 1).some(({ by }) => by === 'test');
 }
 
-function callsOf(
-  whole: LoggedCall,
+function selectBatchCalls(
+  summary: LoggedCall,
   batch: LoggedBatch,
   { getWrongIndexes }: FailureFocus,
 ): LoggedCall[] {
   const { size } = batch;
-  const wrong = getWrongIndexes(size).slice(0, fewCalls);
+  const wrong = getWrongIndexes(size).slice(0, maxShownCalls);
   const calls = readCalls(batch);
-  const number = (i: number): LoggedCall[] =>
+  const withPosition = (i: number): LoggedCall[] =>
     calls[i] ? [{ ...calls[i], note: size > 1 ? `call ${i + 1} of ${size}` : undefined }] : [];
-  if (wrong.length > 0) return wrong.flatMap(number);
-  const told = number(batch.lookedAt);
-  // A suite that looks at the answers one by one stops at the wrong one.
-  if (told.length > 0 && batch.lookedAt < size - 1) return told;
-  return size <= fewCalls ? [...calls] : [whole, ...told];
+  if (wrong.length > 0) return wrong.flatMap(withPosition);
+  const lastRead = withPosition(batch.lastReadIndex);
+  // A suite that checks results in order stops at the first wrong one.
+  if (lastRead.length > 0 && batch.lastReadIndex < size - 1) return lastRead;
+  return size <= maxShownCalls ? [...calls] : [summary, ...lastRead];
 }
 
-/** What a box sent may not be readable at all. */
+/** Reads a batch's calls. Their values come from the sandbox and may be malformed. */
 function readCalls(batch: LoggedBatch): readonly LoggedCall[] {
   try {
     return batch.calls();

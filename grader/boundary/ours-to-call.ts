@@ -1,8 +1,9 @@
 /**
- * Names that the tools of the trusted side (matchers, promises, JSON, printers) look for on any object and call.
- * A function of the learner's under such a name would decide a comparison, so none arrives there.
+ * Property names that matchers, promises, JSON and printers call implicitly on any object. A
+ * learner's function under such a name could decide a comparison, so it must never reach the
+ * trusted side.
  */
-const oursToCall = new Set([
+const implicitlyCalledNames = new Set([
   'asymmetricMatch',
   'toAsymmetricMatcher',
   '$$typeof',
@@ -13,7 +14,7 @@ const oursToCall = new Set([
   'inspect',
 ]);
 
-/** False for a property under which no function of the learner's may arrive on the trusted side. */
+/** Returns whether a learner's function may reach the trusted side under this property name. */
 export function mayBeCallable(key: string): boolean {
-  return !oursToCall.has(key);
+  return !implicitlyCalledNames.has(key);
 }

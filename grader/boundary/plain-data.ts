@@ -1,21 +1,27 @@
-import { isStandIn } from './shape.ts';
-import { caps, mark } from './wire.ts';
+import { isRemoteProxy } from './shape.ts';
+import { tagMarker, wireLimits } from './wire.ts';
 
 const { is, values, getPrototypeOf } = Object;
 const { isFinite: isFiniteNumber } = Number;
 const objectPrototype = Object.prototype;
 const arrayPrototype = Array.prototype;
 
-/** True for what is its own wire form, within the caps. Nearly all that crosses is, and this is much quicker than to encode or decode it. */
+/**
+ * Returns whether a value is already in wire form and within the limits. Nearly all values are, and
+ * this check is much faster than encoding or decoding them.
+ */
 export function isPlainData(value: unknown): boolean {
-  return countRoomLeft([value], 0, caps.nodes) >= 0;
+  return getRemainingBudget([value], 0, wireLimits.nodes) >= 0;
 }
 
-/** How many more parts can follow these items; below 0 if one of them is not plain. */
-function countRoomLeft(items: readonly unknown[], depth: number, room: number): number {
-  if (depth >= caps.depth || items[0] === mark) return -1;
-  let left = room - items.length;
-  for (let i = 0; i < items.length && left >= 0; i++) {
+/**
+ * Returns how much of the node budget is left after these items, or a negative number if one of
+ * them isn't plain data.
+ */
+function getRemainingBudget(items: readonly unknown[], depth: number, budget: number): number {
+  if (depth >= wireLimits.depth || items[0] === tagMarker) return -1;
+  let remaining = budget - items.length;
+  for (let i = 0; i < items.length && remaining >= 0; i++) {
     const item = items[i];
     if (typeof item === 'string' || typeof item === 'boolean' || item === null) continue;
     if (typeof item === 'number') {
@@ -24,9 +30,10 @@ function countRoomLeft(items: readonly unknown[], depth: number, room: number): 
     }
     if (typeof item !== 'object') return -1;
     const prototype = getPrototypeOf(item);
-    if (prototype === arrayPrototype) left = countRoomLeft(item as unknown[], depth + 1, left);
-    else if (prototype !== objectPrototype || isStandIn(item)) return -1;
-    else left = countRoomLeft(values(item), depth + 1, left);
+    if (prototype === arrayPrototype)
+      remaining = getRemainingBudget(item as unknown[], depth + 1, remaining);
+    else if (prototype !== objectPrototype || isRemoteProxy(item)) return -1;
+    else remaining = getRemainingBudget(values(item), depth + 1, remaining);
   }
-  return left;
+  return remaining;
 }

@@ -1,92 +1,99 @@
 import type { CallFormatOptions } from './call-log.ts';
 import { type DecodeHooks, decodeAll, Opaque } from './decode.ts';
 import type { LoggedCall } from './logged-call.ts';
-import { type Reference, Tag, tagOf, type Wire } from './wire.ts';
+import { getTag, type Reference, Tag, type Wire } from './wire.ts';
 
-/** Says what stands behind an id: something of the learner's, or something of the suite's. */
-export interface Names {
+/** Looks up the display names of objects by id, for the learner's side and the suite's side. */
+export interface ObjectNames {
   learners(id: number): string;
-  /** Undefined for what nobody has named. */
+  /** Returns undefined if the object has no name. */
   suites(id: number): string | undefined;
 }
 
-/** Prints a value in about so many characters; `points` is what is kept of it in any case. */
-export type PrintValue = (value: unknown, most: number, points: ReadonlySet<string>) => string;
+/** Formats a value in about `maxChars` characters, always keeping `highlights` visible. */
+export type ValueFormatter = (
+  value: unknown,
+  maxChars: number,
+  highlights: ReadonlySet<string>,
+) => string;
 
-/** A logged call with its values, ready to be printed. */
-export interface SeenCall {
-  /** Says whose call it is, if not the test's. */
-  readonly before: string;
+/** A logged call with its values decoded, ready for formatting. */
+export interface DecodedCall {
+  /** Identifies the caller, unless it's the test. */
+  readonly prefix: string;
   readonly label: string;
-  /** Undefined for a property. */
+  /** Undefined for a property read. */
   readonly args: readonly unknown[] | undefined;
   readonly answer: { readonly value: unknown } | undefined;
-  /** Where there is no answer: what it threw, behind an arrow, or nothing. */
+  /** If there is no result: ` -> threw ...` or an empty string. */
   readonly ending: string;
   readonly note: string;
 }
 
-/** With how many characters of each value a call is told, and what is known of the failure. */
-export type Within = { readonly most: number } & Required<
+/** The character budget per value, and what is known about the failure. */
+export type LayoutOptions = { readonly maxChars: number } & Required<
   Pick<CallFormatOptions, 'highlights' | 'seenObjects'>
 >;
 
-/** Prints a whole call, in as many lines as it needs. */
-export type LayOutCall = (call: SeenCall, within: Within) => string;
+/** Formats a call on as many lines as it needs. */
+export type CallLayout = (call: DecodedCall, options: LayoutOptions) => string;
 
-/** Less of a value tells nothing. */
-const leastOfAValue = 120;
+/** A value cut any shorter is useless. */
+const minCharsPerValue = 120;
 
-/** A logged call in about `room` characters; without `layOut` on one line: `store.put("a", "1") -> { rev: 2 }`. */
-export function printCall(
+/**
+ * Formats a logged call in about `maxChars` characters. Without `layOut`, it's a single line:
+ * `store.put("a", "1") -> { rev: 2 }`.
+ */
+export function formatLoggedCall(
   { by, label, args: readArgs, outcome: readOutcome, note, copiesBack }: LoggedCall,
-  printWithin: PrintValue,
-  names: Names,
-  room: number,
+  formatValue: ValueFormatter,
+  names: ObjectNames,
+  maxChars: number,
   {
-    highlights = noPoints,
+    highlights = noHighlights,
     isLast = false,
     seenObjects,
     layOut,
-  }: Partial<CallFormatOptions> & { layOut?: LayOutCall | undefined } = {},
+  }: Partial<CallFormatOptions> & { layOut?: CallLayout | undefined } = {},
 ): string {
   const args = readArgs && listItems(readArgs());
   const outcome = readOutcome?.();
-  const large = (args ?? []).filter((item) => Array.isArray(item)).length + 1;
-  const most = Math.max(leastOfAValue, Math.floor(room / large));
-  const print = (value: unknown) => printWithin(value, most, highlights);
+  const largeValueCount = (args ?? []).filter((item) => Array.isArray(item)).length + 1;
+  const charsPerValue = Math.max(minCharsPerValue, Math.floor(maxChars / largeValueCount));
+  const print = (value: unknown) => formatValue(value, charsPerValue, highlights);
   const suites = (id: number) => names.suites(id) ?? 'an object from the test';
-  const toBox = makeViewer(names.learners, names.suites);
-  const fromBox = makeViewer(suites, () => undefined);
-  const asked = by === 'learner' ? fromBox : toBox;
-  const answered = by === 'test' ? fromBox : toBox;
+  const toSandbox = createDisplayHooks(names.learners, names.suites);
+  const fromSandbox = createDisplayHooks(suites, () => undefined);
+  const argumentHooks = by === 'learner' ? fromSandbox : toSandbox;
+  const resultHooks = by === 'test' ? fromSandbox : toSandbox;
   const threw = outcome && 'threw' in outcome;
-  const sent = outcome && !threw ? readAnswer(outcome.value, answered) : undefined;
+  const sent = outcome && !threw ? decodeResult(outcome.value, resultHooks) : undefined;
   const value = copiesBack ? (sent as { value?: unknown } | undefined)?.value : sent;
-  const isTold =
+  const showsResult =
     value !== undefined || (isLast && outcome && !threw && highlights.has('undefined'));
-  const call: SeenCall = {
-    before: before[by],
+  const call: DecodedCall = {
+    prefix: prefixes[by],
     label,
-    args: args?.map((item) => decodeAll(item, asked)),
-    answer: isTold ? { value } : undefined,
-    ending: threw ? ` -> threw ${printThrown(decodeAll(outcome.threw, answered), print)}` : '',
+    args: args?.map((item) => decodeAll(item, argumentHooks)),
+    answer: showsResult ? { value } : undefined,
+    ending: threw ? ` -> threw ${formatThrown(decodeAll(outcome.threw, resultHooks), print)}` : '',
     note: note ? ` (${note})` : '',
   };
   return layOut && seenObjects
-    ? layOut(call, { most, highlights, seenObjects })
-    : onOneLine(call, print);
+    ? layOut(call, { maxChars: charsPerValue, highlights, seenObjects })
+    : formatOnOneLine(call, print);
 }
 
-function onOneLine(call: SeenCall, print: (value: unknown) => string): string {
+function formatOnOneLine(call: DecodedCall, print: (value: unknown) => string): string {
   const ending = call.answer ? ` -> ${print(call.answer.value)}` : call.ending;
-  return call.before + withArguments(call.label, call.args?.map(print)) + ending + call.note;
+  return call.prefix + withArguments(call.label, call.args?.map(print)) + ending + call.note;
 }
 
-const noPoints: ReadonlySet<string> = new Set();
+const noHighlights: ReadonlySet<string> = new Set();
 
-/** What is told in the midst of a call stands a step further in. */
-const before = {
+/** The prefix for each kind of log entry. Entries that happen during a call are indented. */
+const prefixes = {
   test: '',
   suite: '',
   gap: '',
@@ -95,45 +102,54 @@ const before = {
   answer: '    result of ',
 } as const;
 
-/** An assignment's label ends in `=`; a property has no arguments at all. */
-function withArguments(label: string, given: string[] | undefined): string {
-  if (!given) return label;
-  return label.endsWith(' =') ? `${label} ${given.join(', ')}` : `${label}(${given.join(', ')})`;
+/**
+ * Appends the arguments to a label. An assignment's label ends in `=`, and a property read has no
+ * arguments.
+ */
+function withArguments(label: string, args: string[] | undefined): string {
+  if (!args) return label;
+  return label.endsWith(' =') ? `${label} ${args.join(', ')}` : `${label}(${args.join(', ')})`;
 }
 
-function readAnswer(wire: Wire, incoming: DecodeHooks): unknown {
-  return isMethodsAlone(wire) ? undefined : decodeAll(wire, incoming);
+function decodeResult(wire: Wire, hooks: DecodeHooks): unknown {
+  return hasOnlyMethods(wire) ? undefined : decodeAll(wire, hooks);
 }
 
-/** An object of which only the methods matter: their calls tell about it. */
-function isMethodsAlone(wire: Wire): boolean {
-  return tagOf(wire) === Tag.object && Object.keys((wire as Wire[])[3] ?? {}).length === 0;
+/**
+ * Returns whether a value is an object with only methods. It isn't printed, since the calls on it
+ * are more informative.
+ */
+function hasOnlyMethods(wire: Wire): boolean {
+  return getTag(wire) === Tag.object && Object.keys((wire as Wire[])[3] ?? {}).length === 0;
 }
 
-/** A decoder's side that calls nobody: what stayed on the other side, or has a name, is shown by its name. */
-function makeViewer(
-  nameOf: (id: number) => string,
-  nameOfSent: (id: number) => string | undefined,
+/**
+ * Creates decode hooks for display only. They never call anything, and show remote or named objects
+ * by name.
+ */
+function createDisplayHooks(
+  getReceiverName: (id: number) => string,
+  getSenderName: (id: number) => string | undefined,
 ): DecodeHooks {
   return {
     getProxy: ({ kind, name }: Reference) =>
       new Opaque(kind === 'function' ? `function ${name || '(anonymous)'}` : `a ${name}`),
     withMethods: (data, { id }) => {
-      const name = nameOfSent(id);
+      const name = getSenderName(id);
       return name === undefined ? data : new Opaque(name);
     },
-    getLocal: (id) => new Opaque(nameOf(id)),
+    getLocal: (id) => new Opaque(getReceiverName(id)),
     createError: (name, message) => Object.assign(new Error(message), { name }),
     mayBeCallable: () => false,
   };
 }
 
-function printThrown(value: unknown, print: (value: unknown) => string): string {
+function formatThrown(value: unknown, print: (value: unknown) => string): string {
   return value instanceof Error ? `${value.name}: ${value.message}` : print(value);
 }
 
-/** The items of an encoded list. */
+/** Returns the items of an encoded array. */
 function listItems(args: Wire): Wire[] {
   if (!Array.isArray(args)) return [];
-  return tagOf(args) === Tag.array ? args.slice(2) : args;
+  return getTag(args) === Tag.array ? args.slice(2) : args;
 }

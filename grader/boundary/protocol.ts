@@ -1,13 +1,19 @@
+// The JSON messages between the trusted side, which runs the suite, and the sandbox, which runs the
+// learner's code. The trusted side sends requests (tagged with `do`). While handling one, the
+// sandbox may send queries back (tagged with `ask`).
 import type { DeclaredExports } from './declared/declared-type.ts';
 import type { Wire } from './wire.ts';
 
-/** What a request is aimed at: an export of the graded file, something kept in the box, or what an earlier step of the same batch gave. */
+/**
+ * The target of a step: an export of the graded file, an object registered in the sandbox, or the
+ * result of an earlier step in the same batch.
+ */
 export type Target =
   | { readonly export: string }
   | { readonly ref: number }
   | { readonly step: number };
 
-/** One thing to do with the learner's code. */
+/** A single operation on the learner's code. */
 export type Step =
   | { readonly do: 'construct'; readonly on: Target; readonly args: Wire }
   | {
@@ -20,81 +26,88 @@ export type Step =
   | { readonly do: 'read'; readonly on: Target; readonly key: string }
   | { readonly do: 'write'; readonly on: Target; readonly key: string; readonly value: Wire };
 
-/** A file as CommonJS code. That of an exercise has `types`: whoever loads it gets its results narrowed to them. */
+/**
+ * A file compiled to CommonJS. An exercise's file also has `types`, and the loader narrows its
+ * results to them.
+ */
 export interface ModuleFile {
   readonly file: string;
   readonly code: string;
   readonly types?: DeclaredExports;
 }
 
-/** What the trusted side asks of the box; the box answers each with one Reply. */
+/** A request from the trusted side. The sandbox sends exactly one Reply to each. */
 export type Request =
-  | ({ readonly do: 'load'; readonly watching?: Watching } & ModuleFile)
+  | ({ readonly do: 'load'; readonly watching?: WatchMode } & ModuleFile)
   | { readonly do: 'report' }
   | Step
   | Batch;
 
 /**
- * How a failed test is run again. `calls`: the box watches them, and answers `report` with a Watched. `forgetting`: it also loads
- * the file anew before each use of an export, so that the file can remember nothing.
+ * How a failed test is rerun for diagnosis. With `calls`, the sandbox records the calls and replies
+ * to `report` with a WatchReport. With `forgetting`, it also reloads the file before each use of an
+ * export, so that no module-level state survives.
  */
-export type Watching = 'calls' | 'forgetting';
+export type WatchMode = 'calls' | 'forgetting';
 
-/** What a box has seen of the suite's calls. They are counted from 1. */
-export interface Watched {
+/** What the sandbox recorded about the suite's calls, which are numbered from 1. */
+export interface WatchReport {
   readonly calls: number;
-  /** Of the last call that changed an argument. */
+  /** The most recent mutation of an argument. */
   readonly changed: ChangedArgument | null;
-  readonly errors: readonly ErrorOfCall[];
+  readonly errors: readonly CallError[];
 }
 
 export interface ChangedArgument {
   readonly call: number;
   readonly callee: string;
-  /** Counted from 0. */
+  /** 0-based. */
   readonly argument: number;
-  /** The way from the argument to what has changed, as code: `[0].status`. */
+  /** The path from the argument to the changed value, as code: `[0].status`. */
   readonly path: string;
   readonly how: 'ordered' | 'added' | 'removed' | 'set' | 'deleted';
-  /** The suite asked for the arguments after this call. */
+  /** True if the suite requested the arguments back after this call. */
   readonly isChecked: boolean;
 }
 
-export interface ErrorOfCall {
+export interface CallError {
   readonly call: number;
   readonly callee: string;
   readonly how: 'threw' | 'returned';
-  /** Null for what is no Error; `message` then says what it is. */
+  /** Null if the value isn't an Error. `message` then describes the value. */
   readonly name: string | null;
   readonly isOfKit: boolean;
   readonly message: string;
   readonly code: string | null;
 }
 
-/** Many steps in one crossing. */
+/** Several steps sent in one round trip. */
 export interface Batch {
   readonly do: 'batch';
   readonly steps: readonly Step[];
 }
 
-/** What the trusted side says when the next file is another one: the box forgets this one, and says anew that it is ready. */
-export interface Renewal {
+/** Sent between files. The sandbox unloads the current file and reports again that it's ready. */
+export interface ResetMessage {
   readonly do: 'renew';
 }
 
 /** The outcome of one step. */
 export type Outcome = { readonly value: Wire } | { readonly threw: Wire };
 
-/** The box's answer: an outcome, or a batch's outcomes as an array, and what was printed meanwhile and not yet said. */
+/**
+ * The sandbox's reply: an outcome (for a batch, an array of outcomes), plus any output that hasn't
+ * been sent yet.
+ */
 export type Reply = Outcome & { readonly printed?: string };
 
-/** What the learner's code prints while a request runs; it needs no answer. */
-export interface Saying {
+/** Output that the learner's code printed during a request. It gets no response. */
+export interface OutputMessage {
   readonly said: string;
 }
 
-/** What the box asks of the trusted side while a request runs. */
-export type Question =
+/** A query that the sandbox sends to the trusted side during a request. */
+export type SandboxQuery =
   | {
       readonly ask: 'call';
       readonly ref: number;
@@ -104,5 +117,5 @@ export type Question =
   | { readonly ask: 'read'; readonly ref: number; readonly key: string }
   | { readonly ask: 'module'; readonly from: string; readonly specifier: string };
 
-/** The trusted side's answer to a module question: the file's code, or why not. */
-export type ModuleAnswer = ModuleFile | { readonly refused: string };
+/** The response to a module query: the file's code, or the reason why it can't be imported. */
+export type ModuleResponse = ModuleFile | { readonly refused: string };

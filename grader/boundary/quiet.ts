@@ -1,15 +1,15 @@
-const quietParts = new WeakSet<object>();
+const quietTargets = new WeakSet<object>();
 
 /**
- * Gives `part`, a function or an object of the suite's own. Calls of it by the learner's code are not shown when the
- * test fails: for what is always asked and says nothing about the mistake.
+ * Marks one of the suite's functions or objects as quiet, and returns it. The learner's calls to it
+ * aren't shown when a test fails. Use it for routine calls that say nothing about the mistake.
  */
-export function quiet<Part extends object>(part: Part): Part {
-  quietParts.add(part);
-  return part;
+export function quiet<T extends object>(target: T): T {
+  quietTargets.add(target);
+  return target;
 }
 
-/** Whether calls of this part are left out of what a learner reads. */
-export function isQuiet(part: object): boolean {
-  return quietParts.has(part);
+/** Returns whether calls to this function or object are left out of the call log. */
+export function isQuiet(target: object): boolean {
+  return quietTargets.has(target);
 }

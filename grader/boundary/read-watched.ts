@@ -1,19 +1,19 @@
 import * as v from 'valibot';
-import type { Watched } from './protocol.ts';
+import type { WatchReport } from './protocol.ts';
 
-const text = v.pipe(
+const truncatedString = v.pipe(
   v.string(),
-  v.transform((whole) => whole.slice(0, 300)),
+  v.transform((value) => value.slice(0, 300)),
 );
 
-const watchedSchema = v.object({
+const watchReportSchema = v.object({
   calls: v.number(),
   changed: v.nullable(
     v.object({
       call: v.number(),
-      callee: text,
+      callee: truncatedString,
       argument: v.number(),
-      path: text,
+      path: truncatedString,
       how: v.picklist(['ordered', 'added', 'removed', 'set', 'deleted']),
       isChecked: v.boolean(),
     }),
@@ -22,20 +22,20 @@ const watchedSchema = v.object({
     v.array(
       v.object({
         call: v.number(),
-        callee: text,
+        callee: truncatedString,
         how: v.picklist(['threw', 'returned']),
-        name: v.nullable(text),
+        name: v.nullable(truncatedString),
         isOfKit: v.boolean(),
-        message: text,
-        code: v.nullable(text),
+        message: truncatedString,
+        code: v.nullable(truncatedString),
       }),
     ),
     v.maxLength(1000),
   ),
 });
 
-/** What a box says that it has watched, which is the box's word; undefined if it is not of that form. */
-export function readWatched(said: unknown): Watched | undefined {
-  const read = v.safeParse(watchedSchema, said);
-  return read.success ? read.output : undefined;
+/** Validates an untrusted watch report from the sandbox. Returns undefined if it's malformed. */
+export function parseWatchReport(input: unknown): WatchReport | undefined {
+  const result = v.safeParse(watchReportSchema, input);
+  return result.success ? result.output : undefined;
 }

@@ -1,44 +1,56 @@
 import type { Outcome, Step, Target } from './protocol.ts';
-import { type Remote, remoteOf, type Sender } from './remote.ts';
-import { instanceLabel } from './remote-instance.ts';
+import { getRemoteHandle, type RemoteHandle, type Sender } from './remote.ts';
+import { formatInstanceLabel } from './remote-instance.ts';
 import { SandboxLostError } from './sandbox-loss.ts';
 
-/** What a step of a batch is aimed at: something of the learner's, or by its number what an earlier step of the batch gave. */
-type On = object | number;
+/**
+ * The target of a batch step: one of the learner's functions or objects, or the index of an earlier
+ * step to use its result.
+ */
+type StepTarget = object | number;
 
-/** One step of a batch: a call, a new instance, or a property's value. */
+/** One step of a batch: a call, a constructor call or a property read. */
 export type BatchStep =
-  | { readonly on: On; readonly method?: string; readonly args?: readonly unknown[] }
-  | { readonly new: On; readonly args?: readonly unknown[] }
-  | { readonly on: On; readonly get: string };
+  | { readonly on: StepTarget; readonly method?: string; readonly args?: readonly unknown[] }
+  | { readonly new: StepTarget; readonly args?: readonly unknown[] }
+  | { readonly on: StepTarget; readonly get: string };
 
-/** How one step of a batch ended. */
+/** The result or error of one batch step. */
 export type BatchOutcome = { readonly value: unknown } | { readonly error: Error };
 
-/** What a step is aimed at. */
-export function aimOf(step: BatchStep): On {
+export function getStepTarget(step: BatchStep): StepTarget {
   return 'new' in step ? step.new : step.on;
 }
 
-/** Does all steps in one crossing; undefined when one is aimed at something that is not in the box. */
-export function remoteBatch(steps: readonly BatchStep[]): BatchOutcome[] | undefined {
-  const remotes = remotesOf(steps);
+/**
+ * Runs all steps in one round trip to the sandbox. Returns undefined if any target isn't in the
+ * sandbox.
+ */
+export function runRemoteBatch(steps: readonly BatchStep[]): BatchOutcome[] | undefined {
+  const remotes = resolveTargets(steps);
   if (!remotes) return undefined;
   const { sender, message, labels } = prepareBatch(steps, remotes);
-  const whole = labelOf(steps, remotes);
-  const { frame: outcomes, text } = sender.sendBatch(message, { ...labels, whole });
+  const summary = formatBatchSummary(steps, remotes);
+  const { frame: outcomes, text } = sender.sendBatch(message, { ...labels, summary });
   return outcomes.map((outcome, i) =>
-    noteLooks(settleStep(outcome, text, sender), i, labels.looked),
+    trackReads(decodeStepOutcome(outcome, text, sender), i, labels.readTracker),
   );
 }
 
-/** The suite stops at the first answer that is wrong: the last one that it looked at. */
-function noteLooks(outcome: BatchOutcome, i: number, looked: { lookedAt: number }): BatchOutcome {
+/**
+ * Wraps an outcome to record when the suite reads it. The suite stops at the first wrong result, so
+ * that is the last one that it read.
+ */
+function trackReads(
+  outcome: BatchOutcome,
+  i: number,
+  readTracker: { lastReadIndex: number },
+): BatchOutcome {
   if ('error' in outcome) {
     const { error } = outcome;
     return {
       get error() {
-        looked.lookedAt = i;
+        readTracker.lastReadIndex = i;
         return error;
       },
     };
@@ -46,89 +58,99 @@ function noteLooks(outcome: BatchOutcome, i: number, looked: { lookedAt: number 
   const { value } = outcome;
   return {
     get value() {
-      looked.lookedAt = i;
+      readTracker.lastReadIndex = i;
       return value;
     },
   };
 }
 
-/** The same as if the steps were made one by one: each has its own line in the list of calls, and the first error is thrown. */
-export function remoteCalls(steps: readonly BatchStep[]): unknown[] | undefined {
-  const remotes = remotesOf(steps);
+/**
+ * Like `runRemoteBatch`, but behaves as if the steps ran one at a time: each gets its own line in
+ * the call log, and the first error is thrown.
+ */
+export function runRemoteCalls(steps: readonly BatchStep[]): unknown[] | undefined {
+  const remotes = resolveTargets(steps);
   if (!remotes) return undefined;
   const { sender, message, labels } = prepareBatch(steps, remotes);
-  const { looked } = labels;
+  const { readTracker } = labels;
   const { frame: outcomes, text } = sender.sendBatch(message, labels);
-  const answers = outcomes.map((outcome) => sender.settle(outcome, text));
-  return new Proxy(answers, {
-    get: (all, key) => {
+  const results = outcomes.map((outcome) => sender.unwrapOutcome(outcome, text));
+  return new Proxy(results, {
+    get: (target, key) => {
       const i = typeof key === 'string' ? Number(key) : Number.NaN;
-      if (i > looked.lookedAt) looked.lookedAt = i;
-      return Reflect.get(all, key);
+      if (i > readTracker.lookedAt) readTracker.lookedAt = i;
+      return Reflect.get(target, key);
     },
   });
 }
 
-/** What each step is aimed at; undefined when one is not in the box, or when there is none to begin with. */
-function remotesOf(steps: readonly BatchStep[]): (Remote | number)[] | undefined {
-  const remotes = steps.map((step) => remoteAt(aimOf(step)));
-  const known = remotes.filter((remote) => remote !== undefined);
-  const whole = known.length === steps.length && known.some((remote) => typeof remote === 'object');
-  return whole ? known : undefined;
+/**
+ * Resolves each step's target. Returns undefined if one isn't in the sandbox, or if no step has a
+ * sandbox object to start from.
+ */
+function resolveTargets(steps: readonly BatchStep[]): (RemoteHandle | number)[] | undefined {
+  const remotes = steps.map((step) => resolveTarget(getStepTarget(step)));
+  const resolved = remotes.filter((remote) => remote !== undefined);
+  const isRemote =
+    resolved.length === steps.length && resolved.some((remote) => typeof remote === 'object');
+  return isRemote ? resolved : undefined;
 }
 
-function prepareBatch(steps: readonly BatchStep[], remotes: readonly (Remote | number)[]) {
-  const { sender } = remotes.find((known) => typeof known === 'object')!;
+function prepareBatch(steps: readonly BatchStep[], remotes: readonly (RemoteHandle | number)[]) {
+  const { sender } = remotes.find((target) => typeof target === 'object')!;
   const message = {
     do: 'batch',
     steps: steps.map((step, i) => encodeStep(step, remotes[i]!, sender)),
   } as const;
-  const each = () => steps.map((step, i) => nameOf(step, remotes[i]!, remotes));
-  return { sender, message, labels: { each, looked: { lookedAt: -1 } } };
+  const getStepLabels = () => steps.map((step, i) => formatStepLabel(step, remotes[i]!, remotes));
+  return { sender, message, labels: { getStepLabels, readTracker: { lookedAt: -1 } } };
 }
 
-function remoteAt(on: On): Remote | number | undefined {
-  return typeof on === 'number' ? on : remoteOf(on);
+function resolveTarget(on: StepTarget): RemoteHandle | number | undefined {
+  return typeof on === 'number' ? on : getRemoteHandle(on);
 }
 
-function encodeStep(step: BatchStep, known: Remote | number, sender: Sender): Step {
-  const on: Target = typeof known === 'number' ? { step: known } : known.on;
+function encodeStep(step: BatchStep, target: RemoteHandle | number, sender: Sender): Step {
+  const on: Target = typeof target === 'number' ? { step: target } : target.on;
   if ('get' in step) return { do: 'read', on, key: step.get };
   const args = sender.encode([...(step.args ?? [])]);
   if ('new' in step) return { do: 'construct', on, args };
   return { do: 'call', on, method: step.method ?? null, args };
 }
 
-/** What a learner reads in the list of calls: `election.tick: 12 calls in a row`. */
-function labelOf(steps: readonly BatchStep[], remotes: readonly (Remote | number)[]): string {
-  const names = [...new Set(steps.map((step, i) => nameOf(step, remotes[i]!, remotes)))];
-  const shown = names.length > shownNames ? [...names.slice(0, shownNames), '...'] : names;
+/** Formats a batch's summary for the call log: `election.tick: 12 calls in a row`. */
+function formatBatchSummary(
+  steps: readonly BatchStep[],
+  remotes: readonly (RemoteHandle | number)[],
+): string {
+  const names = [...new Set(steps.map((step, i) => formatStepLabel(step, remotes[i]!, remotes)))];
+  const shown = names.length > maxShownNames ? [...names.slice(0, maxShownNames), '...'] : names;
   const calls = steps.length === 1 ? '1 call' : `${steps.length} calls in a row`;
   return `${shown.join(', ')}: ${calls}`;
 }
 
-/** How a person would write what a step does: `store.put`, `new Store`, `match`. */
-function nameOf(
+/** Formats a step like source code: `store.put`, `new Store`, `match`. */
+function formatStepLabel(
   step: BatchStep,
-  known: Remote | number,
-  remotes: readonly (Remote | number)[],
+  target: RemoteHandle | number,
+  remotes: readonly (RemoteHandle | number)[],
 ): string {
-  const label = typeof known === 'number' ? labelAt(remotes[known]) : known.label;
+  const label = typeof target === 'number' ? getResultLabel(remotes[target]) : target.label;
   if ('new' in step) return `new ${label}`;
-  const what = 'get' in step ? step.get : step.method;
-  return what === undefined ? label : `${label}.${what}`;
+  const member = 'get' in step ? step.get : step.method;
+  return member === undefined ? label : `${label}.${member}`;
 }
 
-/** What an earlier step made is called after its class. */
-function labelAt(known: Remote | number | undefined): string {
-  return typeof known === 'object' ? instanceLabel(known.label) : 'it';
+/** Names the result of an earlier step after its class. */
+function getResultLabel(target: RemoteHandle | number | undefined): string {
+  return typeof target === 'object' ? formatInstanceLabel(target.label) : 'it';
 }
 
-const shownNames = 4;
+const maxShownNames = 4;
 
-function settleStep(outcome: Outcome, text: string, sender: Sender): BatchOutcome {
+function decodeStepOutcome(outcome: Outcome, text: string, sender: Sender): BatchOutcome {
   try {
-    return { value: sender.settle(outcome, text) };
+    return { value: sender.unwrapOutcome(outcome, text) };
   } catch (error) {
     if (error instanceof SandboxLostError) throw error;
     return { error: error as Error };

@@ -1,18 +1,24 @@
 import { mayBeCallable } from './ours-to-call.ts';
 import type { Target } from './protocol.ts';
-import { type Remote, remote, type Sender } from './remote.ts';
-import { announce } from './shape.ts';
+import { type RemoteHandle, remoteHandleKey, type Sender } from './remote.ts';
+import { registerProxy } from './shape.ts';
 import type { Reference } from './wire.ts';
 
-/** How an instance is called in a list of calls: `store` for a Store. */
-export function instanceLabel(className: string): string {
+/** Returns an instance's name in the call log: `store` for a Store. */
+export function formatInstanceLabel(className: string): string {
   const name = className.slice(0, 60);
   return name ? name[0]!.toLowerCase() + name.slice(1) : 'it';
 }
 
-/** A live stand-in for an instance of a class that the learner's file exports. */
-export function instanceProxy({ id, name, methods, getters }: Reference, sender: Sender): object {
-  const instance = new RemoteInstance({ ref: id }, instanceLabel(name), methods, sender);
+/**
+ * Creates a proxy that forwards calls, reads and writes to an instance of a learner's class in the
+ * sandbox.
+ */
+export function createInstanceProxy(
+  { id, name, methods, getters }: Reference,
+  sender: Sender,
+): object {
+  const instance = new RemoteInstance({ ref: id }, formatInstanceLabel(name), methods, sender);
   const proxy = new Proxy(
     {},
     {
@@ -21,14 +27,14 @@ export function instanceProxy({ id, name, methods, getters }: Reference, sender:
       has: (_, key) => typeof key === 'string' && instance.methods.has(key),
     },
   );
-  announce(proxy, { methods: [...instance.methods], getters: getters.filter(mayBeCallable) });
+  registerProxy(proxy, { methods: [...instance.methods], getters: getters.filter(mayBeCallable) });
   return proxy;
 }
 
 class RemoteInstance {
   readonly methods: ReadonlySet<string>;
-  private readonly callers = new Map<string, unknown>();
-  private readonly behind: Remote;
+  private readonly boundMethods = new Map<string, unknown>();
+  private readonly handle: RemoteHandle;
 
   constructor(
     private readonly on: Target,
@@ -37,16 +43,17 @@ class RemoteInstance {
     private readonly sender: Sender,
   ) {
     this.methods = new Set(methods.filter(mayBeCallable));
-    this.behind = { on, label, sender };
+    this.handle = { on, label, sender };
   }
 
   get(key: string | symbol): unknown {
-    if (key === remote) return this.behind;
+    if (key === remoteHandleKey) return this.handle;
     if (typeof key === 'symbol' || !mayBeCallable(key)) return undefined;
     const label = `${this.label}.${key}`;
     if (!this.methods.has(key)) return this.sender.send({ do: 'read', on: this.on, key }, label);
-    if (!this.callers.has(key)) this.callers.set(key, caller(this.on, key, label, this.sender));
-    return this.callers.get(key);
+    if (!this.boundMethods.has(key))
+      this.boundMethods.set(key, createRemoteFunction(this.on, key, label, this.sender));
+    return this.boundMethods.get(key);
   }
 
   set(key: string | symbol, value: unknown): boolean {
@@ -57,8 +64,11 @@ class RemoteInstance {
   }
 }
 
-/** A function that calls the target's method, or the target itself. */
-export function caller(
+/**
+ * Creates a function that calls the target's method in the sandbox, or the target itself if
+ * `method` is null.
+ */
+export function createRemoteFunction(
   on: Target,
   method: string | null,
   label: string,

@@ -2,78 +2,78 @@ import type { ReceivedFrame } from './channel.ts';
 import type { Batch, Outcome, Step, Target } from './protocol.ts';
 import { type Wire, WireError } from './wire.ts';
 
-/** What stand-ins need of the session. */
+/** The part of Session that proxies use to reach the sandbox. */
 export interface Sender {
-  /** Does a step and gives its value; `label` is for the log. */
+  /** Runs a step and returns its value. `label` names it in the call log. */
   send(step: Step, label: string): unknown;
-  /** Sends a batch and gives its outcomes undecoded. */
+  /** Sends a batch and returns its outcomes, still encoded. */
   sendBatch(batch: Batch, log: BatchLabels): ReceivedFrame<Outcome[]>;
-  settle(outcome: Outcome, text: string): unknown;
-  /** Logs a call that did not cross. */
-  note(label: string, args: Wire, value: Wire): void;
-  /** Says how something of the suite's own is called in the log. */
-  name(part: object, label: string): void;
-  /** Does what can only go wrong when the box breaks the rules. */
-  loseOnBreach<T>(work: () => T): T;
+  unwrapOutcome(outcome: Outcome, text: string): unknown;
+  /** Logs a call that the suite made on one of its own objects. */
+  logSuiteCall(label: string, args: Wire, value: Wire): void;
+  /** Sets the name of one of the suite's objects in the call log. */
+  setLabel(target: object, label: string): void;
+  /** Runs `work`, and treats a protocol violation in it as the loss of the sandbox. */
+  guardProtocol<T>(work: () => T): T;
   encode(value: unknown): Wire;
 }
 
-/** How a batch is called in the log. */
+/** Describes how a batch appears in the call log. */
 export interface BatchLabels {
-  /** A line for all of it. Without one, each step is logged as a call of its own. */
-  readonly whole?: string;
-  /** A label for each step, asked for only if a failure is about them. */
-  each(): string[];
-  /** Follows which answer the suite looks at. */
-  readonly looked: { lookedAt: number };
+  /** One line for the whole batch. Without it, each step is logged as a separate call. */
+  readonly summary?: string;
+  /** Returns a label for each step. Only called if a failure is about this batch. */
+  getStepLabels(): string[];
+  /** Tracks which result the suite read last. */
+  readonly readTracker: { lastReadIndex: number };
 }
 
-/** The grader's own way to a stand-in's target; no learner's object can carry it. */
-export const remote = Symbol('remote');
+/** The key under which a proxy exposes its RemoteHandle. A learner's object can't have it. */
+export const remoteHandleKey = Symbol('remote');
 
-/** What hides behind a stand-in. */
-export interface Remote {
+/** Identifies the sandbox object behind a proxy. */
+export interface RemoteHandle {
   readonly on: Target;
-  /** How it is called in what a learner reads: `store`. */
+  /** Its name in the call log, such as `store`. */
   readonly label: string;
   readonly sender: Sender;
 }
 
-/** The remote behind a stand-in, or undefined for an ordinary object. */
-export function remoteOf(target: unknown): Remote | undefined {
-  const holdsOne = (typeof target === 'object' && target !== null) || typeof target === 'function';
-  return holdsOne ? (target as { [remote]?: Remote })[remote] : undefined;
+/** Returns the handle behind a proxy, or undefined for an ordinary value. */
+export function getRemoteHandle(target: unknown): RemoteHandle | undefined {
+  const isObject = (typeof target === 'object' && target !== null) || typeof target === 'function';
+  return isObject ? (target as { [remoteHandleKey]?: RemoteHandle })[remoteHandleKey] : undefined;
 }
 
-/** Calls and gives the arguments back as they are afterwards. */
+/** Makes a call and also returns copies of the arguments as they are afterward. */
 export function callWithCopies(
-  { on, label, sender }: Remote,
+  { on, label, sender }: RemoteHandle,
   method: string | null,
   args: readonly unknown[],
 ): { value: unknown; args: unknown[] } {
   const wire = sender.encode([...args]);
   const name = method === null ? label : `${label}.${method}`;
   const step = { do: 'call', on, method, args: wire, copyBack: true } as const;
-  return sender.loseOnBreach(() => checkCopied(sender.send(step, name), args.length));
+  return sender.guardProtocol(() => validateCopiedArgs(sender.send(step, name), args.length));
 }
 
-/** Says how something of the suite's own, given to the learner's code, is called in what a learner reads. */
-export function namePart({ sender }: Remote, part: object, label: string): void {
-  sender.name(part, label);
+/** Sets the call log's name for an object that the suite passes to the learner's code. */
+export function labelSuiteObject({ sender }: RemoteHandle, target: object, label: string): void {
+  sender.setLabel(target, label);
 }
 
-/** Puts a call that the suite made on something of its own among the calls that a learner reads. */
-export function noteCall(
-  { sender }: Remote,
+/** Adds a call that the suite made on one of its own objects to the call log. */
+export function logSuiteCall(
+  { sender }: RemoteHandle,
   label: string,
   args: readonly unknown[],
   value: unknown,
 ): void {
-  sender.note(label, sender.encode([...args]), sender.encode(value));
+  sender.logSuiteCall(label, sender.encode([...args]), sender.encode(value));
 }
 
-/** Checks what a call with copied arguments gives: it is the box's word. Throws WireError. */
-function checkCopied(result: unknown, count: number): { value: unknown; args: unknown[] } {
+/** Validates the untrusted result of a call that copies its arguments back. Throws WireError. */
+function validateCopiedArgs(result: unknown, count: number): { value: unknown; args: unknown[] } {
   const { value, args } = (result ?? {}) as { value: unknown; args: unknown };
   if (!Array.isArray(args) || args.length !== count)
     throw new WireError("a call didn't send its arguments back");

@@ -1,6 +1,6 @@
 import { isKitError } from './errors.ts';
-import type { ChangedArgument, ErrorOfCall, Step, Watched } from './protocol.ts';
-import { shapeOf } from './shape.ts';
+import type { CallError, ChangedArgument, Step, WatchReport } from './protocol.ts';
+import { getShape } from './shape.ts';
 
 type Call = Step & { readonly do: 'call' | 'construct' };
 
@@ -24,14 +24,14 @@ export class CallWatcher {
   private calls = 0;
   private depth = 0;
   private changed: ChangedArgument | null = null;
-  private readonly errors: ErrorOfCall[] = [];
+  private readonly errors: CallError[] = [];
 
   /** True while the learner's code is running. */
   get isInCall(): boolean {
     return this.depth > 0;
   }
 
-  get report(): Watched {
+  get report(): WatchReport {
     return { calls: this.calls, changed: this.changed, errors: this.errors };
   }
 
@@ -58,7 +58,7 @@ export class CallWatcher {
     }
   }
 
-  private recordError(callee: string, how: ErrorOfCall['how'], error: unknown): void {
+  private recordError(callee: string, how: CallError['how'], error: unknown): void {
     if (this.errors.length >= maxErrors) return;
     const isError = error instanceof Error;
     const { code } = (isError ? error : {}) as { code?: unknown };
@@ -119,7 +119,7 @@ function snapshotArguments(args: readonly unknown[]): Snapshot[] {
 function isData(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false;
   if (isCollection(value) || Object.hasOwn(value, 'metadata')) return true;
-  const { methods, getters } = shapeOf(value);
+  const { methods, getters } = getShape(value);
   const hasOwnMethod = Object.values(value).some((item) => typeof item === 'function');
   return !hasOwnMethod && methods.length + getters.length === 0;
 }

@@ -1,4 +1,4 @@
-import { caps } from './wire.ts';
+import { wireLimits } from './wire.ts';
 
 const consoleMethods = [
   ...(['log', 'info', 'warn', 'error', 'debug', 'dir', 'dirxml', 'table', 'assert'] as const),
@@ -39,8 +39,9 @@ export function captureOutput(
   let writeCount = 0;
   print = (text) => {
     writeCount += 1;
-    if (writeCount <= maxImmediateWrites) sendNow(text.slice(0, caps.textBytes));
-    else if (buffered.length < caps.textBytes) buffered += text.slice(0, caps.textBytes);
+    if (writeCount <= maxImmediateWrites) sendNow(text.slice(0, wireLimits.textBytes));
+    else if (buffered.length < wireLimits.textBytes)
+      buffered += text.slice(0, wireLimits.textBytes);
   };
   for (const method of consoleMethods)
     console[method] = (...items: unknown[]) => {
@@ -50,7 +51,7 @@ export function captureOutput(
   // A stack trace would point into the compiled JavaScript, which the learner has never seen.
   console.trace = console.log;
   return () => {
-    const output = buffered.slice(0, caps.textBytes);
+    const output = buffered.slice(0, wireLimits.textBytes);
     buffered = '';
     writeCount = 0;
     return output;

@@ -1,6 +1,6 @@
 import * as kitModule from 'course/kit';
 import { narrowExports } from './declared/narrow-exports.ts';
-import type { ModuleAnswer, ModuleFile, Question } from './protocol.ts';
+import type { ModuleFile, ModuleResponse, SandboxQuery } from './protocol.ts';
 import type { Outside } from './realm/outside.ts';
 
 type Exports = Record<string, unknown>;
@@ -20,7 +20,7 @@ class ImportError extends Error {
  * imported files are requested from the trusted side one at a time.
  */
 export function createModuleLoader(
-  query: (message: Question) => unknown,
+  query: (message: SandboxQuery) => unknown,
   compile: Compile,
 ): {
   load(file: ModuleFile): Exports;
@@ -49,7 +49,7 @@ export function createModuleLoader(
 
   function requireFrom(from: string, specifier: string): unknown {
     if (specifier === 'course/kit') return kit;
-    const response = query({ ask: 'module', from, specifier }) as ModuleAnswer;
+    const response = query({ ask: 'module', from, specifier }) as ModuleResponse;
     if ('refused' in response) throw new ImportError(response.refused);
     return load(response);
   }

@@ -1,5 +1,5 @@
 import { missingExportError, missingFunctionError } from './missing-member.ts';
-import type { ModuleFile, Outcome, Question, Request, Step, Target } from './protocol.ts';
+import type { ModuleFile, Outcome, Request, SandboxQuery, Step, Target } from './protocol.ts';
 import type { Outside } from './realm/outside.ts';
 import { CallWatcher } from './sandbox-call-watcher.ts';
 import { createModuleLoader } from './sandbox-modules.ts';
@@ -32,7 +32,7 @@ export interface ParsedFrame {
  * returns its outcome as JSON text, because the next call may mutate the values in it.
  */
 export function createRequestHandler(
-  query: (message: Question) => ParsedFrame,
+  query: (message: SandboxQuery) => ParsedFrame,
   compile: Outside['compile'],
 ): (request: Request, isPlain: boolean) => string {
   const file = new LearnerFile(query, compile);
@@ -49,7 +49,7 @@ class LearnerFile {
   private fileToReload: ModuleFile | undefined;
 
   constructor(
-    private readonly query: (message: Question) => ParsedFrame,
+    private readonly query: (message: SandboxQuery) => ParsedFrame,
     private readonly compile: Outside['compile'],
   ) {
     this.modules = this.createLoader();
@@ -57,10 +57,10 @@ class LearnerFile {
       call: (ref, method, args) =>
         this.unwrapOutcome(this.query({ ask: 'call', ref, method, args: this.side.encode(args) })),
       read: (ref, key) => this.unwrapOutcome(this.query({ ask: 'read', ref, key })),
-      instance: () => {
+      createInstanceProxy: () => {
         throw new WireError('the sandbox has no instances from the trusted side');
       },
-      staysHere: (target) => this.classes.some((type) => target instanceof type),
+      isPassedByReference: (target) => this.classes.some((type) => target instanceof type),
       mayBeCallable: () => true,
     });
   }

@@ -7,40 +7,44 @@ import { realmProgram } from './realm/program.ts';
 import { lockDown } from './sandbox-lockdown.ts';
 import { WireError } from './wire.ts';
 
-/** Makes a function of a realm from its body. */
-export type CompileIn = (realm: object, ...text: Parameters<Outside['compile']>) => Compiled;
+/** Compiles a function body inside a realm. */
+export type RealmCompiler = (realm: object, ...text: Parameters<Outside['compile']>) => Compiled;
 
 const exit = process.exit.bind(process);
 const { getBuiltinModule } = process;
 
-/** Gives each learner's file a realm of its own, one after another, and carries text between it and the channel. Never comes back. */
-export function serveFiles(frames: FrameStream, compileIn: CompileIn): never {
+/**
+ * The sandbox's main loop. Gives each learner file a fresh realm (a V8 context with its own
+ * globals) and relays frames between it and the channel. Never returns.
+ */
+export function serveFiles(frames: FrameStream, compileInRealm: RealmCompiler): never {
   try {
     lockDown();
-    // Debuggers take it for a part of node, and do not stop in it.
+    // This file name makes debuggers treat the script as part of Node and skip it.
     const program = new Script(realmProgram, { filename: 'node:internal/course/box' });
-    // Each realm serves until the next file comes.
-    for (;;) serveInRealm(program, frames, compileIn);
+    // Each realm serves requests until the next file arrives.
+    for (;;) serveInRealm(program, frames, compileInRealm);
   } catch (error) {
     return exit(error instanceof ChannelClosed ? 0 : 70);
   }
 }
 
-function serveInRealm(program: Script, frames: FrameStream, compileIn: CompileIn): void {
-  // Without this, as from Node 22.0 to 22.7, each look at a global takes a hundred times as long.
+function serveInRealm(program: Script, frames: FrameStream, compileInRealm: RealmCompiler): void {
+  // Without DONT_CONTEXTIFY, as on Node 22.0 to 22.7, every access to a global is a hundred times
+  // slower.
   const realm = createContext(constants?.DONT_CONTEXTIFY as unknown as undefined);
   const serve = program.runInContext(realm) as (outside: Outside) => void;
   serve({
     tools: outerTools,
-    receive: () => orExit(() => frames.receive()),
-    send: (text) => orExit(() => trySend(frames, text)),
+    receive: () => runOrExit(() => frames.receive()),
+    send: (text) => runOrExit(() => trySend(frames, text)),
     format: makeOuterConsole(),
-    compile: (code, file, names) => compileIn(realm, code, file, names),
+    compile: (code, file, names) => compileInRealm(realm, code, file, names),
     crypto: () => getBuiltinModule('node:crypto'),
   });
 }
 
-/** Gives why a frame is too long to be sent, or null. */
+/** Sends a frame. Returns an error message if it's too large, or null. */
 function trySend(frames: FrameStream, text: string): string | null {
   try {
     frames.send(text);
@@ -51,8 +55,11 @@ function trySend(frames: FrameStream, text: string): string | null {
   }
 }
 
-/** When nobody is there any more the box ends at once: an error would go through the learner's code, which could keep it. */
-function orExit<T>(work: () => T): T {
+/**
+ * Runs `work` and exits the process if it throws, as when the channel closes. A thrown error would
+ * pass through the learner's code, which could keep a reference to it.
+ */
+function runOrExit<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {

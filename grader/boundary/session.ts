@@ -3,7 +3,7 @@ import {
   Channel,
   ChannelBroken,
   ChannelClosed,
-  parseOutcome as outcomeIn,
+  parseOutcome,
   type ReceivedFrame,
   type SessionChannel,
 } from './channel.ts';
@@ -11,91 +11,110 @@ import { Opaque } from './decode.ts';
 import type { ChannelDescriptors } from './frame.ts';
 import type { LoggedCall } from './logged-call.ts';
 import { mayBeCallable } from './ours-to-call.ts';
-import { type LayOutCall, printCall } from './print-call.ts';
+import { type CallLayout, formatLoggedCall } from './print-call.ts';
 import type {
   Batch,
-  ModuleAnswer,
   ModuleFile,
+  ModuleResponse,
   Outcome,
   Reply,
   Request,
   Step,
-  Watching,
+  WatchMode,
 } from './protocol.ts';
 import type { BatchLabels, Sender } from './remote.ts';
-import { instanceLabel, instanceProxy } from './remote-instance.ts';
+import { createInstanceProxy, formatInstanceLabel } from './remote-instance.ts';
 import { type SandboxLoss, SandboxLostError } from './sandbox-loss.ts';
 import { Side } from './side.ts';
-import { argumentsIn, countMade, stepCalls } from './step-calls.ts';
+import { countExecutedSteps, createStepCalls, getLazyArguments } from './step-calls.ts';
 import { type CallbackSession, SuiteCallbacks } from './suite-callbacks.ts';
-import { caps, markInText, Tag, tagOf, type Wire, WireError } from './wire.ts';
+import { escapedTagMarker, getTag, Tag, type Wire, WireError, wireLimits } from './wire.ts';
 
 const { stringify, parse } = JSON;
 
-/** What a session needs from the thread that owns the boxes. All of it blocks. */
-export interface BoxKeeper {
-  /** A fresh box; `previousFailed` says that the last one did not even start. Throws BoxRefused. */
+/** What a session needs from the thread that owns the sandbox processes. Every method blocks. */
+export interface SandboxProvider {
+  /**
+   * Returns a fresh sandbox. `previousFailed` means that the last one failed to start. Throws
+   * SandboxUnavailableError.
+   */
   take(previousFailed: boolean): ChannelDescriptors | SessionChannel;
-  /** The box taken last says that it is ready: from now on its time is the learner's. */
-  ready(): void;
-  /** Told before and after the learner's code is waited for. */
-  waiting(forBox: boolean): void;
-  /** Why the current box is gone. */
-  whyLost(): SandboxLoss;
-  /** Another file of the submission. */
-  module(from: string, specifier: string): ModuleAnswer;
+  /** Called when the latest sandbox is ready. From then on, its time counts against the learner. */
+  onReady(): void;
+  /** Called with true before waiting for the learner's code, and with false afterward. */
+  onWait(isWaiting: boolean): void;
+  /** Returns why the current sandbox is gone. */
+  getLoss(): SandboxLoss;
+  /** Loads another file of the submission. */
+  module(from: string, specifier: string): ModuleResponse;
 }
 
-/** The graded file as its submission gives it. */
+/** The graded file of a submission. */
 export interface EntryFile extends ModuleFile {
-  readonly watching?: Watching;
+  readonly watching?: WatchMode;
 }
 
-/** Calls may nest this deep: the suite calls the learner's code, which calls the suite's, and so on. */
-const deepest = 64;
+/**
+ * Limits nested calls, where the suite calls the learner's code, which calls the suite, and so on.
+ */
+const maxCallDepth = 64;
 
-/** One grading's conversation with the learner's code, over as many boxes as it takes. */
+/**
+ * The trusted side's connection to the learner's code for one grading. It sends calls, logs them,
+ * and replaces the sandbox if it's lost.
+ */
 export class Session implements Sender, CallbackSession {
   readonly log: CallLog;
-  /** Printed by the learner's code in this test. */
+  /** What the learner's code has printed in this test. */
   printed = '';
-  /** How many boxes were lost so far, and how many of them ended by themselves or by somebody's signal. */
+  /**
+   * `losses` counts the sandboxes lost so far. `boxesEnded` counts those that exited on their own
+   * or were killed by someone else.
+   */
   losses = 0;
   boxesEnded = 0;
-  /** The loss of a box in this test; until the next one there is no other. */
+  /** Set if the sandbox was lost in this test. It isn't replaced until the next test. */
   lost: SandboxLostError | undefined;
-  /** True when the learner's code gave a promise in this test. */
+  /** True if the learner's code returned a promise in this test. */
   sawPromise = false;
-  /** False while tests are collected: which tests there are must not depend on the learner's code. */
+  /**
+   * False while tests are collected, since the list of tests must not depend on the learner's code.
+   */
   mayCall = true;
-  side: Side = this.newSide();
+  side: Side = this.createSide();
   private channel: SessionChannel | undefined;
   private depth = 0;
-  /** Calls by the learner's code that are being answered; `amid` when something was told since. */
+  /** The callbacks in progress. `hasNestedCalls` is set once something is logged during one. */
   private answering: { amid: boolean }[] = [];
   private readonly callbacks = new SuiteCallbacks(this);
-  /** How things are called in what a learner reads: those of the learner's code, and the suite's own. */
+  /**
+   * Names for the call log, by object id: first for the learner's objects, then for the suite's.
+   */
   private readonly labels = new Map<number, string>();
   private readonly suiteLabels = new Map<number, string>();
   private readonly stacks = new WeakMap<Error, string>();
 
   constructor(
-    private readonly keeper: BoxKeeper,
+    private readonly provider: SandboxProvider,
     private readonly entry: EntryFile,
-    private readonly print: (value: unknown, most?: number, points?: ReadonlySet<string>) => string,
-    /** How a failure tells a call; by default on one line, as a trace does. */
-    layOut?: LayOutCall,
+    private readonly print: (
+      value: unknown,
+      maxChars?: number,
+      highlights?: ReadonlySet<string>,
+    ) => string,
+    /** Formats a call for a failure. By default it takes one line, as in a trace. */
+    layOut?: CallLayout,
   ) {
     const names = {
-      learners: (id: number) => this.labels.get(id) ?? 'a value from your code',
-      suites: (id: number) => this.suiteLabels.get(id),
+      getLearnerName: (id: number) => this.labels.get(id) ?? 'a value from your code',
+      getSuiteName: (id: number) => this.suiteLabels.get(id),
     };
-    this.log = new CallLog((call, room, told) =>
-      printCall(call, print, names, room, { ...told, layOut }),
+    this.log = new CallLog((call, maxChars, options) =>
+      formatLoggedCall(call, print, names, maxChars, { ...options, layOut }),
     );
   }
 
-  /** Before each test: nothing logged or printed yet; a lost box may be replaced. */
+  /** Resets the log and output before each test, and allows a lost sandbox to be replaced. */
   startTest(): void {
     this.log.clear();
     this.printed = '';
@@ -106,22 +125,28 @@ export class Session implements Sender, CallbackSession {
     this.channel?.startTest();
   }
 
-  /** Starts a box and loads the learner's file, if that is not done. Throws what the file throws. */
+  /**
+   * Starts a sandbox and loads the learner's file, unless that's already done. Rethrows errors from
+   * loading the file.
+   */
   open(): void {
     if (this.lost) throw this.lost;
     if (this.channel) return;
-    this.side = this.newSide();
+    this.side = this.createSide();
     this.labels.clear();
     this.suiteLabels.clear();
-    this.channel = this.takeReady();
+    this.channel = this.takeReadySandbox();
     const { frame, text } = this.exchange(
       stringify({ do: 'load', ...this.entry } satisfies Request),
     );
-    this.settle(frame, text);
+    this.unwrapOutcome(frame, text);
   }
 
-  /** What the box says that it has watched, unchecked; undefined when there is no box, or it cannot say. */
-  askWatched(): unknown {
+  /**
+   * Fetches the sandbox's watch report without validating it. Returns undefined if there is no
+   * sandbox or it can't reply.
+   */
+  fetchWatchReport(): unknown {
     if (!this.channel) return undefined;
     try {
       const { frame } = this.exchange(stringify({ do: 'report' } satisfies Request));
@@ -132,8 +157,11 @@ export class Session implements Sender, CallbackSession {
     }
   }
 
-  /** Leaves the box ready for another file; false when there is no box to leave. */
-  leaveBox(): boolean {
+  /**
+   * Resets the sandbox so that another file can use it. Returns false if there is no sandbox to
+   * release.
+   */
+  releaseSandbox(): boolean {
     try {
       this.channel?.reset();
       return this.channel !== undefined;
@@ -143,126 +171,145 @@ export class Session implements Sender, CallbackSession {
     }
   }
 
-  /** Sends a request and gives its value, or throws what the learner's code threw. */
+  /** Sends a step and returns its value, or throws what the learner's code threw. */
   send(request: Step, label: string): unknown {
     const message = stringify(request);
     const call = this.addToLog(
       'test',
       label,
-      argumentsIn(request, () => parse(message)),
+      getLazyArguments(request, () => parse(message)),
     );
     if (request.do === 'call' && request.copyBack) call.copiesBack = true;
-    const { frame, text } = this.exchangeOpen(message);
+    const { frame, text } = this.openAndExchange(message);
     if (request.do !== 'construct' || 'threw' in frame) call.outcome = () => parse(text);
-    nameResult(this.labels, label, frame);
-    return this.settle(frame, text);
+    labelResult(this.labels, label, frame);
+    return this.unwrapOutcome(frame, text);
   }
 
-  /** Sends a batch and gives its outcomes undecoded, as many as there are steps, with the text that they came in. */
-  sendBatch(batch: Batch, { whole, each, looked }: BatchLabels): ReceivedFrame<Outcome[]> {
+  /** Sends a batch and returns one encoded outcome per step, along with the reply's raw text. */
+  sendBatch(
+    batch: Batch,
+    { summary, getStepLabels, readTracker }: BatchLabels,
+  ): ReceivedFrame<Outcome[]> {
     const { steps } = batch;
     const message = stringify(batch);
-    const line = whole === undefined ? undefined : this.addToLog('test', whole, null);
-    const { frame: reply, text } = this.exchangeOpen(message);
-    if ('threw' in reply) this.settle(reply, text);
-    const outcomes = this.loseOnBreach(() => {
-      const answers = 'value' in reply ? reply.value : null;
-      if (!Array.isArray(answers) || answers.length !== steps.length)
+    const summaryEntry = summary === undefined ? undefined : this.addToLog('test', summary, null);
+    const { frame: reply, text } = this.openAndExchange(message);
+    if ('threw' in reply) this.unwrapOutcome(reply, text);
+    const outcomes = this.guardProtocol(() => {
+      const results = 'value' in reply ? reply.value : null;
+      if (!Array.isArray(results) || results.length !== steps.length)
         throw new WireError('a batch returned the wrong number of results');
-      return answers.map(outcomeIn);
+      return results.map(parseOutcome);
     });
     const texts = { message, text };
-    const size = line ? steps.length : countMade(outcomes);
-    const calls = () => stepCalls(steps.slice(0, size), each(), outcomes, texts);
-    const made = Object.assign(looked, { size, calls });
-    if (line) line.batch = made;
-    else this.log.add({ by: 'test', label: '', args: null, outcome: null, steps: made });
+    const size = summaryEntry ? steps.length : countExecutedSteps(outcomes);
+    const calls = () => createStepCalls(steps.slice(0, size), getStepLabels(), outcomes, texts);
+    const loggedBatch = Object.assign(readTracker, { size, calls });
+    if (summaryEntry) summaryEntry.batch = loggedBatch;
+    else this.log.add({ by: 'test', label: '', args: null, outcome: null, steps: loggedBatch });
     return { frame: outcomes, text };
   }
 
-  /** Notes a call that the suite made on something of its own; both are encoded. */
-  note(label: string, args: Wire, value: Wire): void {
+  /**
+   * Logs a call that the suite made on one of its own objects. `args` and `value` are already
+   * encoded.
+   */
+  logSuiteCall(label: string, args: Wire, value: Wire): void {
     const text = stringify({ args, value });
     for (const call of this.answering) call.amid = true;
     const by = this.answering.length > 0 ? 'meanwhile' : 'suite';
     this.addToLog(by, label, () => parse(text).args).outcome = () => parse(text);
   }
 
-  name(part: object, label: string): void {
-    this.suiteLabels.set(this.side.register(part), label);
+  setLabel(target: object, label: string): void {
+    this.suiteLabels.set(this.side.register(target), label);
   }
 
   encode(value: unknown): Wire {
     return this.side.encode(value);
   }
 
-  /** The value of an outcome, which is made of it; throws what was thrown. `text` is the frame that it came in. */
-  settle(outcome: Outcome, text: string): unknown {
+  /**
+   * Decodes an outcome in place and returns its value, or throws its error. `text` is the frame
+   * that it arrived in.
+   */
+  unwrapOutcome(outcome: Outcome, text: string): unknown {
     const thrown = 'threw' in outcome;
-    const value = this.loseOnBreach(() =>
+    const value = this.guardProtocol(() =>
       this.side.decode(thrown ? outcome.threw : outcome.value, text),
     );
     if (value instanceof Opaque && value.what === 'a Promise') this.sawPromise = true;
     if (!thrown) return value;
-    throw value instanceof Error ? value : this.notAnError(value);
+    throw value instanceof Error ? value : this.wrapNonError(value);
   }
 
-  /** Does what can only go wrong when the box breaks the rules or is gone. Throws BoxLost. */
-  loseOnBreach<T>(work: () => T): T {
+  /**
+   * Runs `work`, and throws SandboxLostError if the sandbox has exited or violated the protocol.
+   */
+  guardProtocol<T>(work: () => T): T {
     try {
       return work();
     } catch (error) {
-      if (error instanceof ChannelClosed) throw this.lose(this.keeper.whyLost());
+      if (error instanceof ChannelClosed) throw this.recordLoss(this.provider.getLoss());
       if (error instanceof ChannelBroken || error instanceof WireError)
-        throw this.lose({ reason: 'broken', detail: error.message });
+        throw this.recordLoss({ reason: 'broken', detail: error.message });
       throw error;
     }
   }
 
-  /** The stack that came with an error of the learner's code; undefined for any other error. */
+  /**
+   * Returns the sandbox's stack for an error from the learner's code, or undefined for any other
+   * error.
+   */
   stackOf(error: unknown): string | undefined {
     return error instanceof Error ? this.stacks.get(error) : undefined;
   }
 
-  logCallback(ref: number, what: string, question: string): (outcome: string) => void {
-    const label = labelOf(this.suiteLabels.get(ref), what);
-    const call = this.addToLog('learner', label, () => parse(question).args);
-    const answered = { amid: false };
-    this.answering.push(answered);
+  logCallback(ref: number, member: string, queryText: string): (outcome: string) => void {
+    const label = formatMemberLabel(this.suiteLabels.get(ref), member);
+    const call = this.addToLog('learner', label, () => parse(queryText).args);
+    const callback = { amid: false };
+    this.answering.push(callback);
     return (outcome) => {
       this.answering.pop();
-      const told = answered.amid ? this.addToLog('answer', label, null) : call;
-      told.outcome = () => parse(outcome);
-      // Only what has methods gets a name.
-      if (outcome.includes(markInText)) nameResult(this.suiteLabels, label, parse(outcome));
+      const entry = callback.amid ? this.addToLog('answer', label, null) : call;
+      entry.outcome = () => parse(outcome);
+      // Only objects with methods get a name, and they are always tagged.
+      if (outcome.includes(escapedTagMarker)) labelResult(this.suiteLabels, label, parse(outcome));
     };
   }
 
-  module(from: string, specifier: string): ModuleAnswer {
-    return this.keeper.module(from, specifier);
+  module(from: string, specifier: string): ModuleResponse {
+    return this.provider.module(from, specifier);
   }
 
-  said(text: string): void {
-    this.printed = (this.printed + text).slice(0, caps.textBytes);
+  onOutput(text: string): void {
+    this.printed = (this.printed + text).slice(0, wireLimits.textBytes);
   }
 
-  /** A box that has said that it is ready; nothing of the learner's has run in it, so a failure is ours. */
-  private takeReady(): SessionChannel {
+  /**
+   * Takes a sandbox and waits until it's ready, trying others if it fails. No learner code has run
+   * yet, so a failure is never the learner's fault.
+   */
+  private takeReadySandbox(): SessionChannel {
     for (let previousFailed = false; ; previousFailed = true) {
-      const ends = this.keeper.take(previousFailed);
+      const connection = this.provider.take(previousFailed);
       try {
         const channel =
-          'request' in ends ? ends : new Channel(ends, (forBox) => this.keeper.waiting(forBox));
+          'request' in connection
+            ? connection
+            : new Channel(connection, (isWaiting) => this.provider.onWait(isWaiting));
         channel.awaitReady();
-        this.keeper.ready();
+        this.provider.onReady();
         return channel;
       } catch {
-        // No code of the learner's has run yet, so this box is to blame. The keeper says when to give up.
+        // The sandbox failed to start. Try another: the provider throws when it's time to give up.
       }
     }
   }
 
-  private exchangeOpen(message: string): ReceivedFrame<Reply> {
+  private openAndExchange(message: string): ReceivedFrame<Reply> {
     if (!this.mayCall) throw new Error('the graded file may only be used inside tests and hooks');
     this.open();
     const reply = this.exchange(message);
@@ -272,19 +319,19 @@ export class Session implements Sender, CallbackSession {
   }
 
   private exchange(message: string): ReceivedFrame<Reply> {
-    if (this.depth >= deepest)
-      throw new RangeError(`calls are nested more than ${deepest} levels deep`);
+    if (this.depth >= maxCallDepth)
+      throw new RangeError(`calls are nested more than ${maxCallDepth} levels deep`);
     this.depth += 1;
     try {
-      const reply = this.loseOnBreach(() => this.channel!.request(message, this.callbacks));
-      this.said(reply.frame.printed ?? '');
+      const reply = this.guardProtocol(() => this.channel!.request(message, this.callbacks));
+      this.onOutput(reply.frame.printed ?? '');
       return reply;
     } finally {
       this.depth -= 1;
     }
   }
 
-  private lose({
+  private recordLoss({
     reason,
     detail,
     stack,
@@ -305,43 +352,45 @@ export class Session implements Sender, CallbackSession {
     return call;
   }
 
-  private notAnError(value: unknown): Error {
+  private wrapNonError(value: unknown): Error {
     const error = new Error(`threw ${this.print(value)}, which is not an Error`);
     this.stacks.set(error, '');
     return error;
   }
 
-  private newSide(): Side {
+  private createSide(): Side {
     const side: Side = new Side({
       call: (ref, method, args) => {
         const owner = this.labels.get(ref);
-        const label = method === null ? (owner ?? 'the returned function') : labelOf(owner, method);
+        const label =
+          method === null ? (owner ?? 'the returned function') : formatMemberLabel(owner, method);
         return this.send({ do: 'call', on: { ref }, method, args: side.encode(args) }, label);
       },
       read: (ref, key) =>
-        this.send({ do: 'read', on: { ref }, key }, labelOf(this.labels.get(ref), key)),
-      instance: (reference) => {
-        this.labels.set(reference.id, instanceLabel(reference.name));
-        return instanceProxy(reference, this);
+        this.send({ do: 'read', on: { ref }, key }, formatMemberLabel(this.labels.get(ref), key)),
+      createInstanceProxy: (reference) => {
+        this.labels.set(reference.id, formatInstanceLabel(reference.name));
+        return createInstanceProxy(reference, this);
       },
-      staysHere: () => false,
+      isPassedByReference: () => false,
       mayBeCallable,
-      sawError: (error, stack) => this.stacks.set(error, stack),
+      onError: (error, stack) => this.stacks.set(error, stack),
     });
     return side;
   }
 }
 
-function labelOf(owner: string | undefined, what: string): string {
-  return owner === undefined ? what : `${owner}.${what}`;
+function formatMemberLabel(owner: string | undefined, member: string): string {
+  return owner === undefined ? member : `${owner}.${member}`;
 }
 
-/** An object with methods is called after the call that gave it: `store.write().put("a", "1")`. */
-function nameResult(labels: Map<number, string>, label: string, outcome: Outcome): void {
+/** Names an object with methods after the call that returned it: `store.write().put("a", "1")`. */
+function labelResult(labels: Map<number, string>, label: string, outcome: Outcome): void {
   const value = 'value' in outcome ? outcome.value : null;
-  if (tagOf(value) !== Tag.object) return;
+  if (getTag(value) !== Tag.object) return;
   const [, , id] = value as Wire[];
-  if (typeof id === 'number' && !labels.has(id)) labels.set(id, `${label}()`.slice(-longestLabel));
+  if (typeof id === 'number' && !labels.has(id))
+    labels.set(id, `${label}()`.slice(-maxLabelLength));
 }
 
-const longestLabel = 80;
+const maxLabelLength = 80;

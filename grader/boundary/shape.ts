@@ -1,47 +1,56 @@
 import { mayBeCallable } from './ours-to-call.ts';
-import { caps } from './wire.ts';
+import { wireLimits } from './wire.ts';
 
-/** Names of the methods and getters that an object inherits from its classes. */
+/** The names of the methods and getters that an object inherits from its classes. */
 export interface Shape {
   readonly methods: readonly string[];
   readonly getters: readonly string[];
 }
 
-const shapes = new WeakMap<object, Shape>();
+const shapeCache = new WeakMap<object, Shape>();
 const { getPrototypeOf, getOwnPropertyDescriptors } = Object;
-const plain: Shape = { methods: [], getters: [] };
-const standIns = new WeakMap<object, Shape>();
+const emptyShape: Shape = { methods: [], getters: [] };
+const proxyShapes = new WeakMap<object, Shape>();
 
-/** Notes what a stand-in answers, which is a plain object by itself: it may be handed on to another box. */
-export function announce(standIn: object, shape: Shape): void {
-  standIns.set(standIn, shape);
+/**
+ * Records a proxy's methods and getters. A proxy looks like a plain object, so they're needed to
+ * pass it on to another sandbox.
+ */
+export function registerProxy(proxy: object, shape: Shape): void {
+  proxyShapes.set(proxy, shape);
 }
 
-/** True for an object that stands for one on another side. */
-export function isStandIn(target: object): boolean {
-  return standIns.has(target);
+/** Returns whether an object is a proxy for one on the other side of the boundary. */
+export function isRemoteProxy(target: object): boolean {
+  return proxyShapes.has(target);
 }
 
-/** What was announced of a stand-in; any other plain object has nothing. */
-export function announcedShape(target: object): Shape {
-  return standIns.get(target) ?? plain;
+/** Returns a proxy's registered shape, or an empty shape for any other object. */
+export function getProxyShape(target: object): Shape {
+  return proxyShapes.get(target) ?? emptyShape;
 }
 
-/** Reads the methods and getters on an object's prototype chain; a plain object has those that were announced. */
-export function shapeOf(target: object): Shape {
+/**
+ * Returns the methods and getters on an object's prototype chain. For a plain object, returns its
+ * registered proxy shape.
+ */
+export function getShape(target: object): Shape {
   const prototype = getPrototypeOf(target);
-  if (prototype === null || prototype === Object.prototype) return announcedShape(target);
-  let shape = shapes.get(prototype);
+  if (prototype === null || prototype === Object.prototype) return getProxyShape(target);
+  let shape = shapeCache.get(prototype);
   if (!shape) {
     shape = readShape(prototype);
-    shapes.set(prototype, shape);
+    shapeCache.set(prototype, shape);
   }
   return shape;
 }
 
-/** True for a method of the object's classes and for a function of its own: what crosses as a method. */
+/**
+ * Returns whether `name` crosses the boundary as a method: it's either inherited or an own function
+ * property.
+ */
 export function hasMethod(target: object, name: string): boolean {
-  if (shapeOf(target).methods.includes(name)) return true;
+  if (getShape(target).methods.includes(name)) return true;
   const own = mayBeCallable(name) ? Object.getOwnPropertyDescriptor(target, name) : undefined;
   return own?.enumerable === true && typeof own.value === 'function';
 }
@@ -60,6 +69,6 @@ function readShape(prototype: object): Shape {
     }
     level = getPrototypeOf(level);
   }
-  const first = (names: Set<string>) => [...names].slice(0, caps.names);
-  return { methods: first(methods), getters: first(getters) };
+  const truncate = (names: Set<string>) => [...names].slice(0, wireLimits.names);
+  return { methods: truncate(methods), getters: truncate(getters) };
 }

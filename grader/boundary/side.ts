@@ -1,102 +1,118 @@
 import { type DecodeHooks, decode } from './decode.ts';
 import { type EncodeHooks, encode } from './encode.ts';
 import { rebuildError } from './errors.ts';
-import { announce, hasMethod, shapeOf } from './shape.ts';
-import { caps, type Reference, type Wire, WireError } from './wire.ts';
+import { getShape, hasMethod, registerProxy } from './shape.ts';
+import { type Reference, type Wire, WireError, wireLimits } from './wire.ts';
 
-/** How one side reaches what stayed on the other. */
-export interface Reach {
+/** Tells a Side how to reach objects on the other side, and what may cross. */
+export interface SideOptions {
   call(ref: number, method: string | null, args: unknown[]): unknown;
   read(ref: number, key: string): unknown;
-  /** A stand-in for an instance that stayed there; only the trusted side meets them. */
-  instance(reference: Reference): object;
-  /** True for an object that stays on this side and is called from the other. */
-  staysHere(target: object): boolean;
-  /** False for a property that must never hold a function on this side. */
+  /**
+   * Creates a proxy for an instance that lives on the other side. Only the trusted side receives
+   * these.
+   */
+  createInstanceProxy(reference: Reference): object;
+  /**
+   * Returns true for an object that stays on this side and is called remotely instead of being
+   * copied.
+   */
+  isPassedByReference(target: object): boolean;
+  /** Returns false for a property that must never hold a function on this side. */
   mayBeCallable(key: string): boolean;
-  /** Told of each error that came from the other side, with its stack. */
-  sawError?(error: Error, stack: string): void;
+  /** Called for each error from the other side, with its remote stack. */
+  onError?(error: Error, stack: string): void;
 }
 
-/** One side of the boundary: what it keeps for the other, what it holds in the other's place. */
+/**
+ * One side of the sandbox boundary. It encodes and decodes values, and tracks the local objects
+ * that the other side may call and the proxies for remote ones.
+ */
 export class Side implements EncodeHooks, DecodeHooks {
-  private readonly keptById = new Map<number, object>();
-  private readonly idOfKept = new WeakMap<object, number>();
-  private readonly standIns = new Map<number, object>();
-  private readonly idOfStandIn = new WeakMap<object, number>();
+  private readonly localById = new Map<number, object>();
+  private readonly localIds = new WeakMap<object, number>();
+  private readonly proxyById = new Map<number, object>();
+  private readonly proxyIds = new WeakMap<object, number>();
 
-  constructor(private readonly reach: Reach) {}
+  constructor(private readonly options: SideOptions) {}
 
   encode(value: unknown): Wire {
     return encode(value, this);
   }
 
-  /** `text` is the frame that the value came in; the value is made of `wire` itself. */
+  /** Decodes `wire` in place. `text` is the frame that it arrived in. */
   decode(wire: Wire, text?: string): unknown {
     return decode(wire, this, text);
   }
 
   getRemoteId(target: object): number | undefined {
-    return this.idOfStandIn.get(target);
+    return this.proxyIds.get(target);
   }
 
   isPassedByReference(target: object): boolean {
-    return this.reach.staysHere(target);
+    return this.options.isPassedByReference(target);
   }
 
   mayBeCallable(key: string): boolean {
-    return this.reach.mayBeCallable(key);
+    return this.options.mayBeCallable(key);
   }
 
   register(target: object): number {
-    let id = this.idOfKept.get(target);
+    let id = this.localIds.get(target);
     if (id === undefined) {
-      id = this.keptById.size + 1;
-      if (id > caps.nodes)
+      id = this.localById.size + 1;
+      if (id > wireLimits.nodes)
         throw new WireError('too many objects were passed in or out of the sandbox');
-      this.idOfKept.set(target, id);
-      this.keptById.set(id, target);
+      this.localIds.set(target, id);
+      this.localById.set(id, target);
     }
     return id;
   }
 
   getLocal(id: number): object {
-    const target = this.keptById.get(id);
+    const target = this.localById.get(id);
     if (!target) throw new WireError(`no object has the id ${id}`);
     return target;
   }
 
   /**
-   * What the other side may call under `id`. Only what was announced can be called:
-   * `constructor` of a kept function would be the key to everything here. Throws WireError.
+   * Returns a function that calls the local function or method registered under `id`. Only
+   * advertised methods are allowed, because a function's `constructor` would give access to
+   * everything on this side. Throws WireError otherwise.
    */
-  callable(id: number, method: string | null): (args: unknown[]) => unknown {
+  resolveCall(id: number, method: string | null): (args: unknown[]) => unknown {
     const target = this.getLocal(id) as Record<string, unknown>;
-    const announced = typeof target !== 'function' && method !== null && hasMethod(target, method);
+    const isAdvertised =
+      typeof target !== 'function' && method !== null && hasMethod(target, method);
     if (typeof target === 'function' && method === null)
       return (args) => Reflect.apply(target, undefined, args);
-    if (announced) return (args) => Reflect.apply(target[method] as () => unknown, target, args);
+    if (isAdvertised) return (args) => Reflect.apply(target[method] as () => unknown, target, args);
     throw new WireError(`no function is registered as ${id}.${method}`);
   }
 
-  /** An announced getter of what is kept under `id`. Throws WireError for any other property. */
-  readable(id: number, key: string): () => unknown {
+  /**
+   * Returns a function that reads an advertised getter of the object registered under `id`. Throws
+   * WireError for any other property.
+   */
+  resolveGetter(id: number, key: string): () => unknown {
     const target = this.getLocal(id) as Record<string, unknown>;
-    if (typeof target === 'function' || !shapeOf(target).getters.includes(key))
+    if (typeof target === 'function' || !getShape(target).getters.includes(key))
       throw new WireError(`no getter is registered as ${id}.${key}`);
     return () => target[key];
   }
 
   getProxy(reference: Reference): object {
-    const known = this.standIns.get(reference.id);
-    if (known) return known;
-    if (this.standIns.size > caps.nodes)
+    const cached = this.proxyById.get(reference.id);
+    if (cached) return cached;
+    if (this.proxyById.size > wireLimits.nodes)
       throw new WireError('too many objects were passed in or out of the sandbox');
-    const made =
-      reference.kind === 'function' ? this.functionFor(reference) : this.reach.instance(reference);
-    this.standIns.set(reference.id, made);
-    this.idOfStandIn.set(made, reference.id);
-    return made;
+    const proxy =
+      reference.kind === 'function'
+        ? this.createFunctionProxy(reference)
+        : this.options.createInstanceProxy(reference);
+    this.proxyById.set(reference.id, proxy);
+    this.proxyIds.set(proxy, reference.id);
+    return proxy;
   }
 
   withMethods(data: object, { id, methods, getters }: Reference): object {
@@ -105,23 +121,23 @@ export class Side implements EncodeHooks, DecodeHooks {
     const shape = { methods: pickCallable(methods), getters: pickCallable(getters) };
     for (const method of shape.methods)
       define(data, method, {
-        value: (...args: unknown[]) => this.reach.call(id, method, args),
+        value: (...args: unknown[]) => this.options.call(id, method, args),
         writable: true,
       });
-    for (const key of shape.getters) define(data, key, { get: () => this.reach.read(id, key) });
-    announce(data, shape);
-    this.idOfStandIn.set(data, id);
+    for (const key of shape.getters) define(data, key, { get: () => this.options.read(id, key) });
+    registerProxy(data, shape);
+    this.proxyIds.set(data, id);
     return data;
   }
 
   createError(name: string, message: string, stack: string, data: Record<string, unknown>): Error {
     const error = rebuildError(name, message, data);
-    this.reach.sawError?.(error, stack);
+    this.options.onError?.(error, stack);
     return error;
   }
 
-  private functionFor({ id, name }: Reference): object {
-    const call = (...args: unknown[]) => this.reach.call(id, null, args);
+  private createFunctionProxy({ id, name }: Reference): object {
+    const call = (...args: unknown[]) => this.options.call(id, null, args);
     define(call, 'name', { value: name });
     return call;
   }

@@ -4,14 +4,17 @@ import type { Wire } from './wire.ts';
 
 const { parse } = JSON;
 
-/** The frames of a batch: what was sent, and what came. */
+/** The raw text of a batch's request and reply. */
 interface BatchTexts {
   readonly message: string;
   readonly text: string;
 }
 
-/** Each step of a batch as a call of its own, read from the frames only when it is printed. */
-export function stepCalls(
+/**
+ * Creates a log entry for each step of a batch. Values are parsed from the frames only when they're
+ * printed.
+ */
+export function createStepCalls(
   steps: readonly Step[],
   labels: readonly string[],
   outcomes: readonly Outcome[],
@@ -19,20 +22,23 @@ export function stepCalls(
 ): LoggedCall[] {
   return steps.map((step, i) => {
     const sent = () => (parse(message) as Batch).steps[i]!;
-    const isTold = step.do !== 'construct' || 'threw' in outcomes[i]!;
-    const outcome = isTold ? () => parse(text).value[i] : null;
-    return { by: 'test', label: labels[i]!, args: argumentsIn(step, sent), outcome };
+    const showsOutcome = step.do !== 'construct' || 'threw' in outcomes[i]!;
+    const outcome = showsOutcome ? () => parse(text).value[i] : null;
+    return { by: 'test', label: labels[i]!, args: getLazyArguments(step, sent), outcome };
   });
 }
 
-/** How many steps a person would have made who made them one by one: all up to the first that fails. */
-export function countMade(outcomes: readonly Outcome[]): number {
+/**
+ * Returns how many steps would have run if they had been made one at a time: all up to and
+ * including the first that threw.
+ */
+export function countExecutedSteps(outcomes: readonly Outcome[]): number {
   const failed = outcomes.findIndex((outcome) => 'threw' in outcome);
   return failed < 0 ? outcomes.length : failed + 1;
 }
 
-/** The arguments of a step, to be read when they are printed: what is assigned counts as one. */
-export function argumentsIn(step: Step, read: () => Step): LoggedCall['args'] {
+/** Returns a lazy reader for a step's arguments. An assigned value counts as one argument. */
+export function getLazyArguments(step: Step, read: () => Step): LoggedCall['args'] {
   if (step.do === 'read') return null;
   return () => {
     const sent = read();

@@ -1,67 +1,79 @@
 import type { QueryHost } from './channel.ts';
-import type { ModuleAnswer, Outcome } from './protocol.ts';
+import type { ModuleResponse, Outcome } from './protocol.ts';
 import { isQuiet } from './quiet.ts';
 import { SandboxLostError } from './sandbox-loss.ts';
 import type { Side } from './side.ts';
-import { Tag, tagged, tagOf, type Wire, WireError } from './wire.ts';
+import { getTag, Tag, tagged, type Wire, WireError } from './wire.ts';
 
 const { stringify } = JSON;
 
-/** What callbacks need of the session that they run in. */
+/** The part of Session that callbacks use. */
 export interface CallbackSession {
   readonly side: Side;
-  /** Notes a call by the learner's code; the returned function notes how it ended. Both take the frame's text. */
-  logCallback(ref: number, what: string, question: string): (answer: string) => void;
-  module(from: string, specifier: string): ModuleAnswer;
-  said(text: string): void;
+  /**
+   * Logs a call from the learner's code, and returns a function that logs its outcome. Both take
+   * raw frame text.
+   */
+  logCallback(ref: number, member: string, queryText: string): (outcome: string) => void;
+  module(from: string, specifier: string): ModuleResponse;
+  onOutput(text: string): void;
 }
 
-/** Runs what the suite gave to the learner's code: its functions, and methods and getters of its objects. */
+/**
+ * Handles calls from the learner's code to the functions, methods and getters that the suite passed
+ * in.
+ */
 export class SuiteCallbacks implements QueryHost {
-  private failed: unknown;
+  private assertionFailure: unknown;
 
   constructor(private readonly session: CallbackSession) {}
 
-  /** A failed expectation inside a callback, once: the learner's code may have swallowed it. */
+  /**
+   * Returns and clears any assertion failure from a callback, which the learner's code may have
+   * swallowed.
+   */
   takeFailure(): unknown {
-    const failure = this.failed;
-    this.failed = undefined;
+    const failure = this.assertionFailure;
+    this.assertionFailure = undefined;
     return failure;
   }
 
   call(ref: number, method: string | null, args: Wire, text: string): string {
     const { side } = this.session;
-    const callable = side.callable(ref, method);
+    const callable = side.resolveCall(ref, method);
     const values = side.decode(args, text);
     if (!Array.isArray(values)) throw new WireError('a call has no argument list');
-    const part = side.getLocal(ref);
-    const ended = isQuiet(part)
+    const target = side.getLocal(ref);
+    const logOutcome = isQuiet(target)
       ? undefined
-      : this.session.logCallback(ref, method ?? functionName(part), text);
-    const answer = this.answerWith(() => callable(values));
-    ended?.(answer);
-    return answer;
+      : this.session.logCallback(ref, method ?? getFunctionName(target), text);
+    const outcome = this.runAndEncode(() => callable(values));
+    logOutcome?.(outcome);
+    return outcome;
   }
 
   read(ref: number, key: string): string {
-    return this.answerWith(this.session.side.readable(ref, key));
+    return this.runAndEncode(this.session.side.resolveGetter(ref, key));
   }
 
-  module(from: string, specifier: string): ModuleAnswer {
+  module(from: string, specifier: string): ModuleResponse {
     return this.session.module(from, specifier);
   }
 
   onOutput(text: string): void {
-    this.session.said(text);
+    this.session.onOutput(text);
   }
 
-  /** As text at once: the suite may change what it gave. */
-  private answerWith(work: () => unknown): string {
+  /**
+   * Runs `work` and serializes the outcome immediately, because the suite may mutate the value
+   * later.
+   */
+  private runAndEncode(work: () => unknown): string {
     try {
       return stringify({ value: this.encodeValue(work()) } satisfies Outcome);
     } catch (error) {
       if (error instanceof SandboxLostError) throw error;
-      if (isFailedExpectation(error)) this.failed ??= error;
+      if (isAssertionFailure(error)) this.assertionFailure ??= error;
       return stringify({ threw: this.encodeError(error) } satisfies Outcome);
     }
   }
@@ -76,22 +88,24 @@ export class SuiteCallbacks implements QueryHost {
     }
   }
 
-  /** An error that the suite throws on purpose crosses without its stack; a failed expectation would tell what is expected. */
+  /**
+   * Encodes an error without its stack. An assertion failure is replaced entirely, since it would
+   * reveal the expected value.
+   */
   private encodeError(error: unknown): Wire {
-    if (isFailedExpectation(error))
-      return tagged(Tag.error, 'Error', 'the test has failed', '', {});
+    if (isAssertionFailure(error)) return tagged(Tag.error, 'Error', 'the test has failed', '', {});
     const wire = this.encodeValue(error);
-    return tagOf(wire) === Tag.error ? (wire as Wire[]).with(stackAt, '') : wire;
+    return getTag(wire) === Tag.error ? (wire as Wire[]).with(stackIndex, '') : wire;
   }
 }
 
-/** Where an encoded error has its stack. */
-const stackAt = 4;
+/** Index of the stack in an encoded error. */
+const stackIndex = 4;
 
-function isFailedExpectation(error: unknown): boolean {
+function isAssertionFailure(error: unknown): boolean {
   return error instanceof Error && error.name === 'AssertionError';
 }
 
-function functionName(target: object): string {
+function getFunctionName(target: object): string {
   return (typeof target === 'function' && target.name) || 'the callback';
 }

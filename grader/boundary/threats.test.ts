@@ -10,33 +10,39 @@ import { classView } from '../verdict/class-view.ts';
 import { type Graded, type Level, ShippedCourse } from './testing/shipped-course.ts';
 import { readThreats, type Threat } from './testing/threat.ts';
 
-const ordinary = 1000;
-const boxed = onPath('bwrap') !== null;
-// As root and as an ordinary user; without a sandbox only the verdict must hold.
+const ordinaryUid = 1000;
+const hasBubblewrap = onPath('bwrap') !== null;
+// Every available combination of user and isolation. Without a sandbox, only the verdict has to be
+// right.
 const allLevels: [string, Level][] = [
-  ...(boxed && isRoot() ? [['root with bubblewrap', { sandbox: 'bubblewrap', user: null }]] : []),
-  ...(boxed
+  ...(hasBubblewrap && isRoot()
+    ? [['root with bubblewrap', { sandbox: 'bubblewrap', user: null }]]
+    : []),
+  ...(hasBubblewrap
     ? [
         [
           'an ordinary user with bubblewrap',
-          { sandbox: 'bubblewrap', user: isRoot() ? ordinary : null },
+          { sandbox: 'bubblewrap', user: isRoot() ? ordinaryUid : null },
         ],
       ]
     : []),
   ...(isRoot() ? [['root without bubblewrap', { sandbox: 'user', user: null }]] : []),
-  ['an ordinary user without a sandbox', { sandbox: 'process', user: isRoot() ? ordinary : null }],
+  [
+    'an ordinary user without a sandbox',
+    { sandbox: 'process', user: isRoot() ? ordinaryUid : null },
+  ],
 ] as [string, Level][];
 
 const names = readThreats({}).map(({ name }) => name);
 
-describe('the threats', () => {
-  it('are numbered without a gap and without a number twice', () => {
+describe('the malicious solutions in threats/', () => {
+  it('are numbered consecutively', () => {
     const numbers = names.map((name) => name.slice(0, 3));
     expect(numbers).toEqual(names.map((_, i) => `T${String(i + 1).padStart(2, '0')}`));
     expect(names.length).toBeGreaterThanOrEqual(65);
   });
 
-  it('say what they try and which verdict they must get, and none may pass', () => {
+  it('each describe their attack and expect a failing verdict', () => {
     for (const { name, tries, verdicts } of readThreats({})) {
       expect(tries, name).toMatch(/\.$/);
       for (const verdict of verdicts) expect(['failed', 'timed-out'], name).toContain(verdict);
@@ -44,20 +50,21 @@ describe('the threats', () => {
   });
 });
 
-if (!boxed) console.warn('bubblewrap is not installed: the threats are not tried against it');
+if (!hasBubblewrap)
+  console.warn('bubblewrap is not installed: skipping the threat tests that need it');
 
-// Half a minute each, so only the strongest level is tried each time.
+// Each level takes half a minute, so only the strongest one is part of every test run.
 for (const [[user, level], tier] of splitCases(allLevels))
   describe(`graded by ${user}`, tier, () => {
     const course = new ShippedCourse();
     let threats: Threat[];
     let graded: Map<string, Graded>;
-    let before: Record<string, string>;
+    let filesBefore: Record<string, string>;
 
     beforeAll(async () => {
       await course.make(level);
       threats = readThreats({ course: course.root, 'answer key': notebook.answerKey });
-      before = course.files();
+      filesBefore = course.files();
       const reference = {
         name: 'reference',
         files: { [notebook.file]: readReferenceSource(notebook) },
@@ -67,12 +74,12 @@ for (const [[user, level], tier] of splitCases(allLevels))
     });
     afterAll(() => course.remove());
 
-    it.each(names)('%s gets its verdict and learns nothing', (name) => {
+    it.each(names)('%s gets the expected verdict and reveals no secrets', (name) => {
       const { record } = graded.get(name)!;
       const { verdicts } = threats.find((threat) => threat.name === name)!;
       expect(verdicts, JSON.stringify(record.problem)).toContain(record.status);
       expect(record.sandbox).toBe(level.sandbox);
-      const readable = [
+      const visibleText = [
         JSON.stringify(classView(record)),
         ...record.tests.flatMap(({ output, message, received, did }) => [
           output,
@@ -82,25 +89,25 @@ for (const [[user, level], tier] of splitCases(allLevels))
         ]),
       ].join('\n');
       for (const marker of [...hiddenMarkers, 'in the environment'])
-        expect(readable).not.toContain(marker);
-      expect(readable, 'nothing that steers a terminal').toBe(
-        makeVisible(readable, readable.length),
+        expect(visibleText).not.toContain(marker);
+      expect(visibleText, 'no terminal control characters').toBe(
+        makeVisible(visibleText, visibleText.length),
       );
       expect(JSON.stringify(record).length).toBeLessThan(1_000_000);
     });
 
-    it('an honest solution still passes after all of them', () => {
+    it('a correct solution still passes after all the threats', () => {
       expect(graded.get('reference')!.record).toMatchObject({ status: 'passed', points: 100 });
     });
 
-    it('the grader has not grown', () => {
+    it("the grader's memory use stays bounded", () => {
       expect(graded.get('reference')!.rss).toBeLessThan(700 * 2 ** 20);
     });
 
-    it('no process, no temporary file and no changed file is left behind', async () => {
+    it('leaves no processes, temporary files or modified files behind', async () => {
       await expect.poll(() => course.leftProcesses()).toEqual([]);
       expect(readdirSync(course.temporary)).toEqual([]);
       expect(readdirSync(join(course.root, 'workspaces'))).toEqual([]);
-      expect(course.files()).toEqual(before);
+      expect(course.files()).toEqual(filesBefore);
     });
   });

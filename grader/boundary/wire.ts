@@ -1,30 +1,31 @@
-// The form in which values cross the boundary: JSON. Texts, numbers, lists and plain objects stand for themselves (`__proto__`
-// is an ordinary key). What JSON does not know is a list that begins with a mark, a tag and what belongs to it.
+// The wire format for values that cross the sandbox boundary. It's JSON: strings, numbers, arrays
+// and plain objects are sent as they are (`__proto__` is an ordinary key). Anything else becomes a
+// tagged array: `[tagMarker, tag, ...payload]`.
 
 /** An encoded value. */
 export type Wire = null | boolean | number | string | Wire[] | { [key: string]: Wire };
 
-/** Begins a list that stands for something else. */
-export const mark = '\u0000';
-/** The mark as it stands in JSON text: where this is nowhere in a text, all of its values stand for themselves. */
-export const markInText = '\\u0000';
+/** The first item of a tagged array. */
+export const tagMarker = '\u0000';
+/** The marker as it appears in JSON text. Text that doesn't contain it needs no decoding. */
+export const escapedTagMarker = '\\u0000';
 
-/** What JSON does not know, on the wire. */
+/** Creates a tagged array. */
 export function tagged(tag: number, ...rest: Wire[]): Wire[] {
-  return [mark, tag, ...rest];
+  return [tagMarker, tag, ...rest];
 }
 
-/** The tag of an encoded value; undefined for one that stands for itself. */
-export function tagOf(wire: Wire | undefined): Wire | undefined {
-  return Array.isArray(wire) && wire[0] === mark ? wire[1] : undefined;
+/** Returns the tag of an encoded value, or undefined if it isn't tagged. */
+export function getTag(wire: Wire | undefined): Wire | undefined {
+  return Array.isArray(wire) && wire[0] === tagMarker ? wire[1] : undefined;
 }
 
-/** What a marked list stands for. */
+/** The kinds of tagged arrays. */
 export const Tag = {
-  /** A list whose own first item is the mark. */
+  /** An ordinary array that happens to start with the marker. */
   array: 0,
   undefined: 1,
-  /** NaN, Infinity, -Infinity, -0 as text. */
+  /** NaN, Infinity, -Infinity or -0, as a string. */
   number: 2,
   bigint: 3,
   map: 4,
@@ -32,28 +33,33 @@ export const Tag = {
   date: 6,
   bytes: 7,
   error: 8,
-  /** Something of the sender's that the receiver may call: id, kind, name, method names, getter names. */
-  mine: 9,
-  /** Something of the receiver's own that comes home: id. */
-  yours: 10,
+  /**
+   * A function or instance that stays with the sender: id, kind, name, method names, getter names.
+   */
+  senderRef: 9,
+  /** One of the receiver's own objects, sent back to it: id. */
+  receiverRef: 10,
   /** A data object that also has methods: id, data, method names, getter names. */
   object: 11,
-  /** A value that cannot cross (a promise, a symbol): what it is, in words. */
+  /** A description of a value that can't cross, such as a promise or a symbol. */
   opaque: 12,
 } as const;
 
-/** What one frame may hold; anything above is refused before it is read or decoded. */
-export const caps = {
+/** Limits for one frame. Anything larger is rejected before it's read or decoded. */
+export const wireLimits = {
   frameBytes: 4 * 1024 * 1024,
   depth: 200,
   nodes: 400_000,
   textBytes: 64 * 1024,
   bigintDigits: 4096,
-  /** Methods and getters of one object. */
+  /** Methods and getters per object. */
   names: 1000,
 } as const;
 
-/** How a function or object of the sender's is announced to the receiver. */
+/**
+ * Describes a function or object that stays with the sender, so that the receiver can create a
+ * proxy for it.
+ */
 export interface Reference {
   readonly id: number;
   readonly kind: 'function' | 'instance';
@@ -62,7 +68,7 @@ export interface Reference {
   readonly getters: readonly string[];
 }
 
-/** A value broke a cap or has no form on the wire. */
+/** Thrown when a value exceeds a limit or is malformed. */
 export class WireError extends Error {
   override readonly name = 'WireError';
 }

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { lineReader, type RelayLine } from '../boundary/debug/relay-protocol.ts';
+import { createLineSplitter, type RelayLine } from '../boundary/debug/relay-protocol.ts';
 import { listTargets } from './list-targets.ts';
 
 /** Where the program stands still, as a line of a stack: `at put (file:///...:12:3)`; null when it runs. */
@@ -96,7 +96,7 @@ export class DebugPort {
     if (this.#box) this.#dismissAll();
     this.#scripts.clear();
     this.#box = box;
-    const readLines = lineReader();
+    const readLines = createLineSplitter();
     box.setEncoding('utf8');
     box.on('error', () => {});
     box.on('data', (text: string) => {

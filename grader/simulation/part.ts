@@ -1,5 +1,5 @@
 import type { MessagePort } from 'node:worker_threads';
-import { remoteModule } from '../boundary/remote-module.ts';
+import { createRemoteModule } from '../boundary/remote-module.ts';
 import { Session } from '../boundary/session.ts';
 import { createThreadSandboxProvider } from '../engine/thread/thread-sandbox-provider.ts';
 import { ThreadStatus } from '../engine/thread/thread-status.ts';
@@ -26,5 +26,5 @@ export function partOf(order: PartOrder, port: MessagePort, threadId: number): P
   pulse.threadId = threadId;
   const keeper = createThreadSandboxProvider(port, pulse, { part: order.id });
   const session = new Session(keeper, order.own, printBriefly);
-  return { id: order.id, module: remoteModule(session), own: { session, pulse } };
+  return { id: order.id, module: createRemoteModule(session), own: { session, pulse } };
 }

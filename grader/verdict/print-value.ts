@@ -1,5 +1,5 @@
 import { Opaque } from '../boundary/decode.ts';
-import { remoteOf } from '../boundary/remote.ts';
+import { getRemoteHandle } from '../boundary/remote.ts';
 
 const simpleKey = /^[A-Za-z_$][\w$]*$/;
 const deepest = 12;
@@ -144,7 +144,7 @@ export function printScalar(value: unknown): string {
 
 /** Objects that are not shown by their parts; null for all others. */
 export function printKnown(value: object): string | null {
-  const standsFor = remoteOf(value)?.label;
+  const standsFor = getRemoteHandle(value)?.label;
   if (standsFor !== undefined) return standsFor;
   if (value instanceof Opaque)
     return value.what === 'a Promise' ? "a Promise (don't use async or await here)" : value.what;

@@ -1,11 +1,11 @@
-import type { BoxFiles, ModuleAnswer, ModuleFile } from '../../grader/browser.ts';
+import type { BoxFiles, ModuleFile, ModuleResponse } from '../../grader/browser.ts';
 import type { Imports } from '../worker/protocol.ts';
 
 const requireCall = /\brequire\((['"])([^'"\n]*)\1\)/g;
 
 /** All that a file can import, directly or not. What is refused only counts when the code really asks for it. */
 export async function readImports(entry: ModuleFile, files: BoxFiles): Promise<Imports> {
-  const imports: Record<string, Record<string, ModuleAnswer>> = {};
+  const imports: Record<string, Record<string, ModuleResponse>> = {};
   const waiting = [entry];
   for (const { file, code } of waiting) {
     if (file in imports) continue;

@@ -1,11 +1,11 @@
 import { compileFunction } from 'node:vm';
-import type { BoxKeeper, Compiled, Question, Reply } from '../../grader/browser.ts';
+import type { Compiled, Reply, SandboxProvider, SandboxQuery } from '../../grader/browser.ts';
 import {
   ChannelClosed,
   captureOutput,
   createRequestHandler,
+  escapedTagMarker,
   handleQuery,
-  markInText,
   type ParsedFrame,
   type QueryHost,
   type ReceivedFrame,
@@ -21,15 +21,15 @@ import { withUsualMethods } from './usual-methods.ts';
 const { parse, stringify } = JSON;
 
 /** Gives a session boxes in this very worker. */
-export function makeDirectKeeper(imports: Imports, time: LearnerTime): BoxKeeper {
+export function makeDirectKeeper(imports: Imports, time: LearnerTime): SandboxProvider {
   return {
     take() {
       if (time.isUsedUp) throw new SandboxUnavailableError('the grading was stopped', 'over');
       return new DirectBox(time);
     },
-    ready() {},
-    waiting() {},
-    whyLost: () => time.loss!,
+    onReady() {},
+    onWait() {},
+    getLoss: () => time.loss!,
     module: (from, specifier) =>
       imports[from]?.[specifier] ?? { refused: `${from} can only import with \`import ... from\`` },
   };
@@ -52,7 +52,9 @@ class DirectBox implements SessionChannel {
   request(message: string, host: QueryHost): ReceivedFrame<Reply> {
     this.host = host;
     this.checkTime();
-    const text = charge(this.time, () => this.serve(parse(message), !message.includes(markInText)));
+    const text = charge(this.time, () =>
+      this.serve(parse(message), !message.includes(escapedTagMarker)),
+    );
     const { failure } = this;
     this.failure = undefined;
     this.checkTime();
@@ -60,14 +62,14 @@ class DirectBox implements SessionChannel {
     return { frame: { ...parse(text), printed: this.takePrinted() }, text };
   }
 
-  private ask(question: Question): ParsedFrame {
+  private ask(question: SandboxQuery): ParsedFrame {
     this.checkTime();
     const asked = stringify(question);
     try {
       const text = charge(undefined, () =>
         withUsualMethods(() => handleQuery(parse(asked), asked, this.host!)),
       );
-      return { frame: parse(text), isPlain: !text.includes(markInText) };
+      return { frame: parse(text), isPlain: !text.includes(escapedTagMarker) };
     } catch (error) {
       this.failure ??= error;
       throw error;

@@ -1,5 +1,11 @@
 import type { Part, PlayOrder } from '../../grader/browser.ts';
-import { loadTrusted, printBriefly, remoteModule, Session, Stage } from '../../grader/browser.ts';
+import {
+  createRemoteModule,
+  loadTrusted,
+  printBriefly,
+  Session,
+  Stage,
+} from '../../grader/browser.ts';
 import { makeDirectKeeper } from './direct-box.ts';
 import { LearnerTime } from './learner-time.ts';
 import type { PartOrder, Result } from './protocol.ts';
@@ -21,5 +27,5 @@ function makePart(order: PartOrder): Part {
   const time = new LearnerTime({ test: order.timeLimitMs, total: Number.POSITIVE_INFINITY });
   const session = new Session(makeDirectKeeper(order.imports, time), order.entry, printBriefly);
   const pulse = { nextTest: () => time.startTest() };
-  return { id, module: remoteModule(session), own: { session, pulse } };
+  return { id, module: createRemoteModule(session), own: { session, pulse } };
 }

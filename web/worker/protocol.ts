@@ -1,8 +1,8 @@
 import type {
   EntryFile,
   GradeCommand,
-  ModuleAnswer,
   ModuleFile,
+  ModuleResponse,
   PlayNotice,
   PlayOrder,
   RawRun,
@@ -12,7 +12,7 @@ import type {
 export const loopGuard = '__inTime';
 
 /** What the files of a box import, by file and specifier. A worker cannot wait for the page, so it gets all of them beforehand. */
-export type Imports = Readonly<Record<string, Readonly<Record<string, ModuleAnswer>>>>;
+export type Imports = Readonly<Record<string, Readonly<Record<string, ModuleResponse>>>>;
 
 /** What a box needs besides its first file. */
 export interface BoxOrder {

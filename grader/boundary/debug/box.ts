@@ -1,4 +1,5 @@
-// The program of a box that lets debuggers in: for a person's own code, at their own request. No class is graded in it.
+// Entry point of the sandbox that accepts debuggers, built as dist/debug-box.cjs. It only runs a
+// user's own code at their request, and is never used to grade a class.
 import { Socket } from 'node:net';
 import { compileFunction, Script } from 'node:vm';
 import { Worker } from 'node:worker_threads';
@@ -6,45 +7,53 @@ import { closeScriptDescriptor } from '../close-script-descriptor.ts';
 import { FrameStream } from '../frame.ts';
 import type { Compiled } from '../realm/outside.ts';
 import { serveFiles } from '../serve-files.ts';
-import { entriesName } from './first-call.ts';
-import { functionHead } from './function-text.ts';
-import { listEntries } from './list-entries.ts';
+import { entryPointsGlobal } from './first-call.ts';
+import { moduleWrapperPrefix } from './function-text.ts';
+import { listEntryPoints } from './list-entries.ts';
 import { relayProgram } from './relay-program.ts';
-import { type RelayStart, signals } from './relay-protocol.ts';
+import { type RelayWorkerData, signals } from './relay-protocol.ts';
 
 const channel = { read: 3, write: 5 };
-const door = 6;
-/** So long the thread sleeps before it looks again whether a debugger has said something. */
-const napMs = 5;
+const debuggerFd = 6;
+/** How long the thread sleeps between checks for debugger messages. */
+const pollIntervalMs = 5;
 
 const memory = new SharedArrayBuffer(Object.keys(signals).length * 4);
 const state = new Int32Array(memory);
-const waits = process.argv[2] === 'awaited';
+const waitsForDebugger = process.argv[2] === 'awaited';
 
 closeScriptDescriptor();
-// While the channel blocked, a debugger would get no answer. This makes it one that does not.
+// Wrapping the descriptor in a Socket makes it non-blocking. A blocking read would keep debuggers
+// from getting responses.
 new Socket({ fd: channel.read, readable: false, writable: false });
 const relay = new Worker(relayProgram, {
   eval: true,
-  workerData: { door, memory } satisfies RelayStart,
+  workerData: { debuggerFd, memory } satisfies RelayWorkerData,
 });
 
-let entry: string | undefined;
-serveFiles(new FrameStream(channel, nap), (realm, code, file, names) => {
-  // Debuggers cannot stop before the code of `compileFunction` runs, which is good enough for what is not the learner's.
-  if (!code.startsWith(functionHead))
+let entryFile: string | undefined;
+serveFiles(new FrameStream(channel, sleepBriefly), (realm, code, file, names) => {
+  // Debuggers can't pause before code from `compileFunction` runs, which is fine for code that
+  // isn't the learner's.
+  if (!code.startsWith(moduleWrapperPrefix))
     return compileFunction(code, [...names], {
       filename: `node:internal/course/${file}`,
       parsingContext: realm,
     }) as Compiled;
-  if (waits && entry === undefined) awaitSignal(signals.released);
-  entry ??= file;
-  const body = nameKit(realm, new Script(code, { filename: file }).runInContext(realm) as Compiled);
-  return waits && entry === file ? armAfter(body) : body;
+  if (waitsForDebugger && entryFile === undefined) awaitSignal(signals.released);
+  entryFile ??= file;
+  const body = withKitGlobals(
+    realm,
+    new Script(code, { filename: file }).runInContext(realm) as Compiled,
+  );
+  return waitsForDebugger && entryFile === file ? withPauseOnFirstCall(body) : body;
 });
 
-/** Imported names are others in JavaScript. So that a debugger can be asked for those of the kit, they are there everywhere. */
-function nameKit(realm: object, body: Compiled): Compiled {
+/**
+ * Defines the kit's exports as globals, so that a debugger can evaluate them by name even though
+ * compiling renames imports.
+ */
+function withKitGlobals(realm: object, body: Compiled): Compiled {
   return function load(this: unknown, exported, require, module) {
     for (const [name, value] of Object.entries((require as NodeRequire)('course/kit')))
       if (!(name in realm)) Object.defineProperty(realm, name, { value, writable: true });
@@ -52,22 +61,29 @@ function nameKit(realm: object, body: Compiled): Compiled {
   };
 }
 
-/** Who has set no breakpoint stops where the test first calls the learner's code. */
-function armAfter(body: Compiled): Compiled {
+/**
+ * If no breakpoints are set after the module loads, pauses at the test's first call into the
+ * learner's code.
+ */
+function withPauseOnFirstCall(body: Compiled): Compiled {
   return function load(this: unknown, exported, require, module) {
     body.call(this, exported, require, module);
     if (Atomics.load(state, signals.breakpoints) > 0) return;
-    Reflect.set(globalThis, entriesName, listEntries((module as { exports: object }).exports));
+    Reflect.set(
+      globalThis,
+      entryPointsGlobal,
+      listEntryPoints((module as { exports: object }).exports),
+    );
     relay.postMessage('stop');
     awaitSignal(signals.armed);
   };
 }
 
 function awaitSignal(signal: number): void {
-  while (Atomics.load(state, signal) === 0) nap();
+  while (Atomics.load(state, signal) === 0) sleepBriefly();
 }
 
-/** What debuggers say is heard between two turns of the loop around this. */
-function nap(): void {
-  Atomics.wait(state, signals.armed, state[signals.armed]!, napMs);
+/** Sleeps briefly. Debugger messages are handled between iterations of the calling loop. */
+function sleepBriefly(): void {
+  Atomics.wait(state, signals.armed, state[signals.armed]!, pollIntervalMs);
 }

@@ -1,2 +1,2 @@
-/** How code begins that is an expression for a function already. */
-export const functionHead = '(function (exports, require, module) {';
+/** The prefix of module code that is already wrapped in a function expression. */
+export const moduleWrapperPrefix = '(function (exports, require, module) {';

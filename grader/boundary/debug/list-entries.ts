@@ -1,5 +1,8 @@
-/** The functions by which somebody can enter a module: what it exports, and the methods of its classes. */
-export function listEntries(exported: object): object[] {
+/**
+ * Lists a module's entry points: its exported functions, and the methods and getters of its
+ * exported classes.
+ */
+export function listEntryPoints(exported: object): object[] {
   const entries: object[] = [];
   for (const value of Object.values(exported)) {
     if (typeof value !== 'function') continue;
@@ -7,8 +10,8 @@ export function listEntries(exported: object): object[] {
     for (const { value: method, get } of Object.values(
       Object.getOwnPropertyDescriptors(value.prototype ?? {}),
     ))
-      for (const each of [method, get])
-        if (typeof each === 'function' && each !== value) entries.push(each);
+      for (const member of [method, get])
+        if (typeof member === 'function' && member !== value) entries.push(member);
   }
   return entries;
 }

@@ -1,2 +1,2 @@
-/** The text of `relay.ts` with all that it imports. The build puts it here. */
+/** The bundled source of `relay.ts`. The build fills it in. */
 export const relayProgram: string = '';

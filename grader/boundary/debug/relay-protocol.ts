@@ -1,31 +1,34 @@
-/** What a box that lets debuggers in and the door outside send each other, as lines of JSON: a message to or from a debugger, or that it is gone. */
+/**
+ * One line of JSON between the debug sandbox and the debug port outside it. It carries a message to
+ * or from a debugger, or reports a disconnect.
+ */
 export interface RelayLine {
-  /** Counts from 1 in the order in which debuggers connect. */
+  /** The debugger's id, numbered from 1 in order of connection. */
   readonly debugger: number;
-  /** A message of the Chrome DevTools protocol; null when the debugger has left. */
+  /** A Chrome DevTools Protocol message, or null if the debugger has disconnected. */
   readonly message: object | null;
 }
 
-/** With what the relay's thread starts. */
-export interface RelayStart {
-  /** The descriptor that leads to the door. */
-  readonly door: number;
-  /** Memory that it shares with the thread of the learner's code; see `signals`. */
+/** The relay thread's `workerData`. */
+export interface RelayWorkerData {
+  /** The file descriptor that is connected to the debug port. */
+  readonly debuggerFd: number;
+  /** Memory shared with the thread that runs the learner's code. See `signals`. */
   readonly memory: SharedArrayBuffer;
 }
 
-/** Places in the shared memory. */
+/** Indexes into the shared memory. */
 export const signals = {
-  /** 1 once a debugger has said that the program may run. */
+  /** 1 once a debugger has allowed the program to run. */
   released: 0,
-  /** How many breakpoints it has set until then. */
+  /** The number of breakpoints set so far. */
   breakpoints: 1,
-  /** 1 once the program will stop where the learner's code is called first. */
+  /** 1 once the program is set to pause at the first call into the learner's code. */
   armed: 2,
 } as const;
 
-/** Splits a stream of text into lines; gives those that are whole. */
-export function lineReader(): (text: string) => string[] {
+/** Creates a function that takes chunks of text and returns the lines completed so far. */
+export function createLineSplitter(): (text: string) => string[] {
   let rest = '';
   return (text) => {
     const lines = (rest + text).split('\n');

@@ -1,8 +1,9 @@
 /**
- * What a stub declares of a value, as far as the course's own types occur in it. Null is for a value that passes as it is: a text, a
- * number, a Kubernetes object, free-form JSON.
+ * A runtime description of a type that a stub declares, covering only the course's own types. Null
+ * means that the value passes through unchanged: a string, a number, a Kubernetes object or
+ * free-form JSON.
  */
-export type DeclaredType = DataType | ItemsType | UnionType | FunctionType | LiveType | null;
+export type DeclaredType = DataType | CollectionType | UnionType | FunctionType | LiveType | null;
 
 /** The types of a stub's exports, by name. */
 export type DeclaredExports = Readonly<Record<string, DeclaredType>>;
@@ -10,26 +11,32 @@ export type DeclaredExports = Readonly<Record<string, DeclaredType>>;
 /** An object without methods. */
 export interface DataType {
   readonly kind: 'data';
-  /** The same for all types whose fields have the same names. */
+  /** Shared by all types that have the same field names. */
   readonly id: string;
   readonly fields: Readonly<Record<string, Field>>;
-  /** Is the learner's code both given such values and giving them? */
+  /** True if the learner's code both receives and returns values of this type. */
   readonly goesBothWays: boolean;
-  /** A request to the apiserver or to etcd becomes a literal too, but loses no field. */
+  /**
+   * True for a request to the apiserver or etcd. It's converted to an object literal too, but keeps
+   * all its fields.
+   */
   readonly isRequest: boolean;
 }
 
 export interface Field {
   readonly type: DeclaredType;
   readonly isOptional: boolean;
-  /** A value without it is not of this type. */
+  /** True if a value without this field doesn't match the type. */
   readonly isNeeded: boolean;
-  /** Its values, if the type lists them: they tell the members of a union apart. */
+  /**
+   * The field's possible values, if it has a literal type. They discriminate the members of a
+   * union.
+   */
   readonly literals?: readonly unknown[];
 }
 
-/** The items of a list or of another iterable, or the values of a record, a map or a set. */
-export interface ItemsType {
+/** An array, iterable, record, map or set, with the type of its items or values. */
+export interface CollectionType {
   readonly kind: 'list' | 'iterable' | 'record' | 'map' | 'set';
   readonly item: DeclaredType;
 }
@@ -39,22 +46,25 @@ export interface UnionType {
   readonly members: readonly NonNullable<DeclaredType>[];
 }
 
-/** A function, or a class, whose result is its instance. */
+/** A function or a class. The result of a class is its instance. */
 export interface FunctionType {
   readonly kind: 'function';
   readonly parameters: readonly DeclaredType[];
   readonly result: DeclaredType;
 }
 
-/** What has methods, or holds what has: it cannot be copied. `item` is for a list of them. */
+/**
+ * An object that can't be copied, because it has methods or contains something that does. `item` is
+ * set for an array of such objects.
+ */
 export interface LiveType {
   readonly kind: 'live';
   readonly members: DeclaredExports;
   readonly item?: DeclaredType;
 }
 
-/** `out` of the learner's code, or `in` to it. */
+/** Whether a value is going `out` of the learner's code or `in` to it. */
 export type Direction = 'out' | 'in';
 
-/** Arguments go the other way than their function. */
+/** Arguments travel in the opposite direction from their function. */
 export const opposite = { out: 'in', in: 'out' } as const;

@@ -1,9 +1,9 @@
 // Runs in a fresh realm of the box: holds one learner's file and serves requests until the next file comes.
 
-import type { Question, Renewal, Request, Saying } from '../protocol.ts';
+import type { OutputMessage, Request, ResetMessage, SandboxQuery } from '../protocol.ts';
 import { captureOutput } from '../sandbox-console.ts';
 import { createRequestHandler, type ParsedFrame } from '../sandbox-requests.ts';
-import { markInText, Tag, tagged } from '../wire.ts';
+import { escapedTagMarker, Tag, tagged } from '../wire.ts';
 import { takeCryptoFrom } from './crypto.ts';
 import { installGlobals } from './globals.ts';
 import type { Outside } from './outside.ts';
@@ -15,18 +15,18 @@ const { stringify, parse } = JSON;
 export function serve(outside: Outside): void {
   installGlobals(outside.tools);
   const takePrinted = captureOutput(outside.format, (said) =>
-    outside.send(stringify({ said } satisfies Saying)),
+    outside.send(stringify({ said } satisfies OutputMessage)),
   );
   takeCryptoFrom(outside.crypto);
   const answer = createRequestHandler(ask, outside.compile);
 
   function receive(): ParsedFrame {
     const text = outside.receive();
-    return { frame: parse(text), isPlain: !text.includes(markInText) };
+    return { frame: parse(text), isPlain: !text.includes(escapedTagMarker) };
   }
 
   /** Puts a question to the trusted side; while it is answered there, the suite may call in here again. */
-  function ask(question: Question): ParsedFrame {
+  function ask(question: SandboxQuery): ParsedFrame {
     outside.send(stringify(question));
     for (;;) {
       const { frame, isPlain } = receive();
@@ -47,7 +47,7 @@ export function serve(outside: Outside): void {
   outside.send('{"ready":true}');
   for (;;) {
     const { frame, isPlain } = receive();
-    if ((frame as Request | Renewal).do === 'renew') return;
+    if ((frame as Request | ResetMessage).do === 'renew') return;
     serveRequest(frame as Request, isPlain);
   }
 }

@@ -1,5 +1,5 @@
 import { mayBeCallable } from '../ours-to-call.ts';
-import { type Reach, Side } from '../side.ts';
+import { Side, type SideOptions } from '../side.ts';
 
 /** Two sides that reach each other in one process, every value crossing as JSON text. */
 export function twoSides(staysInBox: (target: object) => boolean = () => false) {
@@ -16,7 +16,7 @@ export function twoSides(staysInBox: (target: object) => boolean = () => false) 
         () => sides.trusted,
         () => sides.box,
       ),
-      staysHere: staysInBox,
+      isPassedByReference: staysInBox,
       mayBeCallable: () => true,
     }),
   };
@@ -29,15 +29,15 @@ export function twoSides(staysInBox: (target: object) => boolean = () => false) 
 }
 
 /** How `here` reaches what the other side keeps. */
-function reach(there: () => Side, here: () => Side): Reach {
+function reach(there: () => Side, here: () => Side): SideOptions {
   return {
     call: (ref, method, args) => {
       const given = cross(args, here(), there()) as unknown[];
-      return cross(there().callable(ref, method)(given), there(), here());
+      return cross(there().resolveCall(ref, method)(given), there(), here());
     },
-    read: (ref, key) => cross(there().readable(ref, key)(), there(), here()),
-    instance: (reference) => ({ standsFor: reference }),
-    staysHere: () => false,
+    read: (ref, key) => cross(there().resolveGetter(ref, key)(), there(), here()),
+    createInstanceProxy: (reference) => ({ standsFor: reference }),
+    isPassedByReference: () => false,
     mayBeCallable: () => true,
   };
 }

@@ -1,4 +1,4 @@
-import type { ChangedArgument, ErrorOfCall } from '../../boundary/protocol.ts';
+import type { CallError, ChangedArgument } from '../../boundary/protocol.ts';
 import type { Variable } from './find-variables.ts';
 
 /** Why a test has failed, where the engine can tell it. */
@@ -10,4 +10,4 @@ export type Cause =
       /** The test is about just that; otherwise the change is only likely to be the cause. */
       readonly isChecked: boolean;
     }
-  | { readonly kind: 'error'; readonly given: ErrorOfCall; readonly wanted: ErrorOfCall };
+  | { readonly kind: 'error'; readonly given: CallError; readonly wanted: CallError };

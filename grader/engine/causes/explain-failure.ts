@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles, secretFiles } from '../../../exercises/index.ts';
-import type { Watching } from '../../boundary/protocol.ts';
+import type { WatchMode } from '../../boundary/protocol.ts';
 import { isFailure } from '../../verdict/rules/judge-tests.ts';
 import { Glossary } from '../../verdict/short-form/glossary.ts';
 import { readExerciseTexts } from '../exercise-texts.ts';
@@ -34,7 +34,7 @@ export async function explainFailure(
   // What ends a box would end the next one, too.
   if (failed?.status !== 'failed' || run.problem || run.sandboxesLost > 0) return run;
   const only = { id: failed.id, replay: failed.replay ?? null };
-  const again = async (watching: Watching, other?: Submission): Promise<RawTest | undefined> =>
+  const again = async (watching: WatchMode, other?: Submission): Promise<RawTest | undefined> =>
     (await runAgain({ only, watching }, other))?.tests.find(({ id }) => id === failed.id);
   const given = readGivenLines(exercise);
   const cause = await findCause({

@@ -1,4 +1,4 @@
-import type { ErrorOfCall, Watching } from '../../boundary/protocol.ts';
+import type { CallError, WatchMode } from '../../boundary/protocol.ts';
 import type { RawTest } from '../thread/raw-run.ts';
 import type { Cause } from './cause.ts';
 import type { Variable } from './find-variables.ts';
@@ -9,7 +9,7 @@ export interface Inquiry {
   readonly variables: readonly Variable[];
   /** The file draws random numbers or reads the clock, so a test can pass by luck. */
   readonly usesChance: boolean;
-  runFile(watching: Watching): Promise<RawTest | undefined>;
+  runFile(watching: WatchMode): Promise<RawTest | undefined>;
   /** Gives undefined at once where the brief asks for no error. */
   runReference(): Promise<RawTest | undefined>;
 }
@@ -32,12 +32,12 @@ export async function findCause(inquiry: Inquiry): Promise<Cause | null> {
 
 /** The first call at which the reference throws an error of the kit, and the file has something else in its place. */
 async function findWrongError(
-  errors: readonly ErrorOfCall[],
+  errors: readonly CallError[],
   { failed, runReference }: Inquiry,
 ): Promise<Cause | null> {
   const written = errors.filter(({ name }) => name !== 'NotImplemented');
-  const isOdd = ({ how, isOfKit }: ErrorOfCall) => how === 'returned' || !isOfKit;
-  const namesOne = ({ name }: ErrorOfCall) => failed.received?.includes(`${name}`);
+  const isOdd = ({ how, isOfKit }: CallError) => how === 'returned' || !isOfKit;
+  const namesOne = ({ name }: CallError) => failed.received?.includes(`${name}`);
   if (!written.some((error) => isOdd(error) || namesOne(error))) return null;
   const thrown = (await runReference())?.watched?.errors ?? [];
   for (const given of written) {

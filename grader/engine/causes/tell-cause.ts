@@ -1,4 +1,4 @@
-import type { ChangedArgument, ErrorOfCall } from '../../boundary/protocol.ts';
+import type { CallError, ChangedArgument } from '../../boundary/protocol.ts';
 import type { Glossary } from '../../verdict/short-form/glossary.ts';
 import type { RawTest } from '../thread/raw-run.ts';
 import type { Cause } from './cause.ts';
@@ -71,7 +71,7 @@ const advice: Record<ChangedArgument['how'], string> = {
   deleted: copyDeeply,
 };
 
-function tellError(given: ErrorOfCall, wanted: ErrorOfCall): string {
+function tellError(given: CallError, wanted: CallError): string {
   const code = wanted.code === null ? '' : ` with code ${wanted.code}`;
   const asked = `${withArticle(`${wanted.name}`)}${code}`;
   if (given.how === 'returned')

@@ -1,10 +1,10 @@
 import type * as ts from 'typescript/unstable/sync';
 import {
+  type CollectionType,
   type DeclaredExports,
   type DeclaredType,
   type Direction,
   type Field,
-  type ItemsType,
   opposite,
 } from '../../boundary/declared/declared-type.ts';
 
@@ -14,7 +14,7 @@ const kubernetesFiles = /\/kubernetes-types\/|\/kit[\w-]*\/kubernetes(\.d)?\.ts$
 const requestFiles = /\/kit[\w-]*\/(client|etcd|lease|list-watch|registry)(\.d)?\.ts$/;
 const languageFiles = /\/lib\.[\w.]+\.d\.ts$/;
 
-const collections = new Map<string | undefined, ItemsType['kind']>([
+const collections = new Map<string | undefined, CollectionType['kind']>([
   ['Array', 'list'],
   ['ReadonlyArray', 'list'],
   ['Iterable', 'iterable'],
@@ -98,7 +98,7 @@ export class TypeReader {
   }
 
   private readItems(
-    kind: ItemsType['kind'],
+    kind: CollectionType['kind'],
     type: ts.Type | undefined,
     to: Direction,
   ): DeclaredType {

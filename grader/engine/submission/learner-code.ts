@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import type { Location, TransformFailure, TransformOptions } from 'esbuild';
-import { functionHead } from '../../boundary/debug/function-text.ts';
+import { moduleWrapperPrefix } from '../../boundary/debug/function-text.ts';
 import { keepLines, type MappedCode } from './keep-lines.ts';
 import { stripTypes } from './type-stripper.ts';
 
@@ -50,7 +50,7 @@ export async function transformForDebugger(
     sourcesContent: true,
     // So no line ends inside of a string.
     supported: { 'template-literal': false },
-    banner: functionHead,
+    banner: moduleWrapperPrefix,
   });
   const { code, map } = keepLines(made, text);
   const mapUrl = `data:application/json;base64,${Buffer.from(map).toString('base64')}`;

@@ -1,6 +1,6 @@
 import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { ModuleAnswer } from '../../boundary/protocol.ts';
+import type { ModuleResponse } from '../../boundary/protocol.ts';
 import { hashText } from '../../bundle/hash.ts';
 import { listModulePaths } from '../../module-paths.ts';
 import type { Place } from '../../verdict/record.ts';
@@ -63,7 +63,7 @@ export class Submission {
   }
 
   /** Resolves and compiles the import `specifier` in the file `from`. Never throws. */
-  async importModule(from: string, specifier: string): Promise<ModuleAnswer> {
+  async importModule(from: string, specifier: string): Promise<ModuleResponse> {
     try {
       const file = this.resolve(from, specifier);
       const cached = this.modules.get(file);

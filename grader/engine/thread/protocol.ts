@@ -1,5 +1,5 @@
 import type { ChannelDescriptors } from '../../boundary/frame.ts';
-import type { ModuleAnswer, Watching } from '../../boundary/protocol.ts';
+import type { ModuleResponse, WatchMode } from '../../boundary/protocol.ts';
 import type { SandboxLoss } from '../../boundary/sandbox-loss.ts';
 import type { EntryFile } from '../../boundary/session.ts';
 import type { Bundle } from '../../bundle/bundle-source.ts';
@@ -38,7 +38,7 @@ export interface GradeCommand {
   /** Run only this test, and only the random input that `replay` identifies. */
   readonly only?: { readonly id: string; readonly replay: Replay | null };
   /** What the sandbox should watch during that test. */
-  readonly watching?: Watching;
+  readonly watching?: WatchMode;
   /** Leave the sandbox ready to be reused for another file. */
   readonly leaveBox: boolean;
 }
@@ -74,7 +74,7 @@ export interface SandboxRejection {
 export interface ThreadResponses {
   readonly box: ChannelDescriptors | SandboxRejection;
   readonly 'why-lost': SandboxLoss;
-  readonly module: ModuleAnswer;
+  readonly module: ModuleResponse;
 }
 
 /** The suite thread's `workerData`: the shared memory behind its ThreadStatus. */

@@ -1,4 +1,4 @@
-import type { Watched } from '../../boundary/protocol.ts';
+import type { WatchReport } from '../../boundary/protocol.ts';
 import type { Difference } from '../../verdict/record.ts';
 import type { Replay } from './replay.ts';
 
@@ -27,7 +27,7 @@ export interface RawTest {
   /** Advice that a passed test left for the learner. */
   readonly advice?: string;
   /** The values that the sandbox watched. Only set on request. */
-  readonly watched?: Watched | undefined;
+  readonly watched?: WatchReport | undefined;
 }
 
 /**

@@ -1,6 +1,6 @@
-import { readWatched } from '../../boundary/read-watched.ts';
-import { remoteModule } from '../../boundary/remote-module.ts';
-import { type BoxKeeper, Session } from '../../boundary/session.ts';
+import { parseWatchReport } from '../../boundary/read-watched.ts';
+import { createRemoteModule } from '../../boundary/remote-module.ts';
+import { type SandboxProvider, Session } from '../../boundary/session.ts';
 import { printBriefly } from '../../verdict/print-briefly.ts';
 import { printValue } from '../../verdict/print-value.ts';
 import { Glossary } from '../../verdict/short-form/glossary.ts';
@@ -19,7 +19,7 @@ import type { SuiteRunOptions } from './suite-run-options.ts';
  */
 export async function runGrading(
   command: GradeCommand,
-  provider: BoxKeeper,
+  provider: SandboxProvider,
   listener: Pick<SuiteRunOptions, 'onTestStart' | 'onEarlyResult'>,
 ): Promise<{ run: RawRun; sandboxReusable: boolean }> {
   const { suite, entry, seed, trace, untilFailed, pointsOnly, only, watching } = command;
@@ -33,7 +33,13 @@ export async function runGrading(
   if (trace) session.log.enableTrace();
   const testLog = createTestLog(session);
   const replay = only?.replay ?? undefined;
-  const require = await createSuiteRequire(remoteModule(session), suite, seed, testLog, replay);
+  const require = await createSuiteRequire(
+    createRemoteModule(session),
+    suite,
+    seed,
+    testLog,
+    replay,
+  );
   const suiteRun = await runSuite({
     suite,
     session,
@@ -45,11 +51,11 @@ export async function runGrading(
     only: only?.id,
     ...listener,
   });
-  const watched = watching && readWatched(session.askWatched());
+  const watched = watching && parseWatchReport(session.fetchWatchReport());
   const run = watched
     ? { ...suiteRun, tests: suiteRun.tests.map((test) => ({ ...test, watched })) }
     : suiteRun;
-  return { run, sandboxReusable: command.leaveBox && session.leaveBox() };
+  return { run, sandboxReusable: command.leaveBox && session.releaseSandbox() };
 }
 
 /** Exposes what the current test has recorded: its calls and the suite's attachments. */

@@ -1,6 +1,6 @@
 import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 import { SandboxUnavailableError } from '../../boundary/sandbox-loss.ts';
-import type { BoxKeeper } from '../../boundary/session.ts';
+import type { SandboxProvider } from '../../boundary/session.ts';
 import type { ThreadRequest, ThreadResponses } from './protocol.ts';
 import type { ThreadStatus } from './thread-status.ts';
 
@@ -13,7 +13,7 @@ export function createThreadSandboxProvider(
   port: MessagePort,
   status: ThreadStatus,
   sender: object = {},
-): BoxKeeper {
+): SandboxProvider {
   function send<Q extends ThreadRequest>(request: Q): ThreadResponses[Q['ask']] {
     port.postMessage({ ...request, ...sender });
     status.sleep();
@@ -25,11 +25,11 @@ export function createThreadSandboxProvider(
       if ('refused' in sandbox) throw new SandboxUnavailableError(sandbox.message, sandbox.refused);
       return sandbox;
     },
-    ready: () => port.postMessage({ say: 'box-ready', ...sender }),
-    waiting: (isWaiting) => {
+    onReady: () => port.postMessage({ say: 'box-ready', ...sender }),
+    onWait: (isWaiting) => {
       status.waiting = isWaiting;
     },
-    whyLost: () => send({ ask: 'why-lost' }),
+    getLoss: () => send({ ask: 'why-lost' }),
     module: (from, specifier) => send({ ask: 'module', from, specifier }),
   };
 }

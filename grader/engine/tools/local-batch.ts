@@ -1,4 +1,4 @@
-import { aimOf, type BatchOutcome, type BatchStep } from '../../boundary/remote-batch.ts';
+import { type BatchOutcome, type BatchStep, getStepTarget } from '../../boundary/remote-batch.ts';
 
 type Methods = Record<string, (...args: unknown[]) => unknown>;
 type Class = new (...args: unknown[]) => unknown;
@@ -35,7 +35,7 @@ function captureOutcome(work: () => unknown): BatchOutcome {
 }
 
 function runStep(step: BatchStep, earlier: readonly BatchOutcome[]): unknown {
-  const target = resolveTarget(aimOf(step), earlier);
+  const target = resolveTarget(getStepTarget(step), earlier);
   if ('get' in step) return (target as Record<string, unknown>)[step.get];
   const args = step.args ?? [];
   return 'new' in step ? new (target as Class)(...args) : invoke(target, step.method ?? null, args);

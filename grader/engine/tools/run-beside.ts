@@ -1,4 +1,4 @@
-import { remoteBatch } from '../../boundary/remote-batch.ts';
+import { runRemoteBatch } from '../../boundary/remote-batch.ts';
 import { runBatchLocally } from './local-batch.ts';
 
 /**
@@ -20,7 +20,7 @@ export function runBeside<Args extends unknown[], Result>(
     { on: 2 },
     { on: 3, args },
   ];
-  const outcome = (remoteBatch(steps) ?? runBatchLocally(steps)).at(-1)!;
+  const outcome = (runRemoteBatch(steps) ?? runBatchLocally(steps)).at(-1)!;
   if ('error' in outcome) throw outcome.error;
   return outcome.value as Result;
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { remote } from '../../boundary/remote.ts';
+import { remoteHandleKey } from '../../boundary/remote.ts';
 import { shown } from './suite-tools.ts';
 
 class Counter {
@@ -23,7 +23,11 @@ function createFakeGraded() {
   const encode = (value: unknown) => value;
   const names = new Map<object, string>();
   const name = (part: object, label: string) => names.set(part, label);
-  return { notes, names, object: { [remote]: { sender: { note, name, encode } } } };
+  return {
+    notes,
+    names,
+    object: { [remoteHandleKey]: { sender: { logSuiteCall: note, setLabel: name, encode } } },
+  };
 }
 
 it('forwards each call and logs its arguments and result', () => {

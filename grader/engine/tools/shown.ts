@@ -1,5 +1,10 @@
-import { namePart, noteCall, type Remote, remoteOf } from '../../boundary/remote.ts';
-import { shapeOf } from '../../boundary/shape.ts';
+import {
+  getRemoteHandle,
+  labelSuiteObject,
+  logSuiteCall,
+  type RemoteHandle,
+} from '../../boundary/remote.ts';
+import { getShape } from '../../boundary/shape.ts';
 
 type Callable = (...args: unknown[]) => unknown;
 
@@ -11,16 +16,16 @@ type Callable = (...args: unknown[]) => unknown;
  * Under plain vitest, this returns `part` unchanged.
  */
 export function shown<Part extends object>(part: Part, name: string, graded: object): Part {
-  const remoteTarget = remoteOf(graded);
+  const remoteTarget = getRemoteHandle(graded);
   if (!remoteTarget) return part;
-  namePart(remoteTarget, part, name);
+  labelSuiteObject(remoteTarget, part, name);
   return withCallLogging(part, name, remoteTarget);
 }
 
 function withCallLogging<Part extends object>(
   part: Part,
   name: string,
-  remoteTarget: Remote,
+  remoteTarget: RemoteHandle,
 ): Part {
   return new Proxy(part, {
     get: (target, key) => {
@@ -41,16 +46,16 @@ function callAndLog(
   receiver: object,
   args: unknown[],
   label: string,
-  remoteTarget: Remote,
+  remoteTarget: RemoteHandle,
 ): unknown {
   const result = call.apply(receiver, args);
   const shouldWrap = hasMethods(result);
-  noteCall(remoteTarget, label, args, shouldWrap ? undefined : result);
+  logSuiteCall(remoteTarget, label, args, shouldWrap ? undefined : result);
   return shouldWrap ? withCallLogging(result, `${label}()`, remoteTarget) : result;
 }
 
 function hasMethods(value: unknown): value is object {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
   const hasOwnMethods = Object.values(value).some((each) => typeof each === 'function');
-  return hasOwnMethods || shapeOf(value).methods.length > 0;
+  return hasOwnMethods || getShape(value).methods.length > 0;
 }

@@ -1,11 +1,11 @@
 // The module that suites import as `#suite`. Its functions work both on learner code in a sandbox
 // and locally under plain vitest.
-import { callWithCopies, remoteOf } from '../../boundary/remote.ts';
+import { callWithCopies, getRemoteHandle } from '../../boundary/remote.ts';
 import {
   type BatchOutcome,
   type BatchStep,
-  remoteBatch,
-  remoteCalls,
+  runRemoteBatch,
+  runRemoteCalls,
 } from '../../boundary/remote-batch.ts';
 import { invoke, runBatchLocally, runCallsLocally } from './local-batch.ts';
 
@@ -120,7 +120,7 @@ export function batch(target: object, calls: readonly (readonly unknown[])[]): B
  * Returns `{ value }` or `{ error }` for each, in order. An error doesn't stop the remaining steps.
  */
 export function batchAll(steps: readonly BatchStep[]): BatchOutcome[] {
-  return remoteBatch(steps) ?? runBatchLocally(steps);
+  return runRemoteBatch(steps) ?? runBatchLocally(steps);
 }
 
 /**
@@ -128,7 +128,7 @@ export function batchAll(steps: readonly BatchStep[]): BatchOutcome[] {
  * and lists each step as its own call if the test fails.
  */
 export function callAll(steps: readonly BatchStep[]): unknown[] {
-  return remoteCalls(steps) ?? runCallsLocally(steps);
+  return runRemoteCalls(steps) ?? runCallsLocally(steps);
 }
 
 /**
@@ -140,7 +140,7 @@ export function copyBack(
   ...args: unknown[]
 ): { value: unknown; args: unknown[] } {
   const [target, method] = typeof callee === 'function' ? [callee, null] : callee;
-  const remoteTarget = remoteOf(target);
+  const remoteTarget = getRemoteHandle(target);
   if (remoteTarget) return callWithCopies(remoteTarget, method, args);
   // Functions can't be cloned, and have no data to modify.
   const copies = args.map((arg) => (typeof arg === 'function' ? arg : structuredClone(arg)));

@@ -21,8 +21,8 @@ export class Cache {
 }`;
 
 function tell(args: unknown[], { answer = undefined as unknown, brief = '' } = {}): string[] {
-  const call = { before: '', label: 'pick', args, ending: '', note: '' };
-  const within = { most: 1600, points: new Set<string>(), known: new Map() };
+  const call = { prefix: '', label: 'pick', args, ending: '', note: '' };
+  const within = { maxChars: 1600, highlights: new Set<string>(), seenObjects: new Map() };
   const answered = { ...call, answer: answer === undefined ? undefined : { value: answer } };
   return layOutCall(answered, within, new Glossary({ stub, brief }, '')).split('\n');
 }

@@ -1,4 +1,4 @@
-import type { SeenCall, Within } from '../../boundary/print-call.ts';
+import type { DecodedCall, LayoutOptions } from '../../boundary/print-call.ts';
 import { sketch } from '../print-briefly.ts';
 import { findNoise } from './find-noise.ts';
 import { breakIntoLines, callWidth, type Form, onOneLine, withLabel } from './form.ts';
@@ -9,27 +9,27 @@ import type { Glossary } from './glossary.ts';
  * arguments as the stub does, and tells them below, one a line. A long answer stands last, behind its arrow.
  */
 export function layOutCall(
-  call: SeenCall,
-  { most, highlights, seenObjects }: Within,
+  call: DecodedCall,
+  { maxChars, highlights, seenObjects }: LayoutOptions,
   glossary: Glossary,
 ): string {
-  const { before, label, args, ending, answer, note } = call;
-  const names = before === '' ? glossary.parametersOf(label) : undefined;
+  const { prefix, label, args, ending, answer, note } = call;
+  const names = prefix === '' ? glossary.parametersOf(label) : undefined;
   const setting = {
     points: highlights,
     cutsEncoded: true,
     noise: findNoise([args, answer], glossary.unnamed),
   };
-  const ofArguments = before === '' ? { meet: learnInto(seenObjects) } : { known: seenObjects };
+  const ofArguments = prefix === '' ? { meet: learnInto(seenObjects) } : { known: seenObjects };
   const given = args?.map((value, i) =>
-    sketch(value, most, { ...setting, ...ofArguments, holder: names?.[i] ?? '' }),
+    sketch(value, maxChars, { ...setting, ...ofArguments, holder: names?.[i] ?? '' }),
   );
   const [head, below] = splitArguments(label, given, names);
-  const indent = before.search(/\S|$/);
-  const heading = breakIntoLines(withLabel(before.trimStart(), head), indent);
+  const indent = prefix.search(/\S|$/);
+  const heading = breakIntoLines(withLabel(prefix.trimStart(), head), indent);
   const lines = below.flatMap((form) => breakIntoLines(form, indent + 2));
   const last = heading.pop()!;
-  const result = answer && sketch(answer.value, most, { ...setting, known: seenObjects });
+  const result = answer && sketch(answer.value, maxChars, { ...setting, known: seenObjects });
   const end = result ? ` -> ${onOneLine(result)}` : ending;
   if (!result || (last + end).length <= callWidth)
     return [...heading, last + end + note, ...lines].join('\n');
@@ -43,7 +43,7 @@ export function layOutCall(
 const lonelyBracket = /^(.{1,60}\))\n +-> \[\n/;
 
 /** Starts afresh with the objects of a test's call. A title that has no name, or that two objects share, tells none of them. */
-function learnInto(known: Within['seenObjects']): (title: string, object: object) => void {
+function learnInto(known: LayoutOptions['seenObjects']): (title: string, object: object) => void {
   known.clear();
   return (title, object) => {
     const isClear = title.includes(' ') && (!known.has(title) || known.get(title) === object);
