@@ -113,7 +113,10 @@ const { buildContent } = await import('./dist/build-content.js');
 const bundles = await Promise.all([
   build({
     ...shared,
-    entryPoints: { box: 'grader/boundary/sandbox.ts', 'debug-box': 'grader/boundary/debug/box.ts' },
+    entryPoints: {
+      box: 'grader/boundary/sandbox.ts',
+      'debug-box': 'grader/boundary/debug/sandbox.ts',
+    },
     plugins: [realmProgram, relayProgram],
     format: 'cjs',
     outdir: 'dist',

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { printBriefly } from '../verdict/print-briefly.ts';
 import { CallLog } from './call-log.ts';
+import { formatLoggedCall } from './format-logged-call.ts';
 import type { LoggedCall } from './logged-call.ts';
-import { formatLoggedCall } from './print-call.ts';
 import type { Outcome } from './protocol.ts';
 import { Tag, tagged, type Wire } from './wire.ts';
 

@@ -1,6 +1,6 @@
+import { expandLastBatch, expandSteps } from './expand-batches.ts';
 import type { FailureFocus, LoggedCall } from './logged-call.ts';
 import { omitCorrectCalls, omitEarlierCallbacks, omitMiddleCalls } from './omit-calls.ts';
-import { expandLastBatch, expandSteps } from './open-batch.ts';
 import type { Wire } from './wire.ts';
 
 /** Options for formatting one logged call. */

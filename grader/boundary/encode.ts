@@ -1,5 +1,5 @@
 import { encodeBytes } from './bytes.ts';
-import { mayBeCallable } from './ours-to-call.ts';
+import { mayBeCallable } from './may-be-callable.ts';
 import { isPlainData } from './plain-data.ts';
 import { getProxyShape, getShape, isRemoteProxy, type Shape } from './shape.ts';
 import {

@@ -1,4 +1,4 @@
-import { mayBeCallable } from './ours-to-call.ts';
+import { mayBeCallable } from './may-be-callable.ts';
 import type { Target } from './protocol.ts';
 import { type RemoteHandle, remoteHandleKey, type Sender } from './remote.ts';
 import { registerProxy } from './shape.ts';

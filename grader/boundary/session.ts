@@ -8,10 +8,10 @@ import {
   type SessionChannel,
 } from './channel.ts';
 import { Opaque } from './decode.ts';
+import { type CallLayout, formatLoggedCall } from './format-logged-call.ts';
 import type { ChannelDescriptors } from './frame.ts';
 import type { LoggedCall } from './logged-call.ts';
-import { mayBeCallable } from './ours-to-call.ts';
-import { type CallLayout, formatLoggedCall } from './print-call.ts';
+import { mayBeCallable } from './may-be-callable.ts';
 import type {
   Batch,
   ModuleFile,

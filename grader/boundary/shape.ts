@@ -1,4 +1,4 @@
-import { mayBeCallable } from './ours-to-call.ts';
+import { mayBeCallable } from './may-be-callable.ts';
 import { wireLimits } from './wire.ts';
 
 /** The names of the methods and getters that an object inherits from its classes. */

@@ -1,4 +1,4 @@
-import { mayBeCallable } from '../ours-to-call.ts';
+import { mayBeCallable } from '../may-be-callable.ts';
 import { Side, type SideOptions } from '../side.ts';
 
 /** Two sides that reach each other in one process, every value crossing as JSON text. */

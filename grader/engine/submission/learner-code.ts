@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import type { Location, TransformFailure, TransformOptions } from 'esbuild';
-import { moduleWrapperPrefix } from '../../boundary/debug/function-text.ts';
+import { moduleWrapperPrefix } from '../../boundary/debug/module-wrapper.ts';
 import { keepLines, type MappedCode } from './keep-lines.ts';
 import { stripTypes } from './type-stripper.ts';
 

@@ -1,4 +1,4 @@
-import { parseWatchReport } from '../../boundary/read-watched.ts';
+import { parseWatchReport } from '../../boundary/parse-watch-report.ts';
 import { createRemoteModule } from '../../boundary/remote-module.ts';
 import { type SandboxProvider, Session } from '../../boundary/session.ts';
 import { printBriefly } from '../../verdict/print-briefly.ts';

@@ -1,4 +1,4 @@
-import type { DecodedCall, LayoutOptions } from '../../boundary/print-call.ts';
+import type { DecodedCall, LayoutOptions } from '../../boundary/format-logged-call.ts';
 import { sketch } from '../print-briefly.ts';
 import { findNoise } from './find-noise.ts';
 import { breakIntoLines, callWidth, type Form, onOneLine, withLabel } from './form.ts';

@@ -8,8 +8,8 @@ import { FrameStream } from '../frame.ts';
 import type { Compiled } from '../realm/outside.ts';
 import { serveFiles } from '../serve-files.ts';
 import { entryPointsGlobal } from './first-call.ts';
-import { moduleWrapperPrefix } from './function-text.ts';
-import { listEntryPoints } from './list-entries.ts';
+import { listEntryPoints } from './list-entry-points.ts';
+import { moduleWrapperPrefix } from './module-wrapper.ts';
 import { relayProgram } from './relay-program.ts';
 import { type RelayWorkerData, signals } from './relay-protocol.ts';
 
