@@ -3,6 +3,7 @@ import {
   type ActionsCall,
   awaitReady,
   type Call,
+  type CallSummarizer,
   createService,
   createServiceCommand,
   createWebCommand,
@@ -11,12 +12,11 @@ import {
   type Stage,
   servicePort,
   shortName,
-  type Wording,
+  summarizeActions,
+  summarizeFilter,
+  summarizeRules,
+  summarizeSync,
   webDeployment,
-  wordActions,
-  wordFilter,
-  wordRules,
-  wordSync,
 } from '#scene';
 import type { PodPicture } from '#simulation';
 
@@ -60,19 +60,21 @@ export const scene: Scene = {
     );
     const address = await createService(stage);
     await stage.cluster.create('deployments', webDeployment(1));
-    const created = wordSync('create', 'Your controller sees that a Pod is missing.');
+    const created = summarizeSync('create', 'Your controller sees that a Pod is missing.');
     const [name] = podsWritten(await journey.next(created), 'create');
     await showStoring(journey, `/registry/pods/${stage.namespace}/${name}`);
     const pods = await awaitReady(stage, 1);
     await journey.next((call: Call<[Pod, NodeInfo], Status>) =>
-      call.args[1].node.metadata?.name === pods[0]!.spec?.nodeName ? wordFilter(call) : undefined,
+      call.args[1].node.metadata?.name === pods[0]!.spec?.nodeName
+        ? summarizeFilter(call)
+        : undefined,
     );
     const started = stage.isSimulated ? 'the container' : 'a real process';
     await journey.next((call: ActionsCall) =>
-      wordActions(call, `Your function tells the kubelet to start ${started}.`),
+      summarizeActions(call, `Your function tells the kubelet to start ${started}.`),
     );
     await journey.next(
-      wordRules(address, pods, "Your rules route the Service's traffic to the Pod."),
+      summarizeRules(address, pods, "Your rules route the Service's traffic to the Pod."),
     );
     await stage.step(
       'The scene sends a request to the Service.',
@@ -80,7 +82,10 @@ export const scene: Scene = {
     );
     const answering = await stage.visit(address, servicePort);
     const request = { from: 'proxy', to: shortName(name!), label: 'a request', mine: true };
-    stage.seen(answering ? `${shortName(answering)} responds.` : 'There is no response.', request);
+    stage.narrate(
+      answering ? `${shortName(answering)} responds.` : 'There is no response.',
+      request,
+    );
     return 'One Pod just passed through eight Kubernetes components, and you wrote all eight.';
   },
 };
@@ -108,12 +113,12 @@ class Journey {
   }
 
   /** Shows the call of the next part, as it comes from the one before. */
-  next<Args, Result>(word: Wording<Args, Result>): Promise<Call<Args, Result>> {
+  next<Args, Result>(word: CallSummarizer<Args, Result>): Promise<Call<Args, Result>> {
     const from = stations[this.#at]?.name ?? 'you';
     const { name, call, gets } = stations[++this.#at]!;
     return this.#stage.show<Args, Result>(call, (heard) => {
       const words = word(heard);
-      return words && { ...words, travels: { from, to: name, label: gets, mine: false } };
+      return words && { ...words, arrow: { from, to: name, label: gets, mine: false } };
     });
   }
 }

@@ -41,6 +41,6 @@ export interface SceneEnd {
 }
 
 /** What was wanted and what came, in one sentence. */
-export function tellMismatch({ wanted, came }: Mismatch): string {
-  return `The scene expected ${wanted}, but ${came}.`;
+export function tellMismatch({ expected, actual }: Mismatch): string {
+  return `The scene expected ${expected}, but ${actual}.`;
 }

@@ -1,4 +1,4 @@
-import type { Call, CallWords, Scene, SceneEtcdCall, Stage, Wording } from '#scene';
+import type { Call, CallSummarizer, CallSummary, Scene, SceneEtcdCall, Stage } from '#scene';
 import { type CallPicture, type ClusterPicture, describeCluster } from '#simulation';
 import { GoalCluster } from '../goals/engine/goal-cluster.ts';
 import { sceneLabel } from './clear-scenes.ts';
@@ -57,7 +57,7 @@ export class SceneStage implements Stage {
 
   async watch<Args, Result>(
     isDone: (plain: ClusterPicture) => boolean | Promise<boolean>,
-    word?: Wording<Args, Result>,
+    word?: CallSummarizer<Args, Result>,
   ): Promise<boolean> {
     const { connection, tell } = this.#given;
     const looks = connection.isSimulated ? simulatedLooks : { most: mostLooks, after: 0 };
@@ -79,7 +79,10 @@ export class SceneStage implements Stage {
     return done;
   }
 
-  show<Args, Result>(name: string, word: Wording<Args, Result>): Promise<Call<Args, Result>> {
+  show<Args, Result>(
+    name: string,
+    word: CallSummarizer<Args, Result>,
+  ): Promise<Call<Args, Result>> {
     return this.until(`a call to ${name}`, async () => {
       await this.#listen();
       for (const [index, call] of this.#heard.entries()) {
@@ -94,7 +97,7 @@ export class SceneStage implements Stage {
     });
   }
 
-  seen(text: string, travels?: CallPicture): void {
+  narrate(text: string, travels?: CallPicture): void {
     this.#given.tell({ kind: 'seen', text, picture: this.#picture(travels) });
   }
 
@@ -130,8 +133,8 @@ export class SceneStage implements Stage {
     return call;
   }
 
-  #tellCall({ exercise, stoodIn }: Call, { travels, ...words }: CallWords): void {
-    const picture = this.#picture(travels && { mine: true, ...travels });
+  #tellCall({ exercise, stoodIn }: Call, { arrow, ...words }: CallSummary): void {
+    const picture = this.#picture(arrow && { mine: true, ...arrow });
     const helped = stoodIn?.length ? { stoodIn } : {};
     this.#given.tell({ kind: 'call', exercise, ...words, ...helped, picture });
   }

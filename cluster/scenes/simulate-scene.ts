@@ -76,7 +76,7 @@ export async function simulateScene(
 /** Passes on each act once the next one begins. The last act is held back, because the reference may have to replay it. */
 async function playOwnFile(scene: Scene, production: Production, onEvent: OnEvent) {
   const standIns = [...production.standIns.keys()];
-  const how = scene.alone && production.openAlone ? 'on its own' : 'on a simulated cluster';
+  const how = scene.standalone && production.openAlone ? 'on its own' : 'on a simulated cluster';
   const text = `Your file runs ${how}.${standIns.length > 0 ? ` The reference solution fills in for ${nameSteps(standIns, production)}.` : ''}`;
   onEvent({ kind: 'preparing', text, cast: { standIns } });
   const lastAct: SceneEvent[] = [];
@@ -147,9 +147,10 @@ async function attempt(
     onEvent(event);
   };
   const perform = async () => {
-    if (scene.alone && production.openAlone)
+    if (scene.standalone && production.openAlone)
       return (
-        (await performAlone(scene.alone, await production.openAlone(isReference), { tell })) ?? ''
+        (await performAlone(scene.standalone, await production.openAlone(isReference), { tell })) ??
+        ''
       );
     const theater = await production.open(isReference);
     backend = new SimulatedBackend(theater.core, { ...theater, Machine: SceneMachine });

@@ -1,41 +1,51 @@
 import type { CallPicture, ItemPicture, PartPicture } from '#simulation';
-import type { Call, CallWords, LoneStage, Mismatch } from './scene.ts';
+import type { Call, CallSummary, Mismatch, StandaloneStage } from './scene.ts';
 
-/** What a member of a rig has given, or the reason of its refusal: `Conflict`, `Compacted`. */
-export interface Answer<T = unknown> {
+/**
+ * The result of calling a rig, the test instance that wraps a learner's class (see
+ * cluster/kubernetes/live/rigs.ts). `refused` is the reason if the call failed, such as `Conflict`
+ * or `Compacted`.
+ */
+export interface RigResult<T = unknown> {
   readonly value?: T;
   readonly refused?: string;
-  /** No reference has helped. */
+  /** Whether the learner's code handled the call without help from the reference solution. */
   readonly mine: boolean;
   readonly call: Call;
 }
 
-/** One act. Gives what went wrong in it. */
+/** One segment of a scene. Returns the mismatch if it goes wrong. */
 export type Act = (board: Board) => Promise<Mismatch | undefined>;
 
-/** What a part of the picture should hold, and what it does. */
+/** The expected and actual items of one row in the picture. */
 export interface Comparison {
-  /** Ends the sentence "The scene wanted …". */
+  /** Completes the sentence "The scene expected …". */
   readonly rule: string;
   readonly wanted: readonly string[];
   readonly came: readonly string[];
   readonly mine: boolean;
 }
 
-/** The picture of a file that the scene calls itself: parts that hold items, and no nodes. */
+/**
+ * The picture for a scene that calls the learner's file directly, without a cluster. It has rows of
+ * items and no nodes.
+ */
 export class Board {
-  readonly stage: LoneStage;
+  readonly stage: StandaloneStage;
   readonly #exercise: string;
   readonly #parts = new Map<string, PartPicture[]>();
 
-  constructor(stage: LoneStage, exercise: string, parts: readonly PartPicture[]) {
+  constructor(stage: StandaloneStage, exercise: string, parts: readonly PartPicture[]) {
     this.stage = stage;
     this.#exercise = exercise;
     for (const part of parts) this.set(part);
     stage.draw(() => ({ parts: [...this.#parts.values()].flat(), nodes: [], waiting: [] }));
   }
 
-  /** Ends with the first act that goes wrong, so that the last picture shows the mistake. */
+  /**
+   * Plays the acts in order. Stops at the first mismatch, so that the last picture shows the
+   * mistake.
+   */
   async play(acts: readonly Act[]): Promise<Mismatch | undefined> {
     for (const act of acts) {
       const mismatch = await act(this);
@@ -44,19 +54,22 @@ export class Board {
     return undefined;
   }
 
-  /** Calls a member of the rig, and tells nothing. */
-  async ask<T>(name: string, ...args: readonly unknown[]): Promise<Answer<T>> {
+  /** Calls a method of the rig without showing the call. */
+  async call<T>(name: string, ...args: readonly unknown[]): Promise<RigResult<T>> {
     const call = await this.stage.call(this.#exercise, name, ...args);
     return { ...(call.result as object), mine: !call.stoodIn?.length, call };
   }
 
-  /** Tells a call, with the picture as it is now. */
-  async tell({ call, mine }: Answer, words: CallWords & { travels: CallPicture }): Promise<void> {
-    const told = { ...words, travels: { ...words.travels, mine } };
-    await this.stage.show(call.name, (heard) => (heard === call ? told : undefined));
+  /** Shows a call along with the current picture. */
+  async showCall(
+    { call, mine }: RigResult,
+    summary: CallSummary & { arrow: CallPicture },
+  ): Promise<void> {
+    const withOwner = { ...summary, arrow: { ...summary.arrow, mine } };
+    await this.stage.show(call.name, (candidate) => (candidate === call ? withOwner : undefined));
   }
 
-  /** A part keeps its place. */
+  /** Adds or replaces a row. A replaced row keeps its position. */
   set(part: PartPicture): void {
     this.#parts.set(part.name, [part]);
   }
@@ -65,36 +78,47 @@ export class Board {
     for (const name of names) this.#parts.delete(name);
   }
 
-  /** Fills a part with what came, and marks what differs. Below something wrong, a row has what was wanted. */
-  compare(name: string, { rule, wanted, came, mine }: Comparison): Mismatch | undefined {
-    const isTwice = (text: string, at: number) => came.indexOf(text) < at;
-    const wrong = came.find((text, at) => !wanted.includes(text) || isTwice(text, at));
-    const missing = wanted.filter((text) => !came.includes(text));
-    const items = came.map((text, at): ItemPicture => {
-      if (isTwice(text, at)) return { text: `${text} again`, state: 'wrong', mine };
-      return wanted.includes(text) ? { text, mine } : { text, state: 'wrong', mine };
+  /**
+   * Fills a row with the actual items and marks the differences. If an item is wrong or out of
+   * order, adds a row with the expected ones.
+   */
+  compare(
+    name: string,
+    { rule, wanted: expected, came: actual, mine }: Comparison,
+  ): Mismatch | undefined {
+    const isDuplicate = (text: string, index: number) => actual.indexOf(text) < index;
+    const wrong = actual.find(
+      (text, index) => !expected.includes(text) || isDuplicate(text, index),
+    );
+    const missing = expected.filter((text) => !actual.includes(text));
+    const items = actual.map((text, index): ItemPicture => {
+      if (isDuplicate(text, index)) return { text: `${text} again`, state: 'wrong', mine };
+      return expected.includes(text) ? { text, mine } : { text, state: 'wrong', mine };
     });
     if (!wrong)
-      for (const text of missing) items.splice(wanted.indexOf(text), 0, { text, state: 'missing' });
+      for (const text of missing)
+        items.splice(expected.indexOf(text), 0, { text, state: 'missing' });
     this.set({ name, items, ...(items.length === 0 && { note: 'nothing' }) });
-    if (came.join() === wanted.join()) return undefined;
-    if (!wrong && missing[0]) return { wanted: rule, came: `"${missing[0]}" is missing` };
-    const right = (wanted.length > 0 ? wanted : ['nothing']).map((text) => ({ text }));
-    this.#parts.get(name)!.push({ name: '  should be', items: right });
-    if (!wrong) return { wanted: rule, came: 'the order is different' };
-    if (wanted.includes(wrong)) return { wanted: rule, came: `"${wrong}" appeared twice` };
+    if (actual.join() === expected.join()) return undefined;
+    if (!wrong && missing[0]) return { expected: rule, actual: `"${missing[0]}" is missing` };
+    const expectedItems = (expected.length > 0 ? expected : ['nothing']).map((text) => ({ text }));
+    this.#parts.get(name)!.push({ name: '  should be', items: expectedItems });
+    if (!wrong) return { expected: rule, actual: 'the order is different' };
+    if (expected.includes(wrong)) return { expected: rule, actual: `"${wrong}" appeared twice` };
     return {
-      wanted: rule,
-      came: `the result is "${wrong}"${missing[0] ? ` instead of "${missing[0]}"` : ''}`,
+      expected: rule,
+      actual: `the result is "${wrong}"${missing[0] ? ` instead of "${missing[0]}"` : ''}`,
     };
   }
 }
 
-/** The words for each thing in a list that a learner's file gave, or for its refusal. */
-export function tellEach<T>(
-  { value, refused }: Answer<readonly T[]>,
-  tell: (each: T) => string | string[],
+/**
+ * Formats each item of an array that the learner's code returned, or the error if the call failed.
+ */
+export function formatEach<T>(
+  { value, refused }: RigResult<readonly T[]>,
+  format: (each: T) => string | string[],
 ): string[] {
   if (refused) return [`error ${refused}`];
-  return Array.isArray(value) ? value.flatMap(tell) : ['not an array'];
+  return Array.isArray(value) ? value.flatMap(format) : ['not an array'];
 }

@@ -1,4 +1,4 @@
-// What the scene of an exercise imports, as `#scene`.
+// The API that exercises' scenes import as `#scene`.
 
 export { type ClusterPicture, describeCluster, shortName } from '#simulation';
 export type { InformerMove, InformerOutcome } from '#small-cluster';

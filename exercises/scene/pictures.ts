@@ -1,11 +1,11 @@
 import type { ClusterPicture, PodPicture } from '#simulation';
 
-/** All Pods of a picture. */
+/** Returns all the Pods in a picture, scheduled or not. */
 export function listPods({ nodes, waiting }: ClusterPicture): PodPicture[] {
   return [...nodes.flatMap(({ pods }) => pods), ...waiting];
 }
 
-/** The same picture with each Pod changed. */
+/** Returns a copy of the picture with `change` applied to every Pod. */
 export function mapPods(
   picture: ClusterPicture,
   change: (pod: PodPicture) => PodPicture,

@@ -9,10 +9,13 @@ import {
 } from 'course/kit';
 import type { Stage } from './scene.ts';
 
-/** The port of a scene's Service. Only root can listen on port 80. */
+/** The port of a scene's Service. It isn't 80, because only root can listen there. */
 export const servicePort = 18080;
 
-/** A Pod's spec with one small web server, which ends quickly when the scene is over. */
+/**
+ * Returns a Pod spec with one small web server. Its short grace period lets the scene clean up
+ * quickly.
+ */
 export function webSpec(container: Partial<Container> = {}): PodSpec {
   return {
     terminationGracePeriodSeconds: 1,
@@ -20,7 +23,7 @@ export function webSpec(container: Partial<Container> = {}): PodSpec {
   };
 }
 
-/** The Deployment `web`. */
+/** Returns the `web` Deployment. */
 export function webDeployment(replicas: number): Deployment {
   const labels = { app: 'web' };
   const template = { metadata: { labels }, spec: webSpec() };
@@ -30,12 +33,12 @@ export function webDeployment(replicas: number): Deployment {
   };
 }
 
-/** The same for kubectl. */
+/** Returns the kubectl command that is equivalent to creating `webDeployment`. */
 export function createWebCommand(replicas: number): string {
   return `kubectl create deployment web --image=web --replicas=${replicas}`;
 }
 
-/** Tells that the Deployment `web` is scaled, and does it. */
+/** Announces a step that scales the `web` Deployment, then scales it. */
 export async function scaleWeb(stage: Stage, replicas: number): Promise<void> {
   await stage.step(
     `The scene scales the Deployment to ${replicas}.`,
@@ -44,10 +47,10 @@ export async function scaleWeb(stage: Stage, replicas: number): Promise<void> {
   await stage.cluster.patch('deployments', 'web', { spec: { replicas } });
 }
 
-/** What `createService` does, for kubectl. */
+/** The kubectl command that is equivalent to `createService`. */
 export const createServiceCommand = `kubectl create service clusterip web --tcp=${servicePort}:8080`;
 
-/** Creates the Service `web` for the Pods of the Deployment. Gives its address. */
+/** Creates the `web` Service for the Deployment's Pods and returns its cluster IP. */
 export async function createService({ cluster }: Stage): Promise<string> {
   const spec = { selector: { app: 'web' }, ports: [{ port: servicePort, targetPort: 8080 }] };
   await cluster.create('services', { metadata: { name: 'web' }, spec } satisfies Service);
@@ -55,7 +58,7 @@ export async function createService({ cluster }: Stage): Promise<string> {
   return service!.spec!.clusterIP!;
 }
 
-/** Waits until exactly so many Pods are ready, and gives them. */
+/** Waits until exactly `count` Pods are ready, and returns them. */
 export function awaitReady(stage: Stage, count: number): Promise<Stored<Pod>[]> {
   return stage.until(`${count} ready Pods`, async () => {
     const pods = await stage.cluster.list('pods');

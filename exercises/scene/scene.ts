@@ -1,44 +1,55 @@
 import type { ResourceName, ResourceTypes, Stored } from 'course/kit';
 import type { CallPicture, ClusterPicture } from '#simulation';
 
-/** A short play that shows a learner's file at work: on a simulated cluster until it passes, and then in the living one. */
+/**
+ * A short scripted demo of a learner's file in action. It runs on a simulated cluster until the
+ * file passes its tests, and on the live cluster after that.
+ */
 export interface Scene {
   /**
-   * The calls that it can show, by exercise: `computePodActions`, `MvccStore.range`, or `MvccStore.write.put` for a method of what
-   * a call gives. Only calls are heard whose values contain the name of the scene's namespace.
+   * The calls that the scene can show, by exercise id: `computePodActions`, `MvccStore.range`, or
+   * `MvccStore.write.put` for a method of a returned object. It only receives calls whose values
+   * contain the name of the scene's namespace.
    */
   readonly listens: Readonly<Record<string, readonly string[]>>;
-  /** On a simulated cluster, the controllers' caches hear of these resources so many milliseconds late. */
+  /**
+   * How long the controllers' caches lag behind for each resource, in milliseconds. Applies only to
+   * a simulated cluster.
+   */
   readonly lags?: Readonly<Partial<Record<ResourceName, number>>>;
   /**
-   * For a file without which no cluster starts: acts that need no cluster. Until the file passes, they are the whole scene.
-   * Gives what went wrong.
+   * The acts that need no cluster, for a file that a cluster can't start without. Until the file
+   * passes, they are the whole scene. Returns the mismatch, if any.
    */
-  readonly alone?: (stage: LoneStage) => Promise<Mismatch | undefined>;
-  /** For such a file whose scene needs Pods: a simulated cluster runs on the reference, and the scene calls the file's rig. */
+  readonly standalone?: (stage: StandaloneStage) => Promise<Mismatch | undefined>;
+  /**
+   * Set if a cluster can't start without the file, but the scene needs Pods. A simulated cluster
+   * then runs the reference solution, while the scene calls the learner's file through its rig.
+   */
   readonly besideCluster?: true;
-  /** Gives the last sentence for a file that has passed, or what went wrong. */
+  /** Plays the scene. Returns the closing sentence for a passing file, or the mismatch. */
   play(stage: Stage): Promise<string | Mismatch>;
 }
 
 /**
- * It is told as "The scene wanted 3 Pods, but your controller has created 6." Name the step at fault in either part, as `step 4`.
- * If the learner hasn't written that step yet, the reference takes over and the scene doesn't fail.
+ * Shown as "The scene expected 3 Pods, but your controller has created 6." Name the responsible
+ * step in either field, as `step 4`. If the learner hasn't written that step yet, the reference
+ * solution takes over and the scene doesn't fail.
  */
 export interface Mismatch {
-  readonly wanted: string;
-  readonly came: string;
+  readonly expected: string;
+  readonly actual: string;
 }
 
-/** A call of a learner's file that has really happened. Its values have been JSON. */
+/** A recorded call to a learner's file. Its values have been through JSON serialization. */
 export interface Call<Args = readonly unknown[], Result = unknown> {
   readonly exercise: string;
   readonly name: string;
   readonly args: Args;
   readonly result: Result;
-  /** The functions that are not written yet, for which the reference has answered meanwhile. */
+  /** The unimplemented functions that the reference solution handled during the call. */
   readonly stoodIn?: readonly string[];
-  /** What the apiserver wrote meanwhile. A key is `namespace/name`. */
+  /** The apiserver's writes during the call. Each key is `namespace/name`. */
   readonly wrote: readonly {
     readonly verb: string;
     readonly resource: string;
@@ -46,29 +57,32 @@ export interface Call<Args = readonly unknown[], Result = unknown> {
   }[];
 }
 
-/** A call in few words. */
-export interface CallWords {
+/**
+ * A short description of a call. `asked` is the call, `answered` is its result, and `meaning`
+ * explains it.
+ */
+export interface CallSummary {
   readonly asked: string;
   readonly answered: string;
   readonly meaning: string;
-  /** What moves through the picture because of it. */
-  readonly travels?: CallPicture;
+  /** The arrow to animate in the picture for this call. */
+  readonly arrow?: CallPicture;
 }
 
-/** Words a call; undefined if it is not the one that the scene waits for. */
-export type Wording<Args, Result> = (call: Call<Args, Result>) => CallWords | undefined;
+/** Summarizes a call, or returns undefined if it isn't the one that the scene is waiting for. */
+export type CallSummarizer<Args, Result> = (call: Call<Args, Result>) => CallSummary | undefined;
 
-/** What a scene asks of etcd. */
+/** A request that a scene sends to etcd. */
 export type SceneEtcdCall =
   | { readonly call: 'put'; readonly key: string; readonly value: string }
   | { readonly call: 'deleteRange' | 'watch'; readonly key: string }
   | { readonly call: 'range'; readonly key: string; readonly options?: { revision: number } };
 
-/** The cluster as its admin sees it from the scene's namespace. */
+/** An admin client for the cluster, scoped to the scene's namespace. */
 export interface SceneCluster {
   list<R extends ResourceName>(resource: R): Promise<Stored<ResourceTypes[R]>[]>;
   create<R extends ResourceName>(resource: R, object: ResourceTypes[R]): Promise<void>;
-  /** Merges this into an object. */
+  /** Applies a merge patch to an object. */
   patch(resource: ResourceName, name: string, change: object): Promise<void>;
   delete(resource: ResourceName, name: string): Promise<void>;
   request<T>(api: {
@@ -78,40 +92,71 @@ export interface SceneCluster {
   }): Promise<T | undefined>;
 }
 
-/** Where a scene plays. Each thing that it tells comes with a picture of the cluster. */
+/**
+ * The environment that a scene plays in. Every event that it emits comes with a picture of the
+ * cluster.
+ */
 export interface Stage {
-  /** It is removed afterwards, and so are the keys of etcd that begin with `/<namespace>/`. */
+  /** Deleted after the scene, along with the etcd keys that start with `/<namespace>/`. */
   readonly namespace: string;
-  /** Nodes, PriorityClasses and RuntimeClasses with these labels are removed afterwards, too. */
+  /**
+   * Nodes, PriorityClasses and RuntimeClasses with these labels are also deleted after the scene.
+   */
   readonly labels: Readonly<Record<string, string>>;
-  /** Are the machines made up? Then no text may call a Pod or a process real. */
+  /**
+   * Whether the machines are simulated. If so, the narration must not call a Pod or a process real.
+   */
   readonly isSimulated: boolean;
   readonly cluster: SceneCluster;
-  /** Tells what the scene does next, and the same as commands. Earlier calls cannot be shown any more. */
-  step(text: string, ...commands: readonly string[]): Promise<void>;
-  /** From now on, each picture passes `change`. It gets the nodes, with the Pods of the namespace. */
-  draw(change: (plain: ClusterPicture) => ClusterPicture): void;
   /**
-   * Lets time pass, and shows what happens: each new picture, and the first calls that get words. It ends a moment after `isDone`,
-   * or gives false when the time is up. Use it for all that depends on the learner's file.
+   * Announces the scene's next step and the equivalent commands. Earlier calls can no longer be
+   * shown.
+   */
+  step(text: string, ...commands: readonly string[]): Promise<void>;
+  /**
+   * Applies `change` to every picture from now on. Its input has the nodes and the namespace's
+   * Pods.
+   */
+  draw(change: (picture: ClusterPicture) => ClusterPicture): void;
+  /**
+   * Lets time pass, showing each new picture and the first calls that `summarize` accepts. Resolves
+   * shortly after `isDone` becomes true, or with false on timeout. Use it for anything that depends
+   * on the learner's file.
    */
   watch<Args, Result>(
-    isDone: (plain: ClusterPicture) => boolean | Promise<boolean>,
-    word?: Wording<Args, Result>,
+    isDone: (picture: ClusterPicture) => boolean | Promise<boolean>,
+    summarize?: CallSummarizer<Args, Result>,
   ): Promise<boolean>;
-  /** Waits for the first call of this name that gets words, and tells it. Rejects if none comes. */
-  show<Args, Result>(name: string, word: Wording<Args, Result>): Promise<Call<Args, Result>>;
-  /** Tells what the cluster shows. */
-  seen(text: string, travels?: CallPicture): void;
-  /** Waits until `find` gives something, or rejects. `what` ends the sentence "The scene waited for …". */
+  /**
+   * Waits for the first call with this name that `summarize` accepts, and shows it. Rejects if
+   * there is none.
+   */
+  show<Args, Result>(
+    name: string,
+    summarize: CallSummarizer<Args, Result>,
+  ): Promise<Call<Args, Result>>;
+  /** Narrates something that can be observed in the cluster. */
+  narrate(text: string, arrow?: CallPicture): void;
+  /**
+   * Waits until `find` returns a value, and rejects on timeout. `what` completes the sentence "The
+   * scene waited for …".
+   */
   until<T>(what: string, find: () => Promise<T | undefined | false>): Promise<T>;
-  /** Gives the revision of etcd after the call. A watch lasts until the scene ends. */
+  /**
+   * Sends a request to etcd and returns the revision after it. A watch lasts until the scene ends.
+   */
   etcd(call: SceneEtcdCall): Promise<number>;
-  /** Sends a request to a Service. Gives the name of the Pod that answers, if one does. Simulated dice are even in 24 throws. */
+  /**
+   * Sends a request to a Service and returns the name of the Pod that responds, if any. In a
+   * simulated cluster, the random choices even out over 24 requests.
+   */
   visit(address: string, port: number): Promise<string | undefined>;
-  /** Calls a file outside of the cluster: a function, or a member of its rig, such as `store.put`. `show` finds the call afterwards. */
+  /**
+   * Calls a learner's file outside the cluster: either a function, or a method of its rig (a test
+   * instance), such as `store.put`. Use `show` to display the call afterward.
+   */
   call(exercise: string, name: string, ...args: readonly unknown[]): Promise<Call>;
 }
 
 /** A stage without a cluster. */
-export type LoneStage = Pick<Stage, 'step' | 'draw' | 'show' | 'seen' | 'call'>;
+export type StandaloneStage = Pick<Stage, 'step' | 'draw' | 'show' | 'narrate' | 'call'>;

@@ -1,4 +1,4 @@
-// The words for calls that both an exercise's scene and the finale show.
+// Call summaries shared by the exercises' scenes and the finale, the scene that ends the core path.
 import {
   type NodeInfo,
   type Pod,
@@ -10,16 +10,19 @@ import {
   tracePacket,
 } from 'course/kit';
 import { servicePort } from './props.ts';
-import type { Call, CallWords, Wording } from './scene.ts';
+import type { Call, CallSummarizer, CallSummary } from './scene.ts';
 
-/** The names of the Pods that were created, or deleted, during a call. */
+/** Returns the names of the Pods that were created or deleted during a call. */
 export function podsWritten({ wrote }: Call, verb: 'create' | 'delete'): string[] {
   const writes = wrote.filter((each) => each.resource === 'pods' && each.verb === verb);
   return writes.map(({ key }) => key.split('/')[1]!);
 }
 
-/** A sync of the ReplicaSet controller that creates Pods, or deletes them. */
-export function wordSync(verb: 'create' | 'delete', meaning: string): Wording<[string], unknown> {
+/** Returns a summarizer for a ReplicaSet controller sync that creates or deletes Pods. */
+export function summarizeSync(
+  verb: 'create' | 'delete',
+  meaning: string,
+): CallSummarizer<[string], unknown> {
   return (call) => {
     const pods = podsWritten(call, verb).map((name) => `Pod ${name}`);
     if (pods.length === 0) return undefined;
@@ -31,49 +34,53 @@ export function wordSync(verb: 'create' | 'delete', meaning: string): Wording<[s
   };
 }
 
-/** The filter's verdict on one Pod and one node. */
-export function wordFilter({
+/** Summarizes the filter's result for one Pod and one node. */
+export function summarizeFilter({
   args: [pod, { node }],
   result,
-}: Call<[Pod, NodeInfo], Status>): CallWords {
-  const [name, place] = [pod.metadata?.name, node.metadata?.name];
+}: Call<[Pod, NodeInfo], Status>): CallSummary {
+  const [name, nodeName] = [pod.metadata?.name, node.metadata?.name];
   const fits = result.code === 'Success';
   return {
-    asked: `filterResources(Pod ${name}, ${place})`,
+    asked: `filterResources(Pod ${name}, ${nodeName})`,
     answered: fits ? result.code : `${result.code}: ${result.reasons?.join(', ')}`,
-    meaning: fits ? `The Pod fits on ${place}.` : `The scheduler filters out ${place}.`,
+    meaning: fits ? `The Pod fits on ${nodeName}.` : `The scheduler filters out ${nodeName}.`,
   };
 }
 
-/** A call of computePodActions. */
+/** A call to computePodActions. */
 export type ActionsCall = Call<[Pod, RuntimePodStatus], PodActions>;
 
-/** What the kubelet found, and what it is to do. */
-export function wordActions(
+/** Summarizes the state that the kubelet found and the actions that it should take. */
+export function summarizeActions(
   { args: [pod, status], result }: ActionsCall,
   meaning: string,
-): CallWords {
+): CallSummary {
   const [run] = status.containers;
   const state = run?.state === 'Exited' ? `exited with code ${run.exitCode}` : 'is running';
-  const deeds = [
+  const actions = [
     ...(result.createSandbox ? ['create a sandbox'] : []),
     ...result.kill.map(({ reason }) => `stop a container (${reason})`),
     ...result.start.map((name) => `start container ${name}`),
   ];
   return {
     asked: `computePodActions(Pod ${pod.metadata?.name}, ${run ? `its container ${state}` : 'nothing running'})`,
-    answered: deeds.join(', ') || 'nothing to do',
+    answered: actions.join(', ') || 'nothing to do',
     meaning,
   };
 }
 
-/** Rules that lead from a Service's address to each of these Pods. The kit follows a packet through the text that the file gave. */
-export function wordRules(
+/**
+ * Returns a summarizer for iptables rules that route a Service's address to each of these Pods. It
+ * checks them by tracing a packet.
+ */
+export function summarizeRules(
   address: string,
   pods: readonly Stored<Pod>[],
   meaning: string,
-): Wording<[unknown, unknown, { name: string }], string> {
-  const nameOf = (ip: string) => pods.find(({ status }) => status?.podIP === ip)?.metadata.name;
+): CallSummarizer<[unknown, unknown, { name: string }], string> {
+  const findPodName = (ip: string) =>
+    pods.find(({ status }) => status?.podIP === ip)?.metadata.name;
   const packet = {
     source: '127.0.0.1',
     destination: address,
@@ -81,13 +88,13 @@ export function wordRules(
     protocol: 'tcp',
   } as const;
   return ({ args: [, , node], result }) => {
-    const ends = tracePacket(parseIptables(result), packet, { addresses: [packet.source] });
-    const shares = ends.flatMap(({ destination, probability }) => {
-      const name = nameOf(destination);
+    const outcomes = tracePacket(parseIptables(result), packet, { addresses: [packet.source] });
+    const shares = outcomes.flatMap(({ destination, probability }) => {
+      const name = findPodName(destination);
       return name ? [`${Math.round(probability * 100)}% to ${name}`] : [];
     });
-    const isRefused = ends.every(({ verdict }) => verdict === 'REJECT');
-    if (pods.length === 0 ? !isRefused : shares.length !== pods.length) return undefined;
+    const isRejected = outcomes.every(({ verdict }) => verdict === 'REJECT');
+    if (pods.length === 0 ? !isRejected : shares.length !== pods.length) return undefined;
     return {
       asked: `iptablesRules(Services, endpoints, ${node.name})`,
       answered: `rules for ${address}: ${shares.join(', ') || 'REJECT'}`,

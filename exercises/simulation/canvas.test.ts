@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { Canvas } from './canvas.ts';
 import { span } from './picture.ts';
 
-describe('a canvas', () => {
-  it('joins neighbors of one tone and fills gaps with spaces', () => {
+describe('Canvas', () => {
+  it('merges adjacent cells of the same tone and fills gaps with spaces', () => {
     const canvas = new Canvas(10, 3);
     canvas.put(1, 0, 'ab', 'good');
     canvas.put(3, 0, 'c', 'good');
@@ -11,14 +11,14 @@ describe('a canvas', () => {
     expect(canvas.lines()).toEqual([[span(' '), span('abc', 'good'), span('  d')]]);
   });
 
-  it('covers what was there before', () => {
+  it('overwrites earlier text', () => {
     const canvas = new Canvas(10, 1);
     canvas.put(0, 0, '-----', 'dim');
     canvas.put(2, 0, '>', 'accent');
     expect(canvas.lines()).toEqual([[span('--', 'dim'), span('>', 'accent'), span('--', 'dim')]]);
   });
 
-  it('cuts off what lies beside it', () => {
+  it('clips text outside its bounds', () => {
     const canvas = new Canvas(4, 1);
     canvas.put(-1, 0, 'ab');
     canvas.put(3, 0, 'xyz');
@@ -32,7 +32,7 @@ describe('a canvas', () => {
     expect(canvas.lines()).toEqual([[], [span('x')]]);
   });
 
-  it('draws frames', () => {
+  it('draws a box', () => {
     const canvas = new Canvas(5, 3);
     canvas.frame([1, 0], [4, 3], '╭╮╰╯─│', 'dim');
     const rows = canvas.lines().map((row) => row.map(({ text }) => text).join(''));

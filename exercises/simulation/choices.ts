@@ -1,11 +1,11 @@
 import type { Choice } from './simulation.ts';
 
-/** A choice, which is impossible now if there is a `why`. */
-export function offer(id: string, label: string, why?: string | false): Choice {
+/** Creates a choice. If `why` is set, the choice is disabled for that reason. */
+export function createChoice(id: string, label: string, why?: string | false): Choice {
   return { id, label, ...(why && { why }) };
 }
 
-/** For a choice that goes round: the value after `now`, and the first one after the last. */
-export function nextAfter<T>(all: readonly T[], now: unknown): T {
-  return all[(all.indexOf(now as T) + 1) % all.length]!;
+/** Returns the value after `current`, wrapping around at the end. Used for choices that cycle. */
+export function nextAfter<T>(values: readonly T[], current: unknown): T {
+  return values[(values.indexOf(current as T) + 1) % values.length]!;
 }

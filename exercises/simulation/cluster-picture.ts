@@ -1,37 +1,40 @@
 /**
- * One moment of a cluster as plain data. Scenes, simulations and the live screen make it, and the terminal and the site draw it.
- * It says what is, and nothing of where or in which color.
+ * A snapshot of a cluster as plain data. Scenes, simulations and the live cluster screen produce
+ * it, and the terminal and the site draw it. It holds only content, with no layout or colors.
  */
 export interface ClusterPicture {
-  /** The programs that matter now, from the top. Empty where only nodes and Pods do. */
+  /** The components to show, from top to bottom. Empty if only nodes and Pods matter. */
   readonly parts: readonly PartPicture[];
   readonly nodes: readonly NodePicture[];
-  /** The Pods without a node. */
+  /** The Pods that have no node yet. */
   readonly waiting: readonly PodPicture[];
-  /** What is on its way. */
+  /** The call in flight, which is drawn as an arrow. */
   readonly call?: CallPicture;
-  /** The nodes' notes say it all: Pods need no names, and signs no legend. */
+  /** Omits the Pod names and the legend, for when the nodes' notes are enough. */
   readonly isBrief?: boolean;
 }
 
-/** What the learner's file has decided, or is. */
-interface Marked {
+/** `mine` highlights something as the learner's code, or as a result of it. */
+interface Highlightable {
   readonly mine?: boolean;
 }
 
-/** A program of the cluster, or a client: `scheduler`, `etcd`, `watcher`. */
-export interface PartPicture extends Marked {
+/** A cluster component or a client, such as `scheduler`, `etcd` or `watcher`. */
+export interface PartPicture extends Highlightable {
   readonly name: string;
-  /** What it holds: keys, cached objects, events. */
+  /** Its contents, such as keys, cached objects or events. */
   readonly items?: readonly ItemPicture[];
-  /** In few words: `wants 3 Pods, sees 7`. */
+  /** A short note, such as `wants 3 Pods, sees 7`. */
   readonly note?: string;
-  /** The note tells something that must not be. */
+  /** Whether the note describes an error. */
   readonly isWrong?: boolean;
 }
 
-/** One thing in a part. `missing` should be there and is not, and `wrong` should not be there as it is. */
-export interface ItemPicture extends Marked {
+/**
+ * One item in a component. A `missing` item was expected but is absent, and a `wrong` one is
+ * unexpected or incorrect.
+ */
+export interface ItemPicture extends Highlightable {
   readonly text: string;
   readonly state?: 'new' | 'gone' | 'missing' | 'wrong';
 }
@@ -40,26 +43,31 @@ export interface NodePicture {
   readonly name: string;
   readonly isReady: boolean;
   readonly pods: readonly PodPicture[];
-  /** How full it is, where that matters. More than the capacity is an overload. */
+  /**
+   * The node's resource usage, if relevant. Using more than the capacity is shown as an overload.
+   */
   readonly load?: { readonly used: number; readonly capacity: number; readonly unit: string };
   readonly note?: string;
-  /** The note tells something that must not be. */
+  /** Whether the note describes an error. */
   readonly isWrong?: boolean;
 }
 
-export interface PodPicture extends Marked {
+export interface PodPicture extends Highlightable {
   readonly name: string;
   readonly state: 'waiting' | 'starting' | 'running' | 'failing' | 'leaving';
-  /** How many requests it has answered, where they are counted. */
+  /** The number of requests that it has served, if they're being counted. */
   readonly requests?: number;
-  /** In few words: `3 restarts`, `2 CPUs`. */
+  /** A short note, such as `3 restarts` or `2 CPUs`. */
   readonly note?: string;
 }
 
-/** A request, an event or a decision. `from` and `to` are the names of a part, a node or a Pod, or `you`. */
-export interface CallPicture extends Marked {
+/**
+ * A request, an event or a decision. `from` and `to` each name a component, a node or a Pod, or are
+ * `you`.
+ */
+export interface CallPicture extends Highlightable {
   readonly from: string;
   readonly to: string;
-  /** In few words: `create Pod web-2`. */
+  /** A short label, such as `create Pod web-2`. */
   readonly label: string;
 }

@@ -2,29 +2,40 @@ import { type Container, isPodReady, type Node, type Pod, quantityMilliValue } f
 import { countNoun } from '../../text/words.ts';
 import type { ClusterPicture, NodePicture, PodPicture } from './cluster-picture.ts';
 
-/** What a picture shows beside the nodes and the states of their Pods. */
+/** What to show in addition to the nodes and their Pods' states. */
 export interface DescribeOptions extends Partial<Pick<ClusterPicture, 'parts' | 'call'>> {
-  /** Each node shows how many of its CPUs are requested, and each Pod how many it requests; `briefly`, only each Pod that waits. */
+  /**
+   * Shows the requested CPUs of each node and each Pod. With `briefly`, only unscheduled Pods show
+   * theirs.
+   */
   readonly showsCpu?: boolean | 'briefly';
-  /** Has the learner's file decided about this Pod? */
+  /** Reports whether the learner's code made the decision about this Pod. */
   readonly isMine?: (pod: Pod) => boolean;
-  /** How many requests the Pod has answered. */
+  /** Returns the number of requests that the Pod has served. */
   readonly requestsOf?: (pod: Pod) => number | undefined;
 }
 
-/** The picture of these objects, in their order. A node that only a Pod names is shown as one that is not ready. */
+/**
+ * Builds a picture of these nodes and Pods, keeping their order. A node that a Pod refers to but
+ * that isn't in `nodes` is shown as not ready.
+ */
 export function describeCluster(
   nodes: readonly Node[],
   pods: readonly Pod[],
   options: DescribeOptions = {},
 ): ClusterPicture {
   const { parts = [], call } = options;
-  const known = new Map(nodes.map((node) => [node.metadata?.name ?? '', node]));
-  const names = new Set([...known.keys(), ...pods.flatMap(({ spec }) => spec?.nodeName || [])]);
+  const nodesByName = new Map(nodes.map((node) => [node.metadata?.name ?? '', node]));
+  const names = new Set([
+    ...nodesByName.keys(),
+    ...pods.flatMap(({ spec }) => spec?.nodeName || []),
+  ]);
   const podsOn = (name: string) => pods.filter(({ spec }) => (spec?.nodeName ?? '') === name);
   return {
     parts,
-    nodes: [...names].map((name) => describeNode(name, known.get(name), podsOn(name), options)),
+    nodes: [...names].map((name) =>
+      describeNode(name, nodesByName.get(name), podsOn(name), options),
+    ),
     waiting: podsOn('').map((pod) => describePod(pod, true, options)),
     ...(call && { call }),
   };
@@ -38,7 +49,7 @@ function describeNode(
 ): NodePicture {
   const { conditions = [], allocatable } = node?.status ?? {};
   const isReady = conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
-  const used = sum(pods.filter((pod) => !hasEnded(pod)).map(milliCpuOf)) / 1000;
+  const used = sum(pods.filter((pod) => !isFinished(pod)).map(getPeakMillicores)) / 1000;
   const capacity = quantityMilliValue(allocatable?.cpu ?? '0') / 1000;
   return {
     name,
@@ -53,33 +64,36 @@ function describePod(pod: Pod, isNodeReady: boolean, options: DescribeOptions): 
   const requests = options.requestsOf?.(pod);
   const restarts = sum((pod.status?.containerStatuses ?? []).map((each) => each.restartCount));
   const showsCpu = options.showsCpu === 'briefly' ? !pod.spec?.nodeName : options.showsCpu;
-  const cpus = showsCpu ? milliCpuOf(pod) / 1000 : 0;
+  const cpus = showsCpu ? getPeakMillicores(pod) / 1000 : 0;
   const note = [cpus > 0 && countNoun(cpus, 'CPU'), restarts > 0 && countNoun(restarts, 'restart')]
     .filter(Boolean)
     .join(', ');
   return {
     name: pod.metadata?.name ?? '',
-    state: stateOf(pod, isNodeReady),
+    state: getPodState(pod, isNodeReady),
     ...(note && { note }),
     ...(requests !== undefined && { requests }),
     ...(options.isMine?.(pod) && { mine: true }),
   };
 }
 
-function stateOf(pod: Pod, isNodeReady: boolean): PodPicture['state'] {
+function getPodState(pod: Pod, isNodeReady: boolean): PodPicture['state'] {
   const { phase, containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {};
   if (pod.metadata?.deletionTimestamp || phase === 'Succeeded') return 'leaving';
   if (phase === 'Failed' || !isNodeReady) return 'failing';
   if (!pod.spec?.nodeName) return 'waiting';
   if (isPodReady(pod)) return 'running';
-  const isTroubled = [...initContainerStatuses, ...containerStatuses].some(
+  const hasErrors = [...initContainerStatuses, ...containerStatuses].some(
     ({ state }) =>
       state?.terminated?.exitCode || /BackOff|Err|Invalid/.test(state?.waiting?.reason ?? ''),
   );
-  return isTroubled || wasReady(pod) ? 'failing' : 'starting';
+  return hasErrors || wasReady(pod) ? 'failing' : 'starting';
 }
 
-/** It has stopped being ready since its containers started. */
+/**
+ * Reports whether the Pod's readiness changed after its containers started, meaning that an unready
+ * Pod used to be ready.
+ */
 function wasReady({ status }: Pod): boolean {
   const { conditions = [], containerStatuses = [] } = status ?? {};
   const since = conditions.find(({ type }) => type === 'Ready')?.lastTransitionTime ?? '';
@@ -87,12 +101,15 @@ function wasReady({ status }: Pod): boolean {
   return starts.length > 0 && starts.every((start) => start < since);
 }
 
-function hasEnded({ status }: Pod): boolean {
+function isFinished({ status }: Pod): boolean {
   return status?.phase === 'Succeeded' || status?.phase === 'Failed';
 }
 
-/** The most that the Pod needs at one time: while it starts, or while it runs. */
-function milliCpuOf({ spec }: Pod): number {
+/**
+ * Returns the Pod's peak CPU request in millicores, whether that's during initialization or while
+ * it runs.
+ */
+function getPeakMillicores({ spec }: Pod): number {
   const cpuOf = ({ resources }: Container) => quantityMilliValue(resources?.requests?.cpu ?? '0');
   let [sidecars, peak] = [0, 0];
   for (const container of spec?.initContainers ?? []) {

@@ -11,11 +11,11 @@ function draw(picture: ClusterPicture, options: Partial<DrawOptions> = {}): stri
   return lines.map((line) => line.map(({ text }) => text).join(''));
 }
 
-function pods(count: number, more: Partial<PodPicture> = {}): PodPicture[] {
+function pods(count: number, overrides: Partial<PodPicture> = {}): PodPicture[] {
   return Array.from({ length: count }, (_, at) => ({
     name: `web-7d4b9c-${at}`,
     state: 'running',
-    ...more,
+    ...overrides,
   }));
 }
 
@@ -43,8 +43,8 @@ const busy: ClusterPicture = {
   call: { from: 'scheduler', to: 'web', label: 'bind web' },
 };
 
-it('draws parts, nodes, what waits, the call and a legend of the signs in use', () => {
-  expect(draw(busy, { travel: 0.5 })).toMatchInlineSnapshot(`
+it('draws components, nodes, unscheduled Pods, the call and a legend of the symbols in use', () => {
+  expect(draw(busy, { callProgress: 0.5 })).toMatchInlineSnapshot(`
     [
       "    etcd         a  +b  ✗ c (missing)",
       "●── [scheduler]  “bind web”",
@@ -57,7 +57,7 @@ it('draws parts, nodes, what waits, the call and a legend of the signs in use', 
   `);
 });
 
-it('tells the same in sentences', () => {
+it('describes the same picture in sentences', () => {
   expect(tellCluster(busy)).toMatchInlineSnapshot(`
     [
       "etcd: has a, b (new) and c (missing).",
@@ -70,7 +70,7 @@ it('tells the same in sentences', () => {
   `);
 });
 
-it('shows names, then short names, then boxes, then a count', () => {
+it('falls back from full Pod names to short names, symbols and a count as space runs out', () => {
   const rows = [2, 5, 20, 200].map(
     (count) =>
       draw({ parts: [], nodes: [{ name: 'n', isReady: true, pods: pods(count) }], waiting: [] })[0],
@@ -85,7 +85,7 @@ it('shows names, then short names, then boxes, then a count', () => {
   `);
 });
 
-it('shows an unfair share of requests as bars', () => {
+it('shows an uneven distribution of requests as bars', () => {
   const nodes = [28, 2, 0].map((requests, at) => ({
     name: `node-${at}`,
     isReady: true,
@@ -104,7 +104,7 @@ it('shows an unfair share of requests as bars', () => {
   `);
 });
 
-it('keeps a missing item in sight when others must go', () => {
+it('keeps a missing item visible when others are truncated', () => {
   const items = [
     { text: 'lost', state: 'missing' as const },
     ...pods(30).map(({ name }) => ({ text: name })),
@@ -114,29 +114,29 @@ it('keeps a missing item in sight when others must go', () => {
   );
 });
 
-it('keeps each row in its place when nothing waits or travels', () => {
+it('keeps rows in place when there are no unscheduled Pods and no call', () => {
   const { call: _, ...quiet } = { ...busy, waiting: [] };
-  const placesOf = (lines: string[]) => [lines.length, lines[3]!.indexOf('node-2')];
-  expect(placesOf(draw(quiet))).toEqual(placesOf(draw(busy)));
+  const layoutOf = (lines: string[]) => [lines.length, lines[3]!.indexOf('node-2')];
+  expect(layoutOf(draw(quiet))).toEqual(layoutOf(draw(busy)));
 });
 
-it('marks a call and the Pod that it decides about, but no news from the apiserver', () => {
+it('highlights a call and its target Pod, unless the call comes from the apiserver', () => {
   const call = { from: 'scheduler', to: 'big', label: 'wait' };
   expect(draw(markCall({ ...busy, call })).join()).toMatch(/\[“wait”\].*\[○ big\]/);
-  const news = { ...busy, call: { ...call, from: 'apiserver' } };
-  expect(markCall(news)).toEqual(news);
+  const fromApiserver = { ...busy, call: { ...call, from: 'apiserver' } };
+  expect(markCall(fromApiserver)).toEqual(fromApiserver);
 });
 
-it('is never larger than it is told', () => {
+it('never exceeds the given size', () => {
   for (const columns of [1, 12, 30, 58])
     for (const rows of [0, 1, 2, 3, 4, 5, 6]) {
-      const lines = draw(busy, { columns, rows, travel: 1 });
+      const lines = draw(busy, { columns, rows, callProgress: 1 });
       expect(lines.length).toBeLessThanOrEqual(rows);
       expect(lines.filter((line) => line.length > columns)).toEqual([]);
     }
 });
 
-it('describes real objects, with what sidecars and overhead request', () => {
+it('builds a picture from API objects, counting sidecars and overhead in CPU requests', () => {
   const ready = [{ type: 'Ready', status: 'True' }];
   const node: Node = {
     metadata: { name: 'n' },

@@ -6,62 +6,71 @@ import { span } from './picture.ts';
 import { marked, padded, spaced, widest, widthOf } from './pieces.ts';
 import type { Line } from './simulation.ts';
 
-/** The room for a picture of the cluster, and how it is drawn. */
+/** The available size, and the state of the animation. */
 export interface DrawOptions {
   readonly columns: number;
   readonly rows: number;
-  /** How far the call has come, from 0 to 1. Without it, the call has no dot. */
-  readonly travel?: number;
+  /** The call's progress along its arrow, from 0 to 1. If absent, no dot is drawn. */
+  readonly callProgress?: number;
 }
 
-/** A part, a node, or what waits. A call reaches it by one of its `names`. */
+/**
+ * The row of a component, a node or the unscheduled Pods. A call points to it through one of its
+ * `names`.
+ */
 interface Row {
   readonly names: readonly string[];
   readonly line: Line;
 }
 
-const railColumns = 4;
-const leastNameColumns = 7;
-const mostNameColumns = 20;
+const arrowColumns = 4;
+const minNameColumns = 7;
+const maxNameColumns = 20;
 
 /**
- * A row for each part, for each node and for what waits, then an empty row and the legend. The call runs in the left margin.
- * Each row keeps its place while the parts and the nodes stay the same.
+ * Draws a row for each component, each node and the unscheduled Pods, then an empty row and the
+ * legend. The call is an arrow in the left margin. Rows keep their positions as long as the
+ * components and nodes stay the same.
  */
 export function drawCluster(picture: ClusterPicture, options: DrawOptions): Line[] {
-  const { columns, rows: height, travel } = options;
+  const { columns, rows: height, callProgress } = options;
   const { parts, call, isBrief = false } = picture;
-  const margin = parts.length > 0 || call ? railColumns : 1;
-  const rows = fold(rowsOf(picture, columns - margin, isBrief), height);
+  const margin = parts.length > 0 || call ? arrowColumns : 1;
+  const rows = collapseRows(buildRows(picture, columns - margin, isBrief), height);
   const lines = rows.map(({ line }) => line);
-  const free = Math.min(rows.length, height - 1);
-  // Where rows are short, the empty one is given up before the legend.
-  const legendAt = Math.min(free + 1, height - 1);
-  if (!isBrief && legendAt >= rows.length) lines[legendAt] = legendOf(picture, columns - margin);
+  const emptyRow = Math.min(rows.length, height - 1);
+  // If there aren't enough rows, drop the empty one before the legend.
+  const legendAt = Math.min(emptyRow + 1, height - 1);
+  if (!isBrief && legendAt >= rows.length) lines[legendAt] = buildLegend(picture, columns - margin);
   const canvas = new Canvas(columns, height);
   if (call) {
-    // Who has no row, such as `you`, speaks from the empty one.
+    // A name without a row, such as `you`, uses the empty row.
     const [from, to] = [call.from, call.to].map((name) => {
       const at = rows.findIndex(({ names }) => names.includes(name));
-      return at < 0 ? free : at;
+      return at < 0 ? emptyRow : at;
     }) as [number, number];
     const [at, line] = placeLabel(call, rows, [from, to], parts.length, columns - margin);
-    lines[Math.min(at, free)] = line;
-    drawRail(canvas, from, to, travel);
+    lines[Math.min(at, emptyRow)] = line;
+    drawArrow(canvas, from, to, callProgress);
   }
   for (const [row, line = []] of lines.entries()) putLine(canvas, margin, row, line, columns);
   return canvas.lines();
 }
 
-function rowsOf(
+function buildRows(
   { parts, nodes, waiting }: ClusterPicture,
   columns: number,
   isBrief: boolean,
 ): Row[] {
-  const heads = [...parts, ...nodes].map((each) => headOf(each.name, 'mine' in each && each.mine));
-  const headColumns = Math.max(leastNameColumns, widest(heads)) + 2;
-  const room = columns - headColumns;
-  const bodies = [...parts.map((part) => drawPart(part, room)), ...drawNodes(nodes, room, isBrief)];
+  const heads = [...parts, ...nodes].map((each) =>
+    formatRowName(each.name, 'mine' in each && each.mine),
+  );
+  const headColumns = Math.max(minNameColumns, widest(heads)) + 2;
+  const bodyColumns = columns - headColumns;
+  const bodies = [
+    ...parts.map((part) => drawPart(part, bodyColumns)),
+    ...drawNodes(nodes, bodyColumns, isBrief),
+  ];
   const rowOf = (head: Line, body: Line, names: readonly string[]): Row => ({
     names,
     line: [...padded(head, headColumns), ...body],
@@ -70,72 +79,87 @@ function rowsOf(
     rowOf(heads[at]!, bodies[at]!, [each.name, ...('pods' in each ? namesOf(each.pods) : [])]),
   );
   if (waiting.length === 0) return nodes.length > 0 ? [...rows, { names: [], line: [] }] : rows;
-  return [...rows, rowOf(headOf('waiting'), drawWaiting(waiting, room, isBrief), namesOf(waiting))];
+  return [
+    ...rows,
+    rowOf(formatRowName('waiting'), drawWaiting(waiting, bodyColumns, isBrief), namesOf(waiting)),
+  ];
 }
 
-function headOf(name: string, mine?: boolean): Line {
-  const cut = name.length > mostNameColumns ? `…${name.slice(1 - mostNameColumns)}` : name;
-  return marked([span(cut, 'strong')], mine);
+function formatRowName(name: string, mine?: boolean): Line {
+  const truncated = name.length > maxNameColumns ? `…${name.slice(1 - maxNameColumns)}` : name;
+  return marked([span(truncated, 'strong')], mine);
 }
 
 function namesOf(pods: readonly PodPicture[]): string[] {
   return pods.map(({ name }) => name);
 }
 
-/** Rows for which there is no room become one. The last one stays, because it has what waits. */
-function fold(rows: readonly Row[], height: number): readonly Row[] {
+/**
+ * Collapses the rows that don't fit into one. The last row is kept, because it has the unscheduled
+ * Pods.
+ */
+function collapseRows(rows: readonly Row[], height: number): readonly Row[] {
   const used = rows.at(-1)?.names.length === 0 ? rows.slice(0, -1) : rows;
   if (rows.length <= height) return rows;
   if (used.length <= height || height < 3) return used.slice(0, height);
-  const left = used.slice(height - 2, -1);
-  const names = left.flatMap((row) => row.names);
-  const more = { names, line: [span(`… ${left.length} more`, 'dim')] };
+  const hidden = used.slice(height - 2, -1);
+  const names = hidden.flatMap((row) => row.names);
+  const more = { names, line: [span(`… ${hidden.length} more`, 'dim')] };
   return [...used.slice(0, height - 2), more, used.at(-1)!];
 }
 
-/** The label stands in the sender's row or in the receiver's, if one has room. Else it stands below all rows. */
+/**
+ * Puts the call's label in the sender's or the receiver's row if it fits, and below all the rows
+ * otherwise.
+ */
 function placeLabel(
   { from, to, label, mine }: CallPicture,
   rows: readonly Row[],
-  ends: readonly number[],
+  endRows: readonly number[],
   partCount: number,
   columns: number,
 ): [row: number, line: Line] {
-  const said = marked([span(`“${label}”`, 'accent')], mine);
-  if (ends.every((at) => rows[at]?.names.some((name) => name === from || name === to)))
-    for (const at of ends) {
+  const labelLine = marked([span(`“${label}”`, 'accent')], mine);
+  if (endRows.every((at) => rows[at]?.names.some((name) => name === from || name === to)))
+    for (const at of endRows) {
       const { line } = rows[at]!;
-      const isBare = /^\S+ *$/.test(line.map(({ text }) => text).join(''));
-      const whole = [...line, span(isBare ? '' : '  '), ...said];
-      // Behind a part's own words, it would seem to be one of them.
-      const isClear = at === ends[0] || isBare || at >= partCount;
-      if (isClear && widthOf(whole) <= columns) return [at, whole];
+      const hasOnlyName = /^\S+ *$/.test(line.map(({ text }) => text).join(''));
+      const combined = [...line, span(hasOnlyName ? '' : '  '), ...labelLine];
+      // After a receiving component's own text, the label would look like part of that text.
+      const isUnambiguous = at === endRows[0] || hasOnlyName || at >= partCount;
+      if (isUnambiguous && widthOf(combined) <= columns) return [at, combined];
     }
-  return [rows.length, spaced([[span(`${from} → ${to}`, 'strong')], said], 2)];
+  return [rows.length, spaced([[span(`${from} → ${to}`, 'strong')], labelLine], 2)];
 }
 
-function drawRail(canvas: Canvas, from: number, to: number, travel: number | undefined): void {
+function drawArrow(
+  canvas: Canvas,
+  from: number,
+  to: number,
+  callProgress: number | undefined,
+): void {
   const [top, bottom] = [Math.min(from, to), Math.max(from, to)];
   for (let row = top; row <= bottom; row++) canvas.put(0, row, '│', 'accent');
   canvas.put(0, top, '╭──', 'accent');
   canvas.put(0, bottom, top === bottom ? '───' : '╰──', 'accent');
   canvas.put(2, to, '▶', 'accent');
-  if (travel === undefined || from === to) return;
+  if (callProgress === undefined || from === to) return;
   const down = Array.from(
     { length: bottom - top + 1 },
     (_, at) => from + Math.sign(to - from) * at,
   );
-  const way = [[2, from], [1, from], ...down.map((row) => [0, row]), [1, to]];
-  const [column, row] = way[Math.round(Math.max(0, Math.min(1, travel)) * (way.length - 1))]!;
+  const path = [[2, from], [1, from], ...down.map((row) => [0, row]), [1, to]];
+  const [column, row] =
+    path[Math.round(Math.max(0, Math.min(1, callProgress)) * (path.length - 1))]!;
   canvas.put(column!, row!, '●', 'strong');
 }
 
-/** The signs that are in use. */
-function legendOf({ parts, nodes, waiting, call }: ClusterPicture, columns: number): Line {
+/** Builds a legend of the symbols in use. */
+function buildLegend({ parts, nodes, waiting, call }: ClusterPicture, columns: number): Line {
   const pods = [...nodes.flatMap((node) => node.pods), ...waiting];
   const items = parts.flatMap((part) => part.items ?? []);
-  const entry = (isUsed: boolean, sign: Line, says: string): Line =>
-    isUsed ? [...sign, span(` ${says}`, 'dim')] : [];
+  const entry = (isUsed: boolean, symbol: Line, label: string): Line =>
+    isUsed ? [...symbol, span(` ${label}`, 'dim')] : [];
   const states = Object.entries(podSigns).filter(([state]) =>
     pods.some((pod) => pod.state === state),
   );
@@ -153,7 +177,7 @@ function legendOf({ parts, nodes, waiting, call }: ClusterPicture, columns: numb
   return spaced(entries, widthOf(spaced(entries, 3)) <= columns ? 3 : 1);
 }
 
-/** A line that is too long ends with an ellipsis. */
+/** Writes a line, truncating it with an ellipsis if it's too long. */
 function putLine(canvas: Canvas, margin: number, row: number, line: Line, columns: number): void {
   const end =
     margin +

@@ -1,5 +1,5 @@
 import type { FlowLimits } from 'course/kit';
-import type { LoneStage, Mismatch, Scene } from '#scene';
+import type { Mismatch, Scene, StandaloneStage } from '#scene';
 import { exercise, FakeApiserver, type Flow } from './scene/fake-apiserver.ts';
 
 /** Larger than the number of requests that rule 8 allows to start ahead of a quiet client. */
@@ -25,13 +25,13 @@ const sampleSize = { round: 60, max: 600 };
  */
 export const scene: Scene = {
   listens: { [exercise]: [] },
-  alone: playStandalone,
+  standalone: playStandalone,
   play: async (stage) =>
     (await playStandalone(stage)) ??
     'In your cluster, your code now decides when users, Pods and leases get a seat.',
 };
 
-async function playStandalone(stage: LoneStage): Promise<Mismatch | undefined> {
+async function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefined> {
   const server = new FakeApiserver(stage, limits, ['loud', 'quiet', 'lease']);
   return server.board.play([
     () => flood(server),
@@ -68,8 +68,8 @@ async function drain(server: FakeApiserver): Promise<Mismatch | undefined> {
   for (let waiting = findWaitingQuiet(); waiting; waiting = findWaitingQuiet()) {
     if (server.list('waits', 'loud').length === 0)
       return {
-        wanted: `the ${waiting.flow} request to start soon`,
-        came: 'it waited behind the whole flood',
+        expected: `the ${waiting.flow} request to start soon`,
+        actual: 'it waited behind the whole flood',
       };
     // Show only the first finish and those that give the seat to a flow other than the loud one.
     const mismatch = await server.finish(
@@ -91,7 +91,7 @@ function singleSeatLimits(queueLength: number): FlowLimits {
   return { seats: 1, levels };
 }
 
-async function keepFlooding(stage: LoneStage): Promise<Mismatch | undefined> {
+async function keepFlooding(stage: StandaloneStage): Promise<Mismatch | undefined> {
   const createServer = (queueLength: number) =>
     new FakeApiserver(stage, singleSeatLimits(queueLength), ['shop', 'blog', 'loud']);
   const longQueueServer = createServer(700);
@@ -118,14 +118,14 @@ async function findStarvedFlow(server: FakeApiserver, when: string): Promise<Mis
     const minServed = total / server.flows.length / 2;
     const starved = server.flows.find((flow) => countServed(flow) < minServed);
     if (!starved || total === sampleSize.round || total === sampleSize.max)
-      server.board.stage.seen(
+      server.board.stage.narrate(
         `The loud client gets ${countServed('loud')} of ${total} starts ${when}.`,
       );
     if (!starved) return undefined;
     if (total === sampleSize.max)
       return {
-        wanted: `each busy flow to get at least ${minServed} of ${total} starts (rule 9)`,
-        came: `${starved} got ${countServed(starved)}`,
+        expected: `each busy flow to get at least ${minServed} of ${total} starts (rule 9)`,
+        actual: `${starved} got ${countServed(starved)}`,
       };
   }
 }
@@ -138,7 +138,7 @@ async function wakeIdleLevel(server: FakeApiserver): Promise<Mismatch | undefine
     (await server.serve(sampleSize.round, () => ({ lease: 4, shop: 4 }))) ??
     (await server.serve(8, () => ({})));
   if (warmUpMismatch) return warmUpMismatch;
-  stage.seen("The jobs haven't used any seat time yet.");
+  stage.narrate("The jobs haven't used any seat time yet.");
   await stage.step('A job floods the apiserver while a node renews its lease.');
   const sendMismatch = (await server.topUp({ job: 8 })) ?? (await server.arrive('lease', false));
   if (sendMismatch) return sendMismatch;
@@ -146,11 +146,11 @@ async function wakeIdleLevel(server: FakeApiserver): Promise<Mismatch | undefine
     const mismatch = await server.serve(1, () => ({ job: 8 }));
     if (mismatch) return mismatch;
     if (server.list('waits', 'lease').length === 0)
-      return void stage.seen('The lease gets the seat.');
+      return void stage.narrate('The lease gets the seat.');
   }
-  stage.seen('The lease is still waiting.');
+  stage.narrate('The lease is still waiting.');
   return {
-    wanted: `at most ${maxStartsBeforeLease} other requests to start before the lease (rule 10)`,
-    came: 'the jobs keep getting the seat. An idle level must not save up turns',
+    expected: `at most ${maxStartsBeforeLease} other requests to start before the lease (rule 10)`,
+    actual: 'the jobs keep getting the seat. An idle level must not save up turns',
   };
 }

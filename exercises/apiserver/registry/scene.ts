@@ -1,13 +1,13 @@
 import type { ConfigMap, RangeResponse, Stored, WatchEvent } from 'course/kit';
 import {
-  type Answer,
   Board,
   type Call,
-  type LoneStage,
+  formatEach,
   type Mismatch,
+  type RigResult,
   type Scene,
   type Stage,
-  tellEach,
+  type StandaloneStage,
 } from '#scene';
 
 const exercise = 'apiserver/registry';
@@ -37,11 +37,11 @@ interface Request {
 /** Shows two clients and a controller writing one Deployment while a watcher follows along. */
 export const scene: Scene = {
   listens: { [exercise]: [clusterCreate] },
-  alone: playStandalone,
+  standalone: playStandalone,
   play: async (stage) => (await playStandalone(stage)) ?? createInCluster(stage),
 };
 
-function playStandalone(stage: LoneStage): Promise<Mismatch | undefined> {
+function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefined> {
   const parts = [
     { name: 'client 1' },
     { name: learnerPartName, mine: true },
@@ -102,9 +102,9 @@ async function race(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
     'Client 2 retries without a version. Between your read and your write, a controller writes "ready 1".',
   );
-  const [kv] = (await board.ask<RangeResponse>('etcd.range', webKey)).value!.kvs;
+  const [kv] = (await board.call<RangeResponse>('etcd.range', webKey)).value!.kvs;
   const concurrentWrite = { ...JSON.parse(kv!.value), status: { ready: 1 } };
-  await board.ask('etcd.putFirst', webKey, JSON.stringify(concurrentWrite));
+  await board.call('etcd.putFirst', webKey, JSON.stringify(concurrentWrite));
   return send(board, {
     client: 'client 2',
     method: 'update',
@@ -135,10 +135,10 @@ async function watch(board: Board): Promise<Mismatch | undefined> {
     'Step 4: A watcher asks for all changes after version 5. Then db is created and web is deleted.',
     'kubectl get deployments --watch --output-watch-events',
   );
-  await board.ask('watcher.open', 'default', { resourceVersion: '5' });
+  await board.call('watcher.open', 'default', { resourceVersion: '5' });
   board.remove('controller');
-  await board.ask('registry.create', { metadata: { name: 'db' } });
-  await board.ask('registry.delete', 'default', 'web');
+  await board.call('registry.create', { metadata: { name: 'db' } });
+  await board.call('registry.delete', 'default', 'web');
   const [rule, remaining] = ['web to be deleted (step 2)', await readStored(board)];
   const storeMismatch = board.compare(storedPartName, {
     rule,
@@ -146,8 +146,8 @@ async function watch(board: Board): Promise<Mismatch | undefined> {
     came: remaining,
     mine: false,
   });
-  const events = await board.ask<WatchEvent<WebDeployment>[]>('watcher.drain');
-  const came = tellEach(events, ({ type, object }) => {
+  const events = await board.call<WatchEvent<WebDeployment>[]>('watcher.drain');
+  const came = formatEach(events, ({ type, object }) => {
     const { name, resourceVersion } = (object as WebDeployment | undefined)?.metadata ?? {};
     return `${resourceVersion}: ${type} ${name}`;
   });
@@ -157,11 +157,11 @@ async function watch(board: Board): Promise<Mismatch | undefined> {
     came,
     mine: events.mine,
   });
-  await board.tell(events, {
+  await board.showCall(events, {
     asked: 'watch(after version 5).drain()',
     answered: came.join(', ') || 'no events',
     meaning: '',
-    travels: { from: learnerPartName, to: 'watcher', label: 'events' },
+    arrow: { from: learnerPartName, to: 'watcher', label: 'events' },
   });
   return storeMismatch ?? mismatch;
 }
@@ -169,7 +169,7 @@ async function watch(board: Board): Promise<Mismatch | undefined> {
 /** Sends a request, then checks and draws the client's response and the actual contents of etcd. */
 async function send(board: Board, request: Request): Promise<Mismatch | undefined> {
   const { client, method, body, rule, expectedStored } = request;
-  const answer = await board.ask<WebDeployment>(`registry.${method}`, body);
+  const answer = await board.call<WebDeployment>(`registry.${method}`, body);
   const { mine } = answer;
   const answered = formatResponse(answer);
   board.remove('client 1', 'client 2', learnerPartName, storedPartName);
@@ -188,17 +188,17 @@ async function send(board: Board, request: Request): Promise<Mismatch | undefine
     mine,
   });
   const rejection = answer.refused && { to: client, label: answer.refused };
-  await board.tell(answer, {
+  await board.showCall(answer, {
     asked: `${method}(web: ${formatFields(body).join(', ')})`,
     answered,
     meaning: '',
-    travels: { from: learnerPartName, to: storedPartName, label: 'write', ...rejection },
+    arrow: { from: learnerPartName, to: storedPartName, label: 'write', ...rejection },
   });
   return storeMismatch ?? responseMismatch;
 }
 
 async function readStored(board: Board): Promise<string[]> {
-  const [kv] = (await board.ask<RangeResponse>('etcd.range', webKey)).value!.kvs;
+  const [kv] = (await board.call<RangeResponse>('etcd.range', webKey)).value!.kvs;
   return kv ? formatFields({ ...JSON.parse(kv.value), metadata: {} }) : [];
 }
 
@@ -219,8 +219,8 @@ async function createInCluster(stage: Stage): Promise<string> {
       name: 'etcd',
       items: [{ text: `settings, ${answered}`, state: 'new', mine: true }],
     });
-    const travels = { from: learnerPartName, to: 'etcd', label: 'write' };
-    return { asked: 'create(ConfigMap settings)', answered, meaning: '', travels };
+    const arrow = { from: learnerPartName, to: 'etcd', label: 'write' };
+    return { asked: 'create(ConfigMap settings)', answered, meaning: '', arrow };
   });
   return 'Every object in your cluster now goes through your registry.';
 }
@@ -243,7 +243,7 @@ function formatFields({ metadata, spec, status }: WebDeployment): string[] {
   return Object.entries(fields).flatMap(([name, value]) => (value ? [`${name} ${value}`] : []));
 }
 
-function formatResponse({ value, refused }: Answer<WebDeployment>): string {
+function formatResponse({ value, refused }: RigResult<WebDeployment>): string {
   if (refused) return `error ${refused}`;
   const version = value?.metadata?.resourceVersion;
   return version ? `version ${version}` : 'no version';

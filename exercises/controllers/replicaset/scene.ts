@@ -99,7 +99,7 @@ async function follow(stage: Stage, from: number, to: number): Promise<Mismatch 
       asked: "sync(web's ReplicaSet)",
       answered: `${verb}s ${pods.join(', ')}`,
       meaning: findExcess() ? `That makes ${done[verb]}, but it only needed ${needed[verb]}.` : '',
-      travels: { from: you, to: pods[0]!, label },
+      arrow: { from: you, to: pods[0]!, label },
     };
   });
   const blame = async (wanted: string, came: string, suspects: string) => ({

@@ -1,13 +1,13 @@
 import type { DeleteRangeResponse, KeyValueEvent, PutResponse, RangeResponse } from 'course/kit';
 import {
-  type Answer,
   Board,
   type Call,
-  type LoneStage,
+  formatEach,
   type Mismatch,
+  type RigResult,
   type Scene,
   type Stage,
-  tellEach,
+  type StandaloneStage,
 } from '#scene';
 
 const exercise = 'etcd/mvcc-store';
@@ -18,11 +18,11 @@ const clusterPut = 'MvccStore.write.put';
 /** Two keys are written, read in the past, deleted and compacted: one act for each step. */
 export const scene: Scene = {
   listens: { [exercise]: [clusterPut] },
-  alone,
+  standalone: alone,
   play: async (stage) => (await alone(stage)) ?? putInCluster(stage),
 };
 
-function alone(stage: LoneStage): Promise<Mismatch | undefined> {
+function alone(stage: StandaloneStage): Promise<Mismatch | undefined> {
   const board = new Board(stage, exercise, [{ name: you, mine: true, note: 'empty' }]);
   return board.play([write, readPast, remove, compact, readChanges]);
 }
@@ -38,8 +38,8 @@ async function write(board: Board): Promise<Mismatch | undefined> {
     ['color', 'green', 4, 'version 2', 'created at 2'],
   ] as const;
   for (const [key, value, revision, ...counts] of puts) {
-    const put = await board.ask<PutResponse>('store.put', key, value);
-    const read = await board.ask<RangeResponse>('store.range', key);
+    const put = await board.call<PutResponse>('store.put', key, value);
+    const read = await board.call<RangeResponse>('store.range', key);
     const kv = read.value?.kvs?.[0];
     const answered = tellRevision(put);
     const rule = 'each put to create a new revision and version (step 1)';
@@ -64,11 +64,16 @@ async function write(board: Board): Promise<Mismatch | undefined> {
       });
     if (mismatch === undefined) board.remove('answer');
     board.set({ name: you, mine: true, note: `at ${answered}` });
-    const travels = { from: you, to: key, label: `put ${value}` };
+    const arrow = { from: you, to: key, label: `put ${value}` };
     if (key === 'size' && !mismatch)
-      board.stage.seen('A different key gets revision 3.', { ...travels, mine: put.mine });
+      board.stage.narrate('A different key gets revision 3.', { ...arrow, mine: put.mine });
     else
-      await board.tell(put, { asked: `put("${key}", "${value}")`, answered, meaning: '', travels });
+      await board.showCall(put, {
+        asked: `put("${key}", "${value}")`,
+        answered,
+        meaning: '',
+        arrow,
+      });
     if (mismatch) return mismatch;
   }
   return undefined;
@@ -79,35 +84,35 @@ async function readPast(board: Board): Promise<Mismatch | undefined> {
     'Step 2: The scene reads both keys as they were at each revision.',
     'etcdctl get color --rev=2',
   );
-  const read = await board.ask<RangeResponse>('store.range', 'color', { revision: 2 });
+  const read = await board.call<RangeResponse>('store.range', 'color', { revision: 2 });
   board.remove('color', 'size');
   const mismatch = await comparePast(board, 'old values to stay readable (step 2)', read, {
     color: ['blue', 'blue', 'green'],
     size: ['no key', 'big', 'big'],
   });
-  await board.tell(read, {
+  await board.showCall(read, {
     asked: 'range("color", { revision: 2 })',
     answered: tellValue(read),
     meaning: mismatch ? '' : 'The old value is still there.',
-    travels: { from: you, to: rowOf('color'), label: 'read at 2' },
+    arrow: { from: you, to: rowOf('color'), label: 'read at 2' },
   });
   return mismatch;
 }
 
 async function remove(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step('Step 3: The scene deletes color.', 'etcdctl del color');
-  const done = await board.ask<DeleteRangeResponse>('store.deleteRange', 'color');
+  const done = await board.call<DeleteRangeResponse>('store.deleteRange', 'color');
   board.set({ name: you, mine: true, note: `at ${tellRevision(done)}` });
   const rule = 'color to be deleted at revision 5, with its history kept (step 3)';
   const mismatch = await comparePast(board, rule, done, {
     color: ['blue', 'blue', 'green', 'no key'],
     size: ['no key', 'big', 'big', 'big'],
   });
-  await board.tell(done, {
+  await board.showCall(done, {
     asked: 'deleteRange("color")',
     answered: tellRevision(done),
     meaning: mismatch ? '' : 'A deletion is just another change.',
-    travels: { from: you, to: rowOf('color'), label: 'delete' },
+    arrow: { from: you, to: rowOf('color'), label: 'delete' },
   });
   return mismatch;
 }
@@ -117,8 +122,8 @@ async function compact(board: Board): Promise<Mismatch | undefined> {
     'Step 4: The scene compacts the history before revision 4.',
     'etcdctl compaction 4',
   );
-  const done = await board.ask<PutResponse>('store.compact', 4);
-  const { value: count } = await board.ask<number>('store.versionCount');
+  const done = await board.call<PutResponse>('store.compact', 4);
+  const { value: count } = await board.call<number>('store.versionCount');
   const rule = 'revisions 2 and 3 to be rejected as too old, and the rest to be kept (step 4)';
   const mismatch =
     (await comparePast(board, rule, done, {
@@ -131,11 +136,11 @@ async function compact(board: Board): Promise<Mismatch | undefined> {
       came: [`${count} changes`],
       mine: done.mine,
     });
-  await board.tell(done, {
+  await board.showCall(done, {
     asked: 'compact(4)',
     answered: tellRevision(done),
     meaning: mismatch ? '' : "size was written at 3, but it's still needed.",
-    travels: { from: you, to: rowOf('color'), label: 'compact 4' },
+    arrow: { from: you, to: rowOf('color'), label: 'compact 4' },
   });
   return mismatch;
 }
@@ -145,10 +150,10 @@ async function readChanges(board: Board): Promise<Mismatch | undefined> {
     'Step 5: size changes, and a watcher asks for all changes from revision 5 on.',
     'etcdctl put size small; etcdctl watch "" --prefix --rev=5',
   );
-  const put = await board.ask<PutResponse>('store.put', 'size', 'small');
+  const put = await board.call<PutResponse>('store.put', 'size', 'small');
   board.set({ name: you, mine: true, note: `at ${tellRevision(put)}` });
-  const changes = await board.ask<KeyValueEvent[]>('store.changes', 5);
-  const came = tellEach(
+  const changes = await board.call<KeyValueEvent[]>('store.changes', 5);
+  const came = formatEach(
     changes,
     (each) => `${each?.kv?.modRevision}: ${each?.type} ${each?.kv?.key}`,
   );
@@ -156,11 +161,11 @@ async function readChanges(board: Board): Promise<Mismatch | undefined> {
   const rule = 'every change from revision 5 on, in order (step 5)';
   const wanted = ['5: DELETE color', '6: PUT size'];
   const mismatch = board.compare('watcher', { rule, wanted, came, mine: changes.mine });
-  await board.tell(changes, {
+  await board.showCall(changes, {
     asked: 'changes(5)',
     answered: came.join(', ') || '[]',
     meaning: '',
-    travels: { from: you, to: 'watcher', label: 'changes' },
+    arrow: { from: you, to: 'watcher', label: 'changes' },
   });
   return mismatch;
 }
@@ -169,7 +174,7 @@ async function readChanges(board: Board): Promise<Mismatch | undefined> {
 async function comparePast(
   board: Board,
   rule: string,
-  { mine }: Answer,
+  { mine }: RigResult,
   past: Readonly<Record<string, readonly string[]>>,
 ): Promise<Mismatch | undefined> {
   let first: Mismatch | undefined;
@@ -177,10 +182,10 @@ async function comparePast(
   for (const [key, values] of Object.entries(past)) {
     const found: string[] = [];
     for (const at of values.keys())
-      found.push(tellValue(await board.ask('store.range', key, { revision: at + 2 })));
+      found.push(tellValue(await board.call('store.range', key, { revision: at + 2 })));
     const [wanted, came] = [values.map(number), found.map(number)];
     const mismatch = board.compare(rowOf(key), { rule, wanted, came, mine });
-    first ??= mismatch && { ...mismatch, came: `for ${key}, ${mismatch.came}` };
+    first ??= mismatch && { ...mismatch, actual: `for ${key}, ${mismatch.actual}` };
   }
   return first;
 }
@@ -198,7 +203,7 @@ async function putInCluster(stage: Stage): Promise<string> {
       asked: `put("${key}", "blue")`,
       answered: `revision ${result.revision}`,
       meaning: 'Your cluster wrote the earlier revisions.',
-      travels: { from: 'etcd', to: you, label: 'put blue' },
+      arrow: { from: 'etcd', to: you, label: 'put blue' },
     };
   });
   return 'Everything your cluster knows is now in your store.';
@@ -208,11 +213,11 @@ function rowOf(key: string): string {
   return `${key} at rev`;
 }
 
-function tellRevision({ value, refused }: Answer<{ revision: number }>): string {
+function tellRevision({ value, refused }: RigResult<{ revision: number }>): string {
   return refused ? `error ${refused}` : `revision ${value?.revision}`;
 }
 
-function tellValue({ value, refused }: Answer<RangeResponse>): string {
+function tellValue({ value, refused }: RigResult<RangeResponse>): string {
   if (refused) return refused === 'Compacted' ? 'too old' : `error ${refused}`;
   const kv = value?.kvs?.[0];
   return kv ? kv.value || 'empty' : 'no key';

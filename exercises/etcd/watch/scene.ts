@@ -2,11 +2,11 @@ import type { KeyValueEvent, WatchOptions, WatchResponse } from 'course/kit';
 import {
   Board,
   type Call,
-  type LoneStage,
+  formatEach,
   type Mismatch,
   type Scene,
   type Stage,
-  tellEach,
+  type StandaloneStage,
 } from '#scene';
 
 const exercise = 'etcd/watch';
@@ -17,11 +17,11 @@ const tooLate = 'too far behind';
 /** Three watchers follow a key, each with the options of one step. Then two of them end. */
 export const scene: Scene = {
   listens: { [exercise]: [clusterDrain] },
-  alone,
+  standalone: alone,
   play: async (stage) => (await alone(stage)) ?? watchInCluster(stage),
 };
 
-async function alone(stage: LoneStage): Promise<Mismatch | undefined> {
+async function alone(stage: StandaloneStage): Promise<Mismatch | undefined> {
   const board = new Board(stage, exercise, [{ name: 'store' }, { name: you, mine: true }]);
   const [first, second, third] = [1, 2, 3].map((n) => new Watcher(board, `watcher ${n}`)) as [
     Watcher,
@@ -78,7 +78,7 @@ async function cancel(board: Board, watcher: Watcher): Promise<Mismatch | undefi
     'Step 4: Watcher 3 is canceled. Then a is written and deleted again.',
     'etcdctl put a v; etcdctl del a',
   );
-  await board.ask('hub.cancel', watcher.id);
+  await board.call('hub.cancel', watcher.id);
   await change(board, ['a', 'v'], ['a']);
   return watcher.drain('no events after cancel (step 4)', []);
 }
@@ -89,7 +89,7 @@ async function comeTooLate(board: Board, watcher: Watcher): Promise<Mismatch | u
     'Watcher 1 still needs revision 7, but the store is compacted at revision 8.',
     'etcdctl compaction 8',
   );
-  await board.ask('store.compact', 8);
+  await board.call('store.compact', 8);
   await change(board);
   return watcher.drain('watcher 1 to learn that it is too far behind (step 4)', [tooLate]);
 }
@@ -97,9 +97,12 @@ async function comeTooLate(board: Board, watcher: Watcher): Promise<Mismatch | u
 /** Makes changes in the store, and draws its history. One without a value is a deletion. */
 async function change(board: Board, ...changes: [key: string, value?: string][]): Promise<void> {
   for (const [key, value] of changes)
-    await (value ? board.ask('store.put', key, value) : board.ask('store.deleteRange', key));
-  const { value: gone = 0 } = await board.ask<number>('store.compactRevision');
-  const history = tellEach(await board.ask<KeyValueEvent[]>('store.changes', gone + 1), tellEvent);
+    await (value ? board.call('store.put', key, value) : board.call('store.deleteRange', key));
+  const { value: gone = 0 } = await board.call<number>('store.compactRevision');
+  const history = formatEach(
+    await board.call<KeyValueEvent[]>('store.changes', gone + 1),
+    tellEvent,
+  );
   const items = history.map((text) => ({ text }));
   const forgotten = gone > 0 ? [{ text: `up to ${gone}`, state: 'gone' as const }] : [];
   board.set({ name: 'store', items: [...forgotten, ...items] });
@@ -118,22 +121,22 @@ class Watcher {
   }
 
   async start(options: WatchOptions = {}): Promise<void> {
-    this.id = (await this.#board.ask<number>('hub.watch', 'a', options)).value;
+    this.id = (await this.#board.call<number>('hub.watch', 'a', options)).value;
     this.#board.set({ name: this.#name, note: 'watches a' });
   }
 
   async drain(rule: string, news: readonly string[]): Promise<Mismatch | undefined> {
-    const answer = await this.#board.ask<WatchResponse[]>('hub.drain', this.id);
-    const told = tellEach(answer, tellResponse);
+    const answer = await this.#board.call<WatchResponse[]>('hub.drain', this.id);
+    const told = formatEach(answer, tellResponse);
     const wanted = [...this.#got, ...news];
     this.#got.push(...told);
     const { mine } = answer;
     const mismatch = this.#board.compare(this.#name, { rule, wanted, came: this.#got, mine });
-    await this.#board.tell(answer, {
+    await this.#board.showCall(answer, {
       asked: `drain(${this.#name})`,
       answered: told.join(', ') || 'no events',
       meaning: '',
-      travels: { from: you, to: this.#name, label: told.length > 0 ? 'events' : 'no events' },
+      arrow: { from: you, to: this.#name, label: told.length > 0 ? 'events' : 'no events' },
     });
     return mismatch;
   }
@@ -155,8 +158,8 @@ async function watchInCluster(stage: Stage): Promise<string> {
     if (!event) return undefined;
     const text = tellEvent(event);
     board.set({ name: 'etcdctl', items: [{ text, state: 'new', mine: true }] });
-    const travels = { from: you, to: 'etcdctl', label: 'news' };
-    return { asked: "drain(etcdctl's watcher)", answered: text, meaning: '', travels };
+    const arrow = { from: you, to: 'etcdctl', label: 'news' };
+    return { asked: "drain(etcdctl's watcher)", answered: text, meaning: '', arrow };
   });
   return 'Every controller in your cluster now receives changes through your hub.';
 }

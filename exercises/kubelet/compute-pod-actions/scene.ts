@@ -174,6 +174,6 @@ async function watchPods(
   const stuck = trackers.find((tracker) => !isDone(tracker));
   return (
     findMistake() ??
-    (stuck && { wanted: `Pod ${stuck.scenario.name} to make progress`, came: 'it is stuck' })
+    (stuck && { expected: `Pod ${stuck.scenario.name} to make progress`, actual: 'it is stuck' })
   );
 }

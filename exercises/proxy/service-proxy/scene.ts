@@ -110,12 +110,14 @@ async function sendRequests(stage: Stage, address: string): Promise<void> {
     counts.set(pod, (counts.get(pod) ?? 0) + 1);
     if (sent > 3) continue;
     const call = { from: partLabel, to: pod ? shortName(pod) : 'you', label: `request ${sent}` };
-    stage.seen(`${pod ? shortName(pod) : 'Nothing'} responds to request ${sent}.`, {
+    stage.narrate(`${pod ? shortName(pod) : 'Nothing'} responds to request ${sent}.`, {
       ...call,
       mine: true,
     });
   }
-  stage.seen(`${requests - (counts.get(undefined) ?? 0)} of ${requests} requests got a response.`);
+  stage.narrate(
+    `${requests - (counts.get(undefined) ?? 0)} of ${requests} requests got a response.`,
+  );
 }
 
 /**
@@ -150,12 +152,12 @@ function checkShares(
     withPods.get(`to ${shortName(metadata.name)}`) ?? 0;
   if (pods.some((pod) => Math.abs(shareOf(pod) - evenShare) > tolerancePercent))
     return {
-      wanted: `${evenShare}% of the requests to reach each Pod on port ${podPort}`,
-      came: `your rules send ${formatShares(withPods)}`,
+      expected: `${evenShare}% of the requests to reach each Pod on port ${podPort}`,
+      actual: `your rules send ${formatShares(withPods)}`,
     };
   if (withoutPods.has('refused')) return undefined;
   return {
-    wanted: 'a Service with no Pods to reject connections immediately',
-    came: 'its client is left waiting',
+    expected: 'a Service with no Pods to reject connections immediately',
+    actual: 'its client is left waiting',
   };
 }

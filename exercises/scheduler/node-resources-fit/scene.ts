@@ -12,31 +12,37 @@ import {
   webSpec,
 } from '#scene';
 
-const you = 'your filter';
-const fitting = 'See step 1, "Insufficient resources"';
-const soFar = 'All earlier Pods were placed correctly.';
+const partLabel = 'your filter';
+const stepOneAdvice = 'See step 1, "Insufficient resources"';
+const earlierPodsOk = 'All earlier Pods were placed correctly.';
 
-/** A Pod of the scene. All amounts are thousandths of a CPU. */
-interface Guest {
+/** A Pod that the scene creates. All CPU amounts in this file are in millicores. */
+interface ScenePod {
   readonly name: string;
-  /** What it really requests. */
+  /** Its total CPU request, however the learner's code counts it. */
   readonly cpu: number;
   readonly spec?: Partial<PodSpec>;
-  /** What to do if it overfills a node. */
+  /** The advice to show if the Pod overcommits a node. */
   readonly advice?: string;
 }
 
-/** Nodes fill up until a Pod must wait. Then come Pods that request more than their first container says. */
+/**
+ * Fills the nodes until a Pod has to wait, then creates Pods that request more than their first
+ * container does.
+ */
 export const scene: Scene = {
   listens: { 'scheduler/node-resources-fit': ['filterResources', 'scoreLeastAllocated'] },
   async play(stage) {
-    const nodes = await Nodes.measure(stage);
-    if (nodes.mostRoom < 1000)
-      return { wanted: 'a node with 1 free CPU', came: 'there are none. Delete some of your Pods' };
-    // With the lowest priority, the scene's Pods never evict those of the learner.
+    const nodes = await NodeTracker.measure(stage);
+    if (nodes.maxFreeCpu < 1000)
+      return {
+        expected: 'a node with 1 free CPU',
+        actual: 'there are none. Delete some of your Pods',
+      };
+    // The lowest priority keeps the scene's Pods from preempting the learner's.
     const metadata = { name: stage.namespace, labels: stage.labels };
     await stage.cluster.create('priorityclasses', { metadata, value: -(2 ** 31) });
-    for (const act of [spread, fill, wait, hideRequests]) {
+    for (const act of [spreadPods, fillNodes, waitForRoom, addHiddenRequests]) {
       const mismatch = await act(stage, nodes);
       if (mismatch) return mismatch;
     }
@@ -44,34 +50,34 @@ export const scene: Scene = {
   },
 };
 
-async function spread(stage: Stage, nodes: Nodes): Promise<Mismatch | undefined> {
-  const [cpu, count] = [round(nodes.mostRoom / 4), Math.min(3, nodes.rooms.length)];
+async function spreadPods(stage: Stage, nodes: NodeTracker): Promise<Mismatch | undefined> {
+  const [cpu, count] = [roundCpu(nodes.maxFreeCpu / 4), Math.min(3, nodes.freeCpuByNode.length)];
   const overrides = JSON.stringify({ spec: { containers: [container('web', cpu)] } });
   await stage.step(
-    `The scene creates ${countNoun(count, 'Pod')}, each requesting ${cpus(cpu)}.`,
+    `The scene creates ${countNoun(count, 'Pod')}, each requesting ${formatCpus(cpu)}.`,
     `kubectl run web-1 --image=web --overrides='${overrides}'`,
   );
   for (let number = 1; number <= count; number++) {
     const name = `web-${number}`;
     await nodes.create({ name, cpu });
     if (number === 2) await showScores(stage, nodes, name);
-    const mismatch = await nodes.judge({ name, cpu }, number === 1);
+    const mismatch = await nodes.checkPlacement({ name, cpu }, number === 1);
     if (mismatch) return mismatch;
-    const home = nodes.homeOf(name);
-    if (nodes.isPlain && home && home.pods.length > 1)
+    const node = nodes.findNodeOf(name);
+    if (nodes.isPristine && node && node.pods.length > 1)
       return {
-        wanted: `${name} on an empty node`,
-        came: `it went to ${home.name}, which had less room. See step 4, "Score"`,
+        expected: `${name} on an empty node`,
+        actual: `it went to ${node.name}, which had less room. See step 4, "Score"`,
       };
   }
   return undefined;
 }
 
-async function showScores(stage: Stage, nodes: Nodes, name: string): Promise<void> {
+async function showScores(stage: Stage, nodes: NodeTracker, name: string): Promise<void> {
   await stage.watch(
     () => nodes.isDecided(name),
-    ({ name: called, args: [pod, infos], result }: Call<[Pod, NodeInfo[]], number[]>) => {
-      if (called !== 'scoreLeastAllocated' || pod.metadata?.name !== name) return undefined;
+    ({ name: functionName, args: [pod, infos], result }: Call<[Pod, NodeInfo[]], number[]>) => {
+      if (functionName !== 'scoreLeastAllocated' || pod.metadata?.name !== name) return undefined;
       return {
         asked: `scoreLeastAllocated(${name}, nodes)`,
         answered: infos.map(({ node }, at) => `${node.metadata?.name}: ${result?.[at]}`).join(', '),
@@ -81,105 +87,119 @@ async function showScores(stage: Stage, nodes: Nodes, name: string): Promise<voi
   );
 }
 
-async function fill(stage: Stage, nodes: Nodes): Promise<Mismatch | undefined> {
+async function fillNodes(stage: Stage, nodes: NodeTracker): Promise<Mismatch | undefined> {
   await stage.step('The next Pods request exactly the CPU that is left.', 'kubectl describe nodes');
-  for (const [at, { free }] of nodes.rooms.filter(({ free }) => free > 0).entries()) {
-    const guest = { name: `big-${at + 1}`, cpu: free };
-    await nodes.create(guest);
-    const mismatch = await nodes.judge(guest, at === 0);
+  for (const [at, { free }] of nodes.freeCpuByNode.filter(({ free }) => free > 0).entries()) {
+    const scenePod = { name: `big-${at + 1}`, cpu: free };
+    await nodes.create(scenePod);
+    const mismatch = await nodes.checkPlacement(scenePod, at === 0);
     if (mismatch) return mismatch;
   }
   return undefined;
 }
 
-async function wait(stage: Stage, nodes: Nodes): Promise<Mismatch | undefined> {
-  const leaving = nodes.homeOf('big-1')?.pods.map(({ name }) => name) ?? [];
-  const late = { name: 'late', cpu: round(nodes.cpuOf(leaving) / 2) };
+async function waitForRoom(stage: Stage, nodes: NodeTracker): Promise<Mismatch | undefined> {
+  const toDelete = nodes.findNodeOf('big-1')?.pods.map(({ name }) => name) ?? [];
+  const late = { name: 'late', cpu: roundCpu(nodes.cpuOf(toDelete) / 2) };
   await stage.step(
-    `The nodes are full. The Pod "late" requests ${cpus(late.cpu)}.`,
+    `The nodes are full. The Pod "late" requests ${formatCpus(late.cpu)}.`,
     'kubectl describe pod late',
   );
   await nodes.create(late);
-  const mismatch = await nodes.judge(late);
-  if (mismatch || leaving.length === 0) return mismatch;
+  const mismatch = await nodes.checkPlacement(late);
+  if (mismatch || toDelete.length === 0) return mismatch;
   await stage.step(
-    `The scene deletes ${leaving.join(' and ')} to make room.`,
-    `kubectl delete pod ${leaving.join(' ')}`,
+    `The scene deletes ${toDelete.join(' and ')} to make room.`,
+    `kubectl delete pod ${toDelete.join(' ')}`,
   );
-  for (const name of leaving) await stage.cluster.delete('pods', name);
+  for (const name of toDelete) await stage.cluster.delete('pods', name);
   await stage.watch(
-    (plain) =>
-      plain.waiting.length === 0 && listPods(plain).every(({ name }) => !leaving.includes(name)),
+    (picture) =>
+      picture.waiting.length === 0 &&
+      listPods(picture).every(({ name }) => !toDelete.includes(name)),
   );
-  return nodes.judge(late);
+  return nodes.checkPlacement(late);
 }
 
-/** The first container of each of these Pods fits, and the whole Pod does not. */
-async function hideRequests(stage: Stage, nodes: Nodes): Promise<Mismatch | undefined> {
-  stage.seen('Every Pod so far is in the right place. The next ones are trickier to add up.');
-  const [first, more] = [round(nodes.mostRoom / 2), round(nodes.mostRoom)];
-  const [web, helper] = [container('web', first), container('helper', more)];
+/** Creates Pods whose first container fits on a node but whose total request doesn't. */
+async function addHiddenRequests(stage: Stage, nodes: NodeTracker): Promise<Mismatch | undefined> {
+  stage.narrate('Every Pod so far is in the right place. The next ones are trickier to add up.');
+  const [mainCpu, extraCpu] = [roundCpu(nodes.maxFreeCpu / 2), roundCpu(nodes.maxFreeCpu)];
+  const [web, helper] = [container('web', mainCpu), container('helper', extraCpu)];
   await stage.cluster.create('runtimeclasses', {
     metadata: { name: stage.namespace, labels: stage.labels },
     handler: 'vm',
-    overhead: { podFixed: { cpu: `${more}m` } },
+    overhead: { podFixed: { cpu: `${extraCpu}m` } },
   });
-  const third = 'Next up is step 3, "Init containers and overhead"';
-  const guests: [name: string, has: string, next: string, Partial<PodSpec>][] = [
+  const stepThreeAdvice = 'Next up is step 3, "Init containers and overhead"';
+  const scenePods: [name: string, has: string, next: string, Partial<PodSpec>][] = [
     [
       'pair',
       'a second one',
       'Next up is step 2, "What a Pod requests"',
       { containers: [web, helper] },
     ],
-    ['mesh', 'a sidecar', third, { initContainers: [{ ...helper, restartPolicy: 'Always' }] }],
-    ['vm', 'overhead', third, { runtimeClassName: stage.namespace }],
+    [
+      'mesh',
+      'a sidecar',
+      stepThreeAdvice,
+      { initContainers: [{ ...helper, restartPolicy: 'Always' }] },
+    ],
+    ['vm', 'overhead', stepThreeAdvice, { runtimeClassName: stage.namespace }],
   ];
-  for (const [name, has, next, spec] of guests) {
+  for (const [name, extra, next, spec] of scenePods) {
     await stage.step(
-      `The Pod "${name}" has a container that needs ${cpus(first)}, plus ${has} that needs ${cpus(more)}.`,
+      `The Pod "${name}" has a container that needs ${formatCpus(mainCpu)}, plus ${extra} that needs ${formatCpus(extraCpu)}.`,
       'kubectl get pods -o wide',
     );
-    const advice = `${soFar} ${next}`;
-    const guest = { name, cpu: first + more, advice, spec: { containers: [web], ...spec } };
-    await nodes.create(guest);
-    const mismatch = await nodes.judge(guest);
+    const advice = `${earlierPodsOk} ${next}`;
+    const scenePod = {
+      name,
+      cpu: mainCpu + extraCpu,
+      advice,
+      spec: { containers: [web], ...spec },
+    };
+    await nodes.create(scenePod);
+    const mismatch = await nodes.checkPlacement(scenePod);
     if (mismatch) return mismatch;
   }
   return undefined;
 }
 
-/** The nodes with their true load, whatever the learner's file counts. */
-class Nodes {
-  /** Only the file decides: there are no other Pods, and each node takes Pods. */
-  readonly isPlain: boolean;
+/** Tracks the nodes' actual load, independently of what the learner's code computes. */
+class NodeTracker {
+  /**
+   * Whether the learner's code alone determines placement: there are no other Pods, and every node
+   * is schedulable.
+   */
+  readonly isPristine: boolean;
   readonly #stage: Stage;
-  readonly #open: readonly string[];
+  readonly #schedulable: readonly string[];
   readonly #requests = new Map<string, number>();
-  #now: ClusterPicture;
+  #picture: ClusterPicture;
 
-  static async measure(stage: Stage): Promise<Nodes> {
-    const all = await stage.cluster.request<{ items: Pod[] }>({
+  static async measure(stage: Stage): Promise<NodeTracker> {
+    const podList = await stage.cluster.request<{ items: Pod[] }>({
       method: 'GET',
       url: '/api/v1/pods',
     });
     const nodes = await stage.cluster.list('nodes');
-    const open = nodes.filter(({ spec }) => !spec?.taints?.length && !spec?.unschedulable);
-    const before = describeCluster(nodes, all!.items, { showsCpu: true });
-    return new Nodes(
+    const schedulable = nodes.filter(({ spec }) => !spec?.taints?.length && !spec?.unschedulable);
+    const before = describeCluster(nodes, podList!.items, { showsCpu: true });
+    return new NodeTracker(
       stage,
       before,
-      open.map(({ metadata }) => metadata.name),
+      schedulable.map(({ metadata }) => metadata.name),
     );
   }
 
-  private constructor(stage: Stage, before: ClusterPicture, open: readonly string[]) {
-    this.isPlain = listPods(before).length === 0 && open.length === before.nodes.length;
+  private constructor(stage: Stage, before: ClusterPicture, schedulable: readonly string[]) {
+    this.isPristine = listPods(before).length === 0 && schedulable.length === before.nodes.length;
     this.#stage = stage;
-    this.#open = open;
-    this.#now = before;
-    stage.draw((plain) => {
-      const nodes = plain.nodes.map((node) => {
+    this.#schedulable = schedulable;
+    this.#picture = before;
+    stage.draw((picture) => {
+      const nodes = picture.nodes.map((node) => {
         const { load, pods = [] } = before.nodes.find(({ name }) => name === node.name) ?? {};
         const added = this.cpuOf(node.pods.map(({ name }) => name));
         return {
@@ -188,81 +208,89 @@ class Nodes {
           load: load && { ...load, used: Math.round(load.used * 1000 + added) / 1000 },
         };
       });
-      const waiting = plain.waiting.map((pod) => ({ ...pod, note: cpus(this.cpuOf([pod.name])) }));
-      this.#now = { parts: [{ name: you, mine: true }], nodes, waiting };
-      return mapPods(this.#now, (pod) => ({ ...pod, mine: true }));
+      const waiting = picture.waiting.map((pod) => ({
+        ...pod,
+        note: formatCpus(this.cpuOf([pod.name])),
+      }));
+      this.#picture = { parts: [{ name: partLabel, mine: true }], nodes, waiting };
+      return mapPods(this.#picture, (pod) => ({ ...pod, mine: true }));
     });
   }
 
-  /** Of the nodes that take Pods, as in the last picture. The largest comes first. */
-  get rooms(): { name: string; free: number }[] {
-    const rooms = this.#now.nodes.flatMap(({ name, load }) =>
-      load && this.#open.includes(name)
+  /** The free CPU of each schedulable node as of the last picture, largest first. */
+  get freeCpuByNode(): { name: string; free: number }[] {
+    const entries = this.#picture.nodes.flatMap(({ name, load }) =>
+      load && this.#schedulable.includes(name)
         ? { name, free: Math.round((load.capacity - load.used) * 1000) }
         : [],
     );
-    return rooms.sort((a, b) => b.free - a.free);
+    return entries.sort((a, b) => b.free - a.free);
   }
 
-  get mostRoom(): number {
-    return this.rooms[0]?.free ?? 0;
+  get maxFreeCpu(): number {
+    return this.freeCpuByNode[0]?.free ?? 0;
   }
 
   cpuOf(pods: readonly string[]): number {
     return pods.reduce((sum, name) => sum + (this.#requests.get(name) ?? 0), 0);
   }
 
-  homeOf(pod: string): ClusterPicture['nodes'][number] | undefined {
-    return this.#now.nodes.find(({ pods }) => pods.some(({ name }) => name === pod));
+  findNodeOf(pod: string): ClusterPicture['nodes'][number] | undefined {
+    return this.#picture.nodes.find(({ pods }) => pods.some(({ name }) => name === pod));
   }
 
-  create({ name, cpu, spec }: Guest): Promise<void> {
+  create({ name, cpu, spec }: ScenePod): Promise<void> {
     const { cluster, namespace: priorityClassName } = this.#stage;
     this.#requests.set(name, cpu);
-    const whole = { ...webSpec(container('web', cpu)), priorityClassName, ...spec };
-    return cluster.create('pods', { metadata: { name }, spec: whole });
+    const fullSpec = { ...webSpec(container('web', cpu)), priorityClassName, ...spec };
+    return cluster.create('pods', { metadata: { name }, spec: fullSpec });
   }
 
-  /** Has the scheduler given the Pod a node, or refused it? */
+  /** Reports whether the scheduler has either bound the Pod or rejected it. */
   async isDecided(name: string): Promise<boolean> {
     const pod = await this.#find(name);
     return Boolean(pod?.spec?.nodeName || pod?.status?.conditions?.length);
   }
 
-  /** Shows where the Pod goes, and gives what is wrong with that. */
-  async judge(guest: Guest, isTold = true): Promise<Mismatch | undefined> {
-    const { name, cpu, advice = fitting } = guest;
+  /** Shows where the Pod goes, and returns a mismatch if that's wrong. */
+  async checkPlacement(scenePod: ScenePod, shouldShow = true): Promise<Mismatch | undefined> {
+    const { name, cpu, advice = stepOneAdvice } = scenePod;
     const isDecided = () => this.isDecided(name);
-    if (isTold) await this.#stage.until(`a decision about ${name}`, isDecided);
+    if (shouldShow) await this.#stage.until(`a decision about ${name}`, isDecided);
     else await this.#stage.watch(isDecided);
-    const place = (await this.#find(name))?.spec?.nodeName;
-    if (isTold) await this.#showVerdict(guest, place);
-    const { used = 0, capacity = 0 } = this.homeOf(name)?.load ?? {};
+    const nodeName = (await this.#find(name))?.spec?.nodeName;
+    if (shouldShow) await this.#showFilterCall(scenePod, nodeName);
+    const { used = 0, capacity = 0 } = this.findNodeOf(name)?.load ?? {};
     if (used > capacity)
       return {
-        wanted: `the Pod ${name} to wait`,
-        came: `it overfills ${place}: ${used} of ${capacity} CPUs. ${advice}`,
+        expected: `the Pod ${name} to wait`,
+        actual: `it overfills ${nodeName}: ${used} of ${capacity} CPUs. ${advice}`,
       };
-    if (place || !this.isPlain || this.mostRoom < cpu) return undefined;
+    if (nodeName || !this.isPristine || this.maxFreeCpu < cpu) return undefined;
     return {
-      wanted: `the Pod ${name} on a node`,
-      came: `it's still waiting. It requests ${cpus(cpu)}, and ${this.rooms[0]!.name} has ${cpus(this.mostRoom)} free. ${fitting}`,
+      expected: `the Pod ${name} on a node`,
+      actual: `it's still waiting. It requests ${formatCpus(cpu)}, and ${this.freeCpuByNode[0]!.name} has ${formatCpus(this.maxFreeCpu)} free. ${stepOneAdvice}`,
     };
   }
 
-  async #showVerdict({ name, cpu }: Guest, place: string | undefined): Promise<void> {
-    const asked = place ?? this.rooms[0]!.name;
+  async #showFilterCall({ name, cpu }: ScenePod, nodeName: string | undefined): Promise<void> {
+    const filteredNode = nodeName ?? this.freeCpuByNode[0]!.name;
     await this.#stage.show('filterResources', ({ args, result }: Call<[Pod, NodeInfo], Status>) => {
-      const isOurs = args[0].metadata?.name === name && args[1].node.metadata?.name === asked;
+      const isMatch =
+        args[0].metadata?.name === name && args[1].node.metadata?.name === filteredNode;
       const fits = result.code === 'Success';
-      if (!isOurs || (place && !fits)) return undefined;
+      if (!isMatch || (nodeName && !fits)) return undefined;
       return {
-        asked: `filterResources(${name}: ${cpus(cpu)}, ${asked})`,
+        asked: `filterResources(${name}: ${formatCpus(cpu)}, ${filteredNode})`,
         answered: fits ? 'Success' : `${result.code}: ${result.reasons?.map(String).join(', ')}`,
-        meaning: place
-          ? `${name} goes to ${place}.`
+        meaning: nodeName
+          ? `${name} goes to ${nodeName}.`
           : `No node can take ${name}, so it stays Pending.`,
-        travels: { from: you, to: place ?? name, label: place ? `${name} fits` : 'no room' },
+        arrow: {
+          from: partLabel,
+          to: nodeName ?? name,
+          label: nodeName ? `${name} fits` : 'no room',
+        },
       };
     });
   }
@@ -276,11 +304,11 @@ function container(name: string, cpu: number): Container {
   return { name, image: 'web', resources: { requests: { cpu: `${cpu}m` } } };
 }
 
-/** To tenths of a CPU. */
-function round(cpu: number): number {
+/** Rounds down to a tenth of a CPU, with a minimum of one tenth. */
+function roundCpu(cpu: number): number {
   return Math.max(100, Math.floor(cpu / 100) * 100);
 }
 
-function cpus(cpu: number): string {
+function formatCpus(cpu: number): string {
   return countNoun(cpu / 1000, 'CPU');
 }

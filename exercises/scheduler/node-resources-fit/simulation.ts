@@ -1,10 +1,10 @@
 import type { Simulation } from '#simulation';
-import { type ResourcesPart, RoomWorld } from './simulation/room-world.ts';
+import { type ResourcesPart, ResourcesWorld } from './simulation/room-world.ts';
 
-/** Three nodes that fill up, and a scheduler that looks only at requests. */
+/** Simulates three nodes filling up under a scheduler that considers only resource requests. */
 export const simulation: Simulation<ResourcesPart> = {
   title: 'Finding a node with room',
   about:
     'At each step, the scheduler finds a node for the next Pod. It rejects nodes with no room and scores the rest. Keep going until a Pod has to wait, then help it out.',
-  begin: (part, seed) => new RoomWorld(part, seed),
+  begin: (part, seed) => new ResourcesWorld(part, seed),
 };

@@ -22,8 +22,8 @@ export const scene: Scene = {
     const mistakes: (string | undefined)[] = [];
     for (const name of names) mistakes.push(await place(stage, name));
     await stage.watch((plain) => listPods(plain).every(({ state }) => state !== 'starting'));
-    const came = mistakes.find(Boolean);
-    if (came) return { wanted: 'each Pod on the ready node with the fewest Pods', came };
+    const actual = mistakes.find(Boolean);
+    if (actual) return { expected: 'each Pod on the ready node with the fewest Pods', actual };
     const pods = stage.isSimulated ? 'Pods' : 'real Pods';
     return `Your function placed six ${pods}. Outside this scene, that's the scheduler's job.`;
   },
@@ -50,7 +50,7 @@ async function place(stage: Stage, name: string): Promise<string | undefined> {
     asked: `chooseNode(${loads.map(tellLoad).join(', ')})`,
     answered: String(JSON.stringify(result)),
     meaning: find(result) ? `Pod ${name} goes to ${result}.` : `Pod ${name} must wait.`,
-    travels: { from: you, to: find(result)?.name ?? name, label: name },
+    arrow: { from: you, to: find(result)?.name ?? name, label: name },
   }));
   const node = find(result);
   if (!node) return `${name} is still waiting, because ${JSON.stringify(result)} isn't a node name`;

@@ -9,7 +9,7 @@ import {
   seededRandom,
 } from 'course/kit';
 import type { HorizontalPodAutoscalerParts } from '#exercise/addons/horizontal-pod-autoscaler';
-import { type Choice, type Frame, offer, type SimulationRun } from '#simulation';
+import { type Choice, createChoice, type Frame, type SimulationRun } from '#simulation';
 import { SmallCluster } from '#small-cluster';
 import { describeSync } from './describe-sync.ts';
 import { drawLoad, maxPods, type Sample } from './load-picture.ts';
@@ -66,13 +66,13 @@ export class LoadWorld implements SimulationRun {
   choices(): Choice[] {
     const isScaledToZero = this.#replicas === 0;
     return [
-      offer('more', 'double the load', this.#load >= 4000 ? 'The load is high enough.' : ''),
-      offer('none', 'stop the load', this.#load === 0 ? 'There is no load.' : ''),
+      createChoice('more', 'double the load', this.#load >= 4000 ? 'The load is high enough.' : ''),
+      createChoice('none', 'stop the load', this.#load === 0 ? 'There is no load.' : ''),
       this.#hasMetrics
-        ? offer('stop-metrics', 'stop the metrics server')
-        : offer('start-metrics', 'start the metrics server'),
-      offer('crash', 'crash the autoscaler'),
-      isScaledToZero ? offer('on', 'scale web to 1') : offer('off', 'scale web to 0'),
+        ? createChoice('stop-metrics', 'stop the metrics server')
+        : createChoice('start-metrics', 'start the metrics server'),
+      createChoice('crash', 'crash the autoscaler'),
+      isScaledToZero ? createChoice('on', 'scale web to 1') : createChoice('off', 'scale web to 0'),
     ];
   }
 

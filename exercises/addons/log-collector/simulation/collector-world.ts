@@ -1,6 +1,13 @@
 import type { Random } from 'course/kit';
 import type { CollectorParts, LogCollector } from '#exercise/addons/log-collector';
-import { Canvas, type Choice, type Frame, listNames, offer, type SimulationRun } from '#simulation';
+import {
+  Canvas,
+  type Choice,
+  createChoice,
+  type Frame,
+  listNames,
+  type SimulationRun,
+} from '#simulation';
 import { Checkpoints, Disk, parseLineNumbers, Store } from './fakes.ts';
 
 type Collector = Pick<LogCollector, 'collect'>;
@@ -45,7 +52,7 @@ export class CollectorWorld implements SimulationRun {
     const { length } = this.#disk.files;
     const isFull = this.#store.isFull;
     return [
-      offer(
+      createChoice(
         'crash',
         'crash after the next delivery',
         isFull && 'Nothing is delivered while the store rejects lines.',
@@ -54,12 +61,12 @@ export class CollectorWorld implements SimulationRun {
         id: 'store',
         label: isFull ? 'let the store accept lines again' : 'make the store reject lines',
       },
-      offer(
+      createChoice(
         'rename',
         'rotate the log file',
         length >= maxFiles && 'There is no room for more files. Delete one first.',
       ),
-      offer(
+      createChoice(
         'delete',
         'delete the oldest file',
         length === 1 && 'The container is still writing to it.',

@@ -1,5 +1,5 @@
 import type { FlowDecision, FlowLimits } from 'course/kit';
-import { type Answer, Board, countNoun, type LoneStage, type Mismatch } from '#scene';
+import { Board, countNoun, type Mismatch, type RigResult, type StandaloneStage } from '#scene';
 
 export const exercise = 'apiserver/flow-control';
 const learnerPartName = 'your flow control';
@@ -35,7 +35,7 @@ export class FakeApiserver {
   readonly #running: TrackedRequest[] = [];
   #now = 0;
 
-  constructor(stage: LoneStage, limits: FlowLimits, flows: readonly Flow[]) {
+  constructor(stage: StandaloneStage, limits: FlowLimits, flows: readonly Flow[]) {
     this.board = new Board(stage, exercise, [{ name: learnerPartName, mine: true }]);
     this.flows = flows;
     this.#limits = limits;
@@ -44,7 +44,7 @@ export class FakeApiserver {
 
   /** Creates a new FlowControl. */
   async open(): Promise<void> {
-    await this.board.ask('server.open', this.#limits);
+    await this.board.call('server.open', this.#limits);
   }
 
   list(state: TrackedRequest['state'], flow?: Flow): TrackedRequest[] {
@@ -79,7 +79,7 @@ export class FakeApiserver {
     const tracked: TrackedRequest = { id: this.#requests.length + 1, flow, state: 'waits' };
     this.#requests.push(tracked);
     const request = { id: tracked.id, level: levels[flow], flow };
-    const answer = await this.board.ask<FlowDecision[]>('server.arrive', request, this.#now);
+    const answer = await this.board.call<FlowDecision[]>('server.arrive', request, this.#now);
     return this.#applyDecisions(
       answer,
       `arrive(${formatRequest(tracked)})`,
@@ -93,20 +93,20 @@ export class FakeApiserver {
     if (!tracked) return undefined;
     tracked.state = 'done';
     this.#now += 10;
-    const answer = await this.board.ask<FlowDecision[]>('server.finish', tracked.id, this.#now);
+    const answer = await this.board.call<FlowDecision[]>('server.finish', tracked.id, this.#now);
     return this.#applyDecisions(answer, `finish(${formatRequest(tracked)})`, tracked, shouldShow);
   }
 
   async #applyDecisions(
-    answer: Answer<FlowDecision[]>,
+    answer: RigResult<FlowDecision[]>,
     asked: string,
     tracked: TrackedRequest,
     shouldShow: () => boolean,
   ): Promise<Mismatch | undefined> {
     if (!Array.isArray(answer.value))
-      return { wanted: 'an array of decisions', came: `${asked} didn't return an array` };
+      return { expected: 'an array of decisions', actual: `${asked} didn't return an array` };
     const descriptions: string[] = [];
-    let travels = {
+    let arrow = {
       from: learnerPartName,
       to: formatQueueName(tracked.flow),
       label: formatRequest(tracked),
@@ -115,14 +115,14 @@ export class FakeApiserver {
       const chosen = this.list('waits').find(({ id }) => id === decision?.id);
       if (!chosen)
         return {
-          wanted: 'decisions about waiting requests',
-          came: `${asked} decided on request ${decision?.id}, which isn't waiting`,
+          expected: 'decisions about waiting requests',
+          actual: `${asked} decided on request ${decision?.id}, which isn't waiting`,
         };
       const starts = decision.do === 'start';
       chosen.state = starts ? 'runs' : 'refused';
       if (starts) this.#running.push(chosen);
       descriptions.push(`${starts ? 'start' : 'refuse'} ${formatRequest(chosen)}`);
-      travels = {
+      arrow = {
         from: learnerPartName,
         to: starts ? 'seats' : 'refused',
         label: formatRequest(chosen),
@@ -132,7 +132,7 @@ export class FakeApiserver {
     const mismatch = this.#findViolation(answer.value);
     const answered = descriptions.join(', ') || 'no decision';
     if (mismatch || shouldShow())
-      await this.board.tell(answer, { asked, answered, meaning: '', travels });
+      await this.board.showCall(answer, { asked, answered, meaning: '', arrow });
     return mismatch;
   }
 
@@ -143,24 +143,24 @@ export class FakeApiserver {
     const rejected = this.list('refused').find(({ flow }) => flow !== 'loud');
     if (running > seats)
       return {
-        wanted: `at most ${countNoun(seats, 'request')} to run`,
-        came: `${running} are running`,
+        expected: `at most ${countNoun(seats, 'request')} to run`,
+        actual: `${running} are running`,
       };
     if (running < seats && this.list('waits').length > 0)
-      return { wanted: 'no free seat while a request is waiting', came: 'a seat is free' };
+      return { expected: 'no free seat while a request is waiting', actual: 'a seat is free' };
     if (loud > queueLength)
       return {
-        wanted: `at most ${queueLength} requests per flow to wait`,
-        came: `${loud} are waiting`,
+        expected: `at most ${queueLength} requests per flow to wait`,
+        actual: `${loud} are waiting`,
       };
     if (rejected)
-      return { wanted: `the ${rejected.flow} request to get a seat`, came: 'it was rejected' };
+      return { expected: `the ${rejected.flow} request to get a seat`, actual: 'it was rejected' };
     const invalid = decisions.find((each) => each.do !== 'start' && each.code !== 429);
     if (!invalid) return undefined;
     const { do: action, code } = invalid as { do?: unknown; code?: unknown };
     return {
-      wanted: 'a start, or a rejection with 429',
-      came: `request ${invalid.id} got do: ${JSON.stringify(action)}, code: ${JSON.stringify(code)}`,
+      expected: 'a start, or a rejection with 429',
+      actual: `request ${invalid.id} got do: ${JSON.stringify(action)}, code: ${JSON.stringify(code)}`,
     };
   }
 

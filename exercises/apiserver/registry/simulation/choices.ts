@@ -1,4 +1,4 @@
-import { type Choice, nextAfter, offer } from '#simulation';
+import { type Choice, createChoice, nextAfter } from '#simulation';
 import { userByToken } from './auth-stages.ts';
 import { type Bindings, type RoleName, roles } from './bindings.ts';
 import type { ObjectCache } from './object-cache.ts';
@@ -106,7 +106,7 @@ function toChoice(id: string, { next, label, disabledReason }: Change, view: Api
   const reason = view.isInFlight
     ? "There's no response yet. Keep stepping until there is."
     : disabledReason?.(view);
-  return offer(id, label(next(view), view), reason);
+  return createChoice(id, label(next(view), view), reason);
 }
 
 function offerBinding(view: ApiView): Choice {
@@ -120,7 +120,11 @@ function offerBinding(view: ApiView): Choice {
       label: 'bind the sender to a role',
       why: "The token doesn't belong to a user.",
     };
-  return offer('role', label, isTooLate ? 'It has already passed authorization.' : undefined);
+  return createChoice(
+    'role',
+    label,
+    isTooLate ? 'It has already passed authorization.' : undefined,
+  );
 }
 
 function explainNoBody({ request }: ApiView): string | undefined {

@@ -1,5 +1,5 @@
 import { type Deployment, type ReplicaSet, revisionOf, type Stored } from 'course/kit';
-import { type Choice, nextAfter, offer } from '#simulation';
+import { type Choice, createChoice, nextAfter } from '#simulation';
 import { sizeOf, versionOf } from './part.ts';
 
 /** The values that the user can cycle through. */
@@ -26,8 +26,8 @@ export function listChoices(view: RolloutView): Choice[] {
       : '';
   const { maxSurge, maxUnavailable } = nextRollingUpdateValues(deployment);
   return [
-    offer('release', `release ${nextVersion}`, limitReason),
-    offer('break', `release ${nextVersion}, which crashes`, limitReason),
+    createChoice('release', `release ${nextVersion}`, limitReason),
+    createChoice('break', `release ${nextVersion}, which crashes`, limitReason),
     offerUndo(view),
     deployment.spec?.paused
       ? { id: 'resume', label: 'resume the Deployment' }
@@ -35,7 +35,11 @@ export function listChoices(view: RolloutView): Choice[] {
     { id: 'scale', label: `scale to ${nextSize(deployment)}` },
     { id: 'surge', label: `set maxSurge to ${maxSurge}` },
     { id: 'unavailable', label: `set maxUnavailable to ${maxUnavailable}` },
-    offer('fail', 'make a Pod fail for a while', hasAvailablePods ? '' : 'No Pod is available.'),
+    createChoice(
+      'fail',
+      'make a Pod fail for a while',
+      hasAvailablePods ? '' : 'No Pod is available.',
+    ),
   ];
 }
 

@@ -5,7 +5,7 @@ import {
   type Random,
   seededRandom,
 } from 'course/kit';
-import { type Choice, type Frame, listNames, offer, type SimulationRun } from '#simulation';
+import { type Choice, createChoice, type Frame, listNames, type SimulationRun } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
 import { describeWrite } from './describe-write.ts';
 import { drawOwnerGraph } from './garbage-picture.ts';
@@ -80,7 +80,7 @@ export class GarbageWorld implements SimulationRun {
         label,
         ...(!shop && gone('shop')),
       })),
-      offer('again', 'recreate shop', shop && 'shop still exists.'),
+      createChoice('again', 'recreate shop', shop && 'shop still exists.'),
       { id: 'blog', label: 'delete blog', ...(!blog && gone('blog')) },
     ];
   }

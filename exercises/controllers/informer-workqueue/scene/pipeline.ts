@@ -24,7 +24,7 @@ export class MismatchError extends Error {
   readonly mismatch: Mismatch;
 
   constructor(mismatch: Mismatch) {
-    super(mismatch.came);
+    super(mismatch.actual);
     this.mismatch = mismatch;
   }
 }
@@ -130,10 +130,10 @@ export class Pipeline {
       const caption = { asked, answered: `the ${row} ${describeItems(items)}`, meaning: '' };
       await stage.show('pipeline.play', ({ args }: Call<[Move[]]>) =>
         args[0].length === this.#moves.length
-          ? { ...caption, travels: { from, to, label } }
+          ? { ...caption, arrow: { from, to, label } }
           : undefined,
       );
-    } else stage.seen(`The ${to} receives "${label}".`, { from, to, label });
+    } else stage.narrate(`The ${to} receives "${label}".`, { from, to, label });
     if (mismatch) throw new MismatchError(await this.#showConsequences(mismatch));
   }
 
@@ -145,22 +145,22 @@ export class Pipeline {
       const missing = this.#listStored().filter((each) => !cache.includes(each));
       const came =
         stale.length > 0 ? `still ${describeItems(stale)}` : `is missing ${missing.join(', ')}`;
-      return { wanted: 'a cache that matches the apiserver', came: `your cache ${came}` };
+      return { expected: 'a cache that matches the apiserver', actual: `your cache ${came}` };
     }
     if (hasMismatch(this.#rows.heard))
       return {
-        wanted: `the handler to receive ${expected.heard!.join(', ')}`,
-        came: `it received ${heard.join(', ') || 'nothing'}`,
+        expected: `the handler to receive ${expected.heard!.join(', ')}`,
+        actual: `it received ${heard.join(', ') || 'nothing'}`,
       };
     if (hasMismatch(this.#rows.taken))
       return {
-        wanted: `the worker to get ${expected.taken}`,
-        came: `it ${describeItems(taken, 'has no key')}`,
+        expected: `the worker to get ${expected.taken}`,
+        actual: `it ${describeItems(taken, 'has no key')}`,
       };
     if (!expected.queue || String(expected.queue) === String(queue)) return undefined;
     return {
-      wanted: `${expected.queue.join(', ') || 'no key'} in the queue`,
-      came: `your queue ${describeItems(queue)}`,
+      expected: `${expected.queue.join(', ') || 'no key'} in the queue`,
+      actual: `your queue ${describeItems(queue)}`,
     };
   }
 
@@ -168,7 +168,7 @@ export class Pipeline {
    * Shows the consequences of a mismatch by acting like a controller that trusts the cache and the
    * queue. From step 4 on, every worker that gets the deleted Pod's key replaces it.
    */
-  async #showConsequences({ wanted, came }: Mismatch): Promise<Mismatch> {
+  async #showConsequences({ expected, actual }: Mismatch): Promise<Mismatch> {
     const { cache, heard, queue, taken } = this.#lastOutcome;
     const held = this.step === 4 ? this.#moves.filter((move) => move.do === 'get').length : 0;
     const workers =
@@ -182,10 +182,10 @@ export class Pipeline {
     if (hasWrongCount) this.#note = `wants ${countNoun(replicas, 'Pod')}, has ${size}`;
     await this.settle();
     return {
-      wanted,
-      came: hasWrongCount
-        ? `${came}. That leaves ${countNoun(size, 'Pod')} instead of ${replicas}`
-        : came,
+      expected,
+      actual: hasWrongCount
+        ? `${actual}. That leaves ${countNoun(size, 'Pod')} instead of ${replicas}`
+        : actual,
     };
   }
 

@@ -10,9 +10,9 @@ import {
 import {
   type Choice,
   countNoun,
+  createChoice,
   type Frame,
   listNames,
-  offer,
   type SimulationRun,
 } from '#simulation';
 import { SmallCluster, syncKey, WriteLog } from '#small-cluster';
@@ -58,13 +58,13 @@ export class JobWorld implements SimulationRun {
     );
     const isFinished = this.#isFinished;
     return [
-      offer('delete', 'delete all finished Pods', hasFinishedPods ? '' : 'There are none.'),
-      offer('crash', 'crash the controller'),
-      offer('fail', 'make a Pod fail', hasRunningPods ? '' : 'No Pod is running.'),
+      createChoice('delete', 'delete all finished Pods', hasFinishedPods ? '' : 'There are none.'),
+      createChoice('crash', 'crash the controller'),
+      createChoice('fail', 'make a Pod fail', hasRunningPods ? '' : 'No Pod is running.'),
       this.#job.spec?.suspend
-        ? offer('resume', 'resume the Job')
-        : offer('suspend', 'suspend the Job', isFinished ? 'The Job has finished.' : ''),
-      offer('again', 'rerun the Job', isFinished ? '' : "The Job hasn't finished yet."),
+        ? createChoice('resume', 'resume the Job')
+        : createChoice('suspend', 'suspend the Job', isFinished ? 'The Job has finished.' : ''),
+      createChoice('again', 'rerun the Job', isFinished ? '' : "The Job hasn't finished yet."),
     ];
   }
 

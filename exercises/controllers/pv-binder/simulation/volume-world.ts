@@ -1,5 +1,5 @@
 import { type Random, seededRandom } from 'course/kit';
-import { type Choice, type Frame, offer, type SimulationRun } from '#simulation';
+import { type Choice, createChoice, type Frame, type SimulationRun } from '#simulation';
 import { type ClientRequest, RelayClient, SmallCluster, WriteLog } from '#small-cluster';
 import { tellWrite } from './controller-news.ts';
 import { type Claim, makeClaim, makeVolume, type Volume, type VolumePart } from './part.ts';
@@ -47,7 +47,7 @@ export class VolumeWorld implements SimulationRun {
         ? { id: 'delete', label: `delete ${oldest.metadata.name}` }
         : { id: 'delete', label: 'delete a claim', why: 'There are no claims.' },
       { id: 'volume', label: 'add a 3Gi volume', ...full('volumes', 'volumes') },
-      offer('clean', 'remove released volumes', !released && 'No volume is Released.'),
+      createChoice('clean', 'remove released volumes', !released && 'No volume is Released.'),
     ];
   }
 

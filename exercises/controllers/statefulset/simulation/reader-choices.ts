@@ -1,5 +1,5 @@
 import type { Pod, StatefulSet, Stored } from 'course/kit';
-import { type Choice, offer } from '#simulation';
+import { type Choice, createChoice } from '#simulation';
 import { podName } from './part.ts';
 
 const ordinals = [0, 1, 2];
@@ -17,12 +17,12 @@ export function readerChoices(
     isCut
       ? { id: 'join', label: 'reconnect the node of db-1' }
       : { id: 'cut', label: 'disconnect the node of db-1' },
-    offer(
+    createChoice(
       'more',
       'scale up by one Pod',
       replicas >= mostPods && `there are only ${mostPods} nodes`,
     ),
-    offer('fewer', 'scale down by one Pod', replicas === 0 && 'replicas is already 0'),
+    createChoice('fewer', 'scale down by one Pod', replicas === 0 && 'replicas is already 0'),
     { id: 'image', label: 'change the image' },
   ];
 }

@@ -2,9 +2,9 @@ import { fromKey, type MultiVersionStore, type Random } from 'course/kit';
 import {
   type Choice,
   countNoun,
+  createChoice,
   type Frame,
   listNames,
-  offer,
   type SimulationRun,
 } from '#simulation';
 import { askOrRefusal } from './refusal.ts';
@@ -131,7 +131,7 @@ export class StoreWorld implements SimulationRun {
     const at = this.reader?.revision ?? revision;
     return [
       { id: 'read-newest', label: `read at ${revision}, the latest` },
-      offer(
+      createChoice(
         'read-back',
         `read the previous revision, ${at - 1}`,
         at <= 1 && 'Revision 1 is the first.',

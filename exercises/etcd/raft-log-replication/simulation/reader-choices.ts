@@ -1,4 +1,4 @@
-import { type Choice, offer } from '#simulation';
+import { type Choice, createChoice } from '#simulation';
 import type { PeerView } from './peer.ts';
 import { type RaftCluster, twoParts } from './raft-cluster.ts';
 
@@ -18,7 +18,7 @@ export function readerChoices(cluster: RaftCluster, views: readonly PeerView[]):
     ...views.map((view) => offerProposal(view, cluster.nextValue)),
     ...views.map(({ id }) => offerHold(id, cluster)),
     offerPartition(views),
-    offer('mend', 'repair all links', cluster.isWhole && 'All links are working.'),
+    createChoice('mend', 'repair all links', cluster.isWhole && 'All links are working.'),
     cluster.storms
       ? { id: 'calm', label: 'stop dropping messages' }
       : { id: 'storm', label: 'drop one in three messages' },

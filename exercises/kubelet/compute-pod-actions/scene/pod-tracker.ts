@@ -1,7 +1,7 @@
 import { hashContainer, type PodSpec, type RuntimeContainer } from 'course/kit';
 import {
   type ActionsCall,
-  type CallWords,
+  type CallSummary,
   type ClusterPicture,
   type Mismatch,
   mapPods,
@@ -78,7 +78,7 @@ export class PodTracker {
    * Records a call. Returns a description if it's the first call in the key state or the first
    * mistake.
    */
-  handleCall(call: ActionsCall): CallWords | undefined {
+  handleCall(call: ActionsCall): CallSummary | undefined {
     const { name, expectedActions, keyState, explanation, step } = this.scenario;
     for (const run of call.args[1].containers.toReversed()) {
       const mine = (this.#items.get(run.id) ?? { mine: this.#startedByLearner.get(run.name) }).mine;
@@ -103,8 +103,8 @@ export class PodTracker {
         : undefined;
     this.#markMistake(actions, expected === 'do nothing' ? [] : expected.split(', '));
     this.mistake = {
-      wanted: `"${expected}" for Pod ${name} (${observed})`,
-      came: `your function returned "${answered}". See step ${observed === 'new' ? sandboxStep : step}`,
+      expected: `"${expected}" for Pod ${name} (${observed})`,
+      actual: `your function returned "${answered}". See step ${observed === 'new' ? sandboxStep : step}`,
     };
     return { ...summary, meaning: '' };
   }

@@ -10,7 +10,7 @@ export interface PodView {
   readonly pod: Stored<Pod> | undefined;
   readonly now: number;
   /** When the Pod was bound, in milliseconds. */
-  readonly since: number;
+  readonly boundAt: number;
   readonly processes: FakeProcesses;
   readonly timelines: ContainerTimelines;
   /** When each container in crash loop backoff will restart, by name. */
@@ -57,7 +57,7 @@ function drawHeading(canvas: Canvas, pod: Stored<Pod>, view: PodView): void {
   const suffix = metadata.deletionTimestamp ? ', being deleted' : '';
   canvas.put(1, 0, `Pod web on n1${suffix}`, 'strong');
   canvas.put(columns.restarts, 0, `restartPolicy ${spec?.restartPolicy}`);
-  canvas.put(70, 0, formatElapsed(view.now - view.since).padStart(5));
+  canvas.put(70, 0, formatElapsed(view.now - view.boundAt).padStart(5));
   const phase = status?.phase ?? 'Pending';
   canvas.put(1, 1, phase, phaseTones[phase] ?? 'plain');
   canvas.put(columns.state, 1, `Ready ${ready ? 'True' : 'False'}`, ready ? 'good' : 'warn');

@@ -73,7 +73,7 @@ export class NodeWorld implements SimulationRun {
     const now = this.cluster.clock.now();
     return {
       sentences: this.narration,
-      picture: drawPod({ pod, now, since: boundAt, processes, timelines, startsAt }),
+      picture: drawPod({ pod, now, boundAt, processes, timelines, startsAt }),
     };
   }
 

@@ -1,4 +1,4 @@
-import { type Choice, nextAfter, offer } from '#simulation';
+import { type Choice, createChoice, nextAfter } from '#simulation';
 import { type Cluster, clusterChanges } from './cluster/cluster.ts';
 import { availableSenders, createRoute, type Route, type Sender } from './cluster/connection.ts';
 
@@ -7,7 +7,7 @@ export const burstSize = 30;
 
 /** The state that determines which choices are available. */
 export interface ChoiceState {
-  readonly call: Route;
+  readonly route: Route;
   readonly cluster: Cluster;
   readonly isProxyRunning: boolean;
 }
@@ -15,14 +15,14 @@ export interface ChoiceState {
 /**
  * Returns the user's choices: first for the connection, then for kube-proxy, then for the cluster.
  */
-export function getChoices({ call, cluster, isProxyRunning }: ChoiceState): Choice[] {
-  const isNodePort = withOtherDestination(call).destination === 'node-port';
+export function getChoices({ route, cluster, isProxyRunning }: ChoiceState): Choice[] {
+  const isNodePort = withOtherDestination(route).destination === 'node-port';
   return [
-    { id: 'sender', label: senderLabels[withNextSender(call, cluster).sender] },
-    offer(
+    { id: 'sender', label: senderLabels[withNextSender(route, cluster).sender] },
+    createChoice(
       'destination',
       `connect to the ${isNodePort ? 'node port' : 'cluster IP'}`,
-      call.sender === 'outside' && 'There is no route to a cluster IP from outside.',
+      route.sender === 'outside' && 'There is no route to a cluster IP from outside.',
     ),
     { id: 'crowd', label: `open ${burstSize} connections like this` },
     { id: 'proxy', label: isProxyRunning ? 'stop kube-proxy' : 'restart kube-proxy' },

@@ -48,7 +48,7 @@ export class KubeProxy {
   }
 
   /** Traces a connection's first packet, picking one of the possible outcomes at random. */
-  walk(connection: Connection): PacketOutcome {
+  traceFirstPacket(connection: Connection): PacketOutcome {
     return this.sample(this.possibleOutcomes(connection));
   }
 

@@ -24,7 +24,7 @@ import { SearchCosts } from './search-cost.ts';
 import { describeBurst, Tally } from './tally.ts';
 import { describeDelivery, describeIpvsDelivery } from './walk/describe-delivery.ts';
 import type { TraceEntry } from './walk/trace-entry.ts';
-import { walkOf } from './walk/walk.ts';
+import { buildTrace } from './walk/walk.ts';
 
 /**
  * A simulated node whose rules route connections to the web Service. Each step reveals more of a
@@ -76,16 +76,16 @@ export class PacketWorld implements SimulationRun {
   }
 
   frame(): Frame {
-    const { connection, cluster, passages, tally } = this;
+    const { connection, cluster, passages: trace, tally } = this;
     const costs = this.costs.of(connection.destination);
     const { isRunning: isProxyRunning } = this.proxy;
-    const view = { connection, cluster, isProxyRunning, passages, tally, costs };
+    const view = { connection, cluster, isProxyRunning, passages: trace, tally, costs };
     return { sentences: this.said, picture: drawPacket(view) };
   }
 
   private get view(): ChoiceState {
     const { connection: route, cluster, proxy } = this;
-    return { call: route, cluster, isProxyRunning: proxy.isRunning };
+    return { route, cluster, isProxyRunning: proxy.isRunning };
   }
 
   /** Opens a connection, abandoning the current one. */
@@ -93,9 +93,9 @@ export class PacketWorld implements SimulationRun {
     this.connection = { ...route, number: this.connection.number + 1 };
     this.passages = [];
     this.said.push(describeConnection(this.connection));
-    this.outcome = this.proxy.walk(this.connection);
+    this.outcome = this.proxy.traceFirstPacket(this.connection);
     this.pendingSteps = [
-      ...walkOf(this.proxy.rules, this.outcome).map((entry) => () => this.appendToTrace(entry)),
+      ...buildTrace(this.proxy.rules, this.outcome).map((entry) => () => this.appendToTrace(entry)),
       () => this.deliver(),
       () => this.compareWithIpvs(),
     ];

@@ -1,11 +1,11 @@
 import type { Node, NodeInfo, Random, Taint } from 'course/kit';
 import type { Workload } from './workload.ts';
 
-/** A taint that forbids, and one that only discourages. */
-export const gpu: Taint = { key: 'gpu', value: 'a100', effect: 'NoSchedule' };
-export const old: Taint = { key: 'old', value: 'yes', effect: 'PreferNoSchedule' };
+/** A taint that keeps Pods off a node, and one that only lowers its score. */
+export const gpuTaint: Taint = { key: 'gpu', value: 'a100', effect: 'NoSchedule' };
+export const oldTaint: Taint = { key: 'old', value: 'yes', effect: 'PreferNoSchedule' };
 
-/** A node as the reader can change it, with the Pods on it. */
+/** A simulated node that the user can change, and the Pods on it. */
 export class Machine {
   cordoned = false;
   gpu = false;
@@ -16,7 +16,7 @@ export class Machine {
   constructor(
     readonly name: string,
     readonly zone: string,
-    /** Thousandths of a CPU, and GiB. */
+    /** `cpu` is in millicores, and `memory` is in GiB. */
     readonly cpu: number,
     readonly memory: number,
   ) {}
@@ -26,7 +26,7 @@ export class Machine {
   }
 
   private get node(): Node {
-    const taints = [...(this.gpu ? [gpu] : []), ...(this.old ? [old] : [])];
+    const taints = [...(this.gpu ? [gpuTaint] : []), ...(this.old ? [oldTaint] : [])];
     return {
       apiVersion: 'v1',
       kind: 'Node',
@@ -42,18 +42,21 @@ export class Machine {
   }
 }
 
-/** Four nodes in two zones: in each zone one has an SSD; one has GPUs, another is old. */
-export function machines(random: Random): Machine[] {
-  const all = [
+/**
+ * Creates four nodes in two zones. One node in each zone has an SSD. One node has GPUs, and a
+ * different one is old.
+ */
+export function createMachines(random: Random): Machine[] {
+  const nodes = [
     new Machine('a', 'eu-1', 4000, 8),
     new Machine('b', 'eu-1', 3000, 8),
     new Machine('c', 'eu-2', 4000, 8),
     new Machine('d', 'eu-2', 3000, 8),
   ];
-  all[random.intn(2)]!.ssd = true;
-  all[2 + random.intn(2)]!.ssd = true;
-  const special = random.intn(4);
-  all[special]!.gpu = true;
-  all[(special + 1 + random.intn(3)) % 4]!.old = true;
-  return all;
+  nodes[random.intn(2)]!.ssd = true;
+  nodes[2 + random.intn(2)]!.ssd = true;
+  const gpuIndex = random.intn(4);
+  nodes[gpuIndex]!.gpu = true;
+  nodes[(gpuIndex + 1 + random.intn(3)) % 4]!.old = true;
+  return nodes;
 }

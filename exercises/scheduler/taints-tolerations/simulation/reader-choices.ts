@@ -1,17 +1,20 @@
-import { type Choice, offer } from '#simulation';
+import { type Choice, createChoice } from '#simulation';
 import type { ClusterView } from './cluster-picture.ts';
 import type { Machine } from './machine.ts';
 import { scorerNames } from './plugins.ts';
 
-const mostWeight = 9;
-const leastCpu = 125;
-const mostCpu = 8000;
+const maxWeight = 9;
+const minMillicores = 125;
+const maxMillicores = 8000;
 
-/** What the reader may do: to the Pods first, because this helps a Pod that finds no node; then to each node, to the weights. */
-export function readerChoices(view: ClusterView): Choice[] {
+/**
+ * Returns the user's choices. Pod changes come first, because they help a Pod that fits nowhere.
+ * Node changes and weights follow.
+ */
+export function getChoices(view: ClusterView): Choice[] {
   return [
-    ...view.machines.map(offerDeletion),
-    ...offerResizing(view),
+    ...view.machines.map(deleteChoice),
+    ...resizeChoices(view),
     ...view.machines.map(({ name, gpu }) => ({
       id: `gpu-${name}`,
       label: gpu ? `remove taint gpu from ${name}` : `taint ${name} gpu=a100:NoSchedule`,
@@ -28,29 +31,31 @@ export function readerChoices(view: ClusterView): Choice[] {
       id: `cordon-${name}`,
       label: `${cordoned ? 'uncordon' : 'cordon'} ${name}`,
     })),
-    ...offerWeights(view),
+    ...weightChoices(view),
   ];
 }
 
-function offerResizing({ queue: [next] }: ClusterView): Choice[] {
-  const none = next ? undefined : 'The queue is empty.';
-  const small = next && next.cpu <= leastCpu ? `It requests only ${next.size}.` : undefined;
-  const large = next && next.cpu * 2 > mostCpu ? `It already requests ${next.size}.` : undefined;
+function resizeChoices({ queue: [next] }: ClusterView): Choice[] {
+  const emptyReason = next ? undefined : 'The queue is empty.';
+  const tooSmallReason =
+    next && next.cpu <= minMillicores ? `It requests only ${next.size}.` : undefined;
+  const tooLargeReason =
+    next && next.cpu * 2 > maxMillicores ? `It already requests ${next.size}.` : undefined;
   const name = next?.name ?? 'a Pod';
   return [
-    offer('halve', `halve ${name}'s request`, none ?? small),
-    offer('double', `double ${name}'s request`, none ?? large),
+    createChoice('halve', `halve ${name}'s request`, emptyReason ?? tooSmallReason),
+    createChoice('double', `double ${name}'s request`, emptyReason ?? tooLargeReason),
   ];
 }
 
-function offerWeights({ weights }: ClusterView): Choice[] {
+function weightChoices({ weights }: ClusterView): Choice[] {
   return scorerNames.flatMap((name) => [
-    offer(
+    createChoice(
       `more-${name}`,
       `raise the weight of ${name}`,
-      weights[name] >= mostWeight ? `It's already at the maximum of ${mostWeight}.` : undefined,
+      weights[name] >= maxWeight ? `It's already at the maximum of ${maxWeight}.` : undefined,
     ),
-    offer(
+    createChoice(
       `less-${name}`,
       `lower the weight of ${name}`,
       weights[name] <= 0 ? "It's already 0." : undefined,
@@ -58,9 +63,9 @@ function offerWeights({ weights }: ClusterView): Choice[] {
   ]);
 }
 
-function offerDeletion({ name, pods }: Machine): Choice {
+function deleteChoice({ name, pods }: Machine): Choice {
   const last = pods.at(-1);
-  return offer(
+  return createChoice(
     `delete-${name}`,
     last ? `delete ${last.name} on ${name}` : `delete a Pod on ${name}`,
     last ? undefined : `There are no Pods on ${name}.`,

@@ -1,11 +1,11 @@
 import type { Pod, Random } from 'course/kit';
 
-/** A kind of Pod. `wish` is its rule in words. */
-interface Kind {
+/** A template for Pods. `constraintText` describes its scheduling constraint. */
+interface WorkloadTemplate {
   readonly name: string;
   readonly cpu: number;
   readonly memory: number;
-  readonly wish: string;
+  readonly constraintText: string;
   readonly spec: Partial<NonNullable<Pod['spec']>>;
 }
 
@@ -13,12 +13,12 @@ const requirement = (key: string, value: string) => ({
   matchExpressions: [{ key, operator: 'In' as const, values: [value] }],
 });
 
-const kinds: readonly Kind[] = [
+const templates: readonly WorkloadTemplate[] = [
   {
     name: 'web',
     cpu: 500,
     memory: 1024,
-    wish: 'prefers zone eu-1',
+    constraintText: 'prefers zone eu-1',
     spec: {
       affinity: {
         nodeAffinity: {
@@ -29,12 +29,12 @@ const kinds: readonly Kind[] = [
       },
     },
   },
-  { name: 'api', cpu: 1000, memory: 1024, wish: 'can run anywhere', spec: {} },
+  { name: 'api', cpu: 1000, memory: 1024, constraintText: 'can run anywhere', spec: {} },
   {
     name: 'db',
     cpu: 1000,
     memory: 3072,
-    wish: 'requires disk=ssd',
+    constraintText: 'requires disk=ssd',
     spec: {
       affinity: {
         nodeAffinity: {
@@ -49,25 +49,25 @@ const kinds: readonly Kind[] = [
     name: 'train',
     cpu: 1500,
     memory: 2048,
-    wish: 'tolerates the gpu taint',
+    constraintText: 'tolerates the gpu taint',
     spec: { tolerations: [{ key: 'gpu', operator: 'Exists', effect: 'NoSchedule' }] },
   },
 ];
 
-/** A Pod of the queue; its request can be changed until it has a node. */
+/** A simulated Pod. Its request can change until it's bound to a node. */
 export class Workload {
-  /** Which plugins refused it when it was last tried. */
-  refusedBy: ReadonlySet<string> = new Set();
+  /** The plugins that rejected it in its last scheduling attempt. */
+  rejectedBy: ReadonlySet<string> = new Set();
 
   constructor(
     readonly name: string,
-    private readonly kind: Kind,
+    private readonly kind: WorkloadTemplate,
     public cpu = kind.cpu,
     public memory = kind.memory,
   ) {}
 
-  get wish(): string {
-    return this.kind.wish;
+  get constraintText(): string {
+    return this.kind.constraintText;
   }
 
   get pod(): Pod {
@@ -83,7 +83,7 @@ export class Workload {
     };
   }
 
-  /** Its request in a few characters. */
+  /** Its request as a short string, such as `500m, 1024Mi`. */
   get size(): string {
     return `${this.cpu}m, ${this.memory}Mi`;
   }
@@ -94,8 +94,8 @@ export class Workload {
   }
 }
 
-/** The next Pod that somebody creates. */
-export function drawWorkload(number: number, random: Random): Workload {
-  const kind = kinds[random.intn(kinds.length)]!;
-  return new Workload(`${kind.name}-${number}`, kind);
+/** Creates a Pod from a random template. */
+export function randomWorkload(number: number, random: Random): Workload {
+  const template = templates[random.intn(templates.length)]!;
+  return new Workload(`${template.name}-${number}`, template);
 }

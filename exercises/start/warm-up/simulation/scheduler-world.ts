@@ -3,9 +3,9 @@ import type { NodeLoad } from '#exercise/start/warm-up';
 import {
   type Choice,
   countNoun,
+  createChoice,
   type Frame,
   listNames,
-  offer,
   type SimulationRun,
   showCluster,
 } from '#simulation';
@@ -59,7 +59,7 @@ export class SchedulerWorld implements SimulationRun {
     }));
     const full = this.#cluster.podCount >= mostPods;
     const why = `The picture only has room for ${mostPods} Pods.`;
-    return [...nodes, offer('pod', 'add a Pod', full && why)];
+    return [...nodes, createChoice('pod', 'add a Pod', full && why)];
   }
 
   choose(id: string): void {

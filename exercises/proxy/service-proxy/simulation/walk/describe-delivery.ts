@@ -4,7 +4,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { Route } from '../cluster/connection.ts';
 import { endpointOf, findPodByEndpoint, type PodState, type WebPod } from '../cluster/web-pods.ts';
 import { getEndpoint } from '../kube-proxy.ts';
-import { percent } from './rule-words.ts';
+import { formatPercent } from './rule-words.ts';
 import type { TraceEntry } from './trace-entry.ts';
 
 /** Describes what happens to a packet after it has been through all the rules. */
@@ -13,7 +13,7 @@ export function describeDelivery(outcome: PacketOutcome, pods: readonly WebPod[]
   if (verdict !== 'ACCEPT') return describeNoConnection(verdict);
   const endpoint = getEndpoint(outcome);
   const pod = pods.find((each) => endpointOf(each) === endpoint);
-  const condition = `${percent(probability)} go there`;
+  const condition = `${formatPercent(probability)} go there`;
   if (!pod)
     return {
       outcome: 'ends',
@@ -23,7 +23,7 @@ export function describeDelivery(outcome: PacketOutcome, pods: readonly WebPod[]
       sentence: `The packet is sent to ${endpoint}. No web Pod has that address.`,
     };
   const { name, nodeName, state } = pod;
-  const share = probability > 0.999 ? 'All' : `${percent(probability)} of`;
+  const share = probability > 0.999 ? 'All' : `${formatPercent(probability)} of`;
   return {
     outcome: state === 'ready' ? 'fits' : 'ends',
     place: `Pod ${name} on ${nodeName}`,

@@ -1,6 +1,11 @@
 import type { IptablesRules, PacketStep } from 'course/kit';
 import { findPodByEndpoint } from '../cluster/web-pods.ts';
-import { conditionWords, diceOf, effectWords, percent } from './rule-words.ts';
+import {
+  formatConditions,
+  formatPercent,
+  formatTarget,
+  getMatchProbability,
+} from './rule-words.ts';
 import type { TraceEntry } from './trace-entry.ts';
 
 /**
@@ -15,14 +20,14 @@ export function describeRule(rules: IptablesRules, step: PacketStep): TraceEntry
   const entry = {
     place: location,
     rule: `${number} of ${chainRules.length}`,
-    condition: conditionWords(rule),
+    condition: formatConditions(rule),
     effect: describeEffect(rules, step),
   };
-  const isRandomMiss = diceOf(rule) !== undefined && unmet?.includes('--probability');
+  const isRandomMiss = getMatchProbability(rule) !== undefined && unmet?.includes('--probability');
   if (unmet === undefined || isRandomMiss) {
     const followsRandomRule = chainRules
       .slice(0, number - 1)
-      .some((each) => diceOf(each) !== undefined);
+      .some((each) => getMatchProbability(each) !== undefined);
     const sentence = `${location}, rule ${entry.rule}${formatRuleClause(step, entry, followsRandomRule)}`;
     return { ...entry, outcome: isRandomMiss ? 'passed by' : 'fits', sentence };
   }
@@ -44,9 +49,9 @@ const markMasqChain = 'KUBE-MARK-MASQ';
  * `KUBE-SEP-XPGD46QRK7WJZT7O (a)`.
  */
 function describeEffect(rules: IptablesRules, { rule }: PacketStep): string {
-  const effect = effectWords(rule);
+  const effect = formatTarget(rule);
   if (rule.target?.kind !== 'jump') return effect;
-  const targets = rules.nat.get(rule.target.chain)?.rules.map(effectWords) ?? [];
+  const targets = rules.nat.get(rule.target.chain)?.rules.map(formatTarget) ?? [];
   const pod = targets.map(findPodByEndpoint).find((each) => each !== undefined);
   return pod ? `${effect} (${pod.name})` : effect;
 }
@@ -57,9 +62,9 @@ function formatRuleClause(
   /** Whether earlier random rules have already taken a share of the packets. */
   followsRandomRule: boolean,
 ): string {
-  const probability = diceOf(rule);
+  const probability = getMatchProbability(rule);
   if (probability !== undefined)
-    return `, at random: ${percent(probability)}${followsRandomRule ? ' of the rest' : ''} go to ${effect}. This packet does${unmet ? ' not' : ''}.`;
+    return `, at random: ${formatPercent(probability)}${followsRandomRule ? ' of the rest' : ''} go to ${effect}. This packet does${unmet ? ' not' : ''}.`;
   if (effect === markMasqChain)
     return `, matches: ${condition}. The packet is marked, so that its source will be rewritten (SNAT).`;
   if (rule.target?.kind === 'DNAT') return `: the destination becomes ${effect} (DNAT).`;

@@ -1,14 +1,14 @@
 import type { IptablesMatch, IptablesRule } from 'course/kit';
 
-/** What a rule asks of a packet, in words: `to 10.96.0.7, port 80`. What it must not be comes first. */
-export function conditionWords({ matches }: IptablesRule): string {
-  const asked = matches.toSorted((one, other) => Number(other.not) - Number(one.not));
-  const words = asked.map(matchWords).filter((each) => each !== '');
-  return words.join(', ') || 'any packet';
+/** Formats a rule's conditions, negated ones first, such as `to 10.96.0.7, port 80`. */
+export function formatConditions({ matches }: IptablesRule): string {
+  const sorted = matches.toSorted((a, b) => Number(b.not) - Number(a.not));
+  const text = sorted.map(formatMatch).filter((each) => each !== '');
+  return text.join(', ') || 'any packet';
 }
 
-/** What it does then: the name of a chain to go on in, or an act. */
-export function effectWords({ target }: IptablesRule): string {
+/** Formats a rule's target: the chain that it jumps to, or its action. */
+export function formatTarget({ target }: IptablesRule): string {
   if (!target) return 'counted';
   switch (target.kind) {
     case 'jump':
@@ -22,24 +22,24 @@ export function effectWords({ target }: IptablesRule): string {
   }
 }
 
-/** The share of packets that a rule's dice let in; undefined for a rule without dice. */
-export function diceOf({ matches }: IptablesRule): number | undefined {
+/** Returns the probability of a rule's random match, or undefined if it has none. */
+export function getMatchProbability({ matches }: IptablesRule): number | undefined {
   for (const match of matches)
     if (match.kind === 'random') return match.not ? 1 - match.probability : match.probability;
   return undefined;
 }
 
-/** `33%` */
-export function percent(share: number): string {
+/** Formats a fraction as a percentage, such as `33%`. */
+export function formatPercent(share: number): string {
   return `${Math.round(share * 100)}%`;
 }
 
-function matchWords(match: IptablesMatch): string {
-  const words = plainWords(match);
-  return match.not && words ? `not ${words}` : words;
+function formatMatch(match: IptablesMatch): string {
+  const text = formatPositiveMatch(match);
+  return match.not && text ? `not ${text}` : text;
 }
 
-function plainWords(match: IptablesMatch): string {
+function formatPositiveMatch(match: IptablesMatch): string {
   switch (match.kind) {
     case 'source':
       return `from ${match.network}`;
@@ -54,7 +54,7 @@ function plainWords(match: IptablesMatch): string {
     case 'mark':
       return 'marked';
     case 'random':
-      return `random ${percent(match.probability)}`;
+      return `random ${formatPercent(match.probability)}`;
     case 'recent':
       return 'seen before';
     default:

@@ -1,19 +1,22 @@
 import type { IptablesRules, PacketOutcome, PacketStep } from 'course/kit';
 import { describeRule } from './describe-rule.ts';
-import { tablePassage } from './table-passage.ts';
+import { describeTable } from './table-passage.ts';
 import type { TraceEntry } from './trace-entry.ts';
 
-/** What a packet goes through, without the rules that do not fit it: rule by rule until its destination is chosen, then table by table. */
-export function walkOf(rules: IptablesRules, { steps }: PacketOutcome): TraceEntry[] {
-  const [choosing = [], ...later] = byTable(steps);
+/**
+ * Builds a packet's trace, skipping rules that don't apply. It has one entry per rule until the
+ * destination is chosen, then one per table.
+ */
+export function buildTrace(rules: IptablesRules, { steps }: PacketOutcome): TraceEntry[] {
+  const [natSteps = [], ...laterTables] = groupByTable(steps);
   return [
-    ...choosing.flatMap((step) => describeRule(rules, step) ?? []),
-    ...later.map((each) => tablePassage(each)),
+    ...natSteps.flatMap((step) => describeRule(rules, step) ?? []),
+    ...laterTables.map((each) => describeTable(each)),
   ];
 }
 
-/** Steps that come one after the other in the same table. */
-function byTable(steps: readonly PacketStep[]): PacketStep[][] {
+/** Groups consecutive steps that belong to the same table. */
+function groupByTable(steps: readonly PacketStep[]): PacketStep[][] {
   const tables: PacketStep[][] = [];
   for (const step of steps) {
     const last = tables.at(-1);
