@@ -1,5 +1,5 @@
 import type { Simulation } from '#simulation';
-import { type ResourcesPart, ResourcesWorld } from './simulation/room-world.ts';
+import { type ResourcesPart, ResourcesWorld } from './simulation/resources-world.ts';
 
 /** Simulates three nodes filling up under a scheduler that considers only resource requests. */
 export const simulation: Simulation<ResourcesPart> = {

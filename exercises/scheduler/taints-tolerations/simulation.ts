@@ -1,6 +1,6 @@
 import type { Simulation } from '#simulation';
-import { SchedulerWorld } from './simulation/cluster-world.ts';
 import type { AffinityPart, ResourcesPart, TaintsPart } from './simulation/plugins.ts';
+import { SchedulerWorld } from './simulation/scheduler-world.ts';
 
 /** The other scheduler exercises that this simulation uses. */
 interface OtherParts {

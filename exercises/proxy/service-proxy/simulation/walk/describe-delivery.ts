@@ -4,7 +4,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { Route } from '../cluster/connection.ts';
 import { endpointOf, findPodByEndpoint, type PodState, type WebPod } from '../cluster/web-pods.ts';
 import { getEndpoint } from '../kube-proxy.ts';
-import { formatPercent } from './rule-words.ts';
+import { formatPercent } from './format-rule.ts';
 import type { TraceEntry } from './trace-entry.ts';
 
 /** Describes what happens to a packet after it has been through all the rules. */

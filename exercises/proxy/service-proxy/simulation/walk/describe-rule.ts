@@ -5,7 +5,7 @@ import {
   formatPercent,
   formatTarget,
   getMatchProbability,
-} from './rule-words.ts';
+} from './format-rule.ts';
 import type { TraceEntry } from './trace-entry.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { PacketStep } from 'course/kit';
 import { node } from '../cluster/addresses.ts';
-import { formatConditions } from './rule-words.ts';
+import { formatConditions } from './format-rule.ts';
 import type { TraceEntry } from './trace-entry.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { IptablesRules, PacketOutcome, PacketStep } from 'course/kit';
 import { describeRule } from './describe-rule.ts';
-import { describeTable } from './table-passage.ts';
+import { describeTable } from './describe-table.ts';
 import type { TraceEntry } from './trace-entry.ts';
 
 /**

@@ -1,6 +1,7 @@
 import { type Random, seededRandom } from 'course/kit';
 import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
-import { type ClusterView, drawScheduler } from './cluster-picture.ts';
+import { getChoices } from './choices.ts';
+import { type ClusterView, drawScheduler } from './draw-scheduler.ts';
 import { createMachines, type Machine } from './machine.ts';
 import {
   type AffinityPart,
@@ -12,7 +13,6 @@ import {
   type TaintsPart,
   type Verdict,
 } from './plugins.ts';
-import { getChoices } from './reader-choices.ts';
 import { randomWorkload, type Workload } from './workload.ts';
 
 const targetQueueLength = 3;

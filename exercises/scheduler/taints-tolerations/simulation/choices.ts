@@ -1,5 +1,5 @@
 import { type Choice, createChoice } from '#simulation';
-import type { ClusterView } from './cluster-picture.ts';
+import type { ClusterView } from './draw-scheduler.ts';
 import type { Machine } from './machine.ts';
 import { scorerNames } from './plugins.ts';
 

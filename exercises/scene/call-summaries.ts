@@ -9,8 +9,8 @@ import {
   type Stored,
   tracePacket,
 } from 'course/kit';
-import { servicePort } from './props.ts';
 import type { Call, CallSummarizer, CallSummary } from './scene.ts';
+import { servicePort } from './web-app.ts';
 
 /** Returns the names of the Pods that were created or deleted during a call. */
 export function podsWritten({ wrote }: Call, verb: 'create' | 'delete'): string[] {
