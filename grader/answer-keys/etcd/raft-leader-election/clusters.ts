@@ -129,12 +129,12 @@ function restartInClusters(
   clusters: readonly ObservedCluster[],
   ids: readonly (readonly number[])[],
 ): void {
-  const all = clusters.flatMap((observed, i) => ids[i]!.map((id) => ({ observed, id })));
-  if (all.length === 0) return;
+  const restarts = clusters.flatMap((observed, i) => ids[i]!.map((id) => ({ observed, id })));
+  if (restarts.length === 0) return;
   const nodes = restartNodes(
-    all.map(({ observed, id }) => [observed.getConfig(id), observed.cluster.node(id)]),
+    restarts.map(({ observed, id }) => [observed.getConfig(id), observed.cluster.node(id)]),
   );
-  for (const [i, { observed, id }] of all.entries()) {
+  for (const [i, { observed, id }] of restarts.entries()) {
     observed.replacements.set(id, nodes[i]!);
     observed.cluster.start(id);
     observed.replacements.delete(id);
@@ -231,7 +231,8 @@ function observeMessages(observed: ObservedCluster, sent: readonly Message[]): v
     if (message.type === 'MsgHeartbeat') observed.leaders.set(message.from, message.term);
   }
   const hasVoteRequest = sent.some(({ type }) => type === 'MsgVote');
-  observed.stableTicks = hasVoteRequest || `${[...observed.leaders]}` !== before ? 0 : observed.stableTicks + 1;
+  observed.stableTicks =
+    hasVoteRequest || `${[...observed.leaders]}` !== before ? 0 : observed.stableTicks + 1;
 }
 
 function isVote(message: Message): boolean {

@@ -7,19 +7,21 @@ import { MvccStore } from '../mvcc-store/reference.ts';
 import { type Call, randomTransactions } from './random-transactions.ts';
 import { txn } from './reference.ts';
 
-// The references of store and transactions against the real etcd 3.4, call by call. More seeds or operations:
-// ETCD_SEEDS=1,2,3 ETCD_OPERATIONS=3000 npx vitest run grader/answer-keys/etcd/txn-cas-cad/etcd.test.ts
+// Compares the reference store and transactions with a real etcd 3.4, call by call. To run more
+// seeds or operations:
+// ETCD_SEEDS=1,2,3 ETCD_OPERATIONS=3000 npx vitest run
+// grader/answer-keys/etcd/txn-cas-cad/etcd.test.ts
 const seeds = (process.env.ETCD_SEEDS ?? '1').split(',').map(Number);
 const operations = Number(process.env.ETCD_OPERATIONS ?? 1000);
 
-describe.skipIf(!isEtcdInstalled())('the reference against the real etcd', () => {
+describe.skipIf(!isEtcdInstalled())('the reference solution compared with a real etcd', () => {
   const started: RealEtcd[] = [];
   afterAll(async () => {
     await Promise.all(started.map((etcd) => etcd.stop()));
   });
 
   it.each(seeds)(
-    `gives the same answer to each of ${operations} random transactions, seed %i`,
+    `returns the same response to each of ${operations} random transactions, seed %i`,
     async (seed) => {
       const etcd = await startRealEtcd();
       started.push(etcd);
@@ -28,15 +30,15 @@ describe.skipIf(!isEtcdInstalled())('the reference against the real etcd', () =>
       const store = new MvccStore();
       let count = 0;
       for (const call of randomTransactions(seed, operations, store)) {
-        const expected = await captureOutcome(() => asked(gateway, call, store.revision));
-        const answer = await captureOutcome(() => answered(store, call));
-        expect(answer, `call ${++count}: ${JSON.stringify(call)}`).toEqual(expected);
+        const expected = await captureOutcome(() => runOnEtcd(gateway, call, store.revision));
+        const actual = await captureOutcome(() => runOnStore(store, call));
+        expect(actual, `call ${++count}: ${JSON.stringify(call)}`).toEqual(expected);
       }
     },
   );
 });
 
-function answered(store: MvccStore, call: Call): object {
+function runOnStore(store: MvccStore, call: Call): object {
   switch (call.op) {
     case 'txn':
       return txn(store, call.request);
@@ -47,7 +49,7 @@ function answered(store: MvccStore, call: Call): object {
   }
 }
 
-function asked(gateway: EtcdGateway, call: Call, revision: number): Promise<object> {
+function runOnEtcd(gateway: EtcdGateway, call: Call, revision: number): Promise<object> {
   switch (call.op) {
     case 'txn':
       return gateway.txn(call.request);

@@ -2,9 +2,9 @@ import type { Mutant } from '../../../author/mutant.ts';
 
 const runAll = 'operations.map((operation) => runOperation(write, operation))';
 const swap = 'compareAndSwap(etcd, key, current?.modRevision ?? 0, value)';
-const ifClaimStands = "compare: [{ key, target: 'create', result: '=', than: createRevision }]";
+const claimIsValid = "compare: [{ key, target: 'create', result: '=', than: createRevision }]";
 
-/** Mistakes that people make with transactions and locks, each as one change to the reference. */
+/** Common mistakes with transactions and locks, each a single change to the reference solution. */
 export const mutants: Mutant[] = [
   {
     name: 'takes-one-condition-that-holds-for-enough',
@@ -262,7 +262,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'takes-any-key-of-its-name-for-its-claim',
-    find: ifClaimStands,
+    find: claimIsValid,
     replace: "compare: [{ key, target: 'create', result: '>', than: 0 }]",
     fails: [
       "Using and releasing a lock > doesn't release a later claim by the same owner (rules 15 and 17)",
@@ -271,7 +271,7 @@ export const mutants: Mutant[] = [
   },
   {
     name: 'loses-its-claim-with-the-next-write-to-its-key',
-    find: ifClaimStands,
+    find: claimIsValid,
     replace: "compare: [{ key, target: 'mod', result: '=', than: createRevision }]",
     fails: [
       'Using and releasing a lock > runs the operations of whileHeld as long as the claim is valid (rule 16)',

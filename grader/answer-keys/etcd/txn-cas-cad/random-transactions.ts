@@ -13,19 +13,27 @@ import {
 } from '../mvcc-store/random-calls.ts';
 import type { MvccStore } from '../mvcc-store/reference.ts';
 
-/** A call that both a store with our transactions and etcd's API can answer. */
+/** A call that both the reference solution and etcd's API support. */
 export type Call = { readonly op: 'txn'; readonly request: TxnRequest } | Compaction | Changes;
 
 /**
- * `count` random calls, nearly all of them transactions. They are made one by one while `store` answers them, because
- * revisions and conditions only make sense near what it holds.
+ * Yields `count` random calls, nearly all of them transactions. The caller must apply each to
+ * `store` before taking the next, because revisions and conditions are chosen near its current
+ * state.
  *
- * Left out, as `course/kit` has no words for it: transactions within transactions (etcd decides all their conditions
- * before any write, and gives 0 as their revision), conditions on ranges (over an empty range etcd compares with a
- * key-value of zeros). Left out, as it differs on purpose or is a quirk of etcd: leases that nobody granted, a sort
- * target without an order, an empty rangeEnd (on the wire it means "from the key on"), `compact(0)`, `changes` from the
- * compacted revision itself. Kept in, because the reference does the same: a deletion from a key on (`fromKey`) beside
- * puts, which etcd does not count as a double write.
+ * Not covered, because `course/kit` can't express them:
+ * - Nested transactions. etcd evaluates all their conditions before any write, and returns 0 as
+ *   their revision.
+ * - Conditions on ranges. For an empty range, etcd compares against a zeroed key-value.
+ *
+ * Not covered, because the store deliberately differs from etcd or etcd has a quirk:
+ * - Leases that were never granted.
+ * - A sort target without an order.
+ * - An empty rangeEnd, which on the wire means "from this key on".
+ * - `compact(0)`, and `changes` from the compacted revision itself.
+ *
+ * One quirk is covered, because the reference solution shares it: etcd doesn't treat an open-ended
+ * delete (`fromKey`) alongside puts as a duplicate write.
  */
 export function* randomTransactions(
   seed: number,
@@ -34,48 +42,54 @@ export function* randomTransactions(
 ): Generator<Call> {
   const random = new Random(seed);
   for (let i = 0; i < count; i++) {
-    const dice = random.below(200);
-    if (dice < 1) yield { op: 'changes', fromRevision: store.compactRevision + 1 };
-    else if (dice < 2) yield* randomCompaction(random, store);
-    else yield { op: 'txn', request: transaction(random, store) };
+    const roll = random.below(200);
+    if (roll < 1) yield { op: 'changes', fromRevision: store.compactRevision + 1 };
+    else if (roll < 2) yield* randomCompaction(random, store);
+    else yield { op: 'txn', request: randomTransaction(random, store) };
   }
   yield { op: 'changes', fromRevision: store.compactRevision + 1 };
 }
 
-function transaction(random: Random, store: MvccStore): TxnRequest {
+function randomTransaction(random: Random, store: MvccStore): TxnRequest {
   const request = {
-    compare: some(random, 3, () => condition(random, store)),
-    success: branch(random, store),
-    failure: branch(random, store),
+    compare: randomArray(random, 3, () => randomCondition(random, store)),
+    success: randomBranch(random, store),
+    failure: randomBranch(random, store),
   };
-  return random.oneIn(40) ? spoiled(random, request) : request;
+  return random.oneIn(40) ? corruptRequest(random, request) : request;
 }
 
-/** Mostly few operations on keys of their own, sometimes any: then double writes are likely. */
-function branch(random: Random, store: MvccStore): RequestOp[] {
-  const free = random.oneIn(5) ? undefined : new Set(keys);
-  return some(random, 6, () => operation(random, store)).filter(
-    ({ op, key }) => op !== 'put' || !free || free.delete(key),
+/**
+ * Returns a few operations. The puts usually have distinct keys, but sometimes don't, which makes
+ * duplicate writes likely.
+ */
+function randomBranch(random: Random, store: MvccStore): RequestOp[] {
+  const unusedKeys = random.oneIn(5) ? undefined : new Set(keys);
+  return randomArray(random, 6, () => randomOperation(random, store)).filter(
+    ({ op, key }) => op !== 'put' || !unusedKeys || unusedKeys.delete(key),
   );
 }
 
-function operation(random: Random, store: MvccStore): RequestOp {
-  const dice = random.below(20);
-  if (dice < 8) return randomPut(random);
-  if (dice < 11) return randomDeleteRange(random);
-  return randomRange(random, random.oneIn(3) ? past(random, store) : {});
+function randomOperation(random: Random, store: MvccStore): RequestOp {
+  const roll = random.below(20);
+  if (roll < 8) return randomPut(random);
+  if (roll < 11) return randomDeleteRange(random);
+  return randomRange(random, random.oneIn(3) ? randomPastRevision(random, store) : {});
 }
 
-/** A revision anywhere in the past, or just where the readable ones begin and end. */
-function past(random: Random, store: MvccStore): { revision: number } {
+/** Picks any readable revision, or one at or just beyond either end of the readable range. */
+function randomPastRevision(random: Random, store: MvccStore): { revision: number } {
   const { compactRevision: first, revision: last } = store;
   const anywhere = random.between(first, last);
   const revision = random.pick([anywhere, anywhere, anywhere, first - 1, first, last, last + 1]);
   return { revision: Math.max(0, revision) };
 }
 
-/** A condition that might well hold: on what its key has, or on what is just beside that. */
-function condition(random: Random, store: MvccStore): Compare {
+/**
+ * Returns a condition that has a fair chance of holding, because it compares with the key's actual
+ * value or a nearby one.
+ */
+function randomCondition(random: Random, store: MvccStore): Compare {
   const key = random.pick(keys);
   const [kv] = store.range(key).kvs;
   const result = random.pick(['=', '!=', '>', '<'] as const);
@@ -85,13 +99,16 @@ function condition(random: Random, store: MvccStore): Compare {
     return { key, target, result, than };
   }
   const { version = 0, createRevision = 0, modRevision = 0, lease = 0 } = kv ?? {};
-  const is = { version, create: createRevision, mod: modRevision, lease }[target];
-  const near = Math.max(0, is + random.between(-1, 1));
+  const actual = { version, create: createRevision, mod: modRevision, lease }[target];
+  const near = Math.max(0, actual + random.between(-1, 1));
   return { key, target, result, than: target === 'lease' ? random.pick([0, ...leases]) : near };
 }
 
-/** One list too long, or an empty key somewhere; as it comes also where another fault is. */
-function spoiled(random: Random, request: TxnRequest): TxnRequest {
+/**
+ * May make a request invalid, with a list that's too long or an empty key. The request may already
+ * have another problem.
+ */
+function corruptRequest(random: Random, request: TxnRequest): TxnRequest {
   const list = random.pick(['compare', 'success', 'failure'] as const);
   const key = random.oneIn(2) ? '' : 'a';
   const entry =
@@ -105,6 +122,6 @@ function spoiled(random: Random, request: TxnRequest): TxnRequest {
   };
 }
 
-function some<T>(random: Random, most: number, make: () => T): T[] {
-  return Array.from({ length: random.between(0, most) }, make);
+function randomArray<T>(random: Random, maxLength: number, createItem: () => T): T[] {
+  return Array.from({ length: random.between(0, maxLength) }, createItem);
 }

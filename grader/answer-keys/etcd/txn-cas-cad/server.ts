@@ -10,16 +10,22 @@ import { MvccStore } from '#reference/etcd/mvcc-store';
 import { type Etcd, txn } from '#reference/etcd/txn-cas-cad';
 import { shown } from '#suite';
 
-/** More requests than any test needs. An endless loop is easier to understand as an error than as time that ran out. */
-const patience = 200;
+/**
+ * More requests than any test needs. It turns an endless loop into an error, which is easier to
+ * understand than a timeout.
+ */
+const maxRequests = 200;
 
-/** An etcd that is right, and that can let others act just before a request arrives. */
-export class Server {
+/** A correct in-memory etcd that can run other clients' actions just before a request arrives. */
+export class FakeEtcd {
   readonly #store: MultiVersionStore;
-  /** What others do with it is shown to the learner beside the calls of `graded`. */
+  /**
+   * The store as other clients use it. These calls appear in failure messages alongside the calls
+   * to `graded`.
+   */
   readonly store: MultiVersionStore;
   requests = 0;
-  readonly #meanwhile: (() => unknown)[] = [];
+  readonly #interleaved: (() => unknown)[] = [];
 
   constructor(graded: object, store: MultiVersionStore = new MvccStore()) {
     this.#store = store;
@@ -27,43 +33,48 @@ export class Server {
     shown(this.etcd, 'etcd', graded);
   }
 
-  /** What a client is given: transactions and nothing else. Its calls are shown as they are, under its name. */
-  readonly etcd: Etcd = { txn: (request) => this.#arrived(request) };
+  /**
+   * The client that the learner's code receives. It supports only transactions, and its calls
+   * appear in failure messages as `etcd.txn`.
+   */
+  readonly etcd: Etcd = { txn: (request) => this.#handleTxn(request) };
 
-  /** What others do just before the client's next request, the one after that, and so on. */
-  readonly meanwhile = (...events: (() => unknown)[]): void => {
-    this.#meanwhile.push(...events);
+  /**
+   * Queues other clients' actions. One runs just before each of the learner's following requests.
+   */
+  readonly interleave = (...actions: (() => unknown)[]): void => {
+    this.#interleaved.push(...actions);
   };
 
-  #arrived(request: TxnRequest): TxnResponse {
+  #handleTxn(request: TxnRequest): TxnResponse {
     this.requests += 1;
-    if (this.requests > patience)
+    if (this.requests > maxRequests)
       throw new Error(
-        `etcd.txn has received ${patience} requests and they keep coming. Exit the loop when the write succeeds, and retry with the current value when it fails`,
+        `etcd.txn has received ${maxRequests} requests and they keep coming. Exit the loop when the write succeeds, and retry with the current value when it fails`,
       );
     etcdArguments.txn(request);
-    this.#meanwhile.shift()?.();
+    this.#interleaved.shift()?.();
     return txn(this.#store, this.#withLeases(request));
   }
 
-  /** With ignoreLease, a put keeps the lease of its key. The store alone knows nothing of this. */
+  /** Makes a put with ignoreLease keep its key's lease, which the store doesn't do by itself. */
   #withLeases(request: TxnRequest): TxnRequest {
-    const keep = (operation: RequestOp) =>
+    const keepLease = (operation: RequestOp) =>
       operation.op === 'put' && operation.ignoreLease
         ? { ...operation, lease: this.#store.range(operation.key).kvs[0]?.lease ?? 0 }
         : operation;
     const { success, failure } = request;
-    return { ...request, success: success.map(keep), failure: failure.map(keep) };
+    return { ...request, success: success.map(keepLease), failure: failure.map(keepLease) };
   }
 }
 
-/** A store that counts the writes opened and ended. */
+/** A store that counts how many write transactions are opened and ended. */
 export class CountingStore extends MvccStore {
   #opened = 0;
   #ended = 0;
 
-  /** Writes that were opened and not ended, or ended twice. */
-  left(): number {
+  /** Returns the writes opened minus the writes ended, which is negative if one was ended twice. */
+  openWriteCount(): number {
     return this.#opened - this.#ended;
   }
 

@@ -1,50 +1,65 @@
 import { compareBytes, fromKey, type WatchOptions } from 'course/kit';
 import fc from 'fast-check';
 
-/** A change of one key, or of all keys of a range. */
+/** A change to one key, or the deletion of a range. */
 export type Change =
   | { readonly put: string; readonly value: string }
   | { readonly delete: string; readonly rangeEnd?: string };
 
-/** A watcher to begin; where its start lies is known only when the store is there. */
-export interface WatchDraft {
+/**
+ * A watch to open. Its start revision is relative, because it depends on the store's state at that
+ * point.
+ */
+export interface WatchSpec {
   readonly key: string;
   readonly options: Omit<WatchOptions, 'startRevision'>;
   readonly start?: { readonly from: 'revision' | 'compactRevision'; readonly step: number };
 }
 
-/** Perhaps the store is compacted, some watchers begin, some writes are made, one watcher may end, then who is awake drains. */
-export interface Day {
-  /** How many revisions before the present. */
+/**
+ * One round of a random history, in this order: optionally compact, open some watchers, write,
+ * optionally cancel a watcher, then drain the watchers that aren't asleep.
+ */
+export interface Round {
+  /** How many revisions before the current one to compact at. */
   readonly compact?: number;
-  readonly watches: readonly WatchDraft[];
-  /** The changes of each write share a revision. */
+  readonly watches: readonly WatchSpec[];
+  /** The changes in each write share a revision. */
   readonly writes: readonly (readonly Change[])[];
-  /** Which watcher ends, counted round. */
+  /** The index of the watcher to cancel, modulo the number of watchers. */
   readonly cancel?: number;
-  /** Those that sleep: a bit for each watcher, counted round. */
+  /**
+   * A bitmask of the watchers that don't drain in this round. The bits wrap around if there are
+   * many watchers.
+   */
   readonly asleep: number;
 }
 
-/** Few keys, so that watchers and writes meet; beyond ASCII, so that the order of bytes matters. */
+/**
+ * There are few keys so that watchers and writes overlap, and some are non-ASCII so that byte order
+ * matters.
+ */
 const keys = ['B', 'a', 'a/', 'Ａ', '😀'];
 const key = fc.constantFrom(...keys);
 const put = fc.record({ put: key, value: fc.constantFrom('', 'x', 'y') });
 const deletion = fc.record({ delete: key });
 const rangeDeletion = fc.record({ delete: key, rangeEnd: fc.constant(fromKey) });
 
-/** No key twice: what is told of one that is deleted and put in one write is left open. */
-const several = fc.uniqueArray(fc.oneof(put, put, deletion), {
+/**
+ * Keys are unique within a write, because the events for a key that's both deleted and put in one
+ * write are unspecified.
+ */
+const distinctKeyChanges = fc.uniqueArray(fc.oneof(put, put, deletion), {
   minLength: 1,
   maxLength: 4,
   selector: (change) => ('put' in change ? change.put : change.delete),
 });
 const write = fc.oneof(
-  { weight: 5, arbitrary: several },
+  { weight: 5, arbitrary: distinctKeyChanges },
   { weight: 1, arbitrary: rangeDeletion.map((change): Change[] => [change]) },
 );
 
-/** Wide ranges, of which there is much to tell, and single keys that are quiet for days. */
+/** Mixes wide ranges that get many events with single keys that stay quiet for several rounds. */
 const rangeEnd = fc.oneof(
   { weight: 3, arbitrary: fc.constant(fromKey) },
   { weight: 1, arbitrary: key },
@@ -57,7 +72,10 @@ const filters = fc.oneof(
 const prevKv = fc.constantFrom(undefined, false, true, true);
 const options = fc.record({ rangeEnd, filters, prevKv }).map(withoutUndefined);
 
-/** The past, the compacted revision and its neighbours, and what is so far ahead that drains come in between. */
+/**
+ * Starts in the past, around the compacted revision, or far enough ahead that some drains come
+ * first.
+ */
 const start = fc.oneof(
   fc.record({ from: fc.constant('revision'), step: fc.integer({ min: -3, max: 1 }) }),
   fc.record({ from: fc.constant('revision'), step: fc.integer({ min: 3, max: 6 }) }),
@@ -65,19 +83,22 @@ const start = fc.oneof(
 );
 const watch = fc
   .record({ key, options, start }, { requiredKeys: ['key', 'options'] })
-  .map((draft) => ({ ...draft, options: nonEmpty(draft.key, draft.options) }));
+  .map((spec) => ({ ...spec, options: dropEmptyRange(spec.key, spec.options) }));
 
 const writes = fc.array(write, { minLength: 1, maxLength: 3, size: 'max' });
 const asleep = fc.constantFrom(0, 0, 0, 1, 2, 4, 6);
 
-/** Nothing is compacted yet. */
-const first = fc.record({
+/** The first round never compacts. */
+const firstRound = fc.record({
   watches: fc.array(watch, { minLength: 2, maxLength: 3, size: 'max' }),
   writes,
   asleep,
 });
-/** Who drained the day before has nothing to fear of a compaction, whatever it was told then. */
-const later = fc.record(
+/**
+ * A watcher that drained in the previous round must survive a compaction, whatever it received
+ * then.
+ */
+const laterRound = fc.record(
   {
     compact: fc.constantFrom(undefined, 0, 1, 2),
     watches: fc.array(watch, { maxLength: 1 }),
@@ -88,19 +109,26 @@ const later = fc.record(
   { requiredKeys: ['watches', 'writes', 'asleep'] },
 );
 
-/** A few days in the life of a hub. Most watchers begin on the first: what goes wrong with one shows later. */
-export const days: fc.Arbitrary<Day[]> = fc
-  .tuple(first, fc.array(later, { minLength: 2, maxLength: 3, size: 'max' }))
-  .map(([first, later]) => [first, ...later]);
+/**
+ * A few random rounds of activity on a hub. Most watchers start in the first round, so that their
+ * bugs have time to show.
+ */
+export const anyRounds: fc.Arbitrary<Round[]> = fc
+  .tuple(firstRound, fc.array(laterRound, { minLength: 2, maxLength: 3, size: 'max' }))
+  .map(([head, tail]) => [head, ...tail]);
 
-/** An end that is not after the start makes an empty range, which is left open. */
-function nonEmpty(key: string, options: WatchDraft['options']): WatchDraft['options'] {
+/**
+ * Drops a rangeEnd that isn't after the key, because the behavior for an empty range is
+ * unspecified.
+ */
+function dropEmptyRange(key: string, options: WatchSpec['options']): WatchSpec['options'] {
   const { rangeEnd, ...rest } = options;
-  const empty = rangeEnd !== undefined && rangeEnd !== fromKey && compareBytes(rangeEnd, key) <= 0;
-  return empty ? rest : options;
+  const isEmpty =
+    rangeEnd !== undefined && rangeEnd !== fromKey && compareBytes(rangeEnd, key) <= 0;
+  return isEmpty ? rest : options;
 }
 
-/** An option that is not given is not there at all. */
-function withoutUndefined(options: object): WatchDraft['options'] {
+/** Removes undefined options entirely. */
+function withoutUndefined(options: object): WatchSpec['options'] {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }

@@ -9,156 +9,168 @@ import { MvccStore } from '../mvcc-store/reference.ts';
 import { RandomWatches, type Step } from './random-watches.ts';
 import { WatchHub } from './reference.ts';
 
-// The reference against the real etcd 3.4: the same random calls on both stores, and each watcher is told the same.
-// More seeds or operations:
+// Compares the reference solution with a real etcd 3.4: after the same random calls, each watcher
+// must receive the same events. To run more seeds or operations:
 // ETCD_SEEDS=1,2,3 ETCD_OPERATIONS=3000 npx vitest run grader/answer-keys/etcd/watch/etcd.test.ts
 const seeds = (process.env.ETCD_SEEDS ?? '1').split(',').map(Number);
 const operations = Number(process.env.ETCD_OPERATIONS ?? 1000);
-const bell = 'z';
+const markerKey = 'z';
 
-describe.skipIf(!isEtcdInstalled())('the reference against the real etcd', () => {
+describe.skipIf(!isEtcdInstalled())('the reference solution compared with a real etcd', () => {
   const started: RealEtcd[] = [];
   afterAll(async () => {
     await Promise.all(started.map((etcd) => etcd.stop()));
   });
 
   it.each(seeds)(
-    `tells watchers the same in the course of ${operations} random calls, seed %i`,
+    `sends watchers the same events during ${operations} random calls, seed %i`,
     async (seed) => {
       const etcd = await startRealEtcd();
       started.push(etcd);
-      const both = await BothSides.begin(etcd);
-      const watches = new RandomWatches(seed, both.store);
-      for (const call of randomCalls(seed, operations, both.store)) {
-        const step = watches.next(both.living);
-        if (step) await both.take(step);
-        await both.run(call);
+      const comparison = await WatchComparison.create(etcd);
+      const watches = new RandomWatches(seed, comparison.store);
+      for (const call of randomCalls(seed, operations, comparison.store)) {
+        const step = watches.next(comparison.watcherCount);
+        if (step) await comparison.applyStep(step);
+        await comparison.run(call);
       }
-      await both.drainAll();
-      // Once more: what was told too late, and so too much, would come now.
-      await both.drainAll();
-      expect(both.compared.events, 'Events compared').toBeGreaterThan(operations / 4);
-      expect(both.compared.tooLate, 'Watchers that came too late').toBeGreaterThan(0);
-      await both.end();
+      await comparison.drainAll();
+      // Drain again to catch any extra events that arrived late.
+      await comparison.drainAll();
+      expect(comparison.compared.events, 'Events compared').toBeGreaterThan(operations / 4);
+      expect(comparison.compared.compacted, 'Watchers canceled by a compaction').toBeGreaterThan(0);
+      await comparison.close();
     },
   );
 });
 
-interface Pair {
+interface WatcherPair {
   readonly id: number;
   readonly real: EtcdWatcher;
   readonly about: string;
 }
 
-/** The reference and the real etcd, kept in step. */
-class BothSides {
+/**
+ * Runs the same calls and watches on the reference solution and a real etcd, and compares the
+ * results.
+ */
+class WatchComparison {
   readonly store = new MvccStore();
-  readonly compared = { events: 0, tooLate: 0 };
+  readonly compared = { events: 0, compacted: 0 };
   private readonly hub = new WatchHub(this.store);
   private readonly gateway: EtcdGateway;
-  private pairs: Pair[] = [];
+  private pairs: WatcherPair[] = [];
 
   private constructor(private readonly etcd: RealEtcd) {
     this.gateway = new EtcdGateway(etcd);
   }
 
-  static async begin(etcd: RealEtcd): Promise<BothSides> {
-    const both = new BothSides(etcd);
-    for (const lease of leases) await both.gateway.grant(lease, 3600);
-    await both.ring();
-    return both;
+  static async create(etcd: RealEtcd): Promise<WatchComparison> {
+    const comparison = new WatchComparison(etcd);
+    for (const lease of leases) await comparison.gateway.grant(lease, 3600);
+    await comparison.putMarker();
+    return comparison;
   }
 
-  get living(): number {
+  get watcherCount(): number {
     return this.pairs.length;
   }
 
   async run(call: Call): Promise<void> {
     if (call.op === 'changes') return;
     if (call.op === 'compact') await this.drainAll();
-    const expected = await captureOutcome(() => this.asked(call));
-    expect(await captureOutcome(() => this.answered(call)), JSON.stringify(call)).toEqual(expected);
+    const expected = await captureOutcome(() => this.runOnEtcd(call));
+    expect(await captureOutcome(() => this.runOnStore(call)), JSON.stringify(call)).toEqual(
+      expected,
+    );
   }
 
-  async take(step: Step): Promise<void> {
+  async applyStep(step: Step): Promise<void> {
     if (step.step === 'drain') return this.drainAll();
     if (step.step === 'watch') return this.watch(step);
     await this.drainAll();
-    const [ended] = this.pairs.splice(step.which, 1);
-    if (!ended) return;
-    this.hub.cancel(ended.id);
-    await ended.real.close();
-    await this.ring();
-    expect(this.hub.drain(ended.id), `${ended.about}, cancelled`).toEqual([]);
+    const [canceled] = this.pairs.splice(step.which, 1);
+    if (!canceled) return;
+    this.hub.cancel(canceled.id);
+    await canceled.real.close();
+    await this.putMarker();
+    expect(this.hub.drain(canceled.id), `${canceled.about}, cancelled`).toEqual([]);
   }
 
-  /** Whatever each watcher was told since the last time, on both sides. */
+  /** Compares what each watcher has received on both sides since the last drain. */
   async drainAll(): Promise<void> {
-    const revision = await this.ring();
+    const revision = await this.putMarker();
     for (const pair of [...this.pairs]) {
-      const ours = outline(this.hub.drain(pair.id));
-      const real = await pair.real.takeEvents(revision, 'events' in ours ? ours.events.length : 0);
-      expect(ours, `${pair.about}, drained at revision ${revision}`).toEqual(real);
-      if ('events' in ours) this.compared.events += ours.events.length;
-      else await this.sawTooLate(pair);
+      const fromReference = toRealWatchResult(this.hub.drain(pair.id));
+      const real = await pair.real.takeEvents(
+        revision,
+        'events' in fromReference ? fromReference.events.length : 0,
+      );
+      expect(fromReference, `${pair.about}, drained at revision ${revision}`).toEqual(real);
+      if ('events' in fromReference) this.compared.events += fromReference.events.length;
+      else await this.handleCompacted(pair);
     }
   }
 
-  async end(): Promise<void> {
+  async close(): Promise<void> {
     for (const { real } of this.pairs) await real.close();
   }
 
   private async watch({ key, options }: Step & { step: 'watch' }): Promise<void> {
-    // A bell that starts in the past must have rung there.
-    const revision = await this.ring();
+    // If the watch starts in the past, so does its marker watch, which needs a put of the marker to
+    // find.
+    const revision = await this.putMarker();
     const { startRevision = 0 } = options;
-    const bellStart = startRevision <= revision ? startRevision : 0;
-    const about = `watch(${JSON.stringify(key)}, ${JSON.stringify(options)}) at ${revision}`;
+    const markerStart = startRevision <= revision ? startRevision : 0;
+    const label = `watch(${JSON.stringify(key)}, ${JSON.stringify(options)}) at ${revision}`;
     const id = this.hub.watch(key, options);
     const real = await EtcdWatcher.open(this.etcd, key, options, {
-      key: bell,
-      startRevision: bellStart,
+      key: markerKey,
+      startRevision: markerStart,
     });
-    this.pairs.push({ id, real, about });
+    this.pairs.push({ id, real, about: label });
   }
 
-  private async sawTooLate(pair: Pair): Promise<void> {
-    this.compared.tooLate += 1;
+  private async handleCompacted(pair: WatcherPair): Promise<void> {
+    this.compared.compacted += 1;
     expect(this.hub.drain(pair.id), `${pair.about}, ended`).toEqual([]);
     this.pairs = this.pairs.filter((each) => each !== pair);
     await pair.real.close();
   }
 
-  /** Puts the bell on both sides and gives the revision. */
-  private async ring(): Promise<number> {
-    const { revision } = await this.gateway.run({ op: 'put', key: bell, value: '' });
-    expect(this.store.put(bell, '').revision, 'Revision of the bell').toBe(revision);
+  /**
+   * Puts the marker key on both sides and returns the revision. Once a real watcher sees the
+   * marker, it has received all earlier events.
+   */
+  private async putMarker(): Promise<number> {
+    const { revision } = await this.gateway.run({ op: 'put', key: markerKey, value: '' });
+    expect(this.store.put(markerKey, '').revision, 'Revision of the marker').toBe(revision);
     return revision;
   }
 
-  private asked(call: Exclude<Call, { op: 'changes' }>): Promise<object> {
+  private runOnEtcd(call: Exclude<Call, { op: 'changes' }>): Promise<object> {
     if (call.op === 'write') return this.gateway.write(call.operations);
     return call.op === 'compact' ? this.gateway.compact(call.revision) : this.gateway.run(call);
   }
 
-  private answered(call: Exclude<Call, { op: 'changes' }>): object {
+  private runOnStore(call: Exclude<Call, { op: 'changes' }>): object {
     if (call.op === 'compact') return this.store.compact(call.revision);
-    if (call.op !== 'write') return one(this.store, call);
+    if (call.op !== 'write') return runOperation(this.store, call);
     const txn = this.store.write();
-    const responses = call.operations.map((operation) => one(txn, operation));
+    const responses = call.operations.map((operation) => runOperation(txn, operation));
     return { revision: txn.end(), responses };
   }
 }
 
-function one(on: KeyOperations, operation: RequestOp): object {
-  if (operation.op === 'put') return on.put(operation.key, operation.value, operation);
+function runOperation(target: KeyOperations, operation: RequestOp): object {
+  if (operation.op === 'put') return target.put(operation.key, operation.value, operation);
   return operation.op === 'range'
-    ? on.range(operation.key, operation)
-    : on.deleteRange(operation.key, operation);
+    ? target.range(operation.key, operation)
+    : target.deleteRange(operation.key, operation);
 }
 
-/** What one drain told, in the form in which the real etcd's news come. */
-function outline(responses: readonly WatchResponse[]): RealWatchResult {
+/** Converts one drain's responses to the form that the real etcd's watcher returns. */
+function toRealWatchResult(responses: readonly WatchResponse[]): RealWatchResult {
   const [first] = responses;
   if (first?.canceled) return { compactRevision: first.compactRevision ?? 0 };
   return { events: responses.flatMap(({ events }) => events) };

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
-import { type Day, days } from './days.ts';
+import { anyRounds, type Round } from './days.ts';
 
 /** A few days of a hub. What a learner reads of them is not the draft but what came of it. */
 class History {
   private done: readonly string[] = [];
 
-  constructor(readonly days: readonly Day[]) {}
+  constructor(readonly days: readonly Round[]) {}
 
   /** Takes `done` for the account of what happens in it from now on. */
   begin(done: readonly string[]): void {
@@ -22,6 +22,6 @@ const mostShrinks = 40;
 
 /** Random histories, which tell what happened in them in the words of the exercise. */
 export const histories = fc.limitShrink(
-  days.map((list) => new History(list)),
+  anyRounds.map((list) => new History(list)),
   mostShrinks,
 );

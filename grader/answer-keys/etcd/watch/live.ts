@@ -2,7 +2,7 @@ import type { WatchResponse } from 'course/kit';
 import { expect } from 'vitest';
 import type { WatchHub } from '#exercise/etcd/watch';
 import { batch } from '#suite';
-import type { Day } from './days.ts';
+import type { Round } from './days.ts';
 import { expectComplete, expectWhole, linesOf, outline } from './expectations.ts';
 import type { World } from './world.ts';
 
@@ -10,7 +10,7 @@ import type { World } from './world.ts';
 type Answer = () => unknown;
 
 /** One day: watchers begin, writes are made, and everyone who is awake must be told what the model says. */
-export function live(day: Day, world: World, hub: WatchHub): void {
+export function live(day: Round, world: World, hub: WatchHub): void {
   world.compact(day);
   const drafts = world.wanted(day);
   const begun = inOneCrossing(

@@ -1,6 +1,6 @@
 import type { WatchOptions, WatchResponse } from 'course/kit';
 import { MvccStore } from '#reference/etcd/mvcc-store';
-import type { Change, Day, WatchDraft } from './days.ts';
+import type { Change, Round, WatchSpec } from './days.ts';
 import { line } from './expectations.ts';
 import { Model, type Told } from './model.ts';
 
@@ -14,7 +14,7 @@ export class World {
   private readonly ids: number[] = [];
 
   /** The arguments of `watch` for each watcher that begins today. */
-  wanted({ watches }: Day): WatchArguments[] {
+  wanted({ watches }: Round): WatchArguments[] {
     return watches.map((draft) => [draft.key, this.options(draft)]);
   }
 
@@ -40,7 +40,7 @@ export class World {
     this.done.push(`the store writes revision ${revision}: ${made.map(line).join(', ')}`);
   }
 
-  compact({ compact }: Day): void {
+  compact({ compact }: Round): void {
     const revision = this.store.revision - (compact ?? Number.POSITIVE_INFINITY);
     if (revision <= this.store.compactRevision) return;
     this.store.compact(revision);
@@ -49,7 +49,7 @@ export class World {
   }
 
   /** The watchers that end today: one at most. */
-  ending({ cancel }: Day): number[] {
+  ending({ cancel }: Round): number[] {
     if (cancel === undefined || this.ids.length === 0) return [];
     return [this.ids[cancel % this.ids.length] as number];
   }
@@ -61,7 +61,7 @@ export class World {
   }
 
   /** The watchers that drain today. */
-  awake({ asleep }: Day): number[] {
+  awake({ asleep }: Round): number[] {
     return this.ids.filter((_, i) => ((asleep >> (i % 3)) & 1) === 0);
   }
 
@@ -71,7 +71,7 @@ export class World {
     return { told: answer(), expected: this.model.drain(id) };
   }
 
-  private options({ options, start }: WatchDraft): WatchOptions {
+  private options({ options, start }: WatchSpec): WatchOptions {
     if (!start) return options;
     const startRevision = Math.max(0, this.store[start.from] + start.step);
     return { ...options, startRevision: Math.min(startRevision, this.store.revision + 6) };

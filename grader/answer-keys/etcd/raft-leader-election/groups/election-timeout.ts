@@ -128,17 +128,18 @@ export function testElectionTimeout(): void {
   });
 
   it('picks the same timeouts for the same seed, and different ones for another seed (rule 3)', () => {
-    const [observed, same, ...others] = tickInIsolation([41, 41, 42, 43, 44], 60).map(
+    const [baseline, sameSeed, ...others] = tickInIsolation([41, 41, 42, 43, 44], 60).map(
       getSendingTicks,
     );
     const ticks = 'Which of its first 60 ticks a node requested votes on';
-    expect(same, `${ticks}. The expected ticks are from another node with the same seed`).toEqual(
-      observed,
-    );
+    expect(
+      sameSeed,
+      `${ticks}. The expected ticks are from another node with the same seed`,
+    ).toEqual(baseline);
     for (const other of others)
       expect(
         other,
         `${ticks}. They must differ from those of a node with another seed`,
-      ).not.toEqual(observed);
+      ).not.toEqual(baseline);
   });
 }

@@ -105,16 +105,16 @@ export function testScenarios(): void {
         })),
       ).flat() as Message[];
     const [first, second] = [requestsOfNodeAt(0), requestsOfNodeAt(1 + maxTimeoutTicks)];
-    const addressedTo = (id: number, messages: readonly Message[]) =>
+    const filterByRecipient = (id: number, messages: readonly Message[]) =>
       messages.filter((message) => message.to === id);
     deliver(
       deliver([
-        ...addressedTo(3, first),
-        ...addressedTo(4, second),
-        ...addressedTo(3, second),
-        ...addressedTo(4, first),
-        ...addressedTo(2, first),
-        ...addressedTo(1, second),
+        ...filterByRecipient(3, first),
+        ...filterByRecipient(4, second),
+        ...filterByRecipient(3, second),
+        ...filterByRecipient(4, first),
+        ...filterByRecipient(2, first),
+        ...filterByRecipient(1, second),
       ]),
     );
     const roles = unwrapOutcomes(batchAll(nodes.slice(0, 2).map((on) => ({ on, get: 'role' }))));
@@ -123,7 +123,9 @@ export function testScenarios(): void {
       'Roles of nodes 1 and 2, each with two of the four votes',
     ).toEqual(['no leader', 'no leader']);
     const nextRequests = applyCalls(firstNode, ...timeout).flat();
-    deliver(deliver([...addressedTo(3, nextRequests), ...addressedTo(4, nextRequests)]));
+    deliver(
+      deliver([...filterByRecipient(3, nextRequests), ...filterByRecipient(4, nextRequests)]),
+    );
     expectState(
       firstNode,
       { role: 'leader', term: 2 },

@@ -4,14 +4,14 @@ import { callAll } from '#suite';
 import { emptyEntry, expectMessages, logOf, msgApp } from '../messages.ts';
 import { startLeader } from '../nodes.ts';
 
-/** Rules 7 to 9. */
-export function leading(): void {
+/** Covers rules 7 to 9 of the brief. */
+export function testLeading(): void {
   it('appends an empty entry on becoming the leader, and sends it to the others (rule 7)', () => {
     const node = new Replication(1, [1, 2, 3]);
-    const about = { index: 0, logTerm: 0, entries: [emptyEntry(1, 5)] };
+    const fields = { index: 0, logTerm: 0, entries: [emptyEntry(1, 5)] };
     expectMessages(
       node.becomeLeader(5),
-      [msgApp({ to: 2, ...about }), msgApp({ to: 3, ...about })],
+      [msgApp({ to: 2, ...fields }), msgApp({ to: 3, ...fields })],
       'Sent by node 1, the leader of term 5',
     );
     expect(node.entries, 'Entries').toEqual([emptyEntry(1, 5)]);
@@ -21,10 +21,10 @@ export function leading(): void {
   it("starts its first appends after its existing log, and identifies that log's last entry (rules 7 and 9)", () => {
     const entries = logOf(1, 3);
     const node = new Replication(1, [1, 2, 3], { entries, commit: 1, applied: 0 });
-    const about = { index: 2, logTerm: 3, entries: [emptyEntry(3, 5)], commit: 1 };
+    const fields = { index: 2, logTerm: 3, entries: [emptyEntry(3, 5)], commit: 1 };
     expectMessages(
       node.becomeLeader(5),
-      [msgApp({ to: 2, ...about }), msgApp({ to: 3, ...about })],
+      [msgApp({ to: 2, ...fields }), msgApp({ to: 3, ...fields })],
       'Sent by a new leader whose log has 2 entries, the last from term 3',
     );
     expect(node.entries, 'Entries').toEqual([...entries, emptyEntry(3, 5)]);
@@ -33,10 +33,10 @@ export function leading(): void {
   it('appends a proposal in the current term, and sends it to all the others (rules 8 and 9)', () => {
     const node = startLeader(logOf(1), 1);
     const entries = [emptyEntry(2, 5), { index: 3, term: 5, data: 'x' }];
-    const about = { index: 1, logTerm: 1, entries, commit: 1 };
+    const fields = { index: 1, logTerm: 1, entries, commit: 1 };
     expectMessages(
       node.propose('x'),
-      [msgApp({ to: 2, ...about }), msgApp({ to: 3, ...about })],
+      [msgApp({ to: 2, ...fields }), msgApp({ to: 3, ...fields })],
       'Sent after the proposal (the new entry and all unacknowledged ones)',
     );
     expect(node.entries, 'Entries').toEqual([...logOf(1), ...entries]);
@@ -51,10 +51,10 @@ export function leading(): void {
       { index: 3, term: 5, data: 'x' },
       { index: 4, term: 5, data: 'y' },
     ];
-    const about = { index: 1, logTerm: 1, entries };
+    const fields = { index: 1, logTerm: 1, entries };
     expectMessages(
       node.propose('y'),
-      [msgApp({ to: 2, ...about }), msgApp({ to: 3, ...about })],
+      [msgApp({ to: 2, ...fields }), msgApp({ to: 3, ...fields })],
       'Sent after the second proposal, with no responses so far',
     );
   });
@@ -72,10 +72,10 @@ export function leading(): void {
 
   it('supports arbitrary node ids (rules 7 and 8)', () => {
     const node = new Replication(7, [3, 7, 2 ** 32 + 7]);
-    const about = { from: 7, index: 0, logTerm: 0, entries: [emptyEntry(1, 5)] };
+    const fields = { from: 7, index: 0, logTerm: 0, entries: [emptyEntry(1, 5)] };
     expectMessages(
       node.becomeLeader(5),
-      [msgApp({ to: 3, ...about }), msgApp({ to: 2 ** 32 + 7, ...about })],
+      [msgApp({ to: 3, ...fields }), msgApp({ to: 2 ** 32 + 7, ...fields })],
       'Sent by node 7, the leader of term 5',
     );
   });
@@ -85,10 +85,10 @@ export function leading(): void {
     node.becomeFollower(6, 3);
     const entries = [emptyEntry(3, 6), { index: 4, term: 6, data: 'x' }];
     node.step(msgApp({ from: 3, to: 1, term: 6, index: 2, logTerm: 5, entries }));
-    const about = { term: 7, index: 4, logTerm: 6, entries: [emptyEntry(5, 7)] };
+    const fields = { term: 7, index: 4, logTerm: 6, entries: [emptyEntry(5, 7)] };
     expectMessages(
       node.becomeLeader(7),
-      [msgApp({ to: 2, ...about }), msgApp({ to: 3, ...about })],
+      [msgApp({ to: 2, ...fields }), msgApp({ to: 3, ...fields })],
       'Sent by node 1, the leader again in term 7',
     );
   });

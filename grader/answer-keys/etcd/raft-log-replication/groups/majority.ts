@@ -6,15 +6,15 @@ import { batch, copyBack } from '#suite';
 
 const match = (...indexes: number[]) => new Map(indexes.map((index, i) => [i + 1, index]));
 
-/** The highest index that more than half have reached, found by trying all. */
-function reachedByMost(indexes: number[]): number {
-  const enough = (tried: number) =>
-    2 * indexes.filter((index) => index >= tried).length > indexes.length;
-  return Math.max(...[0, ...indexes].filter(enough));
+/** Finds the highest index that more than half of the voters have reached, by brute force. */
+function expectedMajorityIndex(indexes: number[]): number {
+  const hasMajority = (candidate: number) =>
+    2 * indexes.filter((index) => index >= candidate).length > indexes.length;
+  return Math.max(...[0, ...indexes].filter(hasMajority));
 }
 
-/** Rule 1. */
-export function majority(): void {
+/** Covers rule 1 of the brief. */
+export function testMajority(): void {
   it('returns the second highest index of three voters (rule 1)', () => {
     expect(committedIndex([1, 2, 3], match(12, 5, 6)), 'Three voters at 12, 5 and 6').toBe(6);
     expect(committedIndex([1, 2, 3], match(4, 12, 5)), 'Three voters at 4, 12 and 5').toBe(5);
@@ -64,13 +64,16 @@ export function majority(): void {
   });
 
   it("ignores a node that isn't a voter (rule 1)", () => {
-    const known = new Map([
+    const matchIndexes = new Map([
       [2, 3],
       [4, 1],
       [7, 2],
       [9, 8],
     ]);
-    expect(committedIndex([2, 4, 7], known), 'Voters at 3, 1 and 2, and a non-voter at 8').toBe(2);
+    expect(
+      committedIndex([2, 4, 7], matchIndexes),
+      'Voters at 3, 1 and 2, and a non-voter at 8',
+    ).toBe(2);
   });
 
   it('compares indexes as numbers, so 9 comes before 10 (rule 1)', () => {
@@ -87,10 +90,10 @@ export function majority(): void {
     const indexes = fc.array(fc.nat(20), { minLength: 1, maxLength: 7 });
     const property = fc.property(casesOf(indexes, 80), (cases) => {
       const calls = cases.map((indexes) => [indexes.map((_, i) => i + 1), match(...indexes)]);
-      const answers = batch(committedIndex, calls);
+      const results = batch(committedIndex, calls);
       for (const [i, indexes] of cases.entries())
-        expect(answers[i], `${indexes.length} voters at ${indexes.join(', ')}`).toEqual({
-          value: reachedByMost(indexes),
+        expect(results[i], `${indexes.length} voters at ${indexes.join(', ')}`).toEqual({
+          value: expectedMajorityIndex(indexes),
         });
     });
     fc.assert(property, { numRuns: 1 });

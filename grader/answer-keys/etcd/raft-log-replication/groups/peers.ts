@@ -16,14 +16,15 @@ import {
 } from '../messages.ts';
 import { startFollower, startLeader } from '../nodes.ts';
 
-/** Node 1 of five, so that one answer commits nothing. */
-const ofFive = (entries: Entry[], commit = 0) => startLeader(entries, commit, [1, 2, 3, 4, 5]);
+/** Uses five voters, so that a single response doesn't commit anything. */
+const startLeaderOfFive = (entries: Entry[], commit = 0) =>
+  startLeader(entries, commit, [1, 2, 3, 4, 5]);
 const sentTo2 = (messages: Message[]) => messages.filter(({ to }) => to === 2);
 
-/** Rules 10 to 12. */
-export function peers(): void {
+/** Covers rules 10 to 12 of the brief. */
+export function testPeerProgress(): void {
   it('starts the next MsgApp after the entries that a peer has accepted (rule 10)', () => {
-    const node = ofFive([]);
+    const node = startLeaderOfFive([]);
     node.step(appendAccepted(1));
     const entry = { index: 2, term: 5, data: 'x' };
     expectMessages(
@@ -34,7 +35,7 @@ export function peers(): void {
   });
 
   it('immediately sends a responding peer the entries it is still missing (rule 11)', () => {
-    const node = ofFive([]);
+    const node = startLeaderOfFive([]);
     node.propose('x');
     const entry = { index: 2, term: 5, data: 'x' };
     expectMessages(
@@ -45,13 +46,13 @@ export function peers(): void {
   });
 
   it('sends nothing to a peer that has everything (rule 11)', () => {
-    const node = ofFive([]);
+    const node = startLeaderOfFive([]);
     node.propose('x');
     expectMessages(node.step(appendAccepted(2)), [], 'Sent after node 2 has accepted both entries');
   });
 
   it('handles a response that reports less than the leader assumed (rule 10)', () => {
-    const node = ofFive(logOf(1, 1));
+    const node = startLeaderOfFive(logOf(1, 1));
     expectMessages(
       node.step(appendAccepted(1)),
       [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1), emptyEntry(3, 5)] })],
@@ -60,7 +61,7 @@ export function peers(): void {
   });
 
   it('tracks match and next separately for each peer (rule 10)', () => {
-    const node = ofFive(logOf(1));
+    const node = startLeaderOfFive(logOf(1));
     node.step(appendAccepted(2));
     node.step(appendRejected(1, 0, 0, { from: 4 }));
     expectMessages(
@@ -71,7 +72,7 @@ export function peers(): void {
   });
 
   it('ignores a stale response, including one with a lower index (rule 10)', () => {
-    const node = ofFive([]);
+    const node = startLeaderOfFive([]);
     node.propose('x');
     node.step(appendAccepted(2));
     node.propose('y');
@@ -86,7 +87,7 @@ export function peers(): void {
   });
 
   it('backs up to the hinted entry after a rejection (rule 12)', () => {
-    const node = ofFive(logOf(1, 1, 1));
+    const node = startLeaderOfFive(logOf(1, 1, 1));
     expectMessages(
       node.step(appendRejected(3, 1, 1)),
       [msgApp({ index: 1, logTerm: 1, entries: [...entriesFrom(2, 1, 1), emptyEntry(4, 5)] })],
@@ -95,7 +96,7 @@ export function peers(): void {
   });
 
   it('backs up further if its own entries there have a later term than the hint (rule 12)', () => {
-    const node = ofFive(logOf(1, 3, 3, 3, 4, 4, 4));
+    const node = startLeaderOfFive(logOf(1, 3, 3, 3, 4, 4, 4));
     expectMessages(
       node.step(appendRejected(7, 6, 2)),
       [
@@ -110,7 +111,7 @@ export function peers(): void {
   });
 
   it('sends the whole log to a peer that shares none of it (rule 12)', () => {
-    const node = ofFive(logOf(1, 1));
+    const node = startLeaderOfFive(logOf(1, 1));
     expectMessages(
       node.step(appendRejected(2, 0, 0)),
       [msgApp({ index: 0, logTerm: 0, entries: [...logOf(1, 1), emptyEntry(3, 5)] })],
@@ -119,7 +120,7 @@ export function peers(): void {
   });
 
   it('continues backing up from where the last rejection left off (rule 12)', () => {
-    const node = ofFive(logOf(1, 2, 3, 4));
+    const node = startLeaderOfFive(logOf(1, 2, 3, 4));
     node.step(appendRejected(4, 3, 3));
     expectMessages(
       node.step(appendRejected(3, 2, 1)),
@@ -129,7 +130,7 @@ export function peers(): void {
   });
 
   it('ignores a rejection of anything but the latest append (rule 12)', () => {
-    const node = ofFive(logOf(1, 1, 1, 1));
+    const node = startLeaderOfFive(logOf(1, 1, 1, 1));
     node.step(appendRejected(4, 2, 1));
     expectMessages(node.step(appendRejected(4, 2, 1)), [], 'Sent after a duplicate rejection');
     expectMessages(
@@ -146,7 +147,7 @@ export function peers(): void {
   });
 
   it('ignores a rejection of entries that the peer has since accepted (rule 12)', () => {
-    const node = ofFive(logOf(1, 1));
+    const node = startLeaderOfFive(logOf(1, 1));
     node.step(appendAccepted(2));
     expectMessages(
       node.step(appendRejected(2, 1, 1)),
@@ -161,7 +162,7 @@ export function peers(): void {
   });
 
   it('resends missing entries to a peer that responds to a heartbeat (rule 11)', () => {
-    const node = ofFive(logOf(1));
+    const node = startLeaderOfFive(logOf(1));
     expectMessages(
       node.step(heartbeatResponse()),
       [msgApp({ index: 1, logTerm: 1, entries: [emptyEntry(2, 5)] })],
@@ -175,17 +176,17 @@ export function peers(): void {
     const terms = Array.from({ length: 12 }, (_, i) => i + 1);
     const node = new Replication(1, [1, 2, 3], { entries: logOf(...terms), commit: 0, applied: 0 });
     node.becomeLeader(13);
-    const refused = terms
+    const rejections = terms
       .toReversed()
-      .map((at) => appendRejected(at, at - 1, at - 1, { term: 13 }));
-    const gave = callAll(refused.map((each) => ({ on: node, method: 'step', args: [each] })));
-    const indexes = (gave as Message[][]).flat().map((sent) => 'index' in sent && sent.index);
-    const what = 'index of each MsgApp after rejections of indexes 12 down to 1, rule 12';
-    expect(indexes, what).toEqual(refused.map(({ rejectHint }) => rejectHint));
+      .map((index) => appendRejected(index, index - 1, index - 1, { term: 13 }));
+    const results = callAll(rejections.map((each) => ({ on: node, method: 'step', args: [each] })));
+    const indexes = (results as Message[][]).flat().map((sent) => 'index' in sent && sent.index);
+    const description = 'index of each MsgApp after rejections of indexes 12 down to 1, rule 12';
+    expect(indexes, description).toEqual(rejections.map(({ rejectHint }) => rejectHint));
   });
 
   it("sends nothing to a node that isn't a voter", () => {
-    const node = ofFive(logOf(1));
+    const node = startLeaderOfFive(logOf(1));
     expectMessages(
       node.step(appendAccepted(1, { from: 9 })),
       [],
@@ -223,23 +224,37 @@ export function peers(): void {
 
   it('skips a whole term per rejection, in either log (rule 12)', () => {
     const cases = [
-      { leads: [1, 3, 3, 3, 4, 4, 4, 4], follows: [1, 1, 1, 1, 2, 2], most: 1 },
-      { leads: [1, 2, 2, 2, 2, 2, 2, 2], follows: [1, 2, 2, 3, 3, 4, 4, 4], most: 1 },
-      { leads: [1, 1, 1, 3, 3, 3, 5, 5], follows: [1, 2, 2, 2, 4, 4, 4], most: 3 },
+      {
+        leaderTerms: [1, 3, 3, 3, 4, 4, 4, 4],
+        followerTerms: [1, 1, 1, 1, 2, 2],
+        maxRejections: 1,
+      },
+      {
+        leaderTerms: [1, 2, 2, 2, 2, 2, 2, 2],
+        followerTerms: [1, 2, 2, 3, 3, 4, 4, 4],
+        maxRejections: 1,
+      },
+      {
+        leaderTerms: [1, 1, 1, 3, 3, 3, 5, 5],
+        followerTerms: [1, 2, 2, 2, 4, 4, 4],
+        maxRejections: 3,
+      },
     ];
-    for (const { leads, follows, most } of cases) {
+    for (const { leaderTerms, followerTerms, maxRejections } of cases) {
       const node = new Replication(1, [1, 2, 3], {
-        entries: logOf(...leads),
+        entries: logOf(...leaderTerms),
         commit: 0,
         applied: 0,
       });
-      const other = startFollower(logOf(...follows));
-      const sent = exchangeMessages(node.becomeLeader(6), node, other);
-      expect(other.entries, `Log of the follower that had terms ${follows}`).toEqual(node.entries);
+      const follower = startFollower(logOf(...followerTerms));
+      const sent = exchangeMessages(node.becomeLeader(6), node, follower);
+      expect(follower.entries, `Log of the follower that had terms ${followerTerms}`).toEqual(
+        node.entries,
+      );
       expect(
         countRejections(sent),
-        `Rejections until the logs with terms ${leads} and ${follows} match (at most ${most})`,
-      ).toBeLessThanOrEqual(most);
+        `Rejections until the logs with terms ${leaderTerms} and ${followerTerms} match (at most ${maxRejections})`,
+      ).toBeLessThanOrEqual(maxRejections);
     }
   });
 
@@ -250,13 +265,13 @@ export function peers(): void {
         commit: 0,
         applied: 0,
       });
-      const other = startFollower(logOf(...terms));
-      const sent = exchangeMessages(node.becomeLeader(8), node, other);
-      expect(termsOf(other.entries), `Terms of the follower, which were ${terms}`).toEqual([
+      const follower = startFollower(logOf(...terms));
+      const sent = exchangeMessages(node.becomeLeader(8), node, follower);
+      expect(termsOf(follower.entries), `Terms of the follower, which were ${terms}`).toEqual([
         ...figure7.leader,
         8,
       ]);
-      expect(other.entries, 'Log of the follower, compared with the leader’s').toEqual(
+      expect(follower.entries, 'Log of the follower, compared with the leader’s').toEqual(
         node.entries,
       );
       expect(countRejections(sent), 'Rejections before the logs match').toBeLessThanOrEqual(1);

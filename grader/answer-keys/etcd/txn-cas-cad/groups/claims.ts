@@ -10,104 +10,107 @@ import {
 } from '#exercise/etcd/txn-cas-cad';
 import * as reference from '#reference/etcd/txn-cas-cad';
 import { OldStore, revisionOffset } from '../../mvcc-store/old-store.ts';
-import { get, keysOf, put, valueIn } from '../requests.ts';
-import { Server } from '../server.ts';
+import { get, getValue, listKeys, put } from '../requests.ts';
+import { FakeEtcd } from '../server.ts';
 
-/** Rules 15 to 17. */
+/** Covers rules 15 to 17 of the brief. */
 export function testClaims(): void {
-  let server: Server;
+  let server: FakeEtcd;
   beforeEach(() => {
-    server = new Server(acquire);
+    server = new FakeEtcd(acquire);
   });
 
-  /** Puts the key where the learner sees it, then looks how the queue stands. */
-  const claimOf = (owner: string) => {
+  /**
+   * Puts the key with a call that the learner can see, then gets the claim from the reference
+   * solution.
+   */
+  const joinQueue = (owner: string) => {
     server.store.put(`jobs/${owner}`, '');
     return reference.acquire(server.etcd, 'jobs', owner);
   };
-  const lost = (owner: string) => server.store.deleteRange(`jobs/${owner}`);
+  const loseClaim = (owner: string) => server.store.deleteRange(`jobs/${owner}`);
 
   it('runs the operations of whileHeld as long as the claim is valid (rule 16)', () => {
-    const anna = claimOf('anna');
+    const anna = joinQueue('anna');
     server.store.put('jobs/anna', 'still here');
     expect(whileHeld(server.etcd, anna, [put('report', 'by anna'), get('report')])).toMatchObject({
       revision: 4,
       succeeded: true,
       responses: [{ revision: 4 }, { count: 1 }],
     });
-    expect(valueIn(server, 'report'), 'Value of "report" afterward').toBe('by anna');
+    expect(getValue(server, 'report'), 'Value of "report" afterward').toBe('by anna');
   });
 
   it('releases a claim, whether it is held or waiting (rule 17)', () => {
-    const [anna, ben] = [claimOf('anna'), claimOf('ben')];
-    claimOf('cleo');
+    const [anna, ben] = [joinQueue('anna'), joinQueue('ben')];
+    joinQueue('cleo');
     expect(release(server.etcd, ben), 'Releasing a waiting claim').toBe(true);
     expect(release(server.etcd, anna), 'Releasing a held claim').toBe(true);
-    expect(keysOf(server.store), 'Keys afterward').toEqual(['jobs/cleo']);
+    expect(listKeys(server.store), 'Keys afterward').toEqual(['jobs/cleo']);
   });
 
   it('releases only its own key, not others with the same prefix (rule 17)', () => {
-    const ann = claimOf('ann');
-    claimOf('anna');
+    const ann = joinQueue('ann');
+    joinQueue('anna');
     expect(release(server.etcd, ann), "Releasing ann's claim").toBe(true);
-    expect(keysOf(server.store), 'Keys afterward').toEqual(['jobs/anna']);
+    expect(listKeys(server.store), 'Keys afterward').toEqual(['jobs/anna']);
   });
 
   it("doesn't release a claim that is gone (rule 17)", () => {
-    const anna = claimOf('anna');
-    lost('anna');
+    const anna = joinQueue('anna');
+    loseClaim('anna');
     expect(release(server.etcd, anna)).toBe(false);
     expect(server.store.revision, "The store's revision afterward").toBe(3);
   });
 
   it("doesn't release a later claim by the same owner (rules 15 and 17)", () => {
-    const before = claimOf('anna');
-    lost('anna');
-    claimOf('anna');
+    const before = joinQueue('anna');
+    loseClaim('anna');
+    joinQueue('anna');
     expect(release(server.etcd, before), 'Releasing the lost claim').toBe(false);
-    expect(keysOf(server.store), 'Keys afterward').toEqual(['jobs/anna']);
+    expect(listKeys(server.store), 'Keys afterward').toEqual(['jobs/anna']);
   });
 
   it('checks the claim in whileHeld even with only reads, or no operations (rule 16)', () => {
-    const anna = claimOf('anna');
-    lost('anna');
-    const refused = { succeeded: false };
-    expect(whileHeld(server.etcd, anna, [get('report')]), 'rule 16').toMatchObject(refused);
-    expect(whileHeld(server.etcd, anna, []), 'rule 16').toMatchObject(refused);
+    const anna = joinQueue('anna');
+    loseClaim('anna');
+    const failed = { succeeded: false };
+    expect(whileHeld(server.etcd, anna, [get('report')]), 'rule 16').toMatchObject(failed);
+    expect(whileHeld(server.etcd, anna, []), 'rule 16').toMatchObject(failed);
   });
 
   it('sends a single request for whileHeld (rule 17)', () => {
-    const anna = claimOf('anna');
+    const anna = joinQueue('anna');
     server.requests = 0;
     whileHeld(server.etcd, anna, [put('report', 'by anna')]);
     expect(server.requests, 'Requests sent, rule 17').toBe(1);
   });
 
   it('treats a claim as valid after its key is updated (rule 15)', () => {
-    const anna = claimOf('anna');
+    const anna = joinQueue('anna');
     server.store.put('jobs/anna', 'still here');
     expect(release(server.etcd, anna), 'The release, rules 15 and 17').toBe(true);
   });
 
   it('sends a single request for release (rule 17)', () => {
-    const before = claimOf('anna');
+    const before = joinQueue('anna');
     server.requests = 0;
-    server.meanwhile(() => {
-      lost('anna');
+    server.interleave(() => {
+      loseClaim('anna');
       server.store.put('jobs/anna', 'a new session');
     });
     expect(release(server.etcd, before), 'Releasing a claim that was just lost').toBe(false);
     expect(server.requests, 'Requests sent').toBe(1);
-    expect(keysOf(server.store), 'Keys afterward').toEqual(['jobs/anna']);
+    expect(listKeys(server.store), 'Keys afterward').toEqual(['jobs/anna']);
   });
 
   it('writes nothing for an owner that has lost the lock without noticing (rules 15 and 16)', () => {
-    const anna = claimOf('anna');
-    lost('anna');
-    claimOf('ben');
+    const anna = joinQueue('anna');
+    loseClaim('anna');
+    joinQueue('ben');
     const late = [put('report', 'by anna')];
     expect(whileHeld(server.etcd, anna, late)).toMatchObject({ succeeded: false });
-    claimOf('anna');
+    joinQueue('anna');
     expect(
       whileHeld(server.etcd, anna, late),
       'Using the lost claim, after anna has rejoined the queue',
@@ -121,15 +124,15 @@ export function testClaims(): void {
     const cleo = acquire(server.etcd, 'leader', 'cleo', 9);
     whileHeld(server.etcd, anna, [put('plan', 'by anna')]);
 
-    // Her lease runs out while she sleeps; etcd deletes what is attached to it.
-    const gone = server.store.deleteRange('leader/anna').revision;
+    // Anna's lease expires while she's asleep, so etcd deletes the key attached to it.
+    const deletionRevision = server.store.deleteRange('leader/anna').revision;
     expect(ben.waitFor, 'What ben is watching for').toMatchObject({ key: 'leader/anna' });
     expect(
       server.store
         .changes(ben.waitFor?.startRevision ?? 1)
         .filter(({ kv }) => kv.key === ben.waitFor?.key),
       "What ben's watch reports",
-    ).toMatchObject([{ type: 'DELETE', kv: { modRevision: gone } }]);
+    ).toMatchObject([{ type: 'DELETE', kv: { modRevision: deletionRevision } }]);
     const next = acquire(server.etcd, 'leader', 'ben', 8);
     expect(next, "ben's current claim").toMatchObject({
       held: true,
@@ -140,13 +143,13 @@ export function testClaims(): void {
     const late = whileHeld(server.etcd, anna, [put('plan', 'by anna, too late')]);
     expect(late.succeeded, 'Whether anna could still write').toBe(false);
     expect(release(server.etcd, anna), 'Whether anna had anything to release').toBe(false);
-    expect(valueIn(server, 'plan'), 'The plan').toBe('by ben');
+    expect(getValue(server, 'plan'), 'The plan').toBe('by ben');
     expect(cleo.waitFor?.key, 'The key that cleo has been watching all along').toBe('leader/ben');
     expect(holder(server.etcd, 'leader'), 'The leader').toBe('ben');
   });
 
   it('handles the large revisions of a long-running etcd', () => {
-    server = new Server(acquire, new OldStore());
+    server = new FakeEtcd(acquire, new OldStore());
     const anna = acquire(server.etcd, 'jobs', 'anna');
     const ben = acquire(server.etcd, 'jobs', 'ben');
     expect(ben.waitFor?.startRevision, 'startRevision for ben').toBe(revisionOffset + 4);
@@ -158,11 +161,13 @@ export function testClaims(): void {
 
   it("runs a lock on your own txn just as on etcd's", () => {
     const { store } = server;
-    const own = { txn: (asked: TxnRequest) => txn(store, asked) };
-    const anna = acquire(own, 'jobs', 'anna');
-    expect(acquire(own, 'jobs', 'ben')).toMatchObject({ waitFor: { key: 'jobs/anna' } });
-    expect(compareAndSwap(own, 'jobs/anna', anna.createRevision, 'busy').succeeded).toBe(true);
-    expect(release(own, anna), 'Whether the claim could be released').toBe(true);
-    expect(holder(own, 'jobs')).toBe('ben');
+    const learnerEtcd = { txn: (txnRequest: TxnRequest) => txn(store, txnRequest) };
+    const anna = acquire(learnerEtcd, 'jobs', 'anna');
+    expect(acquire(learnerEtcd, 'jobs', 'ben')).toMatchObject({ waitFor: { key: 'jobs/anna' } });
+    expect(compareAndSwap(learnerEtcd, 'jobs/anna', anna.createRevision, 'busy').succeeded).toBe(
+      true,
+    );
+    expect(release(learnerEtcd, anna), 'Whether the claim could be released').toBe(true);
+    expect(holder(learnerEtcd, 'jobs')).toBe('ben');
   });
 }

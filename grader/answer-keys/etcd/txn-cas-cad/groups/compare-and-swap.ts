@@ -1,13 +1,13 @@
 import { beforeEach, expect, it } from 'vitest';
 import { acquire, compareAndDelete, compareAndSwap } from '#exercise/etcd/txn-cas-cad';
-import { keysOf, valueIn } from '../requests.ts';
-import { Server } from '../server.ts';
+import { getValue, listKeys } from '../requests.ts';
+import { FakeEtcd } from '../server.ts';
 
-/** Rules 5 to 8. */
+/** Covers rules 5 to 8 of the brief. */
 export function testCompareAndSwap(): void {
-  let server: Server;
+  let server: FakeEtcd;
   beforeEach(() => {
-    server = new Server(acquire);
+    server = new FakeEtcd(acquire);
   });
 
   it("swaps the value if the key hasn't changed since the given modRevision (rule 5)", () => {
@@ -40,7 +40,7 @@ export function testCompareAndSwap(): void {
         lease: 0,
       },
     });
-    expect(valueIn(server, 'a'), 'Value of "a" afterward').toBe('theirs');
+    expect(getValue(server, 'a'), 'Value of "a" afterward').toBe('theirs');
   });
 
   it('rejects a swap after the value changed and changed back (ABA) (rule 5)', () => {
@@ -93,15 +93,15 @@ export function testCompareAndSwap(): void {
     server.store.put('a', 'mine');
     server.store.put('b', 'mine');
     expect(compareAndDelete(server.etcd, 'a', 'mine')).toEqual({ succeeded: true, revision: 4 });
-    expect(keysOf(server.store), 'Keys afterward').toEqual(['b']);
+    expect(listKeys(server.store), 'Keys afterward').toEqual(['b']);
   });
 
   it('deletes only the given key, not others with the same prefix (rule 6)', () => {
     for (const key of ['a', 'a/', 'a/b', 'ab']) server.store.put(key, 'mine');
     expect(compareAndDelete(server.etcd, 'a', 'mine').succeeded).toBe(true);
-    expect(keysOf(server.store), 'Keys afterward').toEqual(['a/', 'a/b', 'ab']);
+    expect(listKeys(server.store), 'Keys afterward').toEqual(['a/', 'a/b', 'ab']);
     compareAndDelete(server.etcd, 'a/', 'mine');
-    expect(keysOf(server.store), 'Keys after deleting a/, rule 6').toEqual(['a/b', 'ab']);
+    expect(listKeys(server.store), 'Keys after deleting a/, rule 6').toEqual(['a/b', 'ab']);
   });
 
   it('keeps and returns a key that holds a different value (rules 6 and 7)', () => {
@@ -115,7 +115,7 @@ export function testCompareAndSwap(): void {
       compareAndDelete(server.etcd, 'a', 'theirs\n').succeeded,
       'A value that differs only by a line break',
     ).toBe(false);
-    expect(keysOf(server.store), 'Keys afterward').toEqual(['a']);
+    expect(listKeys(server.store), 'Keys afterward').toEqual(['a']);
   });
 
   it("doesn't treat a missing key as holding an empty value (rules 6 and 7)", () => {
@@ -126,7 +126,7 @@ export function testCompareAndSwap(): void {
 
   it('sends a single request per call, so nobody can act in between (rule 8)', () => {
     server.store.put('a', 'x');
-    server.meanwhile(() => server.store.put('a', 'theirs'));
+    server.interleave(() => server.store.put('a', 'theirs'));
     expect(
       compareAndSwap(server.etcd, 'a', 2, 'mine'),
       'A swap whose key changes just before the request arrives',

@@ -1,18 +1,18 @@
 import { beforeEach, expect, it } from 'vitest';
 import { acquire } from '#exercise/etcd/txn-cas-cad';
 import { attachCalls } from '#suite';
-import { all } from '../requests.ts';
-import { Server } from '../server.ts';
+import { allFromKey } from '../requests.ts';
+import { FakeEtcd } from '../server.ts';
 
-/** Rules 12 to 14. */
+/** Covers rules 12 to 14 of the brief. */
 export function testLockQueue(): void {
-  let server: Server;
+  let server: FakeEtcd;
   beforeEach(() => {
-    server = new Server(acquire);
+    server = new FakeEtcd(acquire);
   });
 
-  /** Puts claims of others into the queue, in this order. */
-  function queued(...owners: string[]): void {
+  /** Adds other owners' claims to the queue, in this order. */
+  function enqueue(...owners: string[]): void {
     for (const owner of owners) server.store.put(`jobs/${owner}`, '');
   }
 
@@ -22,13 +22,13 @@ export function testLockQueue(): void {
       createRevision: 2,
       held: true,
     });
-    expect(server.store.range('\0', all).kvs, 'All keys afterward').toMatchObject([
+    expect(server.store.range('\0', allFromKey).kvs, 'All keys afterward').toMatchObject([
       { key: 'jobs/anna', value: '', version: 1, lease: 0 },
     ]);
   });
 
   it('makes the next owner wait, with a key to watch and a start revision (rule 14)', () => {
-    queued('anna');
+    enqueue('anna');
     server.store.put('other', 'x');
     expect(acquire(server.etcd, 'jobs', 'ben')).toEqual({
       key: 'jobs/ben',
@@ -52,29 +52,29 @@ export function testLockQueue(): void {
       'store.put("jobs/worker-0", ""), and the same up to worker-109',
       'acquire(etcd, "jobs", "anna"), twice',
     ]);
-    queued(...Array.from({ length: 110 }, (_, number) => `worker-${number}`));
+    enqueue(...Array.from({ length: 110 }, (_, number) => `worker-${number}`));
     for (const time of ['first', 'second']) {
       const { waitFor } = acquire(server.etcd, 'jobs', 'anna');
-      const what = `Key that anna, the 111th, watches after her ${time} call, rule 14`;
-      expect(waitFor?.key, what).toBe('jobs/worker-109');
+      const description = `Key that anna, the 111th, watches after her ${time} call, rule 14`;
+      expect(waitFor?.key, description).toBe('jobs/worker-109');
     }
   });
 
   it('compares revisions as numbers, so 9 comes before 10 (rules 13 and 14)', () => {
     for (let i = 0; i < 7; i++) server.store.put('other', 'x');
-    queued('anna');
+    enqueue('anna');
     expect(acquire(server.etcd, 'jobs', 'ben').held, 'held for ben, rule 13').toBe(false);
   });
 
   it('orders the queue by arrival, not by name (rules 13 and 14)', () => {
-    queued('zoe', 'ben');
+    enqueue('zoe', 'ben');
     expect(acquire(server.etcd, 'jobs', 'anna').waitFor?.key, 'Key that anna watches').toBe(
       'jobs/ben',
     );
   });
 
   it('orders the queue by creation, even if a key is updated later (rules 13 and 14)', () => {
-    queued('anna', 'ben');
+    enqueue('anna', 'ben');
     server.store.put('jobs/anna', 'still here');
     expect(acquire(server.etcd, 'jobs', 'anna'), "anna's claim").toMatchObject({
       createRevision: 2,
@@ -86,7 +86,7 @@ export function testLockQueue(): void {
   });
 
   it("changes nothing and keeps the owner's place on a repeated acquire (rule 12)", () => {
-    queued('anna', 'ben', 'cleo');
+    enqueue('anna', 'ben', 'cleo');
     expect(acquire(server.etcd, 'jobs', 'ben')).toEqual({
       key: 'jobs/ben',
       createRevision: 3,
@@ -98,7 +98,7 @@ export function testLockQueue(): void {
   });
 
   it('grants the lock on a repeated acquire once the key ahead is gone (rule 13)', () => {
-    queued('anna', 'ben');
+    enqueue('anna', 'ben');
     server.store.deleteRange('jobs/anna');
     expect(acquire(server.etcd, 'jobs', 'ben')).toEqual({
       key: 'jobs/ben',
@@ -108,7 +108,7 @@ export function testLockQueue(): void {
   });
 
   it('waits for the next key ahead when someone in the middle gives up (rule 14)', () => {
-    queued('anna', 'ben', 'cleo');
+    enqueue('anna', 'ben', 'cleo');
     server.store.deleteRange('jobs/ben');
     expect(acquire(server.etcd, 'jobs', 'cleo')).toMatchObject({
       held: false,
@@ -117,7 +117,7 @@ export function testLockQueue(): void {
   });
 
   it('sends an owner that lost its place to the back of the queue (rules 12 and 14)', () => {
-    queued('anna', 'ben');
+    enqueue('anna', 'ben');
     server.store.deleteRange('jobs/anna');
     expect(acquire(server.etcd, 'jobs', 'anna')).toEqual({
       key: 'jobs/anna',
@@ -144,21 +144,21 @@ export function testLockQueue(): void {
   });
 
   it('keeps owners separate when their names share a prefix or suffix (rules 12 to 14)', () => {
-    queued('joanna', 'annabel');
+    enqueue('joanna', 'annabel');
     expect(acquire(server.etcd, 'jobs', 'anna'), "anna's claim").toMatchObject({
       createRevision: 4,
       held: false,
       waitFor: { key: 'jobs/annabel' },
     });
     const pod = 'a-pod-whose-name-is-as-long-as-those-of-deployments-can-be-5d8f7c9b6d';
-    queued('team/ben', `${pod}-x`);
+    enqueue('team/ben', `${pod}-x`);
     const claim = acquire(server.etcd, 'jobs', `${pod}-y`);
     expect(claim.waitFor?.key, "The key ahead of the second Pod's").toBe(`jobs/${pod}-x`);
     expect(acquire(server.etcd, 'jobs', 'ben').createRevision, "ben's place in the queue").toBe(8);
   });
 
   it("uses the owner's name unchanged (rule 12)", () => {
-    queued('system:node/web');
+    enqueue('system:node/web');
     expect(acquire(server.etcd, 'jobs', 'system:node/Web'), 'rules 12 to 14').toEqual({
       key: 'jobs/system:node/Web',
       createRevision: 3,
@@ -168,7 +168,7 @@ export function testLockQueue(): void {
   });
 
   it('ignores leases when deciding who waits for whom (rule 14)', () => {
-    queued('anna');
+    enqueue('anna');
     const ben = acquire(server.etcd, 'jobs', 'ben', 7);
     expect(ben.waitFor?.key, 'Key that ben watches (anna has no lease), rule 14').toBe('jobs/anna');
     server.store.deleteRange('jobs/anna');
@@ -195,7 +195,7 @@ export function testLockQueue(): void {
   });
 
   it('sends a single request to join the queue, so nobody can act in between (rule 12)', () => {
-    server.meanwhile(() => server.store.put('jobs/ben', ''));
+    server.interleave(() => server.store.put('jobs/ben', ''));
     expect(
       acquire(server.etcd, 'jobs', 'anna'),
       "anna's claim, when ben joins the queue just before her request arrives",

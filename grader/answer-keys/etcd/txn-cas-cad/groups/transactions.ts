@@ -3,34 +3,56 @@ import { beforeEach, expect, it } from 'vitest';
 import { txn } from '#exercise/etcd/txn-cas-cad';
 import { shown } from '#suite';
 import { expectEtcdError } from '../../mvcc-store/expectations.ts';
-import { absent, all, del, get, keysOf, present, put, request, typed } from '../requests.ts';
+import {
+  absent,
+  allFromKey,
+  del,
+  formatOperations,
+  get,
+  listKeys,
+  present,
+  put,
+  request,
+} from '../requests.ts';
 import { CountingStore } from '../server.ts';
 
-/** Rules 1 to 4. */
+/** Covers rules 1 to 4 of the brief. */
 export function testTransactions(): void {
-  let hidden: CountingStore;
+  let rawStore: CountingStore;
   let store: CountingStore;
 
   beforeEach(() => {
-    hidden = new CountingStore();
-    store = shown(hidden, 'store', txn);
+    rawStore = new CountingStore();
+    store = shown(rawStore, 'store', txn);
   });
 
-  /** A refused request has left nothing behind, neither to see now nor to come up later. */
-  function expectRefusedWhole(asked: TxnRequest, code: EtcdErrorCode, what: string): void {
-    const before = hidden.range('\0', all);
-    expectEtcdError(() => txn(hidden, asked), code, what);
-    expect(hidden.left(), 'Writes that were opened but never ended').toBe(0);
-    expect(hidden.range('\0', all), 'All keys after the rejected transaction').toEqual(before);
+  /**
+   * Expects the request to be rejected without any effect, either immediately or after a later
+   * write.
+   */
+  function expectRejectedAtomically(
+    txnRequest: TxnRequest,
+    code: EtcdErrorCode,
+    description: string,
+  ): void {
+    const before = rawStore.range('\0', allFromKey);
+    expectEtcdError(() => txn(rawStore, txnRequest), code, description);
+    expect(rawStore.openWriteCount(), 'Writes that were opened but never ended').toBe(0);
+    expect(rawStore.range('\0', allFromKey), 'All keys after the rejected transaction').toEqual(
+      before,
+    );
     store.put('later', 'y');
     const keys = new Set([...before.kvs.map(({ key }) => key), 'later']);
-    expect(keysOf(store), "All keys after another client's next put").toEqual([...keys]);
+    expect(listKeys(store), "All keys after another client's next put").toEqual([...keys]);
   }
 
   it('runs the success branch when there are no conditions, with a response per operation (rules 1 and 2)', () => {
     store.put('a', 'x');
-    const asked = request({ success: [put('b', 'y'), get('a'), del('a')], failure: [put('c')] });
-    expect(txn(hidden, asked)).toEqual({
+    const txnRequest = request({
+      success: [put('b', 'y'), get('a'), del('a')],
+      failure: [put('c')],
+    });
+    expect(txn(rawStore, txnRequest)).toEqual({
       revision: 3,
       succeeded: true,
       responses: [
@@ -44,43 +66,56 @@ export function testTransactions(): void {
         { revision: 3, deleted: 1 },
       ],
     });
-    expect(keysOf(store), 'Keys afterward').toEqual(['b']);
+    expect(listKeys(store), 'Keys afterward').toEqual(['b']);
   });
 
   it('runs the success branch only if all conditions hold (rule 1)', () => {
     store.put('a', 'x');
-    const asked = (compare: Compare[]) =>
+    const txnRequest = (compare: Compare[]) =>
       request({ compare, success: [put('yes')], failure: [put('no')] });
-    expect(txn(hidden, asked([present('a'), absent('b')])).succeeded, 'The succeeded field').toBe(
-      true,
-    );
-    expect(txn(hidden, asked([present('a'), present('b')])).succeeded, 'The succeeded field').toBe(
-      false,
-    );
-    expect(txn(hidden, asked([absent('a'), absent('b')])).succeeded, 'The succeeded field').toBe(
-      false,
-    );
+    expect(
+      txn(rawStore, txnRequest([present('a'), absent('b')])).succeeded,
+      'The succeeded field',
+    ).toBe(true);
+    expect(
+      txn(rawStore, txnRequest([present('a'), present('b')])).succeeded,
+      'The succeeded field',
+    ).toBe(false);
+    expect(
+      txn(rawStore, txnRequest([absent('a'), absent('b')])).succeeded,
+      'The succeeded field',
+    ).toBe(false);
   });
 
   it("runs the failure branch if a condition doesn't hold, and lets it write (rule 1)", () => {
     store.put('a', 'x');
-    const asked = request({
+    const txnRequest = request({
       compare: [absent('a')],
       success: [put('yes')],
       failure: [put('no', 'y'), get('a')],
     });
-    expect(txn(hidden, asked)).toMatchObject({
+    expect(txn(rawStore, txnRequest)).toMatchObject({
       revision: 3,
       succeeded: false,
       responses: [{ revision: 3 }, { revision: 3, count: 1 }],
     });
-    expect(keysOf(store), 'Keys afterward').toEqual(['a', 'no']);
+    expect(listKeys(store), 'Keys afterward').toEqual(['a', 'no']);
   });
 
   it('evaluates conditions against the store as it was before the transaction (rule 1)', () => {
-    const asked = request({ compare: [absent('a')], success: [put('a')], failure: [get('a')] });
-    expect(txn(hidden, asked), 'The first time').toMatchObject({ succeeded: true, revision: 2 });
-    expect(txn(hidden, asked), 'The second time').toMatchObject({ succeeded: false, revision: 2 });
+    const txnRequest = request({
+      compare: [absent('a')],
+      success: [put('a')],
+      failure: [get('a')],
+    });
+    expect(txn(rawStore, txnRequest), 'The first time').toMatchObject({
+      succeeded: true,
+      revision: 2,
+    });
+    expect(txn(rawStore, txnRequest), 'The second time').toMatchObject({
+      succeeded: false,
+      revision: 2,
+    });
   });
 
   it('evaluates each condition against its own key (rule 1)', () => {
@@ -93,20 +128,20 @@ export function testTransactions(): void {
       than,
     });
     expect(
-      txn(hidden, request({ compare: [value('a', 'x'), value('b', 'y')] })).succeeded,
+      txn(rawStore, request({ compare: [value('a', 'x'), value('b', 'y')] })).succeeded,
       'a holds x and b holds y',
     ).toBe(true);
     expect(
-      txn(hidden, request({ compare: [value('a', 'x'), value('b', 'x')] })).succeeded,
+      txn(rawStore, request({ compare: [value('a', 'x'), value('b', 'x')] })).succeeded,
       'a holds x and b holds x',
     ).toBe(false);
     expect(
-      txn(hidden, request({ compare: [value('a', 'y'), value('a', 'x')] })).succeeded,
+      txn(rawStore, request({ compare: [value('a', 'y'), value('a', 'x')] })).succeeded,
       'a holds y, and a holds x',
     ).toBe(false);
     store.put('web-2', 'x');
     expect(
-      txn(hidden, request({ compare: [absent('web'), absent('constructor')] })).succeeded,
+      txn(rawStore, request({ compare: [absent('web'), absent('constructor')] })).succeeded,
       "web and constructor don't exist, but web-2 does",
     ).toBe(true);
   });
@@ -114,14 +149,14 @@ export function testTransactions(): void {
   it('gives all changes the same revision (rule 2)', () => {
     store.put('a', 'x');
     store.put('c', 'x');
-    const asked = request({ success: [put('a', 'y'), put('b', 'y'), del('c')] });
-    expect(txn(hidden, asked)).toEqual({
+    const txnRequest = request({ success: [put('a', 'y'), put('b', 'y'), del('c')] });
+    expect(txn(rawStore, txnRequest)).toEqual({
       revision: 4,
       succeeded: true,
       responses: [{ revision: 4 }, { revision: 4 }, { revision: 4, deleted: 1 }],
     });
     expect(store.revision, "The store's revision afterward").toBe(4);
-    expect(store.range('a', all).kvs, 'Keys afterward').toMatchObject([
+    expect(store.range('a', allFromKey).kvs, 'Keys afterward').toMatchObject([
       { key: 'a', createRevision: 2, modRevision: 4, version: 2 },
       { key: 'b', createRevision: 4, modRevision: 4, version: 1 },
     ]);
@@ -130,8 +165,10 @@ export function testTransactions(): void {
   it('runs operations in order, each seeing the effects of earlier ones (rule 2)', () => {
     store.put('a', 'old');
     store.put('b', 'old');
-    const asked = request({ success: [get('a'), put('a', 'new'), get('a'), del('b'), get('b')] });
-    const { responses } = txn(hidden, asked);
+    const txnRequest = request({
+      success: [get('a'), put('a', 'new'), get('a'), del('b'), get('b')],
+    });
+    const { responses } = txn(rawStore, txnRequest);
     expect(responses, 'Responses').toMatchObject([
       { revision: 3, kvs: [{ value: 'old' }] },
       { revision: 4 },
@@ -144,21 +181,21 @@ export function testTransactions(): void {
   it('handles 128 conditions and 128 operations (rules 1 and 2)', () => {
     const keys = Array.from({ length: 128 }, (_, index) => `key ${index}`);
     const puts = request({ success: keys.map((key) => put(key)) });
-    expect(txn(hidden, puts).responses.length, 'Responses').toBe(128);
-    expect(keysOf(store).length, 'How many keys are there afterward?').toBe(128);
-    for (const key of keys.slice(0, -1)) hidden.deleteRange(key);
-    const asked = request({ compare: keys.map(absent) });
-    expect(txn(hidden, asked).succeeded, 'Only the last condition is false').toBe(false);
+    expect(txn(rawStore, puts).responses.length, 'Responses').toBe(128);
+    expect(listKeys(store).length, 'How many keys are there afterward?').toBe(128);
+    for (const key of keys.slice(0, -1)) rawStore.deleteRange(key);
+    const txnRequest = request({ compare: keys.map(absent) });
+    expect(txn(rawStore, txnRequest).succeeded, 'Only the last condition is false').toBe(false);
   });
 
   it('creates no revision if nothing changes (rule 3)', () => {
     store.put('a', 'x');
-    expect(txn(hidden, request({})), 'A transaction without operations').toEqual({
+    expect(txn(rawStore, request({})), 'A transaction without operations').toEqual({
       revision: 2,
       succeeded: true,
       responses: [],
     });
-    expect(txn(hidden, request({ success: [get('a'), del('b')] }))).toMatchObject({
+    expect(txn(rawStore, request({ success: [get('a'), del('b')] }))).toMatchObject({
       revision: 2,
       responses: [{ revision: 2 }, { revision: 2, deleted: 0 }],
     });
@@ -168,7 +205,7 @@ export function testTransactions(): void {
   it("respects each operation's options (rule 2)", () => {
     for (const key of ['a', 'b', 'c']) store.put(key, `old ${key}`);
     const { responses } = txn(
-      hidden,
+      rawStore,
       request({
         success: [
           { op: 'put', key: 'a', value: 'new', lease: 7, prevKv: true },
@@ -195,26 +232,30 @@ export function testTransactions(): void {
   });
 
   it('ends every write that it opens, exactly once (rule 3)', () => {
-    for (const each of [put('b'), get('b'), del('c')]) {
-      txn(hidden, request({ success: [each] }));
-      const what = `Writes opened minus writes ended, for a transaction with success: ${typed([each])}`;
-      expect(hidden.left(), what).toBe(0);
+    for (const operation of [put('b'), get('b'), del('c')]) {
+      txn(rawStore, request({ success: [operation] }));
+      const description = `Writes opened minus writes ended, for a transaction with success: ${formatOperations([operation])}`;
+      expect(rawStore.openWriteCount(), description).toBe(0);
     }
   });
 
   it('rejects a range at a future revision before writing anything (rule 4)', () => {
     store.put('a', 'x');
-    const asked = request({ success: [put('b'), { op: 'range', key: 'a', revision: 9 }] });
-    expectRefusedWhole(asked, 'FutureRev', 'A transaction that puts b, then reads at revision 9,');
+    const txnRequest = request({ success: [put('b'), { op: 'range', key: 'a', revision: 9 }] });
+    expectRejectedAtomically(
+      txnRequest,
+      'FutureRev',
+      'A transaction that puts b, then reads at revision 9,',
+    );
   });
 
   it('checks the last of many operations like the first (rule 4)', () => {
     const reads = Array.from({ length: 12 }, () => get('a'));
-    const asked = request({
+    const txnRequest = request({
       success: [put('b'), ...reads, { op: 'range', key: 'a', revision: 9 }],
     });
-    expectRefusedWhole(
-      asked,
+    expectRejectedAtomically(
+      txnRequest,
       'FutureRev',
       'A transaction whose 14th operation reads at revision 9',
     );
@@ -224,41 +265,41 @@ export function testTransactions(): void {
     store.put('a', 'x');
     store.put('a', 'y');
     store.compact(3);
-    const asked = request({ success: [put('b'), { op: 'range', key: 'a', revision: 2 }] });
-    expectRefusedWhole(
-      asked,
+    const txnRequest = request({ success: [put('b'), { op: 'range', key: 'a', revision: 2 }] });
+    expectRejectedAtomically(
+      txnRequest,
       'Compacted',
       'A transaction that puts b, then reads at revision 2 of a store compacted at 3,',
     );
   });
 
   it('checks the failure branch when it is the one that runs (rule 4)', () => {
-    const asked = request({
+    const txnRequest = request({
       compare: [present('a')],
       failure: [put('b'), { op: 'range', key: 'a', revision: 9 }],
     });
-    expectRefusedWhole(
-      asked,
+    expectRejectedAtomically(
+      txnRequest,
       'FutureRev',
       'A failure branch that puts b, then reads at revision 9,',
     );
   });
 
   it("doesn't check the failure branch when the success branch runs (rule 4)", () => {
-    const asked = request({
+    const txnRequest = request({
       success: [put('b')],
       failure: [{ op: 'range', key: 'a', revision: 9 }],
     });
-    expect(txn(hidden, asked), 'rule 4').toMatchObject({ succeeded: true, revision: 2 });
+    expect(txn(rawStore, txnRequest), 'rule 4').toMatchObject({ succeeded: true, revision: 2 });
   });
 
   it('checks revisions only in the branch that runs (rule 4)', () => {
     store.put('a', 'x');
-    const asked = request({
+    const txnRequest = request({
       compare: [absent('a')],
       success: [{ op: 'range', key: 'a', revision: 9 }],
       failure: [put('b')],
     });
-    expect(txn(hidden, asked)).toMatchObject({ succeeded: false, revision: 3 });
+    expect(txn(rawStore, txnRequest)).toMatchObject({ succeeded: false, revision: 3 });
   });
 }
