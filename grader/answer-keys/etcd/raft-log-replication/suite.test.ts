@@ -7,7 +7,7 @@ import { testFollowing } from './groups/following.ts';
 import { testLeading } from './groups/leading.ts';
 import { testMajority } from './groups/majority.ts';
 import { testPeerProgress } from './groups/peers.ts';
-import { testScenarios } from './groups/stories.ts';
+import { testScenarios } from './groups/scenarios.ts';
 
 describe('The majority index', testMajority);
 describe('Following', testFollowing);

@@ -1,5 +1,5 @@
 import { type Compare, fromKey, type RequestOp, type TxnRequest } from 'course/kit';
-import type { FakeEtcd } from './server.ts';
+import type { FakeEtcd } from './fake-etcd.ts';
 
 export const allFromKey = { rangeEnd: fromKey };
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { anyRounds, type Round } from './days.ts';
+import { anyRounds, type Round } from './rounds.ts';
 
 /** A few days of a hub. What a learner reads of them is not the draft but what came of it. */
 class History {

@@ -2,8 +2,8 @@ import type { WatchResponse } from 'course/kit';
 import { expect } from 'vitest';
 import type { WatchHub } from '#exercise/etcd/watch';
 import { batch } from '#suite';
-import type { Round } from './days.ts';
 import { expectComplete, expectWhole, linesOf, outline } from './expectations.ts';
+import type { Round } from './rounds.ts';
 import type { World } from './world.ts';
 
 /** Gives what a call gave, or throws what it threw. */

@@ -1,8 +1,8 @@
 import type { WatchOptions, WatchResponse } from 'course/kit';
 import { MvccStore } from '#reference/etcd/mvcc-store';
-import type { Change, Round, WatchSpec } from './days.ts';
 import { line } from './expectations.ts';
 import { Model, type Told } from './model.ts';
+import type { Change, Round, WatchSpec } from './rounds.ts';
 
 type WatchArguments = [key: string, options: WatchOptions];
 

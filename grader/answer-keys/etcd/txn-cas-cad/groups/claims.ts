@@ -10,8 +10,8 @@ import {
 } from '#exercise/etcd/txn-cas-cad';
 import * as reference from '#reference/etcd/txn-cas-cad';
 import { OldStore, revisionOffset } from '../../mvcc-store/old-store.ts';
+import { FakeEtcd } from '../fake-etcd.ts';
 import { get, getValue, listKeys, put } from '../requests.ts';
-import { FakeEtcd } from '../server.ts';
 
 /** Covers rules 15 to 17 of the brief. */
 export function testClaims(): void {

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { acquire, compareAndDelete, compareAndSwap } from '#exercise/etcd/txn-cas-cad';
+import { FakeEtcd } from '../fake-etcd.ts';
 import { getValue, listKeys } from '../requests.ts';
-import { FakeEtcd } from '../server.ts';
 
 /** Covers rules 5 to 8 of the brief. */
 export function testCompareAndSwap(): void {

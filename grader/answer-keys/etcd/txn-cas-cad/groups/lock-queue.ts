@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
 import { acquire } from '#exercise/etcd/txn-cas-cad';
 import { attachCalls } from '#suite';
+import { FakeEtcd } from '../fake-etcd.ts';
 import { allFromKey } from '../requests.ts';
-import { FakeEtcd } from '../server.ts';
 
 /** Covers rules 12 to 14 of the brief. */
 export function testLockQueue(): void {

@@ -3,6 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { txn } from '#exercise/etcd/txn-cas-cad';
 import { shown } from '#suite';
 import { expectEtcdError } from '../../mvcc-store/expectations.ts';
+import { CountingStore } from '../fake-etcd.ts';
 import {
   absent,
   allFromKey,
@@ -14,7 +15,6 @@ import {
   put,
   request,
 } from '../requests.ts';
-import { CountingStore } from '../server.ts';
 
 /** Covers rules 1 to 4 of the brief. */
 export function testTransactions(): void {

@@ -2,8 +2,8 @@ import { EtcdError } from 'course/kit';
 import { beforeEach, expect, it } from 'vitest';
 import { acquire, update } from '#exercise/etcd/txn-cas-cad';
 import * as reference from '#reference/etcd/txn-cas-cad';
+import { FakeEtcd } from '../fake-etcd.ts';
 import { getValue } from '../requests.ts';
-import { FakeEtcd } from '../server.ts';
 
 function noop(): void {}
 
