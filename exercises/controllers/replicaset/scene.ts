@@ -102,9 +102,9 @@ async function follow(stage: Stage, from: number, to: number): Promise<Mismatch 
       arrow: { from: you, to: pods[0]!, label },
     };
   });
-  const blame = async (wanted: string, came: string, suspects: string) => ({
-    wanted,
-    came: `${came}. Check ${(await isActiveWrong(stage)) ? 'isActive (step 1)' : suspects}`,
+  const blame = async (expected: string, actual: string, suspects: string) => ({
+    expected,
+    actual: `${actual}. Check ${(await isActiveWrong(stage)) ? 'isActive (step 1)' : suspects}`,
   });
   const excess = findExcess();
   if (excess)
