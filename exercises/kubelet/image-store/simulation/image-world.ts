@@ -7,7 +7,7 @@ import { findManifest, getLayerFiles, jobs } from './registry.ts';
 const maxBuilds = 3;
 
 interface Action extends Choice {
-  readonly act: () => string[];
+  readonly run: () => string[];
 }
 
 /** A simulated registry and two nodes. Jobs start automatically, and the user deploys the shop. */
@@ -34,13 +34,13 @@ export class ImageWorld implements SimulationRun {
   }
 
   choices(): Choice[] {
-    return this.#actions().map(({ act: _, ...choice }) => choice);
+    return this.#actions().map(({ run: _, ...choice }) => choice);
   }
 
   choose(id: string): void {
     this.#narration = this.#actions()
       .find((action) => action.id === id)!
-      .act();
+      .run();
   }
 
   frame(): Frame {
@@ -62,28 +62,28 @@ export class ImageWorld implements SimulationRun {
         id: 'push',
         label: 'push a new build as shop:1',
         ...(this.#build === maxBuilds && { why: `There are only ${maxBuilds} builds.` }),
-        act: () => this.#push(),
+        run: () => this.#push(),
       },
       ...this.#nodes.map((node) => ({
         id: `start-${node.name}`,
         label: `start a new shop on ${node.name}`,
-        act: () => this.#startShop(node),
+        run: () => this.#startShop(node),
       })),
       {
         id: 'policy',
         label: `set the policy to ${otherPolicy}`,
-        act: () => this.#setPolicy(otherPolicy),
+        run: () => this.#setPolicy(otherPolicy),
       },
       {
         id: 'registry',
         label: this.#isReachable ? 'stop the registry' : 'start the registry',
-        act: () => this.#toggleRegistry(),
+        run: () => this.#toggleRegistry(),
       },
       {
         id: 'files',
         label: "list the shop's files",
         ...(!shop && { why: "The shop isn't running on node-1." }),
-        act: () => this.#listFiles(),
+        run: () => this.#listFiles(),
       },
     ];
   }

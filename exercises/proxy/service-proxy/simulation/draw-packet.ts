@@ -9,7 +9,7 @@ import type { TraceEntry } from './walk/trace-entry.ts';
 /** The state that the picture shows. */
 export interface PacketView {
   readonly connection: Connection;
-  readonly passages: readonly TraceEntry[];
+  readonly trace: readonly TraceEntry[];
   readonly cluster: Cluster;
   readonly tally: Tally;
   readonly isProxyRunning: boolean;
@@ -36,7 +36,7 @@ export function drawPacket(view: PacketView): Line[] {
   canvas.put(1, connectionRow, `connection ${number}`, 'dim');
   const target = `web, ${destinations[destination].label} ${formatDestination(destination)}`;
   canvas.put(21, connectionRow, `${sender} ${senders[sender].address} → ${target}`, 'strong');
-  for (const [index, entry] of view.passages.slice(-traceRows).entries())
+  for (const [index, entry] of view.trace.slice(-traceRows).entries())
     drawTraceEntry(canvas, connectionRow + 1 + index, entry);
   drawPodTable(canvas, view);
   if (view.costs.size > 0) drawCostTable(canvas, view);
@@ -47,7 +47,7 @@ function drawTraceEntry(canvas: Canvas, y: number, entry: TraceEntry): void {
   const [symbol, tone] = marks[entry.outcome];
   const textTone: Tone = entry.outcome === 'passed by' ? 'dim' : 'plain';
   canvas.put(1, y, symbol, tone);
-  canvas.put(3, y, truncate(shortenChainName(entry.place), 26), textTone);
+  canvas.put(3, y, truncate(shortenChainName(entry.location), 26), textTone);
   canvas.put(19, y, entry.rule ?? '', 'dim');
   canvas.put(30, y, truncate(entry.condition, 24), textTone);
   canvas.put(55, y, `→ ${shortenChainName(entry.effect)}`, textTone === 'dim' ? 'dim' : 'strong');

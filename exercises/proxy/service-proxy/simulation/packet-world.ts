@@ -39,26 +39,26 @@ export class PacketWorld implements SimulationRun {
   private readonly costs: SearchCosts;
   /** The outcome of the current connection, which is decided when it opens. */
   private outcome!: PacketOutcome;
-  private passages: readonly TraceEntry[] = [];
+  private trace: readonly TraceEntry[] = [];
   /** The remaining steps for the current connection. */
   private pendingSteps: (() => void)[] = [];
   /** Set once the user picks a client or an address. From then on, connections aren't random. */
   private isManual = false;
-  private said: string[];
+  private narration: string[];
 
   constructor(part: ProxyPart, ipvs: IpvsPart, seed: number) {
     this.random = seededRandom(seed);
     this.proxy = new KubeProxy(part, ipvs, this.random);
     this.costs = new SearchCosts(ipvs);
     this.proxy.sync(this.cluster);
-    this.said = [
+    this.narration = [
       `Node ${node.name} has rules for ${this.cluster.services} Services. One of them is web, with cluster IP ${web.clusterIP} and node port ${web.nodePort}. Its Pods are a on this node, b on n2 and c on n3.`,
     ];
     this.open(this.connection);
   }
 
   step(): void {
-    this.said = [];
+    this.narration = [];
     const next = this.pendingSteps.shift();
     if (next) next();
     else this.open(this.isManual ? this.connection : randomRoute(this.random, this.cluster.pods));
@@ -69,18 +69,18 @@ export class PacketWorld implements SimulationRun {
   }
 
   choose(id: string): void {
-    this.said = [];
+    this.narration = [];
     if (id === 'crowd') this.openBurst();
     else if (id === 'sender' || id === 'destination') this.changeRoute(id);
     else this.changeCluster(id);
   }
 
   frame(): Frame {
-    const { connection, cluster, passages: trace, tally } = this;
+    const { connection, cluster, trace, tally } = this;
     const costs = this.costs.of(connection.destination);
     const { isRunning: isProxyRunning } = this.proxy;
-    const view = { connection, cluster, isProxyRunning, passages: trace, tally, costs };
-    return { sentences: this.said, picture: drawPacket(view) };
+    const view = { connection, cluster, isProxyRunning, trace, tally, costs };
+    return { sentences: this.narration, picture: drawPacket(view) };
   }
 
   private get view(): ChoiceState {
@@ -91,8 +91,8 @@ export class PacketWorld implements SimulationRun {
   /** Opens a connection, abandoning the current one. */
   private open(route: Route): void {
     this.connection = { ...route, number: this.connection.number + 1 };
-    this.passages = [];
-    this.said.push(describeConnection(this.connection));
+    this.trace = [];
+    this.narration.push(describeConnection(this.connection));
     this.outcome = this.proxy.traceFirstPacket(this.connection);
     this.pendingSteps = [
       ...buildTrace(this.proxy.rules, this.outcome).map((entry) => () => this.appendToTrace(entry)),
@@ -104,8 +104,8 @@ export class PacketWorld implements SimulationRun {
   }
 
   private appendToTrace(entry: TraceEntry): void {
-    this.passages = [...this.passages, entry];
-    this.said.push(entry.sentence);
+    this.trace = [...this.trace, entry];
+    this.narration.push(entry.sentence);
   }
 
   private deliver(): void {
@@ -129,7 +129,7 @@ export class PacketWorld implements SimulationRun {
   private measureCosts(): void {
     const { connection, proxy } = this;
     const outcomes = proxy.possibleOutcomes(connection);
-    this.said.push(
+    this.narration.push(
       ...this.costs.measure(proxy.syncedCluster.services, connection.destination, outcomes),
     );
   }
@@ -138,7 +138,7 @@ export class PacketWorld implements SimulationRun {
     const endpoints = this.proxy.distribute(this.connection, burstSize);
     for (const mode of ['iptables', 'ipvs'] as const) {
       for (const endpoint of endpoints[mode]) this.tally.add(mode, endpoint);
-      this.said.push(describeBurst(mode, endpoints[mode], this.cluster.pods));
+      this.narration.push(describeBurst(mode, endpoints[mode], this.cluster.pods));
     }
     this.connection = { ...this.connection, number: this.connection.number + burstSize };
   }
@@ -156,7 +156,7 @@ export class PacketWorld implements SimulationRun {
     if (change) this.cluster = change.cluster;
     else this.proxy.isRunning = !this.proxy.isRunning;
     this.proxy.sync(this.cluster);
-    this.said.push(...(change ? [change.sentence] : []), this.proxy.syncMessage);
+    this.narration.push(...(change ? [change.sentence] : []), this.proxy.syncMessage);
     this.refreshCosts();
     const { sender, destination } = this.connection;
     this.open(

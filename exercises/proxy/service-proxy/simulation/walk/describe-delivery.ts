@@ -17,7 +17,7 @@ export function describeDelivery(outcome: PacketOutcome, pods: readonly WebPod[]
   if (!pod)
     return {
       outcome: 'ends',
-      place: 'nowhere',
+      location: 'nowhere',
       condition,
       effect: 'no Pod',
       sentence: `The packet is sent to ${endpoint}. No web Pod has that address.`,
@@ -26,7 +26,7 @@ export function describeDelivery(outcome: PacketOutcome, pods: readonly WebPod[]
   const share = probability > 0.999 ? 'All' : `${formatPercent(probability)} of`;
   return {
     outcome: state === 'ready' ? 'fits' : 'ends',
-    place: `Pod ${name} on ${nodeName}`,
+    location: `Pod ${name} on ${nodeName}`,
     condition,
     effect: state === 'ready' ? 'responds' : state,
     sentence: `The packet is sent to ${endpoint}: ${name} on ${nodeName}, ${podStateClauses[state]}. ${share} such packets go there.`,
@@ -43,7 +43,7 @@ function describeNoConnection(verdict: 'REJECT' | 'DROP'): TraceEntry {
   const isRejected = verdict === 'REJECT';
   return {
     outcome: 'ends',
-    place: 'the client',
+    location: 'the client',
     condition: isRejected ? 'gets an error' : 'waits',
     effect: 'no connection',
     sentence: isRejected
@@ -62,12 +62,12 @@ export function describeIpvsDelivery(
   if (!pod)
     return {
       outcome: 'ends',
-      place: 'with IPVS',
+      location: 'with IPVS',
       condition: 'no server',
       effect: 'no connection',
       sentence: 'With IPVS, web has no servers, so the same packet is rejected.',
     };
-  const entry = { place: 'with IPVS', condition: 'next in turn', effect: `Pod ${pod.name}` };
+  const entry = { location: 'with IPVS', condition: 'next in turn', effect: `Pod ${pod.name}` };
   const sentence = `With IPVS, the same packet goes to ${pod.name}, which is next in turn`;
   const isLost = sender === 'outside' && externalPolicy === 'Local' && pod.nodeName !== node.name;
   return isLost

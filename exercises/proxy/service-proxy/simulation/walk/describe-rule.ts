@@ -18,7 +18,7 @@ export function describeRule(rules: IptablesRules, step: PacketStep): TraceEntry
   const chainRules = rules.nat.get(location)?.rules ?? [];
   const number = chainRules.indexOf(rule) + 1;
   const entry = {
-    place: location,
+    location,
     rule: `${number} of ${chainRules.length}`,
     condition: formatConditions(rule),
     effect: describeEffect(rules, step),
@@ -34,7 +34,7 @@ export function describeRule(rules: IptablesRules, step: PacketStep): TraceEntry
   if (number < chainRules.length) return undefined;
   return {
     outcome: 'passed by',
-    place: location,
+    location,
     condition: 'no more rules',
     effect: 'return',
     sentence: `${location}: no more rules match, so the packet returns to the previous chain.`,

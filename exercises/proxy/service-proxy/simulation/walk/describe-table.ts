@@ -12,7 +12,7 @@ export function describeTable(steps: readonly PacketStep[]): TraceEntry {
   const applied = steps.filter(({ unmet, rule }) => unmet === undefined && rule.target);
   const blocking = applied.find(({ rule }) => /^(REJECT|DROP)$/.test(rule.target!.kind));
   if (blocking) return describeBlockingRule(blocking);
-  const entry = { outcome: 'fits', place: `${table} ${chain}` } as const;
+  const entry = { outcome: 'fits', location: `${table} ${chain}` } as const;
   if (table === 'filter')
     return {
       ...entry,
@@ -39,7 +39,7 @@ function describeBlockingRule({ table, chain, rule }: PacketStep): TraceEntry {
   const [condition, effect] = [formatConditions(rule), rule.target!.kind];
   return {
     outcome: 'ends',
-    place: `${table} ${chain}`,
+    location: `${table} ${chain}`,
     condition,
     effect,
     sentence: `In the ${table} table, a rule in ${chain} matches: ${condition}. The target is ${effect}.`,
