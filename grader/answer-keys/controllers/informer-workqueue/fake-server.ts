@@ -62,8 +62,8 @@ export class FakeServer implements ListWatcher<Pod> {
       this.#record({ type: 'DELETED', object: createPod(key, ++this.#revision) });
   }
 
-  /** Sends events to the open watches without adding them to the history. */
-  emit(...events: WatchEvent<Pod>[]): void {
+  /** Sends events to open watches, bypassing the history. Learners see this name in call logs. */
+  tell(...events: WatchEvent<Pod>[]): void {
     for (const watch of this.#watches) watch.pending.push(...events);
   }
 
@@ -104,7 +104,7 @@ export class FakeServer implements ListWatcher<Pod> {
 
   #record(event: WatchEvent<Pod>): void {
     this.#history.push({ revision: this.#revision, event });
-    this.emit(event);
+    this.tell(event);
   }
 }
 

@@ -1,40 +1,40 @@
 // The test groups, in the same order as the brief.
 // @seed 1549238792
 import { describe } from 'vitest';
-import { checkAnyHistory } from './groups/follow-any-history.ts';
-import { checkFirstList, checkWatch } from './groups/follow-changes.ts';
+import { testRandomHistories } from './groups/follow-any-history.ts';
+import { testFirstList, testWatch } from './groups/follow-changes.ts';
 import {
-  checkWholeEvents,
-  checkWholeList,
-  checkWholeTombstones,
+  testOpaqueEvents,
+  testOpaqueList,
+  testOpaqueTombstones,
 } from './groups/keep-objects-whole.ts';
-import { checkAnyCalls, checkQueue } from './groups/queue-keys.ts';
-import { checkNewList } from './groups/replace-list.ts';
-import { checkLongList, checkSharedObjects } from './groups/run-beside-informer.ts';
-import { checkStories } from './groups/tell-stories.ts';
-import { checkEnqueueKeys, checkWorkItem } from './groups/work-on-keys.ts';
+import { testRandomQueueCalls, testWorkQueue } from './groups/queue-keys.ts';
+import { testRelist } from './groups/replace-list.ts';
+import { testLargeRelist, testSharedObjects } from './groups/run-beside-informer.ts';
+import { testScenarios } from './groups/tell-stories.ts';
+import { testEnqueueKeys, testProcessNextWorkItem } from './groups/work-on-keys.ts';
 
 describe('First list', () => {
-  checkFirstList();
-  checkWholeList();
+  testFirstList();
+  testOpaqueList();
 });
 describe('Watch', () => {
-  checkWatch();
-  checkWholeEvents();
-  checkSharedObjects();
+  testWatch();
+  testOpaqueEvents();
+  testSharedObjects();
 });
 describe('Relisting', () => {
-  checkNewList();
-  checkWholeTombstones();
-  checkLongList();
-  checkAnyHistory();
+  testRelist();
+  testOpaqueTombstones();
+  testLargeRelist();
+  testRandomHistories();
 });
 describe('Work queue', () => {
-  checkQueue();
-  checkAnyCalls();
+  testWorkQueue();
+  testRandomQueueCalls();
 });
 describe('Processing keys', () => {
-  checkEnqueueKeys();
-  checkWorkItem();
-  checkStories();
+  testEnqueueKeys();
+  testProcessNextWorkItem();
+  testScenarios();
 });

@@ -25,18 +25,18 @@ import {
   type ServerResponse,
 } from './upstream-cases.ts';
 
-describe('the reference agrees with the tests of client-go', () => {
+describe('the reference solution passes the upstream client-go tests', () => {
   for (const { origin, responses, requests, cache, handlerCalls, synced } of informerCases)
-    it(titled(origin), () => {
-      const ran = runInformer(responses);
-      if (requests) expect(ran.requests).toEqual(requests);
-      if (cache) expect(ran.cache).toEqual(cache);
-      if (handlerCalls) expect(ran.told).toEqual(handlerCalls);
-      if (synced !== undefined) expect(ran.synced).toBe(synced);
+    it(formatTitle(origin), () => {
+      const result = runInformer(responses);
+      if (requests) expect(result.requests).toEqual(requests);
+      if (cache) expect(result.cache).toEqual(cache);
+      if (handlerCalls) expect(result.told).toEqual(handlerCalls);
+      if (synced !== undefined) expect(result.synced).toBe(synced);
     });
 
   for (const { origin, steps } of queueCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       const clock = manualClock(0);
       const queue = new RateLimitingQueue(clock);
       for (const step of steps)
@@ -45,79 +45,82 @@ describe('the reference agrees with the tests of client-go', () => {
     });
 
   for (const { origin, delaysMs } of backoffCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       for (const [requeues, ms] of Object.entries(delaysMs))
         expect(backoffMs(Number(requeues))).toBe(ms);
     });
 
-  it('controller_test.go TestDeletionHandlingObjectToName: the key of a Tombstone is that of its object', () => {
+  it("controller_test.go TestDeletionHandlingObjectToName: enqueues a Tombstone under its object's key", () => {
     const queue = new RateLimitingQueue(manualClock(0));
     const key = 'testnamespace/testname';
     enqueueKeys(queue).onDelete?.({ key, lastKnown: createPod(key, 1) });
     expect(queue.get()).toBe(key);
   });
 
-  it('delta_fifo_test.go TestDeltaFIFO_Resync, _ResyncNonExisting: told again is what is there', () => {
+  it('delta_fifo_test.go TestDeltaFIFO_Resync, _ResyncNonExisting: resyncs only objects that still exist', () => {
     const clock = manualClock(0);
-    const told: string[] = [];
-    const { listWatcher } = scripted([{ list: ['7', 'foo@5', 'bar@6'] }, { watch: ['-bar@10'] }]);
+    const handlerCalls: string[] = [];
+    const { listWatcher } = createScriptedServer([
+      { list: ['7', 'foo@5', 'bar@6'] },
+      { watch: ['-bar@10'] },
+    ]);
     const informer = new SharedInformer<Pod>(listWatcher, { clock, resyncMs: 1 });
     informer.poll();
-    informer.addEventHandler(recordCalls(told));
-    told.length = 0;
+    informer.addEventHandler(recordCalls(handlerCalls));
+    handlerCalls.length = 0;
     clock.advance(1);
     informer.poll();
-    expect(told).toEqual(['onUpdate(foo version 5, foo version 5)']);
+    expect(handlerCalls).toEqual(['onUpdate(foo version 5, foo version 5)']);
   });
 });
 
-describe('the reference agrees with the tests of Kubernetes, pkg/controller/controller_utils_test.go', () => {
-  it('TestControllerExpectations: more is seen than expected', () => {
-    const expected = new ControllerExpectations(manualClock(0));
-    expected.expectCreations('rc', 10);
-    for (let i = 0; i < 9; i++) expected.creationObserved('rc');
-    expect(expected.satisfied('rc')).toBe(false);
-    for (let i = 0; i < 2; i++) expected.creationObserved('rc');
-    expect(expected.satisfied('rc')).toBe(true);
+describe('the reference solution passes the Kubernetes tests in pkg/controller/controller_utils_test.go', () => {
+  it('TestControllerExpectations: is satisfied if more creations are observed than expected', () => {
+    const expectations = new ControllerExpectations(manualClock(0));
+    expectations.expectCreations('rc', 10);
+    for (let i = 0; i < 9; i++) expectations.creationObserved('rc');
+    expect(expectations.satisfied('rc')).toBe(false);
+    for (let i = 0; i < 2; i++) expectations.creationObserved('rc');
+    expect(expectations.satisfied('rc')).toBe(true);
   });
 
-  it('TestControllerExpectations: the next round starts anew, and runs out', () => {
+  it('TestControllerExpectations: resets the count for new expectations, which expire after 5 minutes', () => {
     const clock = manualClock(0);
-    const expected = new ControllerExpectations(clock);
-    expected.expectCreations('rc', 10);
-    for (let i = 0; i < 11; i++) expected.creationObserved('rc');
-    expected.expectCreations('rc', 1);
-    expect(expected.satisfied('rc')).toBe(false);
+    const expectations = new ControllerExpectations(clock);
+    expectations.expectCreations('rc', 10);
+    for (let i = 0; i < 11; i++) expectations.creationObserved('rc');
+    expectations.expectCreations('rc', 1);
+    expect(expectations.satisfied('rc')).toBe(false);
     clock.advance(5 * 60 * 1000 + 1);
-    expect(expected.satisfied('rc')).toBe(true);
+    expect(expectations.satisfied('rc')).toBe(true);
   });
 
   it('TestUIDExpectations: each controller waits for its own five Pods', () => {
-    const expected = new ControllerExpectations(manualClock(0));
+    const expectations = new ControllerExpectations(manualClock(0));
     const controllers = ['rc-2', 'rc-0', 'rc-3', 'rc-1'];
     const podsOf = (key: string) => [0, 1, 2, 3, 4].map((i) => `default/pod${i}-${key}`);
-    for (const key of controllers) expected.expectDeletions(key, podsOf(key));
+    for (const key of controllers) expectations.expectDeletions(key, podsOf(key));
     for (const key of controllers) {
-      expect(expected.satisfied(key)).toBe(false);
-      for (const each of podsOf(key)) expected.deletionObserved(key, each);
-      expect(expected.satisfied(key)).toBe(true);
-      expected.forget(key);
+      expect(expectations.satisfied(key)).toBe(false);
+      for (const each of podsOf(key)) expectations.deletionObserved(key, each);
+      expect(expectations.satisfied(key)).toBe(true);
+      expectations.forget(key);
     }
   });
 });
 
-/** Polls until the server has no answer left, and then once more. */
-function runInformer(answers: readonly ServerResponse[]) {
-  const { listWatcher, requests, left } = scripted(answers);
+/** Runs an informer against the scripted responses, polling until they're used up. */
+function runInformer(responses: readonly ServerResponse[]) {
+  const { listWatcher, requests, remainingCount } = createScriptedServer(responses);
   const informer = new SharedInformer<Pod>(listWatcher, { clock: manualClock(0) });
-  const told: string[] = [];
-  informer.addEventHandler(recordCalls(told));
+  const handlerCalls: string[] = [];
+  informer.addEventHandler(recordCalls(handlerCalls));
   do tryToPoll(informer);
-  while (left() > 0);
+  while (remainingCount() > 0);
   const synced = informer.hasSynced();
-  const later = told.filter((line) => !line.endsWith(', true)')).sort();
+  const afterInitialList = handlerCalls.filter((line) => !line.endsWith(', true)')).sort();
   const cache = describePods(informer.list()).map((pod) => pod.replace(' version ', '@'));
-  return { requests, told: later, synced, cache };
+  return { requests, told: afterInitialList, synced, cache };
 }
 
 function tryToPoll(informer: SharedInformer<Pod>): void {
@@ -128,31 +131,31 @@ function tryToPoll(informer: SharedInformer<Pod>): void {
   }
 }
 
-function scripted(answers: readonly ServerResponse[]) {
-  const rest = [...answers];
+function createScriptedServer(responses: readonly ServerResponse[]) {
+  const remaining = [...responses];
   const requests: string[] = [];
   const list = ({ resourceVersion = '' }): KubernetesList<Stored<Pod>> => {
     requests.push(`list ${resourceVersion || "''"}`);
-    const answer = rest.shift();
-    if (!answer || !('list' in answer)) throw new Error('a list was not expected here');
-    if (typeof answer.list === 'number') throw createApiError(answer.list);
-    const [revision, ...objects] = answer.list;
-    return { metadata: { resourceVersion: revision }, items: objects.map(objectOf) };
+    const response = remaining.shift();
+    if (!response || !('list' in response)) throw new Error('a list was not expected here');
+    if (typeof response.list === 'number') throw createApiError(response.list);
+    const [revision, ...objects] = response.list;
+    return { metadata: { resourceVersion: revision }, items: objects.map(parseObject) };
   };
   const watch = ({ resourceVersion = '' }): Watch<Pod> => {
     requests.push(`watch ${resourceVersion}`);
-    const answer = rest.shift();
-    if (!answer || !('watch' in answer)) throw new Error('a watch was not expected here');
-    if (typeof answer.watch === 'number') throw createApiError(answer.watch);
-    return watchOf(answer.watch);
+    const response = remaining.shift();
+    if (!response || !('watch' in response)) throw new Error('a watch was not expected here');
+    if (typeof response.watch === 'number') throw createApiError(response.watch);
+    return createWatch(response.watch);
   };
-  return { listWatcher: { list, watch }, requests, left: () => rest.length };
+  return { listWatcher: { list, watch }, requests, remainingCount: () => remaining.length };
 }
 
-function watchOf(script: readonly (string | number)[]): Watch<Pod> {
+function createWatch(script: readonly (string | number)[]): Watch<Pod> {
   const last = script.at(-1);
   const ends = last === 'closed' || typeof last === 'number';
-  let events = script.filter((each) => each !== 'closed').map(eventOf);
+  let events = script.filter((each) => each !== 'closed').map(parseEvent);
   return {
     drain: () => events.splice(0),
     ended: () => ends && events.length === 0,
@@ -162,16 +165,19 @@ function watchOf(script: readonly (string | number)[]): Watch<Pod> {
   };
 }
 
-const types = { '+': 'ADDED', '~': 'MODIFIED', '-': 'DELETED' } as const;
+const eventTypes = { '+': 'ADDED', '~': 'MODIFIED', '-': 'DELETED' } as const;
 
-function eventOf(text: string | number): WatchEvent<Pod> {
+function parseEvent(text: string | number): WatchEvent<Pod> {
   if (typeof text === 'number') return { type: 'ERROR', object: createApiError(text).status };
   if (text.startsWith('='))
     return { type: 'BOOKMARK', object: { metadata: { resourceVersion: text.slice(1) } } };
-  return { type: types[text[0] as keyof typeof types], object: objectOf(text.slice(1)) };
+  return {
+    type: eventTypes[text[0] as keyof typeof eventTypes],
+    object: parseObject(text.slice(1)),
+  };
 }
 
-function objectOf(text: string): Stored<Pod> {
+function parseObject(text: string): Stored<Pod> {
   const [name = '', revision] = text.split('@');
   return createPod(name, Number(revision));
 }
@@ -184,6 +190,6 @@ function expectStep(queue: RateLimitingQueue, step: Exclude<QueueStep, number>):
   else queue[step[0]](String(step[1]));
 }
 
-function titled([file, test, about]: Origin): string {
-  return `${file.split('/').at(-1)} ${test}: ${about}`;
+function formatTitle([file, test, description]: Origin): string {
+  return `${file.split('/').at(-1)} ${test}: ${description}`;
 }

@@ -3,7 +3,7 @@ import type { Mutant } from '../../../author/mutant.ts';
 const removal =
   '    for (const pod of pods) if (uids.includes(pod.metadata.uid)) this.#control.removeFinalizer(pod);';
 
-/** Mistakes that people make with work that ends. */
+/** Common mistakes in implementing the Job controller. */
 export const mutants: Mutant[] = [
   {
     name: 'starts-more-pods-than-are-missing',

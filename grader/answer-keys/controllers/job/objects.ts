@@ -1,12 +1,12 @@
 import { formatTime, type Job, type JobSpec, type Pod, type Stored } from 'course/kit';
 import type { JobProgress, JobSettings, PodCounts } from '#exercise/controllers/job';
 
-/** When the clocks of all tests begin, in milliseconds. */
-export const start = Date.parse('2025-01-01T00:00:00Z');
-export const finalizer = 'batch.kubernetes.io/job-tracking';
+/** The time at which every test's clock starts. */
+export const startMs = Date.parse('2025-01-01T00:00:00Z');
+export const jobFinalizer = 'batch.kubernetes.io/job-tracking';
 
-/** The Job of all tests, with the defaults of the apiserver. */
-export function sum(spec: Partial<JobSpec> = {}, status: Job['status'] = {}): Job {
+/** Builds the Job `sum` that all tests use, with the API server's defaults. */
+export function createJob(spec: Partial<JobSpec> = {}, status: Job['status'] = {}): Job {
   const containers = [{ name: 'sum', image: 'busybox' }];
   const template = { spec: { restartPolicy: 'Never', containers } };
   return {
@@ -16,25 +16,25 @@ export function sum(spec: Partial<JobSpec> = {}, status: Job['status'] = {}): Jo
   };
 }
 
-/** What is special about a Pod. */
-export interface PodFacts {
+/** Shorthand for the Pod fields that these tests care about. */
+export interface PodOptions {
   readonly phase?: string;
-  /** Whether it still has the finalizer. */
+  /** Whether the Pod still has the Job's tracking finalizer. Defaults to true. */
   readonly held?: boolean;
-  /** Whether another program has a finalizer on it. */
+  /** Whether the Pod has another controller's finalizer. */
   readonly foreign?: boolean;
   readonly deleted?: boolean;
   readonly ready?: boolean;
-  /** When its container ended, in seconds after the start. */
+  /** When its container terminated, in seconds after `startMs`. */
   readonly endedAt?: number;
 }
 
-/** A Pod of the Job `sum`. Its uid is its name. */
-export function pod(name: string, facts: PodFacts = {}): Stored<Pod> {
-  const { phase = 'Running', held = true, foreign, deleted, ready, endedAt } = facts;
-  const finishedAt = endedAt === undefined ? undefined : formatTime(start + endedAt * 1000);
+/** Builds a Pod of the Job `sum`. Its uid is the same as its name. */
+export function pod(name: string, options: PodOptions = {}): Stored<Pod> {
+  const { phase = 'Running', held = true, foreign, deleted, ready, endedAt } = options;
+  const finishedAt = endedAt === undefined ? undefined : formatTime(startMs + endedAt * 1000);
   const state = finishedAt ? { terminated: { exitCode: 0, finishedAt } } : {};
-  const finalizers = [...(foreign ? ['example.com/logs'] : []), ...(held ? [finalizer] : [])];
+  const finalizers = [...(foreign ? ['example.com/logs'] : []), ...(held ? [jobFinalizer] : [])];
   const owner = { apiVersion: 'batch/v1', kind: 'Job', name: 'sum', uid: 'u-sum' };
   return {
     metadata: {
@@ -42,9 +42,9 @@ export function pod(name: string, facts: PodFacts = {}): Stored<Pod> {
       uid: name,
       namespace: 'default',
       resourceVersion: '1',
-      creationTimestamp: formatTime(start - 3_600_000),
+      creationTimestamp: formatTime(startMs - 3_600_000),
       ...(finalizers.length > 0 && { finalizers }),
-      ...(deleted && { deletionTimestamp: formatTime(start), deletionGracePeriodSeconds: 30 }),
+      ...(deleted && { deletionTimestamp: formatTime(startMs), deletionGracePeriodSeconds: 30 }),
       ownerReferences: [{ ...owner, controller: true }],
     },
     spec: { containers: [] },
@@ -60,17 +60,20 @@ export function pod(name: string, facts: PodFacts = {}): Stored<Pod> {
   };
 }
 
-/** What a Job asks for: one Pod at a time, and up to 6 failures. */
-export function settings(special: Partial<JobSettings> = {}): JobSettings {
-  return { parallelism: 1, backoffLimit: 6, suspend: false, ...special };
+/** Builds Job settings, by default one Pod at a time and up to 6 failures. */
+export function settings(overrides: Partial<JobSettings> = {}): JobSettings {
+  return { parallelism: 1, backoffLimit: 6, suspend: false, ...overrides };
 }
 
-/** How far a Job is that has just begun. */
-export function progress(special: Partial<JobProgress> = {}): JobProgress {
-  return { active: 0, succeeded: 0, failed: 0, startedAt: start, ...special };
+/** Builds a Job's progress, by default that of a Job that has just started. */
+export function progress(overrides: Partial<JobProgress> = {}): JobProgress {
+  return { active: 0, succeeded: 0, failed: 0, startedAt: startMs, ...overrides };
 }
 
-/** The two numbers, then the uids that are not in them yet. */
+/**
+ * Builds `PodCounts` from the two counters and the uids of finished Pods that they don't include
+ * yet.
+ */
 export function counts(
   succeeded: number,
   failed: number,

@@ -1,31 +1,34 @@
 import type { Job } from 'course/kit';
 import type { Write } from '#suite';
 
-/** How many syncs a failure tells, counted from the last. */
-const most = 6;
+/** The number of most recent syncs that a failure shows. */
+const maxShownSyncs = 6;
 
-/** What came of each sync, in the words of the brief: the objects in the requests would hide what matters. */
+/**
+ * Logs each sync's writes in the brief's wording. Printing the request bodies would bury the
+ * relevant details.
+ */
 export class SyncLog {
   readonly #syncs: string[] = [];
 
-  note(writes: readonly Write[], thrown?: unknown): void {
+  record(writes: readonly Write[], thrown?: unknown): void {
     const lines = writes.map(({ refused, ...write }) =>
-      refused ? `${tellWrite(write)}: rejected with ${refused}` : tellWrite(write),
+      refused ? `${describeWrite(write)}: rejected with ${refused}` : describeWrite(write),
     );
     if (lines.length === 0) lines.push('writes nothing');
     if (thrown) lines.push(`throws ${thrown}`);
     this.#syncs.push(['sync("default/sum")', ...lines].join('\n  '));
   }
 
-  texts(): string[] {
-    const earlier = this.#syncs.length - most;
-    const last = this.#syncs.slice(-most);
+  entries(): string[] {
+    const earlier = this.#syncs.length - maxShownSyncs;
+    const last = this.#syncs.slice(-maxShownSyncs);
     return earlier > 0 ? [`... ${earlier} earlier syncs ...`, ...last] : last;
   }
 }
 
-/** A write in the words of the brief. */
-export function tellWrite({ verb, key, body }: Write): string {
+/** Describes a write in the brief's wording. */
+export function describeWrite({ verb, key, body }: Write): string {
   const name = key.replace(/^.*\//, '');
   if (verb === 'create') return `creates Pod ${name}`;
   if (verb === 'delete') return `deletes Pod ${name}`;

@@ -1,21 +1,22 @@
-import type { PodFacts } from './objects.ts';
+import type { PodOptions } from './objects.ts';
 
-// Facts from the tests of kubernetes v1.32, in our own words. All Jobs are NonIndexed, and old feature gates are left out.
+// Test cases from Kubernetes v1.32, rewritten as data. All Jobs are NonIndexed, and old feature
+// gates are omitted.
 
-/** What a Job and its Pods are like, and what one sync makes of them. */
+/** A Job and its Pods, and the expected result of one sync. */
 export interface SyncCase {
   readonly about: string;
-  /** Absent: the Pods decide themselves when the work is done. */
+  /** Omitted for a work queue Job, whose Pods decide when the work is done. */
   readonly completions?: number;
   readonly parallelism: number;
-  /** 6 when absent. */
+  /** Defaults to 6. */
   readonly backoffLimit?: number;
   readonly suspend?: boolean;
   readonly wasSuspended?: boolean;
   readonly deadline?: number;
-  /** So many seconds ago it began. */
+  /** Seconds since the Job started. */
   readonly age?: number;
-  /** What the status has counted before. */
+  /** The counters in the status before the sync. */
   readonly before?: { readonly failed: number };
   readonly pods?: {
     readonly pending?: number;
@@ -31,11 +32,11 @@ export interface SyncCase {
   readonly readyAfter?: number;
   readonly succeeded?: number;
   readonly failed?: number;
-  /** The reason of the condition that is new. */
+  /** The reason of the condition that the sync adds. */
   readonly reason?: string;
 }
 
-/** pkg/controller/job/job_controller_test.go, TestControllerSyncJob. */
+/** Upstream: pkg/controller/job/job_controller_test.go, TestControllerSyncJob. */
 export const syncCases: readonly SyncCase[] = [
   { about: 'job start', completions: 5, parallelism: 2, created: 2, active: 2 },
   { about: 'work queue, start', parallelism: 2, created: 2, active: 2 },
@@ -51,7 +52,7 @@ export const syncCases: readonly SyncCase[] = [
     ...{ created: 1, active: 2, succeeded: 1 },
   },
   {
-    about: 'one is terminating, and nothing is said of replacements',
+    about: 'one Pod is terminating, and no replacement policy is set',
     ...{ completions: 1, parallelism: 1, pods: { running: 1, failed: 1, terminating: 1 } },
     ...{ active: 1, failed: 2 },
   },
@@ -153,15 +154,15 @@ export const syncCases: readonly SyncCase[] = [
   },
 ];
 
-/** The same file, TestSyncJobPastDeadline. */
+/** Upstream: pkg/controller/job/job_controller_test.go, TestSyncJobPastDeadline. */
 export const deadlineCases: readonly SyncCase[] = [
   {
-    about: 'the deadline is shorter than one Pod takes',
+    about: "the deadline is shorter than one Pod's run time",
     ...{ completions: 1, parallelism: 1, deadline: 10, age: 15, pods: { running: 1 } },
     ...{ deleted: 1, active: 0, failed: 1, reason: 'DeadlineExceeded' },
   },
   {
-    about: 'the deadline is longer than one Pod takes',
+    about: "the deadline is longer than one Pod's run time",
     ...{
       completions: 2,
       parallelism: 1,
@@ -190,20 +191,26 @@ export const deadlineCases: readonly SyncCase[] = [
 
 type Uids = readonly string[];
 
-/** What was counted before, and what a look at the Pods makes of it: the two numbers, then both lists. */
+/**
+ * The counts before and after `countPods`, each as the two counters followed by the two lists of
+ * uncounted uids.
+ */
 export interface CountCase {
   readonly about: string;
   readonly before?: readonly [succeeded: number, failed: number, uids?: readonly [Uids, Uids]];
-  readonly pods: Readonly<Record<string, PodFacts>>;
+  readonly pods: Readonly<Record<string, PodOptions>>;
   readonly expected: readonly [succeeded: number, failed: number, uids: readonly [Uids, Uids]];
 }
 
 const succeeded = { phase: 'Succeeded' };
 const failed = { phase: 'Failed' };
 const deleted = { deleted: true };
-const free = { held: false };
+const noFinalizer = { held: false };
 
-/** The same file, TestTrackJobStatusAndRemoveFinalizers: the first write of each case. */
+/**
+ * Cases for the first write of each upstream case.
+ * Upstream: pkg/controller/job/job_controller_test.go, TestTrackJobStatusAndRemoveFinalizers.
+ */
 export const countCases: readonly CountCase[] = [
   { about: 'no updates', pods: {}, expected: [0, 0, [[], []]] },
   {
@@ -219,9 +226,9 @@ export const countCases: readonly CountCase[] = [
     before: [2, 3, [[...'ae'], [...'bf']]],
     pods: {
       ...{
-        e: { ...succeeded, ...free },
-        x: { ...failed, ...free },
-        y: { phase: 'Pending', ...free },
+        e: { ...succeeded, ...noFinalizer },
+        x: { ...failed, ...noFinalizer },
+        y: { phase: 'Pending', ...noFinalizer },
       },
       ...{ a: succeeded, b: failed, c: succeeded, d: failed },
     },
@@ -231,7 +238,7 @@ export const countCases: readonly CountCase[] = [
   {
     about: 'pod patch errors with partial success',
     before: [0, 0, [['a'], ['b']]],
-    pods: { a: { ...succeeded, ...free }, c: succeeded, d: failed },
+    pods: { a: { ...succeeded, ...noFinalizer }, c: succeeded, d: failed },
     expected: [1, 1, [['c'], ['d']]],
   },
   {
@@ -249,27 +256,30 @@ export const countCases: readonly CountCase[] = [
   {
     about: 'pod is terminating; counted as failed',
     before: [0, 0, [[], ['a']]],
-    pods: { a: { ...deleted, ...free } },
+    pods: { a: { ...deleted, ...noFinalizer } },
     expected: [0, 1, [[], []]],
   },
   {
     about: 'pod is terminating; one has succeeded and is gone',
     before: [0, 0, [['b'], ['a']]],
-    pods: { a: { ...deleted, ...free } },
+    pods: { a: { ...deleted, ...noFinalizer } },
     expected: [1, 1, [[], []]],
   },
 ];
 
-/** The same file, TestGetNewFinshedPods: both numbers with all that are not counted yet. */
-export const sumCases: readonly (Omit<CountCase, 'expected'> & {
+/**
+ * Cases for the totals, including uncounted Pods.
+ * Upstream: pkg/controller/job/job_controller_test.go, TestGetNewFinshedPods.
+ */
+export const totalCases: readonly (Omit<CountCase, 'expected'> & {
   readonly expected: readonly [succeeded: number, failed: number];
 })[] = [
   {
     about: 'some counted',
     before: [2, 1],
     pods: {
-      ...{ a: { ...succeeded, ...free }, b: succeeded, c: succeeded },
-      ...{ d: { ...failed, ...free }, e: failed, f: free },
+      ...{ a: { ...succeeded, ...noFinalizer }, b: succeeded, c: succeeded },
+      ...{ d: { ...failed, ...noFinalizer }, e: failed, f: noFinalizer },
     },
     expected: [4, 2],
   },
@@ -277,8 +287,13 @@ export const sumCases: readonly (Omit<CountCase, 'expected'> & {
     about: 'some uncounted',
     before: [1, 1, [[...'ac'], [...'ef']]],
     pods: {
-      ...{ a: { ...succeeded, ...free }, b: { ...succeeded, ...free }, c: succeeded, d: succeeded },
-      ...{ e: { ...failed, ...free }, f: failed, g: failed },
+      ...{
+        a: { ...succeeded, ...noFinalizer },
+        b: { ...succeeded, ...noFinalizer },
+        c: succeeded,
+        d: succeeded,
+      },
+      ...{ e: { ...failed, ...noFinalizer }, f: failed, g: failed },
     },
     expected: [4, 4],
   },
@@ -287,19 +302,22 @@ export const sumCases: readonly (Omit<CountCase, 'expected'> & {
     before: [1, 1],
     pods: {
       ...{ a: { ...succeeded, ...deleted }, b: { ...failed, ...deleted }, c: deleted },
-      ...{ d: { phase: 'Pending', ...deleted }, e: { ...deleted, ...free } },
-      f: { phase: 'Pending', ...deleted, ...free },
+      ...{ d: { phase: 'Pending', ...deleted }, e: { ...deleted, ...noFinalizer } },
+      f: { phase: 'Pending', ...deleted, ...noFinalizer },
     },
     expected: [2, 4],
   },
 ];
 
-/** pkg/controller/job/backoff_utils_test.go, TestNewBackoffRecord, without those that begin with an old record. In milliseconds. */
+/**
+ * Back-off cases, with times in milliseconds. Cases that start from an existing record are omitted.
+ * Upstream: pkg/controller/job/backoff_utils_test.go, TestNewBackoffRecord.
+ */
 export const backoffCases: readonly {
   readonly about: string;
   readonly succeeded: readonly number[];
   readonly failed: readonly number[];
-  /** How many failures count, and when the last of them was. */
+  /** The number of failures that count, and the time of the last one. */
   readonly expected: readonly [count: number, last?: number];
 }[] = [
   { about: 'one new failure', succeeded: [], failed: [0], expected: [1, 0] },
@@ -310,6 +328,6 @@ export const backoffCases: readonly {
     ...{ succeeded: [-2], failed: [0, -4, -3, -1], expected: [2, 0] },
   },
   { about: 'both at the same time', succeeded: [0], failed: [0], expected: [0] },
-  { about: 'nothing has ended', succeeded: [], failed: [], expected: [0] },
+  { about: 'no finished Pods', succeeded: [], failed: [], expected: [0] },
   { about: 'one success', succeeded: [0], failed: [], expected: [0] },
 ];

@@ -1,6 +1,6 @@
 import { formatTime, type Job, type JobCondition, type Pod } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { pod, start, sum } from './objects.ts';
+import { createJob, pod, startMs } from './objects.ts';
 import { countPods, JobController, type PodCounts, retryAt } from './reference.ts';
 import {
   backoffCases,
@@ -8,17 +8,17 @@ import {
   countCases,
   deadlineCases,
   type SyncCase,
-  sumCases,
   syncCases,
+  totalCases,
 } from './upstream-cases.ts';
 import { World } from './world.ts';
 
-describe('the reference agrees with the tests of Kubernetes', () => {
-  for (const each of [...syncCases, ...deadlineCases])
-    it(`job_controller_test.go: ${each.about}`, () => {
-      const world = new World(JobController, jobOf(each), podsOf(each));
-      world.pass(0);
-      const writes = world.writes();
+describe('the reference solution passes the upstream Kubernetes tests', () => {
+  for (const testCase of [...syncCases, ...deadlineCases])
+    it(`job_controller_test.go: ${testCase.about}`, () => {
+      const world = new World(JobController, jobOf(testCase), podsOf(testCase));
+      world.runFor(0);
+      const writes = world.takeWrites();
       const count = (verb: string) => writes.filter((write) => write.startsWith(verb)).length;
       const { active = 0, ready = 0, succeeded = 0, failed = 0, conditions } = world.status;
       expect({
@@ -30,45 +30,45 @@ describe('the reference agrees with the tests of Kubernetes', () => {
         failed,
         reason: conditions?.at(-1)?.reason,
       }).toEqual({
-        created: each.created ?? 0,
-        deleted: each.deleted ?? 0,
-        active: each.active,
-        ready: each.readyAfter ?? 0,
-        succeeded: each.succeeded ?? 0,
-        failed: each.failed ?? 0,
-        reason: each.reason,
+        created: testCase.created ?? 0,
+        deleted: testCase.deleted ?? 0,
+        active: testCase.active,
+        ready: testCase.readyAfter ?? 0,
+        succeeded: testCase.succeeded ?? 0,
+        failed: testCase.failed ?? 0,
+        reason: testCase.reason,
       });
     });
 
-  for (const each of countCases)
-    it(`job_controller_test.go, TestTrackJobStatusAndRemoveFinalizers: ${each.about}`, () => {
-      const { succeeded, failed, uncountedTerminatedPods: uids } = count(each);
-      expect([succeeded, failed, [uids.succeeded, uids.failed]]).toEqual(each.expected);
+  for (const testCase of countCases)
+    it(`job_controller_test.go, TestTrackJobStatusAndRemoveFinalizers: ${testCase.about}`, () => {
+      const { succeeded, failed, uncountedTerminatedPods: uids } = count(testCase);
+      expect([succeeded, failed, [uids.succeeded, uids.failed]]).toEqual(testCase.expected);
     });
 
-  for (const each of sumCases)
-    it(`job_controller_test.go, TestGetNewFinshedPods: ${each.about}`, () => {
-      const { succeeded, failed, uncountedTerminatedPods: uids } = count(each);
+  for (const testCase of totalCases)
+    it(`job_controller_test.go, TestGetNewFinshedPods: ${testCase.about}`, () => {
+      const { succeeded, failed, uncountedTerminatedPods: uids } = count(testCase);
       expect([succeeded + uids.succeeded.length, failed + uids.failed.length]).toEqual(
-        each.expected,
+        testCase.expected,
       );
     });
 
   for (const { about, succeeded, failed, expected } of backoffCases)
     it(`backoff_utils_test.go, TestNewBackoffRecord: ${about}`, () => {
-      const ends = [
-        ...succeeded.map((ms) => ({ outcome: 'succeeded' as const, at: start + ms })),
-        ...failed.map((ms) => ({ outcome: 'failed' as const, at: start + ms })),
+      const podEnds = [
+        ...succeeded.map((ms) => ({ outcome: 'succeeded' as const, at: startMs + ms })),
+        ...failed.map((ms) => ({ outcome: 'failed' as const, at: startMs + ms })),
       ];
       const [count, last = 0] = expected;
-      expect(retryAt(ends)).toBe(count === 0 ? 0 : start + last + 10_000 * 2 ** (count - 1));
+      expect(retryAt(podEnds)).toBe(count === 0 ? 0 : startMs + last + 10_000 * 2 ** (count - 1));
     });
 });
 
-function jobOf(each: SyncCase): Job {
-  const { completions, parallelism, backoffLimit = 6, suspend = false, deadline } = each;
+function jobOf(testCase: SyncCase): Job {
+  const { completions, parallelism, backoffLimit = 6, suspend = false, deadline } = testCase;
   const suspended: JobCondition = { type: 'Suspended', status: 'True', reason: 'JobSuspended' };
-  return sum(
+  return createJob(
     {
       parallelism,
       backoffLimit,
@@ -77,23 +77,26 @@ function jobOf(each: SyncCase): Job {
       ...(deadline !== undefined && { activeDeadlineSeconds: deadline }),
     },
     {
-      ...each.before,
-      ...(each.age !== undefined && { startTime: formatTime(start - each.age * 1000) }),
-      ...(each.wasSuspended && { conditions: [suspended] }),
+      ...testCase.before,
+      ...(testCase.age !== undefined && { startTime: formatTime(startMs - testCase.age * 1000) }),
+      ...(testCase.wasSuspended && { conditions: [suspended] }),
     },
   );
 }
 
 function podsOf({ pods = {} }: SyncCase): Pod[] {
   const { pending = 0, running = 0, ready = 0, succeeded = 0, failed = 0, terminating = 0 } = pods;
-  const make = (prefix: string, count: number, facts: (i: number) => Parameters<typeof pod>[1]) =>
-    Array.from({ length: count }, (_, i) => pod(`${prefix}-${i}`, facts(i)));
+  const createPods = (
+    prefix: string,
+    count: number,
+    options: (i: number) => Parameters<typeof pod>[1],
+  ) => Array.from({ length: count }, (_, i) => pod(`${prefix}-${i}`, options(i)));
   return [
-    ...make('pending', pending, () => ({ phase: 'Pending' })),
-    ...make('running', running, (i) => ({ ready: i < ready })),
-    ...make('succeeded', succeeded, () => ({ phase: 'Succeeded', endedAt: -1000 })),
-    ...make('failed', failed, () => ({ phase: 'Failed', endedAt: -1000 })),
-    ...make('terminating', terminating, () => ({ deleted: true })),
+    ...createPods('pending', pending, () => ({ phase: 'Pending' })),
+    ...createPods('running', running, (i) => ({ ready: i < ready })),
+    ...createPods('succeeded', succeeded, () => ({ phase: 'Succeeded', endedAt: -1000 })),
+    ...createPods('failed', failed, () => ({ phase: 'Failed', endedAt: -1000 })),
+    ...createPods('terminating', terminating, () => ({ deleted: true })),
   ];
 }
 
@@ -102,6 +105,6 @@ function count({ before = [0, 0], pods }: Omit<CountCase, 'expected'>): PodCount
   const uncountedTerminatedPods = { succeeded: uids[0], failed: uids[1] };
   return countPods(
     { succeeded, failed, uncountedTerminatedPods },
-    Object.entries(pods).map(([name, facts]) => pod(name, facts)),
+    Object.entries(pods).map(([name, options]) => pod(name, options)),
   );
 }

@@ -12,19 +12,22 @@ import {
   type SyncResult,
 } from 'course/kit';
 import { attachCalls, attachTrace, FakeCluster, runBeside, type Write } from '#suite';
-import { SyncLog, tellWrite } from './sync-log.ts';
+import { describeWrite, SyncLog } from './sync-log.ts';
 
-interface Given {
+interface ControllerOptions {
   readonly client: Client;
   readonly clock: Clock;
   readonly events: EventRecorder;
 }
 
-export type MakeController = new (given: Given) => Controller;
+export type ControllerClass = new (options: ControllerOptions) => Controller;
 
-/** A clock that runs beside the controller and is set with each sync, because each call to the suite costs time. */
-function makeClock(first: number) {
-  let time = first;
+/**
+ * Creates a clock inside the controller's sandbox. Each sync sets its time, because calling back
+ * into the suite to read it is slow.
+ */
+function createSandboxClock(initialMs: number) {
+  let time = initialMs;
   const syncAt = (ms: number, controller: Controller, key: string): SyncResult => {
     time = ms;
     return controller.sync(key);
@@ -32,34 +35,38 @@ function makeClock(first: number) {
   return [{ now: () => time }, syncAt] as const;
 }
 
-/** A cluster with the controller and the Job `sum`. */
+/** A simulated cluster with the Job `sum` and a Job controller. */
 export class World {
   readonly cluster = new FakeCluster();
   readonly queue = this.cluster.queue();
-  readonly #make: MakeController;
+  readonly #controllerClass: ControllerClass;
   #controller: Controller;
   readonly #log = new SyncLog();
   readonly #writes: Write[] = [];
 
-  constructor(make: MakeController, job: Job, pods: readonly Pod[] = []) {
-    this.#make = make;
+  constructor(controllerClass: ControllerClass, job: Job, pods: readonly Pod[] = []) {
+    this.#controllerClass = controllerClass;
     const { server } = this.cluster;
     server.place('jobs', job);
-    for (const each of pods) server.place('pods', each);
-    this.#controller = this.#start();
-    this.#wake();
-    attachCalls(() => this.#log.texts());
-    attachTrace(() => this.#log.texts().flatMap((text) => text.split('\n')));
+    for (const pod of pods) server.place('pods', pod);
+    this.#controller = this.#createController();
+    this.#addEventHandlers();
+    attachCalls(() => this.#log.entries());
+    attachTrace(() => this.#log.entries().flatMap((text) => text.split('\n')));
   }
 
-  #start(): Controller {
+  #createController(): Controller {
     const { client, clock, events } = this.cluster;
-    const [near, syncAt] = runBeside(this.#make, makeClock, clock.now());
-    const controller = new this.#make({ client, clock: near, events });
-    return { sync: (key) => this.#note(() => syncAt(clock.now(), controller, key)) };
+    const [sandboxClock, syncAt] = runBeside(
+      this.#controllerClass,
+      createSandboxClock,
+      clock.now(),
+    );
+    const controller = new this.#controllerClass({ client, clock: sandboxClock, events });
+    return { sync: (key) => this.#logSync(() => syncAt(clock.now(), controller, key)) };
   }
 
-  #note<Result>(sync: () => Result): Result {
+  #logSync<Result>(sync: () => Result): Result {
     let thrown: unknown;
     try {
       return sync();
@@ -69,32 +76,32 @@ export class World {
     } finally {
       const writes = this.cluster.takeWrites();
       this.#writes.push(...writes);
-      this.#log.note(writes, thrown);
+      this.#log.record(writes, thrown);
     }
   }
 
-  /** The controller crashes, and another one takes its place. */
+  /** Simulates a crash by replacing the controller with a new instance. */
   restart(): void {
-    this.#controller = this.#start();
+    this.#controller = this.#createController();
   }
 
-  #wake(): void {
+  #addEventHandlers(): void {
     const jobs = this.cluster.informer('jobs');
     const pods = this.cluster.informer('pods');
-    const wake = (pod: Stored<Pod>) =>
+    const enqueueOwner = (pod: Stored<Pod>) =>
       this.queue.add(`${pod.metadata.namespace}/${controllerOf(pod)?.name}`);
     jobs.addEventHandler({
       onAdd: (job) => this.queue.add(keyOf(job)),
       onUpdate: (_, job) => this.queue.add(keyOf(job)),
     });
     pods.addEventHandler({
-      onAdd: wake,
-      onUpdate: (_, pod) => wake(pod),
-      onDelete: (gone) => wake('lastKnown' in gone ? gone.lastKnown : gone),
+      onAdd: enqueueOwner,
+      onUpdate: (_, pod) => enqueueOwner(pod),
+      onDelete: (deleted) => enqueueOwner('lastKnown' in deleted ? deleted.lastKnown : deleted),
     });
   }
 
-  /** One look at the Job. Gives the code of the refusal that it ended with. */
+  /** Syncs the Job once. Returns the status code if `sync` throws an `ApiError`. */
   sync(): number | undefined {
     try {
       this.#controller.sync('default/sum');
@@ -105,39 +112,39 @@ export class World {
     }
   }
 
-  /** Lets the controller work until nothing is left to do, then time pass. */
-  pass(seconds: number): void {
+  /** Runs the controller until it's idle, then lets `seconds` elapse. */
+  runFor(seconds: number): void {
     const controller: Controller = { sync: (key) => this.#controller.sync(key) };
     this.cluster.run(seconds * 1000, { controller, queue: this.queue });
   }
 
-  /** A Pod ends, and its kubelet says so. */
-  end(name: string, phase: 'Succeeded' | 'Failed'): void {
+  /** Reports a Pod as finished, as its kubelet would. */
+  finishPod(name: string, phase: 'Succeeded' | 'Failed'): void {
     const { server, clock } = this.cluster;
-    const found = server.get('pods', 'default', name);
+    const pod = server.get('pods', 'default', name);
     const finishedAt = new Date(clock.now()).toISOString();
     const state = { terminated: { exitCode: phase === 'Failed' ? 1 : 0, finishedAt } };
     const container = { name: 'sum', image: 'busybox', imageID: '', ready: false, restartCount: 0 };
     const status = { phase, containerStatuses: [{ ...container, state }] };
-    server.updateStatus('pods', { ...found, status });
+    server.updateStatus('pods', { ...pod, status });
   }
 
   get pods(): Stored<Pod>[] {
     return this.cluster.server.list('pods').items;
   }
 
-  /** The names of the Pods that still work. */
+  /** The names of the Pods that are neither finished nor being deleted. */
   get active(): string[] {
     return this.pods
       .filter(({ metadata, status }) => {
-        const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed';
-        return !isOver && !metadata.deletionTimestamp;
+        const isFinished = status?.phase === 'Succeeded' || status?.phase === 'Failed';
+        return !isFinished && !metadata.deletionTimestamp;
       })
       .map(({ metadata }) => metadata.name);
   }
 
   /** The names of the Pods that still have a finalizer. */
-  get held(): string[] {
+  get podsWithFinalizer(): string[] {
     return this.pods
       .filter(({ metadata }) => metadata.finalizers?.length)
       .map(({ metadata }) => metadata.name);
@@ -147,17 +154,20 @@ export class World {
     return this.cluster.server.get('jobs', 'default', 'sum').status ?? {};
   }
 
-  /** The conditions that are True, each with its reason. */
+  /** The conditions that are True, formatted as `type: reason`. */
   get conditions(): string[] {
     return (this.status.conditions ?? [])
       .filter(({ status }) => status === 'True')
       .map(({ type, reason }) => `${type}: ${reason}`);
   }
 
-  /** The writes since the last question: `writes the status`. */
-  writes(): string[] {
+  /**
+   * Returns descriptions of the writes since the last call. A status update is just
+   * `writes the status`.
+   */
+  takeWrites(): string[] {
     return this.#writes
       .splice(0)
-      .map((write) => (write.verb === 'updateStatus' ? 'writes the status' : tellWrite(write)));
+      .map((write) => (write.verb === 'updateStatus' ? 'writes the status' : describeWrite(write)));
   }
 }

@@ -2,39 +2,47 @@ import { expect } from 'vitest';
 import { RateLimitingQueue } from '#exercise/controllers/informer-workqueue';
 import { type BatchStep, batchAll, callAll } from '#suite';
 import { type QueueCall, QueueModel } from '../queue-model.ts';
-import { makeStillClock } from './make-parts.ts';
+import { createFrozenClock } from './make-parts.ts';
 
-/** Makes these calls in one crossing; gives what each gave. */
-export function call(queue: RateLimitingQueue, ...calls: readonly QueueCall[]): unknown[] {
+/** Makes the calls in one round trip to the sandbox and returns their results. */
+export function callQueue(queue: RateLimitingQueue, ...calls: readonly QueueCall[]): unknown[] {
   return callAll(calls.map(([method, ...args]) => ({ on: queue, method, args })));
 }
 
-/** Makes the calls and compares the answers of the last ones in turn, so that the calls of a failure end with the wrong one. */
-export function expectAnswers(
+/**
+ * Makes the calls and checks the results of the last `expected.length` of them in order, so that a
+ * failure's call log ends at the wrong result.
+ */
+export function expectResults(
   queue: RateLimitingQueue,
   calls: readonly QueueCall[],
   expected: readonly unknown[],
-  why: string,
+  message: string,
 ): void {
-  const answers = call(queue, ...calls);
-  for (const [i, wanted] of expected.entries()) {
-    const at = calls.length - expected.length + i;
-    if (Object.is(answers[at], wanted)) continue;
-    const after = at > 0 ? ` after ${asCode(calls[at - 1]!)}` : '';
-    const which = `the last call below, ${asCode(calls[at]!)}${after}`;
-    expect(answers[at], `${why}: ${which}, returned the wrong value`).toEqual(wanted);
+  const results = callQueue(queue, ...calls);
+  for (const [i, expectedResult] of expected.entries()) {
+    const index = calls.length - expected.length + i;
+    if (Object.is(results[index], expectedResult)) continue;
+    const after = index > 0 ? ` after ${formatCall(calls[index - 1]!)}` : '';
+    const callLabel = `the last call below, ${formatCall(calls[index]!)}${after}`;
+    expect(results[index], `${message}: ${callLabel}, returned the wrong value`).toEqual(
+      expectedResult,
+    );
   }
 }
 
-/** What a new queue must answer to these calls. */
-export function listModelAnswers(calls: readonly QueueCall[]): unknown[] {
+/** Returns the results that the model produces for these calls on a new queue. */
+export function getModelResults(calls: readonly QueueCall[]): unknown[] {
   const model = new QueueModel();
   return calls.map((each) => model.run(each));
 }
 
-/** Makes the calls of each case on a new queue, all in one crossing. Gives the cases with a wrong answer or an error. */
-export function findWrongCases(cases: readonly QueueCall[][]): QueueCall[][] {
-  const clock = makeStillClock();
+/**
+ * Runs each case on a new queue, all in one round trip. Returns the cases that had a wrong result
+ * or threw.
+ */
+export function findFailingCases(cases: readonly QueueCall[][]): QueueCall[][] {
+  const clock = createFrozenClock();
   const steps: BatchStep[] = [];
   const starts = cases.map((calls) => {
     const on = steps.push({ new: RateLimitingQueue, args: [clock] }) - 1;
@@ -43,13 +51,13 @@ export function findWrongCases(cases: readonly QueueCall[][]): QueueCall[][] {
   });
   const outcomes = batchAll(steps);
   return cases.filter((calls, i) =>
-    listModelAnswers(calls).some((wanted, at) => {
-      const outcome = outcomes[starts[i]! + at]!;
-      return 'error' in outcome || outcome.value !== wanted;
+    getModelResults(calls).some((expectedResult, index) => {
+      const outcome = outcomes[starts[i]! + index]!;
+      return 'error' in outcome || outcome.value !== expectedResult;
     }),
   );
 }
 
-function asCode([method, key]: QueueCall): string {
+function formatCall([method, key]: QueueCall): string {
   return `${method}(${key === undefined ? '' : `"${key}"`})`;
 }

@@ -3,11 +3,14 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { attachCalls } from '#suite';
 import { createApiError, FakeServer } from '../fake-server.ts';
-import { playHistories, type Turn } from './play-beside.ts';
+import { type PollStep, runHistories } from './play-beside.ts';
 
 type Change = readonly [method: 'put' | 'remove', key: string];
 
-/** Changes that the watch tells, then some that it misses, then some that it tells. */
+/**
+ * Changes that the watch delivers, followed by some that it misses, followed by more that it
+ * delivers.
+ */
 type History = Readonly<Record<'before' | 'missed' | 'after', readonly Change[]>>;
 
 const change: fc.Arbitrary<Change> = fc.tuple(
@@ -17,45 +20,49 @@ const change: fc.Arbitrary<Change> = fc.tuple(
 const changes = fc.array(change, { maxLength: 4 });
 const history = fc.record({ before: changes, missed: changes, after: changes });
 
-export function checkAnyHistory(): void {
+/** Tests the informer on random histories in which the watch misses some changes. */
+export function testRandomHistories(): void {
   it('the cache and the handler converge on the server state, whichever events were missed', () => {
     const property = fc.property(casesOf(history, 60), (cases) => {
-      const plans = cases.map(planTurns);
-      attachCalls(() => (cases.length === 1 ? tellHistory(cases[0]!) : []));
-      const endings = playHistories(plans.map(({ turns }) => turns));
-      for (const [i, { told, objects }] of plans.entries()) {
-        const { cache, heard } = endings[i]!;
-        attachCalls(() => [...told, ['The handler received:', ...heard].join('\n  ')]);
+      const plans = cases.map(planPolls);
+      attachCalls(() => (cases.length === 1 ? describeHistory(cases[0]!) : []));
+      const results = runHistories(plans.map(({ polls }) => polls));
+      for (const [i, { description, objects }] of plans.entries()) {
+        const { cache, heard: handlerCalls } = results[i]!;
+        attachCalls(() => [
+          ...description,
+          ['The handler received:', ...handlerCalls].join('\n  '),
+        ]);
         expect(cache, 'The final cache, rules 1 to 8').toEqual(objects);
-        const why = 'The final state according to the handler, rules 1 to 8';
-        expect(replayLines(heard), why).toEqual(objects);
+        const message = 'The final state according to the handler, rules 1 to 8';
+        expect(replayHandlerCalls(handlerCalls), message).toEqual(objects);
       }
     });
     fc.assert(property, { numRuns: 1 });
   });
 }
 
-/** What a server shows of a history, and the objects that it has in the end. */
-function planTurns(history: History) {
+/** Returns the server's side of each poll, a description of the history, and the final objects. */
+function planPolls(history: History) {
   const server = new FakeServer();
   const watch = server.watch({ resourceVersion: '0' });
-  const takeTurn = (all: readonly Change[]): Turn => {
-    for (const [method, key] of all) server[method](key);
+  const applyChanges = (batch: readonly Change[]): PollStep => {
+    for (const [method, key] of batch) server[method](key);
     return { list: server.list(), events: watch.drain() };
   };
-  const turns: Turn[] = [
-    takeTurn([]),
-    takeTurn(history.before),
+  const polls: PollStep[] = [
+    applyChanges([]),
+    applyChanges(history.before),
     {
-      ...takeTurn(history.missed),
+      ...applyChanges(history.missed),
       events: [{ type: 'ERROR', object: createApiError(410).status }],
     },
-    takeTurn(history.after),
+    applyChanges(history.after),
   ];
-  return { turns, told: tellHistory(history), objects: server.describe() };
+  return { polls, description: describeHistory(history), objects: server.describe() };
 }
 
-function tellHistory({ before, missed, after }: History): string[] {
+function describeHistory({ before, missed, after }: History): string[] {
   return [
     'informer.poll(), with an empty list',
     `informer.poll(), and the watch delivers: ${describeChanges(before)}`,
@@ -64,22 +71,25 @@ function tellHistory({ before, missed, after }: History): string[] {
   ];
 }
 
-function describeChanges(all: readonly Change[]): string {
-  return all.map((each) => each.join(' ')).join(', ') || 'nothing';
+function describeChanges(batch: readonly Change[]): string {
+  return batch.map((each) => each.join(' ')).join(', ') || 'nothing';
 }
 
-/** The objects that exist for somebody who heard these lines, or the first line that cannot be true. */
-function replayLines(lines: readonly string[]): string[] {
-  const known = new Map<string, string>();
+/**
+ * Rebuilds the set of objects from the handler calls, or returns the first call that contradicts
+ * the earlier ones.
+ */
+function replayHandlerCalls(lines: readonly string[]): string[] {
+  const revisions = new Map<string, string>();
   for (const line of lines) {
-    const [, about = '', revision = ''] = /([\w/]+) version (\d+)\D*$/.exec(line) ?? [];
-    const wrong = line.startsWith('onAdd') === known.has(about);
-    if (wrong)
+    const [, key = '', revision = ''] = /([\w/]+) version (\d+)\D*$/.exec(line) ?? [];
+    const isInconsistent = line.startsWith('onAdd') === revisions.has(key);
+    if (isInconsistent)
       return [
-        `"${line}", when ${known.has(about) ? 'the object was already known' : 'the object was unknown'}`,
+        `"${line}", when ${revisions.has(key) ? 'the object was already known' : 'the object was unknown'}`,
       ];
-    if (!line.startsWith('onDelete')) known.set(about, revision);
-    else known.delete(about);
+    if (!line.startsWith('onDelete')) revisions.set(key, revision);
+    else revisions.delete(key);
   }
-  return [...known].map(([about, revision]) => `${about} version ${revision}`).sort();
+  return [...revisions].map(([key, revision]) => `${key} version ${revision}`).sort();
 }

@@ -4,43 +4,49 @@ import { quiet, runBeside, shown } from '#suite';
 import { FakeServer } from '../fake-server.ts';
 import { recordCalls } from '../record-calls.ts';
 
-/** An informer over a server with these objects, at revisions 1, 2, 3 ..., and the lines that its handler wrote. */
-export function makeInformer(...keys: string[]) {
-  const hidden = new FakeServer();
-  for (const key of keys) hidden.put(key);
+/**
+ * Creates the learner's informer on a fake server that holds these keys at revisions 1, 2, 3 and so
+ * on. `handlerCalls` records the calls to its handler.
+ */
+export function createInformer(...keys: string[]) {
+  const unloggedServer = new FakeServer();
+  for (const key of keys) unloggedServer.put(key);
   const informer = new SharedInformer<Pod>(
-    { list: () => hidden.list(), watch: (options) => quiet(hidden.watch(options)) },
+    { list: () => unloggedServer.list(), watch: (options) => quiet(unloggedServer.watch(options)) },
     { clock: quiet(manualClock(0)) },
   );
-  const heard: string[] = [];
-  informer.addEventHandler(recordCalls(heard));
-  const server = shown(hidden, 'server', informer);
-  return { informer, server, heard };
+  const handlerCalls: string[] = [];
+  informer.addEventHandler(recordCalls(handlerCalls));
+  const server = shown(unloggedServer, 'server', informer);
+  return { informer, server, heard: handlerCalls };
 }
 
-/** The same after its first poll, with nothing written down. */
-export function makeSyncedInformer(...keys: string[]) {
-  const all = makeInformer(...keys);
-  all.informer.poll();
-  all.heard.length = 0;
-  return all;
+/** Creates an informer that has finished its initial list, with `handlerCalls` cleared. */
+export function createSyncedInformer(...keys: string[]) {
+  const harness = createInformer(...keys);
+  harness.informer.poll();
+  harness.heard.length = 0;
+  return harness;
 }
 
-/** The polls that it takes after a broken connection: one reads that the watch has ended, one is refused, one lists. */
-export function pollAfterBreak(informer: SharedInformer<Pod>): void {
+/**
+ * Polls three times to recover from a disconnect: one poll sees the watch end, one gets its new
+ * watch rejected, and one relists.
+ */
+export function pollAfterDisconnect(informer: SharedInformer<Pod>): void {
   for (const _ of [1, 2, 3]) informer.poll();
 }
 
-export function makeQueue(): RateLimitingQueue {
+export function createQueue(): RateLimitingQueue {
   return new RateLimitingQueue(quiet(manualClock(0)));
 }
 
-/** A clock that never moves. It stands beside the learner's code, because each look at one of ours takes time. */
-export function makeStillClock(): Clock {
+/** Creates a frozen clock inside the learner's sandbox, so reading it doesn't cost a round trip. */
+export function createFrozenClock(): Clock {
   return runBeside(RateLimitingQueue, () => ({ now: () => 0 }));
 }
 
-/** A queue for thousands of calls. */
-export function makeQuickQueue(): RateLimitingQueue {
-  return new RateLimitingQueue(makeStillClock());
+/** Creates a queue that's fast enough for thousands of calls. */
+export function createFastQueue(): RateLimitingQueue {
+  return new RateLimitingQueue(createFrozenClock());
 }

@@ -1,42 +1,49 @@
-// A server and a handler that stand beside the informer, where a poll costs no crossing.
+// Runs a scripted server and a handler inside the learner's sandbox, where polling needs no round
+// trips.
 import type { KubernetesList, Pod, Stored, WatchEvent } from 'course/kit';
 import type { SharedInformer } from '#exercise/controllers/informer-workqueue';
 import { runBeside } from '#suite';
 import { describePods } from '../fake-server.ts';
 import { recordCalls } from '../record-calls.ts';
-import { makeInformer } from './make-parts.ts';
+import { createInformer } from './make-parts.ts';
 
-/** What the server has at one time, and what its watch tells then. An ERROR ends the watch. */
-export interface Turn {
+/** The server's list and watch events at the time of one poll. An ERROR event ends the watch. */
+export interface PollStep {
   readonly list: KubernetesList<Stored<Pod>>;
   readonly events: readonly WatchEvent<Pod>[];
 }
 
-/** How a history has ended, in the words of `describePods` and `recordCalls`. */
-export interface Ending {
+/** The final cache and the handler calls, as formatted by `describePods` and `recordCalls`. */
+export interface HistoryResult {
   readonly cache: string[];
   readonly heard: string[];
 }
 
 type Method = 'onAdd' | 'onUpdate' | 'onDelete';
 
-/** Plays each history with an informer of its own, all in one crossing. The first turn of each is the first list. */
-export function playHistories(histories: readonly (readonly Turn[])[]): Ending[] {
-  const { informer } = makeInformer();
-  const played = runBeside(informer, playTurns, informer, histories);
-  return played.map(({ objects, calls }) => {
-    const heard: string[] = [];
-    const handler = recordCalls(heard);
+/**
+ * Runs each history on its own informer, all in one round trip. Each history starts with the
+ * initial list.
+ */
+export function runHistories(histories: readonly (readonly PollStep[])[]): HistoryResult[] {
+  const { informer } = createInformer();
+  const results = runBeside(informer, runInSandbox, informer, histories);
+  return results.map(({ objects, calls }) => {
+    const handlerCalls: string[] = [];
+    const handler = recordCalls(handlerCalls);
     for (const [method, ...args] of calls) Reflect.apply(handler[method]!, handler, args);
-    return { cache: describePods(objects), heard };
+    return { cache: describePods(objects), heard: handlerCalls };
   });
 }
 
-/** A class cannot be sent along, so `sample` brings it. */
-function playTurns(sample: SharedInformer<Pod>, histories: readonly (readonly Turn[])[]) {
+/**
+ * Runs inside the sandbox. A class can't cross the boundary, so the informer's constructor is taken
+ * from `sample`.
+ */
+function runInSandbox(sample: SharedInformer<Pod>, histories: readonly (readonly PollStep[])[]) {
   const Informer = sample.constructor as typeof SharedInformer<Pod>;
-  return histories.map((turns) => {
-    let list: Turn['list'];
+  return histories.map((steps) => {
+    let list: PollStep['list'];
     let pending: WatchEvent<Pod>[] = [];
     const watch = () => {
       let ended = false;
@@ -54,11 +61,11 @@ function playTurns(sample: SharedInformer<Pod>, histories: readonly (readonly Tu
       onUpdate: (...args) => void calls.push(['onUpdate', ...args]),
       onDelete: (...args) => void calls.push(['onDelete', ...args]),
     });
-    for (const turn of turns) {
-      list = turn.list;
-      pending = [...turn.events];
+    for (const step of steps) {
+      list = step.list;
+      pending = [...step.events];
       informer.poll();
-      if (turn.events.some(({ type }) => type === 'ERROR')) informer.poll();
+      if (step.events.some(({ type }) => type === 'ERROR')) informer.poll();
     }
     return { objects: informer.list(), calls };
   });

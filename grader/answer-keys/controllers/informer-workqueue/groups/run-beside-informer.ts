@@ -1,30 +1,32 @@
-// Objects cross the boundary as copies. These tests run beside the learner's code, where two calls can meet the same object.
+// Runs the handler inside the learner's sandbox, where two calls can receive the same object.
+// Across the boundary, it would only get copies.
 import type { Pod, Stored } from 'course/kit';
 import { expect, it } from 'vitest';
 import { attachCalls, runBeside } from '#suite';
 import { createApiError, createPod } from '../fake-server.ts';
-import { makeSyncedInformer } from './make-parts.ts';
-import { playHistories } from './play-beside.ts';
+import { createSyncedInformer } from './make-parts.ts';
+import { runHistories } from './play-beside.ts';
 
-export function checkSharedObjects(): void {
+export function testSharedObjects(): void {
   it('lets a handler use `this` in onUpdate and onDelete, and keep the objects', () => {
-    const { informer, server } = makeSyncedInformer('d/a');
-    const keeper = runBeside(informer, makeKeeper);
+    const { informer, server } = createSyncedInformer('d/a');
+    const handler = runBeside(informer, createRetainingHandler);
     attachCalls(() => [
       'informer.addEventHandler(handler), which keeps each object in this.kept',
       'server.put("d/a"), server.remove("d/a")',
       'informer.poll()',
     ]);
-    informer.addEventHandler(keeper);
+    informer.addEventHandler(handler);
     server.put('d/a');
     server.remove('d/a');
     informer.poll();
-    const why = 'Rules 5 and 6: the revisions of the objects that the handler kept';
-    expect(keeper.listRevisions(), why).toEqual(['1', '2', '3']);
+    const message = 'Rules 5 and 6: the revisions of the objects that the handler kept';
+    expect(handler.listRevisions(), message).toEqual(['1', '2', '3']);
   });
 }
 
-export function checkLongList(): void {
+/** Tests a relist that removes hundreds of objects. */
+export function testLargeRelist(): void {
   it('sends a Tombstone for each of 600 deleted objects', () => {
     const items = Array.from({ length: 600 }, (_, i) => createPod(`n${i}`, 1));
     const expired = { type: 'ERROR', object: createApiError(410).status } as const;
@@ -32,21 +34,21 @@ export function checkLongList(): void {
       'informer.poll(), with a list of the Nodes n0 to n599, which have no namespace',
       'informer.poll(), with a new, empty list',
     ]);
-    const [ending] = playHistories([
+    const [result] = runHistories([
       [
         { list: { metadata: { resourceVersion: '1' }, items }, events: [] },
         { list: { metadata: { resourceVersion: '2' }, items: [] }, events: [expired] },
       ],
     ]);
-    const told = ending!.heard.filter((line) => line.includes('lastKnown')).sort();
-    expect(told.length, 'How many Tombstones the handler received, rule 8').toBe(600);
-    expect(told[0], 'The Tombstone for n0, rule 8').toBe(
+    const tombstones = result!.heard.filter((line) => line.includes('lastKnown')).sort();
+    expect(tombstones.length, 'How many Tombstones the handler received, rule 8').toBe(600);
+    expect(tombstones[0], 'The Tombstone for n0, rule 8').toBe(
       'onDelete({ key: n0, lastKnown: n0 version 1 })',
     );
   });
 }
 
-function makeKeeper() {
+function createRetainingHandler() {
   return {
     kept: [] as Partial<Stored<Pod>>[],
     onUpdate(before: Stored<Pod>, after: Stored<Pod>) {

@@ -8,22 +8,28 @@ import {
 } from '#exercise/controllers/informer-workqueue';
 import { attachCalls, quiet, shown } from '#suite';
 import { createApiError, FakeServer } from '../fake-server.ts';
-import { makeInformer, makeQueue, makeQuickQueue, pollAfterBreak } from './make-parts.ts';
+import { createFastQueue, createInformer, createQueue, pollAfterDisconnect } from './make-parts.ts';
 
-/** Works until nothing is left, but no more than 10 items: a queue could give the same key for ever. */
-function workOff(
+/**
+ * Processes items until the queue is empty. Stops after 10, because a buggy queue could return the
+ * same key forever.
+ */
+function drainQueue(
   queue: RateLimitingQueue,
   controller: Controller,
   informers: readonly Pick<SharedInformer, 'hasSynced'>[],
 ): void {
-  for (let left = 10; left > 0; left--)
+  for (let remaining = 10; remaining > 0; remaining--)
     if (!processNextWorkItem(queue, controller, informers)) return;
 }
 
-/** All parts of a learner, joined as a controller joins them. `work` says what `sync` found in the cache. */
-function makeController() {
-  const { informer, server } = makeInformer('d/a', 'd/b');
-  const queue = makeQueue();
+/**
+ * Wires the learner's informer, queue and worker together as a controller would. `work` drains the
+ * queue and returns what each sync found in the cache.
+ */
+function createController() {
+  const { informer, server } = createInformer('d/a', 'd/b');
+  const queue = createQueue();
   informer.addEventHandler(enqueueKeys(queue));
   const found: string[] = [];
   const sync = (key: string) => {
@@ -32,15 +38,16 @@ function makeController() {
     return undefined;
   };
   const work = () => {
-    workOff(queue, { sync }, [informer]);
+    drainQueue(queue, { sync }, [informer]);
     return found.splice(0).sort();
   };
   return { informer, server, work };
 }
 
-export function checkStories(): void {
+/** Runs end-to-end scenarios that combine the informer, the queue and the worker. */
+export function testScenarios(): void {
   it('scenario: a missed event does no harm, because sync reads the current state', () => {
-    const { informer, server, work } = makeController();
+    const { informer, server, work } = createController();
     expect(work(), 'Before the first list, rule 14').toEqual([]);
     informer.poll();
     expect(work(), 'After the first list').toEqual(['d/a at 1', 'd/b at 2']);
@@ -49,7 +56,7 @@ export function checkStories(): void {
     server.put('d/b');
     server.remove('d/a');
     server.reconnect();
-    pollAfterBreak(informer);
+    pollAfterDisconnect(informer);
     expect(work(), 'After the new list: one sync per object, in its current state').toEqual([
       'd/a is gone',
       'd/b at 4',
@@ -57,7 +64,7 @@ export function checkStories(): void {
   });
 
   it('scenario: many events for one object lead to a single sync of its latest state', () => {
-    const { informer, server, work } = makeController();
+    const { informer, server, work } = createController();
     informer.poll();
     work();
     for (let i = 0; i < 20; i++) server.put('d/a');
@@ -70,19 +77,19 @@ export function checkStories(): void {
     for (let i = 0; i < 1200; i++) server.put(`d/a${i}`);
     const informer = new SharedInformer<Pod>(server, { clock: quiet(manualClock(0)) });
     informer.poll();
-    const queue = makeQuickQueue();
+    const queue = createFastQueue();
     attachCalls(() => ['informer.poll()', 'informer.addEventHandler(enqueueKeys(queue))']);
     informer.addEventHandler(enqueueKeys(queue));
     expect(queue.length(), 'The length of its queue, rules 3 and 13').toBe(1200);
   });
 
   it('scenario: while a server is failing, a key is retried after 5, 10 and 20 ms without blocking others', () => {
-    const time = quiet(manualClock(0));
-    const queue = new RateLimitingQueue(time);
-    const clock = shown(time, 'clock', queue);
-    const tried: string[] = [];
+    const unloggedClock = quiet(manualClock(0));
+    const queue = new RateLimitingQueue(unloggedClock);
+    const clock = shown(unloggedClock, 'clock', queue);
+    const attempts: string[] = [];
     const sync = (key: string) => {
-      tried.push(`${key} at ${clock.now()}`);
+      attempts.push(`${key} at ${clock.now()}`);
       if (key === 'd/a' && clock.now() < 30) throw createApiError(500);
       return undefined;
     };
@@ -90,9 +97,9 @@ export function checkStories(): void {
     queue.add('d/b');
     for (const ms of [0, 5, 10, 15, 20, 100]) {
       clock.advance(ms);
-      workOff(queue, { sync }, []);
+      drainQueue(queue, { sync }, []);
     }
-    expect(tried, 'rules 15 to 17').toEqual([
+    expect(attempts, 'rules 15 to 17').toEqual([
       'd/a at 0',
       'd/b at 0',
       'd/a at 5',

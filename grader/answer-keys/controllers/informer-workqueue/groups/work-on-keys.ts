@@ -10,43 +10,44 @@ import { enqueueKeys, processNextWorkItem } from '#exercise/controllers/informer
 import { RateLimitingQueue } from '#reference/controllers/informer-workqueue';
 import { attachCalls, runBeside } from '#suite';
 import { createApiError, createPod } from '../fake-server.ts';
-import { makeEndingPod, makeRunningPod } from '../whole-pods.ts';
+import { createRunningPod, createTerminatingPod } from '../whole-pods.ts';
 
 const synced = { hasSynced: () => true };
 const unsynced = { hasSynced: () => false };
 
-/** A queue of ours, which the graded code is given, and its clock. */
-function makeOwnQueue(...keys: string[]) {
+/** Creates a reference queue, with its clock, to pass to the learner's code. */
+function createReferenceQueue(...keys: string[]) {
   const clock = manualClock(0);
   const queue = new RateLimitingQueue(clock);
   for (const key of keys) queue.add(key);
   return { queue, clock };
 }
 
-/** Takes all keys that wait. */
+/** Takes all waiting keys from the queue. */
 function takeKeys(queue: RateLimitingQueue): string[] {
   const key = queue.get();
   return key === undefined ? [] : [key, ...takeKeys(queue)];
 }
 
-/** A controller that writes down the keys it is given, and then does this. */
-function makeController(work: () => SyncResult) {
+/** Creates a controller whose `sync` records the key and then calls `onSync`. */
+function createController(onSync: () => SyncResult) {
   const keys: string[] = [];
   const sync = (key: string) => {
     keys.push(key);
-    return work();
+    return onSync();
   };
   return { controller: { sync }, keys };
 }
 
-/** Runs beside the learner's code, where `before` and `after` can be the same object. */
+/** Runs inside the learner's sandbox, where `before` and `after` can be the same object. */
 function resyncPod(handler: ResourceEventHandler, pod: Stored<Pod>): void {
   handler.onUpdate?.(pod, pod);
 }
 
-export function checkEnqueueKeys(): void {
+/** Tests `enqueueKeys`, the event handler that adds an object's key to the queue. */
+export function testEnqueueKeys(): void {
   it('enqueues the key for every kind of event', () => {
-    const { queue } = makeOwnQueue();
+    const { queue } = createReferenceQueue();
     const handler = enqueueKeys(queue);
     handler.onAdd?.(createPod('d/a', 1), false);
     handler.onUpdate?.(createPod('d/b', 1), createPod('d/b', 2));
@@ -56,14 +57,14 @@ export function checkEnqueueKeys(): void {
   });
 
   it('enqueues the key of an unchanged object', () => {
-    const { queue } = makeOwnQueue();
+    const { queue } = createReferenceQueue();
     attachCalls(() => ['enqueueKeys(queue).onUpdate(pod, pod), as on a resync']);
     runBeside(enqueueKeys, resyncPod, enqueueKeys(queue), createPod('d/a', 1));
     expect(takeKeys(queue), 'Rule 13: the keys in the queue after this onUpdate').toEqual(['d/a']);
   });
 
   it('enqueues the key of an object that has an owner, is being deleted or has no namespace', () => {
-    const { queue } = makeOwnQueue();
+    const { queue } = createReferenceQueue();
     const handler = enqueueKeys(queue);
     attachCalls(() => [
       'handler.onAdd for d/a, which has an owner and a deletionTimestamp',
@@ -71,9 +72,9 @@ export function checkEnqueueKeys(): void {
       'handler.onDelete for d/c, which has an owner and a deletionTimestamp',
       'handler.onUpdate for n1 and handler.onDelete for n2, which have no namespace',
     ]);
-    handler.onAdd?.(makeEndingPod('d/a', 1), true);
-    handler.onUpdate?.(makeRunningPod('d/b', 2), makeEndingPod('d/b', 3));
-    handler.onDelete?.(makeEndingPod('d/c', 4));
+    handler.onAdd?.(createTerminatingPod('d/a', 1), true);
+    handler.onUpdate?.(createRunningPod('d/b', 2), createTerminatingPod('d/b', 3));
+    handler.onDelete?.(createTerminatingPod('d/c', 4));
     handler.onUpdate?.(createPod('n1', 5), createPod('n1', 6));
     handler.onDelete?.(createPod('n2', 7));
     const keys = ['d/a', 'd/b', 'd/c', 'n1', 'n2'];
@@ -81,35 +82,36 @@ export function checkEnqueueKeys(): void {
   });
 
   it('enqueues the key of an object whose deletion was missed', () => {
-    const { queue } = makeOwnQueue();
+    const { queue } = createReferenceQueue();
     enqueueKeys(queue).onDelete?.({ key: 'd/a', lastKnown: createPod('d/a', 1) });
     expect(takeKeys(queue), 'Rule 13: the keys in the queue').toEqual(['d/a']);
   });
 }
 
-export function checkWorkItem(): void {
+/** Tests `processNextWorkItem`, one iteration of a controller's worker loop. */
+export function testProcessNextWorkItem(): void {
   it('takes one key, passes it to sync and marks it done', () => {
-    const { controller, keys } = makeController(() => undefined);
-    const { queue } = makeOwnQueue('d/a', 'd/b');
+    const { controller, keys } = createController(() => undefined);
+    const { queue } = createReferenceQueue('d/a', 'd/b');
     const result = processNextWorkItem(queue, controller, [synced, synced]);
     expect(result, 'rule 15').toEqual({ key: 'd/a' });
     expect(keys, 'Keys that sync was called with, rule 15').toEqual(['d/a']);
     queue.add('d/a');
-    const why =
+    const message =
       'Rule 17: d/a should be done by now, and the test adds it again. The keys in the queue';
-    expect(takeKeys(queue), why).toEqual(['d/b', 'd/a']);
+    expect(takeKeys(queue), message).toEqual(['d/b', 'd/a']);
   });
 
   it('does nothing when the queue is empty', () => {
-    const { controller, keys } = makeController(() => undefined);
-    const { queue } = makeOwnQueue();
+    const { controller, keys } = createController(() => undefined);
+    const { queue } = createReferenceQueue();
     expect(processNextWorkItem(queue, controller, [synced]), 'rule 14').toBeUndefined();
     expect(keys, 'Keys that sync was called with, rule 14').toEqual([]);
   });
 
   it('takes no key until every informer has synced', () => {
-    const { controller, keys } = makeController(() => undefined);
-    const { queue } = makeOwnQueue('d/a');
+    const { controller, keys } = createController(() => undefined);
+    const { queue } = createReferenceQueue('d/a');
     for (const informers of [
       [synced, unsynced],
       [unsynced, synced],
@@ -122,8 +124,8 @@ export function checkWorkItem(): void {
   });
 
   it('requeues a key that is added during sync once sync finishes', () => {
-    const { queue } = makeOwnQueue('d/a');
-    const { controller } = makeController(() => {
+    const { queue } = createReferenceQueue('d/a');
+    const { controller } = createController(() => {
       queue.add('d/a');
       expect(queue.get(), 'A second worker, during sync: rule 17').toBeUndefined();
     });
@@ -132,8 +134,8 @@ export function checkWorkItem(): void {
   });
 
   it('requeues the key after the delay that sync asks for', () => {
-    const { queue, clock } = makeOwnQueue('d/a');
-    const { controller } = makeController(() => ({ requeueAfterMs: 500 }));
+    const { queue, clock } = createReferenceQueue('d/a');
+    const { controller } = createController(() => ({ requeueAfterMs: 500 }));
     const result = processNextWorkItem(queue, controller, [synced]);
     expect(result, 'rule 15').toEqual({ key: 'd/a' });
     clock.advance(499);
@@ -144,18 +146,18 @@ export function checkWorkItem(): void {
   });
 
   it('requeues the key when sync asks for a delay of a month', () => {
-    const { queue, clock } = makeOwnQueue('d/a');
-    const month = 30 * 24 * 3_600_000;
-    const { controller } = makeController(() => ({ requeueAfterMs: month }));
+    const { queue, clock } = createReferenceQueue('d/a');
+    const monthMs = 30 * 24 * 3_600_000;
+    const { controller } = createController(() => ({ requeueAfterMs: monthMs }));
     processNextWorkItem(queue, controller, [synced]);
-    clock.advance(month - 1);
+    clock.advance(monthMs - 1);
     expect(queue.length(), 'length after 30 days minus a millisecond, rule 15').toBe(0);
     clock.advance(1);
     expect(queue.length(), 'length after 30 days, rule 15').toBe(1);
   });
 
   it('calls sync as a method, so that it can use `this`', () => {
-    const { queue } = makeOwnQueue('d/a');
+    const { queue } = createReferenceQueue('d/a');
     const controller = runBeside(processNextWorkItem, () => ({
       keys: [] as string[],
       sync(key: string): undefined {
@@ -170,17 +172,17 @@ export function checkWorkItem(): void {
   it('requeues the key with back-off, whatever sync throws', () => {
     const thrown = [createApiError(409), createApiError(404), createApiError(500)];
     for (const error of thrown) {
-      const { queue } = makeOwnQueue('d/a');
-      const { controller } = makeController(() => {
+      const { queue } = createReferenceQueue('d/a');
+      const { controller } = createController(() => {
         throw error;
       });
       const result = processNextWorkItem(queue, controller, [synced]);
-      const why = `sync throws an ApiError ${error.code}, rule 16`;
-      expect(String(result?.error), why).toBe(String(error));
-      expect(queue.numRequeues('d/a'), `numRequeues after ${why}`).toBe(1);
-      expect(queue.length(), `length right after ${why}`).toBe(0);
+      const message = `sync throws an ApiError ${error.code}, rule 16`;
+      expect(String(result?.error), message).toBe(String(error));
+      expect(queue.numRequeues('d/a'), `numRequeues after ${message}`).toBe(1);
+      expect(queue.length(), `length right after ${message}`).toBe(0);
     }
-    const { queue } = makeOwnQueue('d/a');
+    const { queue } = createReferenceQueue('d/a');
     const controller = runBeside(processNextWorkItem, () => ({
       sync() {
         throw 'a string';
@@ -192,7 +194,7 @@ export function checkWorkItem(): void {
   });
 
   it('requeues the key even when sync throws because of a bug', () => {
-    const { queue } = makeOwnQueue('d/a');
+    const { queue } = createReferenceQueue('d/a');
     const controller = runBeside(processNextWorkItem, () => ({
       sync() {
         throw new TypeError('pod.status is undefined');
@@ -204,8 +206,8 @@ export function checkWorkItem(): void {
   });
 
   it('keeps requeuing the key, however often sync throws', () => {
-    const { queue, clock } = makeOwnQueue('d/a');
-    const { controller, keys } = makeController(() => {
+    const { queue, clock } = createReferenceQueue('d/a');
+    const { controller, keys } = createController(() => {
       throw new Error('not yet');
     });
     for (let i = 0; i < 20; i++) {
@@ -219,15 +221,15 @@ export function checkWorkItem(): void {
   });
 
   it('requeues the key immediately when sync asks for a delay of 0', () => {
-    const { queue } = makeOwnQueue('d/a');
-    const { controller } = makeController(() => ({ requeueAfterMs: 0 }));
+    const { queue } = createReferenceQueue('d/a');
+    const { controller } = createController(() => ({ requeueAfterMs: 0 }));
     processNextWorkItem(queue, controller, [synced]);
     expect(queue.length(), 'length after requeueAfterMs 0, rule 15').toBe(1);
   });
 
   it('returns the error and requeues the key with back-off when sync throws', () => {
-    const { queue, clock } = makeOwnQueue('d/a');
-    const { controller } = makeController(() => {
+    const { queue, clock } = createReferenceQueue('d/a');
+    const { controller } = createController(() => {
       throw new RangeError('no');
     });
     const result = processNextWorkItem(queue, controller, [synced]);
@@ -245,9 +247,9 @@ export function checkWorkItem(): void {
   });
 
   it('counts consecutive failures, and resets the count on success', () => {
-    const { queue, clock } = makeOwnQueue('d/a');
+    const { queue, clock } = createReferenceQueue('d/a');
     const successes = [false, false, true];
-    const { controller } = makeController(() => {
+    const { controller } = createController(() => {
       if (!successes.shift()) throw new Error('not yet');
     });
     processNextWorkItem(queue, controller, [synced]);
@@ -262,9 +264,9 @@ export function checkWorkItem(): void {
   });
 
   it('also resets the count on a success that asks to be requeued', () => {
-    const { queue, clock } = makeOwnQueue('d/a');
+    const { queue, clock } = createReferenceQueue('d/a');
     const successes = [false, true];
-    const { controller } = makeController(() => {
+    const { controller } = createController(() => {
       if (!successes.shift()) throw new Error('not yet');
       return { requeueAfterMs: 500 };
     });

@@ -3,24 +3,28 @@ import { expect } from 'vitest';
 import { casesOf } from '#cases';
 import { attachCalls, callAll } from '#suite';
 
-type Ask<Args extends unknown[], Answer> = (...args: Args) => Answer;
+type Fn<Args extends unknown[], Result> = (...args: Args) => Result;
 
-/** Asks the graded function and one that is right the same random questions. `tell` says a call in short. */
-export function compareAnswers<Args extends unknown[], Answer>(
-  graded: Ask<Args, Answer>,
-  right: Ask<Args, Answer>,
+/**
+ * Checks that `graded` and `reference` return the same results for random arguments. `formatCall`
+ * summarizes a call for the failure message.
+ */
+export function compareWithReference<Args extends unknown[], Result>(
+  graded: Fn<Args, Result>,
+  reference: Fn<Args, Result>,
   anyArgs: fc.Arbitrary<Args>,
-  { rules, tell }: { readonly rules: string; readonly tell: (...args: Args) => string },
+  { rules, formatCall }: { readonly rules: string; readonly formatCall: (...args: Args) => string },
 ): void {
-  const anyQuestions = casesOf(anyArgs, 40).map((questions) => {
-    const text = () => questions.map((args) => tell(...args)).join('\n');
-    return Object.defineProperty(questions, fc.toStringMethod, { value: text });
+  const anyArgLists = casesOf(anyArgs, 40).map((argLists) => {
+    const text = () => argLists.map((args) => formatCall(...args)).join('\n');
+    return Object.defineProperty(argLists, fc.toStringMethod, { value: text });
   });
-  const property = fc.property(anyQuestions, (questions) => {
-    const answers = callAll(questions.map((args) => ({ on: graded, args })));
-    // The input of the property tells it all.
+  const property = fc.property(anyArgLists, (argLists) => {
+    const results = callAll(argLists.map((args) => ({ on: graded, args })));
+    // The property's counterexample already shows the calls.
     attachCalls(() => []);
-    for (const [i, args] of questions.entries()) expect(answers[i], rules).toEqual(right(...args));
+    for (const [i, args] of argLists.entries())
+      expect(results[i], rules).toEqual(reference(...args));
   });
   fc.assert(property, { numRuns: 1 });
 }

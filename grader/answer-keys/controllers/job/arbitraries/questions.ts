@@ -2,43 +2,50 @@ import type { Pod, Stored } from 'course/kit';
 import fc from 'fast-check';
 import type { JobProgress, JobSettings, PodCounts, PodEnd } from '#exercise/controllers/job';
 import { edgeNumbers, oneOf, withGaps } from '#lifelike';
-import { counts, pod, start } from '../objects.ts';
+import { counts, pod, startMs } from '../objects.ts';
 
-const day = 24 * 3_600_000;
-/** Numbers of Pods and seconds as the API can have them. */
-const amount = oneOf(edgeNumbers.filter((each) => each < 2 ** 31));
-const few = fc.integer({ min: 0, max: 12 });
+const dayMs = 24 * 3_600_000;
+/** Edge-case numbers that fit the API's int32 fields for Pod counts and seconds. */
+const anyInt32 = oneOf(edgeNumbers.filter((each) => each < 2 ** 31));
+const smallCount = fc.integer({ min: 0, max: 12 });
 
 const anySettings: fc.Arbitrary<JobSettings> = fc
   .tuple(
-    withGaps({ completions: few, activeDeadlineSeconds: amount }),
-    fc.record({ parallelism: few, backoffLimit: few, suspend: fc.boolean() }),
+    withGaps({ completions: smallCount, activeDeadlineSeconds: anyInt32 }),
+    fc.record({ parallelism: smallCount, backoffLimit: smallCount, suspend: fc.boolean() }),
   )
-  .map(([some, all]) => ({ ...all, ...some }));
+  .map(([optional, required]) => ({ ...required, ...optional }));
 
 const anyProgress: fc.Arbitrary<JobProgress> = fc.record({
-  active: few,
-  succeeded: few,
-  failed: few,
-  startedAt: oneOf([start, start - 30 * day]),
+  active: smallCount,
+  succeeded: smallCount,
+  failed: smallCount,
+  startedAt: oneOf([startMs, startMs - 30 * dayMs]),
 });
 
-export const anyWanted = fc.tuple(anySettings, anyProgress);
+export const anyWantedArgs = fc.tuple(anySettings, anyProgress);
 
-export const anyEnd = fc.tuple(anySettings, anyProgress, oneOf([start, start + 100_000]));
+export const anyFinishArgs = fc.tuple(
+  anySettings,
+  anyProgress,
+  oneOf([startMs, startMs + 100_000]),
+);
 
-/** The ends of Pods: many, and some at the same time. */
-export const anyEnds: fc.Arbitrary<[PodEnd[]]> = fc.tuple(
+/** Generates many Pod completions, some of them simultaneous. */
+export const anyRetryArgs: fc.Arbitrary<[PodEnd[]]> = fc.tuple(
   fc.array(
     fc.record({
       outcome: fc.constantFrom('failed', 'failed', 'failed', 'succeeded'),
-      at: fc.nat({ max: 60 }).map((second) => start + second * 1000),
+      at: fc.nat({ max: 60 }).map((second) => startMs + second * 1000),
     }),
     { maxLength: 50, size: 'max' },
   ),
 );
 
-/** A Pod, and what a Job remembers of it. Its uid begins like others: u1, u10. */
+/**
+ * Generates a Pod, and in `note` the uncounted list that its uid is in. The uids share prefixes,
+ * such as u1 and u10.
+ */
 const anyPod = fc.record({
   number: fc.nat({ max: 30 }),
   note: fc.constantFrom('none', 'succeeded', 'failed'),
@@ -49,14 +56,14 @@ const anyPod = fc.record({
   deleted: fc.boolean(),
 });
 
-export const anyCount: fc.Arbitrary<[PodCounts, Stored<Pod>[]]> = fc
+export const anyCountArgs: fc.Arbitrary<[PodCounts, Stored<Pod>[]]> = fc
   .uniqueArray(anyPod, { selector: ({ number }) => number, maxLength: 25, size: 'max' })
-  .map((all) => {
-    const noted = (list: string) =>
-      all.filter(({ note }) => note === list).map(({ number }) => `u${number}`);
-    const there = all.filter(({ isThere }) => isThere);
+  .map((records) => {
+    const uidsIn = (list: string) =>
+      records.filter(({ note }) => note === list).map(({ number }) => `u${number}`);
+    const existing = records.filter(({ isThere }) => isThere);
     return [
-      counts(2, 1, noted('succeeded'), noted('failed')),
-      there.map(({ number, ...facts }) => pod(`u${number}`, facts)),
+      counts(2, 1, uidsIn('succeeded'), uidsIn('failed')),
+      existing.map(({ number, ...options }) => pod(`u${number}`, options)),
     ];
   });

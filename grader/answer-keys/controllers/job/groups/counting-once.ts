@@ -3,57 +3,63 @@ import { expect, it } from 'vitest';
 import { countPods, type PodCounts } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
 import { attachCalls, copyBack } from '#suite';
-import { compareAnswers } from '../arbitraries/compare.ts';
-import { anyCount } from '../arbitraries/questions.ts';
-import { counts, type PodFacts, pod } from '../objects.ts';
+import { compareWithReference } from '../arbitraries/compare.ts';
+import { anyCountArgs } from '../arbitraries/questions.ts';
+import { counts, type PodOptions, pod } from '../objects.ts';
 
-const succeeded: PodFacts = { phase: 'Succeeded' };
-const failed: PodFacts = { phase: 'Failed' };
-const free: PodFacts = { held: false };
+const succeeded: PodOptions = { phase: 'Succeeded' };
+const failed: PodOptions = { phase: 'Failed' };
+const noFinalizer: PodOptions = { held: false };
 
-/** How Pods that have ended become a number (rules 10 to 12). */
+/** Tests that each finished Pod is counted exactly once (rules 10 to 12). */
 export function testCountingOnce(): void {
   it('lists a finished Pod first, and counts it once its finalizer is gone', () => {
-    const noted = look(counts(0, 0), [pod('a', succeeded), pod('b')]);
-    expect(noted, 'rule 11: a has succeeded, and b is active').toEqual(counts(0, 0, ['a']));
+    const listed = callCountPods(counts(0, 0), [pod('a', succeeded), pod('b')]);
+    expect(listed, 'rule 11: a has succeeded, and b is active').toEqual(counts(0, 0, ['a']));
     expect(
-      look(counts(0, 0, ['a']), [pod('a', { ...succeeded, ...free }), pod('b')]),
+      callCountPods(counts(0, 0, ['a']), [pod('a', { ...succeeded, ...noFinalizer }), pod('b')]),
       'rule 10: a has lost its finalizer',
     ).toEqual(counts(1, 0));
   });
 
   it('counts a listed Pod that no longer exists', () => {
-    expect(look(counts(2, 1, ['a'], ['b']), []), 'rule 10: a and b are gone').toEqual(counts(3, 2));
+    expect(callCountPods(counts(2, 1, ['a'], ['b']), []), 'rule 10: a and b are gone').toEqual(
+      counts(3, 2),
+    );
     expect(
-      look(counts(2, 1, ['a', 'b'], ['c', 'd', 'e']), []),
+      callCountPods(counts(2, 1, ['a', 'b'], ['c', 'd', 'e']), []),
       'rule 10: all five are gone',
     ).toEqual(counts(4, 4));
   });
 
   it('lists a Pod with a finalizer only once, even across repeated calls', () => {
     const pods = [pod('a', succeeded), pod('b', failed)];
-    expect(look(counts(2, 1, ['a'], ['b']), pods), 'rule 11: both are listed').toEqual(
+    expect(callCountPods(counts(2, 1, ['a'], ['b']), pods), 'rule 11: both are listed').toEqual(
       counts(2, 1, ['a'], ['b']),
     );
     const deleted = [pod('a', { ...succeeded, deleted: true }), pod('b', { deleted: true })];
     expect(
-      look(counts(2, 1, ['a'], ['b']), deleted),
+      callCountPods(counts(2, 1, ['a'], ['b']), deleted),
       'rule 11: both are listed and being deleted',
     ).toEqual(counts(2, 1, ['a'], ['b']));
   });
 
   it("doesn't recount a Pod that still exists", () => {
-    const pods = [pod('a', { ...succeeded, ...free }), pod('b', { ...failed, ...free })];
-    expect(look(counts(1, 1), pods), 'rule 11: no finalizer, and not in either list').toEqual(
-      counts(1, 1),
-    );
+    const pods = [
+      pod('a', { ...succeeded, ...noFinalizer }),
+      pod('b', { ...failed, ...noFinalizer }),
+    ];
+    expect(
+      callCountPods(counts(1, 1), pods),
+      'rule 11: no finalizer, and not in either list',
+    ).toEqual(counts(1, 1));
   });
 
   it("ignores finalizers other than the Job's", () => {
     const foreign = { ...succeeded, foreign: true };
-    const pods = [pod('a', { ...foreign, ...free }), pod('b', foreign)];
+    const pods = [pod('a', { ...foreign, ...noFinalizer }), pod('b', foreign)];
     expect(
-      look(counts(0, 0, ['a']), pods),
+      callCountPods(counts(0, 0, ['a']), pods),
       "rules 10 and 11: a has only another program's finalizer, and b has both",
     ).toEqual(counts(1, 0, ['b']));
   });
@@ -64,7 +70,7 @@ export function testCountingOnce(): void {
       pod('b', { ...succeeded, deleted: true }),
       pod('c', { phase: 'Pending', deleted: true }),
     ];
-    expect(look(counts(0, 0), pods), 'rule 11: all three are being deleted').toEqual(
+    expect(callCountPods(counts(0, 0), pods), 'rule 11: all three are being deleted').toEqual(
       counts(0, 0, ['b'], ['a', 'c']),
     );
   });
@@ -73,11 +79,11 @@ export function testCountingOnce(): void {
     const pods = [
       pod('new', succeeded),
       pod('old', succeeded),
-      pod('gone', { ...succeeded, ...free }),
+      pod('gone', { ...succeeded, ...noFinalizer }),
       pod('bad', failed),
     ];
     expect(
-      look(counts(4, 1, ['gone', 'old'], ['away']), pods),
+      callCountPods(counts(4, 1, ['gone', 'old'], ['away']), pods),
       'rules 10 and 11: old is listed and still held by its finalizer, but gone and away are no longer held',
     ).toEqual(counts(5, 2, ['old', 'new'], ['bad']));
   });
@@ -85,15 +91,15 @@ export function testCountingOnce(): void {
   it('leaves a uid in the list it was first added to', () => {
     const pods = [pod('a', succeeded)];
     expect(
-      look(counts(0, 0, [], ['a']), pods),
+      callCountPods(counts(0, 0, [], ['a']), pods),
       'rule 11: a was listed as failed, but now reports success',
     ).toEqual(counts(0, 0, [], ['a']));
   });
 
   it("counts a Pod by the list it's in, not by its current phase", () => {
-    const pods = [pod('a', { ...succeeded, ...free })];
+    const pods = [pod('a', { ...succeeded, ...noFinalizer })];
     expect(
-      look(counts(0, 0, [], ['a']), pods),
+      callCountPods(counts(0, 0, [], ['a']), pods),
       'rule 10: a was listed as failed, but now reports success',
     ).toEqual(counts(0, 1));
   });
@@ -101,19 +107,24 @@ export function testCountingOnce(): void {
   it('checks only the finalizer of a listed Pod, not its phase', () => {
     const before = counts(0, 0, ['a'], ['b']);
     for (const phase of ['Running', 'Failed']) {
-      const make = (facts: PodFacts) => ['a', 'b'].map((uid) => pod(uid, { phase, ...facts }));
-      expect(look(before, make({})), 'rule 11: both have their finalizer').toEqual(before);
-      expect(look(before, make(free)), 'rule 10: both have lost it').toEqual(counts(1, 1));
+      const createPods = (options: PodOptions) =>
+        ['a', 'b'].map((uid) => pod(uid, { phase, ...options }));
+      expect(callCountPods(before, createPods({})), 'rule 11: both have their finalizer').toEqual(
+        before,
+      );
+      expect(callCountPods(before, createPods(noFinalizer)), 'rule 10: both have lost it').toEqual(
+        counts(1, 1),
+      );
     }
   });
 
   it("never lists a Pod that lacks the Job's finalizer", () => {
     const pods = [
-      pod('a', free),
-      pod('b', { ...free, deleted: true }),
-      pod('c', { ...failed, ...free, foreign: true }),
+      pod('a', noFinalizer),
+      pod('b', { ...noFinalizer, deleted: true }),
+      pod('c', { ...failed, ...noFinalizer, foreign: true }),
     ];
-    expect(look(counts(0, 0), pods), 'rule 11').toEqual(counts(0, 0));
+    expect(callCountPods(counts(0, 0), pods), 'rule 11').toEqual(counts(0, 0));
   });
 
   it('keeps the remaining uids in order in both lists', () => {
@@ -123,23 +134,24 @@ export function testCountingOnce(): void {
       ...['c', 'd', 'e'].map((uid) => pod(uid, failed)),
     ];
     expect(
-      look(counts(0, 0, ['b', 'x', 'y', 'a'], ['e', 'z', 'd']), pods),
+      callCountPods(counts(0, 0, ['b', 'x', 'y', 'a'], ['e', 'z', 'd']), pods),
       'rules 10 and 11',
     ).toEqual(counts(2, 1, ['b', 'a'], ['e', 'd', 'c']));
   });
 
   it('accepts any string as a uid', () => {
     const pods = [pod('__proto__', succeeded)];
-    expect(look(counts(0, 0, ['constructor']), pods), 'rules 10 and 11').toEqual(
+    expect(callCountPods(counts(0, 0, ['constructor']), pods), 'rules 10 and 11').toEqual(
       counts(1, 0, ['__proto__']),
     );
   });
 
   it('tells apart uids with the same prefix', () => {
     const pods = [pod('u1', succeeded), pod('u10', succeeded)];
-    expect(look(counts(0, 0, ['u10']), pods), 'rule 11: u10 is listed, but u1 is not').toEqual(
-      counts(0, 0, ['u10', 'u1']),
-    );
+    expect(
+      callCountPods(counts(0, 0, ['u10']), pods),
+      'rule 11: u10 is listed, but u1 is not',
+    ).toEqual(counts(0, 0, ['u10', 'u1']));
   });
 
   it("doesn't modify its arguments", () => {
@@ -152,32 +164,32 @@ export function testCountingOnce(): void {
   });
 
   it('handles random Pods', () => {
-    compareAnswers(countPods, reference.countPods, anyCount, {
+    compareWithReference(countPods, reference.countPods, anyCountArgs, {
       rules: 'rules 10 and 11',
-      tell: tellCall,
+      formatCall: describeCall,
     });
   });
 }
 
-/** Calls `countPods`. A failure tells the Pods in short. */
-function look(before: PodCounts, pods: readonly Stored<Pod>[]): PodCounts {
-  attachCalls(() => [tellCall(before, pods)]);
+/** Calls `countPods` and logs a summary of the call, to be shown if the test fails. */
+function callCountPods(before: PodCounts, pods: readonly Stored<Pod>[]): PodCounts {
+  attachCalls(() => [describeCall(before, pods)]);
   return countPods(before, pods);
 }
 
-function tellCall(before: PodCounts, pods: readonly Stored<Pod>[]): string {
+function describeCall(before: PodCounts, pods: readonly Stored<Pod>[]): string {
   const { succeeded, failed } = before.uncountedTerminatedPods;
   const lists = `uncountedTerminatedPods: { succeeded: [${succeeded}], failed: [${failed}] }`;
   const call = `countPods({ succeeded: ${before.succeeded}, failed: ${before.failed}, ${lists} }, pods)`;
-  return [call, ...pods.map(tell)].join('\n  ');
+  return [call, ...pods.map(describePod)].join('\n  ');
 }
 
-function tell(pod: Pod): string {
+function describePod(pod: Pod): string {
   const { metadata, status } = pod;
   const count = metadata?.finalizers?.length ?? 0;
-  const finalizer = hasJobFinalizer(pod)
+  const finalizerText = hasJobFinalizer(pod)
     ? ['with its finalizer', 'with its finalizer and another one'][count - 1]
     : ['without a finalizer', 'with only another finalizer'][count];
   const deleted = metadata?.deletionTimestamp ? ', being deleted' : '';
-  return `Pod ${metadata?.uid}: ${status?.phase}${deleted}, ${finalizer}`;
+  return `Pod ${metadata?.uid}: ${status?.phase}${deleted}, ${finalizerText}`;
 }

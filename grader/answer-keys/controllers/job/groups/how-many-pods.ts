@@ -3,8 +3,8 @@ import type { JobProgress, JobSettings } from '#exercise/controllers/job';
 import { wantedPods } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
 import { callAll } from '#suite';
-import { compareAnswers } from '../arbitraries/compare.ts';
-import { anyWanted } from '../arbitraries/questions.ts';
+import { compareWithReference } from '../arbitraries/compare.ts';
+import { anyWantedArgs } from '../arbitraries/questions.ts';
 import { progress, settings } from '../objects.ts';
 
 /** What a Job wants, how far it is, and how many Pods should be active. */
@@ -99,9 +99,9 @@ export function testHowManyPods(): void {
   });
 
   it('handles random settings and counts', () => {
-    compareAnswers(wantedPods, reference.wantedPods, anyWanted, {
+    compareWithReference(wantedPods, reference.wantedPods, anyWantedArgs, {
       rules: 'rules 1 to 3',
-      tell: (wish, done) => `wantedPods(${JSON.stringify(wish)}, ${JSON.stringify(done)})`,
+      formatCall: (wish, done) => `wantedPods(${JSON.stringify(wish)}, ${JSON.stringify(done)})`,
     });
   });
 }

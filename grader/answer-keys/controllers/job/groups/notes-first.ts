@@ -1,7 +1,7 @@
 import { ApiError, formatTime } from 'course/kit';
 import { expect, it } from 'vitest';
 import { JobController } from '#exercise/controllers/job';
-import { pod, start, sum } from '../objects.ts';
+import { createJob, pod, startMs } from '../objects.ts';
 import { World } from '../world.ts';
 
 const broken = new ApiError({ code: 500, reason: 'InternalError', message: 'broken' });
@@ -9,34 +9,34 @@ const conflict = new ApiError({ code: 409, reason: 'Conflict', message: 'not the
 
 /** In which order the Job and its Pods are written (rules 13 and 14), and whole Jobs. */
 export function testNotesFirst(): void {
-  const world = (...args: [job: ReturnType<typeof sum>, pods?: ReturnType<typeof pod>[]]) =>
+  const world = (...args: [job: ReturnType<typeof createJob>, pods?: ReturnType<typeof pod>[]]) =>
     new World(JobController, ...args);
-  const five = sum({ completions: 5, parallelism: 1 });
+  const five = createJob({ completions: 5, parallelism: 1 });
 
   it('writes the uid to the status before removing the finalizer', () => {
     const w = world(five, [pod('a', { phase: 'Succeeded' }), pod('b')]);
     w.sync();
-    expect(w.writes(), 'rule 13: a has succeeded. The writes').toEqual([
+    expect(w.takeWrites(), 'rule 13: a has succeeded. The writes').toEqual([
       'writes the status',
       'removes the finalizer of a',
     ]);
     expect(w.status.uncountedTerminatedPods, 'The status').toEqual({ succeeded: ['a'] });
-    expect(w.held, 'Pods with a finalizer').toEqual(['b']);
+    expect(w.podsWithFinalizer, 'Pods with a finalizer').toEqual(['b']);
   });
 
   it('writes the status even if no Pod has finished', () => {
-    const w = world(sum({ completions: 1, activeDeadlineSeconds: 60 }));
-    w.pass(1);
+    const w = world(createJob({ completions: 1, activeDeadlineSeconds: 60 }));
+    w.runFor(1);
     const about = 'rule 13: the status records when the Job started, which determines its deadline';
-    expect(w.status, about).toMatchObject({ startTime: formatTime(start), active: 1 });
-    w.pass(59);
+    expect(w.status, about).toMatchObject({ startTime: formatTime(startMs), active: 1 });
+    w.runFor(59);
     expect(w.conditions, 'A minute later, with activeDeadlineSeconds 60').toContain(
       'FailureTarget: DeadlineExceeded',
     );
   });
 
   it('also lists the Pods of a suspended Job', () => {
-    const suspended = sum({ completions: 5, suspend: true });
+    const suspended = createJob({ completions: 5, suspend: true });
     const w = world(suspended, [pod('a', { phase: 'Succeeded' })]);
     w.sync();
     expect(w.status.uncountedTerminatedPods, 'rule 13: a has succeeded. The status').toEqual({
@@ -54,7 +54,10 @@ export function testNotesFirst(): void {
         w.sync(),
         `rule 14: the apiserver responds with ${error.code}. The result of sync`,
       ).toBe(error.code);
-      expect(w.held, 'rule 14: a is not listed yet. Pods with a finalizer').toEqual(['a', 'b']);
+      expect(w.podsWithFinalizer, 'rule 14: a is not listed yet. Pods with a finalizer').toEqual([
+        'a',
+        'b',
+      ]);
     }
   });
 
@@ -64,7 +67,7 @@ export function testNotesFirst(): void {
     const w = world({ ...five, status }, pods);
     w.sync();
     expect(
-      w.held,
+      w.podsWithFinalizer,
       'rule 13: another controller listed a and b, then stopped. Pods with a finalizer',
     ).toEqual(['c']);
   });
@@ -72,19 +75,23 @@ export function testNotesFirst(): void {
   it('releases every listed Pod, but none whose name and uid only share a prefix', () => {
     const names = Array.from({ length: 12 }, (_, i) => `a${i + 10}`);
     const ended = names.map((name) => pod(name, { phase: 'Succeeded' }));
-    const w = world(sum({ completions: 20, parallelism: 2 }), [...ended, pod('a1'), pod('a101')]);
-    w.sync();
-    expect(w.held, 'rule 13: a10 to a21 have succeeded. Pods with a finalizer').toEqual([
-      'a1',
-      'a101',
+    const w = world(createJob({ completions: 20, parallelism: 2 }), [
+      ...ended,
+      pod('a1'),
+      pod('a101'),
     ]);
+    w.sync();
+    expect(
+      w.podsWithFinalizer,
+      'rule 13: a10 to a21 have succeeded. Pods with a finalizer',
+    ).toEqual(['a1', 'a101']);
   });
 
   it('leaves an unlisted Pod alone', () => {
     const pods = [pod('a', { phase: 'Succeeded', held: false }), pod('b')];
     const w = world({ ...five, status: { succeeded: 1 } }, pods);
     w.sync();
-    expect(w.writes(), 'rule 13: a was counted long ago, and b is active. The writes').toEqual([
+    expect(w.takeWrites(), 'rule 13: a was counted long ago, and b is active. The writes').toEqual([
       'writes the status',
     ]);
   });
@@ -99,19 +106,19 @@ export function testNotesFirst(): void {
       w.sync();
       w.sync();
       expect(
-        { withFinalizer: w.held, succeeded: w.status.succeeded },
+        { withFinalizer: w.podsWithFinalizer, succeeded: w.status.succeeded },
         'Pods with a finalizer and the count, two syncs later',
       ).toEqual({ withFinalizer: ['b'], succeeded: 1 });
     }
   });
 
   it('runs a Job to completion', () => {
-    const w = world(sum({ completions: 3, parallelism: 2 }));
-    w.pass(1);
+    const w = world(createJob({ completions: 3, parallelism: 2 }));
+    w.runFor(1);
     expect(w.active, 'At the start').toHaveLength(2);
     for (const left of [2, 1, 0]) {
-      w.end(w.active[0]!, 'Succeeded');
-      w.pass(1);
+      w.finishPod(w.active[0]!, 'Succeeded');
+      w.runFor(1);
       expect(w.active, `After ${3 - left} of 3 have succeeded`).toHaveLength(left);
     }
     expect(w.status).toMatchObject({ succeeded: 3, active: 0 });
@@ -122,15 +129,15 @@ export function testNotesFirst(): void {
   });
 
   it('waits longer after each failure, then gives up', () => {
-    const w = world(sum({ completions: 1, backoffLimit: 1 }));
-    w.pass(1);
-    w.end(w.active[0]!, 'Failed');
-    w.pass(9);
+    const w = world(createJob({ completions: 1, backoffLimit: 1 }));
+    w.runFor(1);
+    w.finishPod(w.active[0]!, 'Failed');
+    w.runFor(9);
     expect(w.active, '9 s after the first failure').toEqual([]);
-    w.pass(1);
+    w.runFor(1);
     expect(w.active, '10 s after the first failure').toHaveLength(1);
-    w.end(w.active[0]!, 'Failed');
-    w.pass(60);
+    w.finishPod(w.active[0]!, 'Failed');
+    w.runFor(60);
     expect(w.active, 'A minute after the second failure, with backoffLimit 1').toEqual([]);
     expect({ failed: w.status.failed, lastCondition: w.conditions.at(-1) }).toEqual({
       failed: 2,
@@ -139,13 +146,13 @@ export function testNotesFirst(): void {
   });
 
   it('never lowers a count when Pods disappear as early as possible', () => {
-    const w = world(sum({ completions: 4, parallelism: 1 }));
-    w.pass(1);
+    const w = world(createJob({ completions: 4, parallelism: 1 }));
+    w.runFor(1);
     for (const done of [1, 2, 3, 4]) {
       const name = w.active[0]!;
-      w.end(name, 'Succeeded');
+      w.finishPod(name, 'Succeeded');
       w.cluster.server.delete('pods', 'default', name, { gracePeriodSeconds: 0 });
-      w.pass(1);
+      w.runFor(1);
       expect(
         { pods: w.pods.length, succeeded: w.status.succeeded },
         `Remaining Pods and the count after ${done}`,
@@ -155,9 +162,9 @@ export function testNotesFirst(): void {
 
   it('counts each Pod once, no matter when the controller crashes', () => {
     const ended = ['a', 'b', 'c'].map((name) => pod(name, { phase: 'Succeeded' }));
-    const running = sum(
+    const running = createJob(
       { completions: 3, parallelism: 3 },
-      { startTime: formatTime(start), active: 3 },
+      { startTime: formatTime(startMs), active: 3 },
     );
     for (const [verb, resource] of [
       ['updateStatus', 'jobs'],
@@ -169,7 +176,7 @@ export function testNotesFirst(): void {
           w.cluster.fail({ verb, resource, nth, error: broken, done });
           w.sync();
           w.restart();
-          w.pass(30);
+          w.runFor(30);
           const when = `${done ? 'after' : 'before'} write ${nth} to ${resource}`;
           expect(
             {

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { endOf, type JobProgress, type JobSettings } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
 import { callAll } from '#suite';
-import { compareAnswers } from '../arbitraries/compare.ts';
-import { anyEnd } from '../arbitraries/questions.ts';
-import { progress, settings, start } from '../objects.ts';
+import { compareWithReference } from '../arbitraries/compare.ts';
+import { anyFinishArgs } from '../arbitraries/questions.ts';
+import { progress, settings, startMs } from '../objects.ts';
 
 /** What a Job wants, how far it is, why it ends, and so many milliseconds after its start. */
 type Case = readonly [Partial<JobSettings>, Partial<JobProgress>, end?: string, afterMs?: number];
@@ -15,7 +15,7 @@ export function testTheEnd(): void {
     const given = callAll(
       cases.map(([wish, done, , afterMs = 5000]) => ({
         on: endOf,
-        args: [settings(wish), progress(done), start + afterMs],
+        args: [settings(wish), progress(done), startMs + afterMs],
       })),
     );
     for (const [i, [wish, done, end, afterMs]] of cases.entries()) {
@@ -126,9 +126,10 @@ export function testTheEnd(): void {
   });
 
   it('handles random settings and counts', () => {
-    compareAnswers(endOf, reference.endOf, anyEnd, {
+    compareWithReference(endOf, reference.endOf, anyFinishArgs, {
       rules: 'rules 6 to 9',
-      tell: (wish, done, now) => `endOf(${JSON.stringify(wish)}, ${JSON.stringify(done)}, ${now})`,
+      formatCall: (wish, done, now) =>
+        `endOf(${JSON.stringify(wish)}, ${JSON.stringify(done)}, ${now})`,
     });
   });
 }

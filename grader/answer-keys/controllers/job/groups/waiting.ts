@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { type PodEnd, retryAt } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
 import { callAll, copyBack } from '#suite';
-import { compareAnswers } from '../arbitraries/compare.ts';
-import { anyEnds } from '../arbitraries/questions.ts';
+import { compareWithReference } from '../arbitraries/compare.ts';
+import { anyRetryArgs } from '../arbitraries/questions.ts';
 
 /** From when on a new Pod can be created (rules 4 and 5). */
 export function testWaiting(): void {
@@ -90,9 +90,9 @@ export function testWaiting(): void {
   });
 
   it('handles random outcomes and times', () => {
-    compareAnswers(retryAt, reference.retryAt, anyEnds, {
+    compareWithReference(retryAt, reference.retryAt, anyRetryArgs, {
       rules: 'rules 4 and 5',
-      tell: (ends) =>
+      formatCall: (ends) =>
         `retryAt([${ends.map(({ outcome, at }) => `${outcome} at ${at}`).join(', ')}])`,
     });
   });
