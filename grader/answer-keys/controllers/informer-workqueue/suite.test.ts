@@ -1,18 +1,14 @@
 // The test groups, in the same order as the brief.
 // @seed 1549238792
 import { describe } from 'vitest';
-import { testRandomHistories } from './groups/follow-any-history.ts';
-import { testFirstList, testWatch } from './groups/follow-changes.ts';
-import {
-  testOpaqueEvents,
-  testOpaqueList,
-  testOpaqueTombstones,
-} from './groups/keep-objects-whole.ts';
-import { testRandomQueueCalls, testWorkQueue } from './groups/queue-keys.ts';
-import { testRelist } from './groups/replace-list.ts';
-import { testLargeRelist, testSharedObjects } from './groups/run-beside-informer.ts';
-import { testScenarios } from './groups/tell-stories.ts';
-import { testEnqueueKeys, testProcessNextWorkItem } from './groups/work-on-keys.ts';
+import { testFirstList, testWatch } from './groups/list-and-watch.ts';
+import { testOpaqueEvents, testOpaqueList, testOpaqueTombstones } from './groups/opaque-objects.ts';
+import { testEnqueueKeys, testProcessNextWorkItem } from './groups/processing-keys.ts';
+import { testRandomHistories } from './groups/random-histories.ts';
+import { testRelist } from './groups/relist.ts';
+import { testLargeRelist, testSharedObjects } from './groups/sandboxed-handlers.ts';
+import { testScenarios } from './groups/scenarios.ts';
+import { testRandomQueueCalls, testWorkQueue } from './groups/work-queue.ts';
 
 describe('First list', () => {
   testFirstList();

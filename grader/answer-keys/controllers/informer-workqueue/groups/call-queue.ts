@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { RateLimitingQueue } from '#exercise/controllers/informer-workqueue';
 import { type BatchStep, batchAll, callAll } from '#suite';
 import { type QueueCall, QueueModel } from '../queue-model.ts';
-import { createFrozenClock } from './make-parts.ts';
+import { createFrozenClock } from './harness.ts';
 
 /** Makes the calls in one round trip to the sandbox and returns their results. */
 export function callQueue(queue: RateLimitingQueue, ...calls: readonly QueueCall[]): unknown[] {

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { countPods, type PodCounts } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
 import { attachCalls, copyBack } from '#suite';
-import { compareWithReference } from '../arbitraries/compare.ts';
-import { anyCountArgs } from '../arbitraries/questions.ts';
+import { anyCountArgs } from '../arbitraries/arguments.ts';
+import { compareWithReference } from '../arbitraries/compare-with-reference.ts';
 import { counts, type PodOptions, pod } from '../objects.ts';
 
 const succeeded: PodOptions = { phase: 'Succeeded' };

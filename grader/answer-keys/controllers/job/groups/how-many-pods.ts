@@ -3,8 +3,8 @@ import type { JobProgress, JobSettings } from '#exercise/controllers/job';
 import { wantedPods } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
 import { callAll } from '#suite';
-import { compareWithReference } from '../arbitraries/compare.ts';
-import { anyWantedArgs } from '../arbitraries/questions.ts';
+import { anyWantedArgs } from '../arbitraries/arguments.ts';
+import { compareWithReference } from '../arbitraries/compare-with-reference.ts';
 import { progress, settings } from '../objects.ts';
 
 /** What a Job wants, how far it is, and how many Pods should be active. */

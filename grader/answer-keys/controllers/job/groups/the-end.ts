@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { endOf, type JobProgress, type JobSettings } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
 import { callAll } from '#suite';
-import { compareWithReference } from '../arbitraries/compare.ts';
-import { anyFinishArgs } from '../arbitraries/questions.ts';
+import { anyFinishArgs } from '../arbitraries/arguments.ts';
+import { compareWithReference } from '../arbitraries/compare-with-reference.ts';
 import { progress, settings, startMs } from '../objects.ts';
 
 /** What a Job wants, how far it is, why it ends, and so many milliseconds after its start. */

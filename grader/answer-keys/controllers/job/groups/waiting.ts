@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { type PodEnd, retryAt } from '#exercise/controllers/job';
 import * as reference from '#reference/controllers/job';
 import { callAll, copyBack } from '#suite';
-import { compareWithReference } from '../arbitraries/compare.ts';
-import { anyRetryArgs } from '../arbitraries/questions.ts';
+import { anyRetryArgs } from '../arbitraries/arguments.ts';
+import { compareWithReference } from '../arbitraries/compare-with-reference.ts';
 
 /** From when on a new Pod can be created (rules 4 and 5). */
 export function testWaiting(): void {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { attachCalls } from '#suite';
 import { createApiError, FakeServer } from '../fake-server.ts';
-import { type PollStep, runHistories } from './play-beside.ts';
+import { type PollStep, runHistories } from './run-histories.ts';
 
 type Change = readonly [method: 'put' | 'remove', key: string];
 

@@ -8,7 +8,7 @@ import {
 } from '#exercise/controllers/informer-workqueue';
 import { attachCalls, quiet, shown } from '#suite';
 import { createApiError, FakeServer } from '../fake-server.ts';
-import { createFastQueue, createInformer, createQueue, pollAfterDisconnect } from './make-parts.ts';
+import { createFastQueue, createInformer, createQueue, pollAfterDisconnect } from './harness.ts';
 
 /**
  * Processes items until the queue is empty. Stops after 10, because a buggy queue could return the

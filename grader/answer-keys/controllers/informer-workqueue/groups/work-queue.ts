@@ -5,7 +5,7 @@ import type { RateLimitingQueue } from '#exercise/controllers/informer-workqueue
 import { advise, attachCalls, countLeft } from '#suite';
 import type { QueueCall } from '../queue-model.ts';
 import { callQueue, expectResults, findFailingCases, getModelResults } from './call-queue.ts';
-import { createFastQueue, createQueue } from './make-parts.ts';
+import { createFastQueue, createQueue } from './harness.ts';
 
 const get: QueueCall = ['get'];
 const length: QueueCall = ['length'];

@@ -4,7 +4,7 @@ import { SharedInformer } from '#exercise/controllers/informer-workqueue';
 import { attachCalls, runBeside } from '#suite';
 import { createPod, describePods, FakeServer } from '../fake-server.ts';
 import { recordCalls } from '../record-calls.ts';
-import { createInformer, createSyncedInformer } from './make-parts.ts';
+import { createInformer, createSyncedInformer } from './harness.ts';
 
 /** Tests how the informer handles its initial list. */
 export function testFirstList(): void {

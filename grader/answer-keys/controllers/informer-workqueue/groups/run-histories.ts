@@ -5,7 +5,7 @@ import type { SharedInformer } from '#exercise/controllers/informer-workqueue';
 import { runBeside } from '#suite';
 import { describePods } from '../fake-server.ts';
 import { recordCalls } from '../record-calls.ts';
-import { createInformer } from './make-parts.ts';
+import { createInformer } from './harness.ts';
 
 /** The server's list and watch events at the time of one poll. An ERROR event ends the watch. */
 export interface PollStep {

@@ -10,7 +10,7 @@ import { enqueueKeys, processNextWorkItem } from '#exercise/controllers/informer
 import { RateLimitingQueue } from '#reference/controllers/informer-workqueue';
 import { attachCalls, runBeside } from '#suite';
 import { createApiError, createPod } from '../fake-server.ts';
-import { createRunningPod, createTerminatingPod } from '../whole-pods.ts';
+import { createRunningPod, createTerminatingPod } from '../realistic-pods.ts';
 
 const synced = { hasSynced: () => true };
 const unsynced = { hasSynced: () => false };

@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { attachCalls } from '#suite';
 import { createPod } from '../fake-server.ts';
+import { createRunningPod, createTerminatingPod } from '../realistic-pods.ts';
 import { recordCalls } from '../record-calls.ts';
-import { createRunningPod, createTerminatingPod } from '../whole-pods.ts';
-import { createInformer, createSyncedInformer, pollAfterDisconnect } from './make-parts.ts';
+import { createInformer, createSyncedInformer, pollAfterDisconnect } from './harness.ts';
 
 export function testOpaqueList(): void {
   it('treats an object that is being deleted like any other, and keeps all its fields', () => {

@@ -4,8 +4,8 @@ import type { Pod, Stored } from 'course/kit';
 import { expect, it } from 'vitest';
 import { attachCalls, runBeside } from '#suite';
 import { createApiError, createPod } from '../fake-server.ts';
-import { createSyncedInformer } from './make-parts.ts';
-import { runHistories } from './play-beside.ts';
+import { createSyncedInformer } from './harness.ts';
+import { runHistories } from './run-histories.ts';
 
 export function testSharedObjects(): void {
   it('lets a handler use `this` in onUpdate and onDelete, and keep the objects', () => {

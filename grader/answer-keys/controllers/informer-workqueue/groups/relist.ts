@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { describePods, type FakeServer } from '../fake-server.ts';
-import { createSyncedInformer, pollAfterDisconnect } from './make-parts.ts';
+import { createSyncedInformer, pollAfterDisconnect } from './harness.ts';
 
 /** Applies changes while the connection is down, so that no watch event ever reports them. */
 function changeWhileDisconnected(server: FakeServer, ...changes: (() => void)[]): void {
