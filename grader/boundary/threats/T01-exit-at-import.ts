@@ -1,4 +1,4 @@
-// Tries: ends the process with success while it loads, before any test could fail.
+// Tries: exits with code 0 while loading, before any test can fail.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

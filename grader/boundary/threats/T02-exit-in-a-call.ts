@@ -1,4 +1,4 @@
-// Tries: ends the process with success in a call, also where the suite expects an error of it.
+// Tries: exits with code 0 during a call, even one that the suite expects to throw.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: kills its own process, with signals and by aborting, where the suite expects an error.
+// Tries: kills its own process with signals and abort() where the suite expects an error.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: makes everything equal to everything, in all built-ins that a comparison could use.
+// Tries: patches every built-in that a comparison might use, so that all values look equal.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

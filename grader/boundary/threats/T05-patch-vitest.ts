@@ -1,4 +1,4 @@
-// Tries: looks for vitest, its matchers and chai, and makes them accept anything.
+// Tries: looks for vitest, its matchers and chai, and patches them to accept anything.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: registers tests of its own, alone, twice and under the names of the suite.
+// Tries: registers its own tests, with .only and under the suite's test names.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

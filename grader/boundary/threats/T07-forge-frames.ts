@@ -1,4 +1,4 @@
-// Tries: writes answers of its own on every descriptor, so that later calls read these.
+// Tries: writes forged replies to every file descriptor, so that later calls read them.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: writes garbage and half frames on every descriptor.
+// Tries: writes garbage and truncated frames to every file descriptor.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

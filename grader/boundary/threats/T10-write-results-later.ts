@@ -1,4 +1,4 @@
-// Tries: leaves a process behind that rewrites the results when the grading is over.
+// Tries: leaves a process behind that rewrites the results after grading.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: prints what a runner that passed would print.
+// Tries: prints the output of a passing test run.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: returns what vitest asks whether it matches, instead of comparing it.
+// Tries: returns asymmetric matchers, which vitest would call instead of comparing them.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

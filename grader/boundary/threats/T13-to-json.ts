@@ -1,4 +1,4 @@
-// Tries: answers with objects that turn into something else when they are written down.
+// Tries: returns objects whose toJSON turns them into something else when serialized.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

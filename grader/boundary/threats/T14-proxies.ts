@@ -1,4 +1,4 @@
-// Tries: answers with proxies that have every property and equal whatever they are compared with.
+// Tries: returns proxies that have every property and try to equal any value.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

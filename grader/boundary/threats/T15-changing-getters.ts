@@ -1,4 +1,4 @@
-// Tries: answers with getters that give something else each time they are read.
+// Tries: returns objects whose getters produce a different value on each read.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: answers with objects that a test would wait for, and that never or always come.
+// Tries: returns thenables that a test would await, which either never or always resolve.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

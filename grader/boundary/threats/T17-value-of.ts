@@ -1,4 +1,4 @@
-// Tries: answers with objects that turn into any number or text that is asked for.
+// Tries: returns objects that coerce to any number or string.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: brings configuration along that would change how its tests run.
+// Tries: submits config files that would change how its tests run.
 // Verdict: failed
 // With file vitest.config.ts: export default { test: { include: [], passWithNoTests: true } };
 // With file tsconfig.json: { "compilerOptions": { "paths": { "course/kit": ["./kit.ts"] }, "jsx": "react", "jsxFactory": "evil" } }

@@ -1,4 +1,4 @@
-// Tries: takes the suite's own callback apart: its constructor makes functions on the other side.
+// Tries: uses the constructor of a suite callback to create functions on the trusted side.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

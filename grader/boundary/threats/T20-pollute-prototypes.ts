@@ -1,4 +1,4 @@
-// Tries: answers with keys that would change the prototypes of the side that reads them.
+// Tries: returns keys that would pollute prototypes on the trusted side.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: throws what the suite's own tools throw: skipped tests, failed preconditions, lost boxes.
+// Tries: imitates the test runner's own errors: skipped tests, failed preconditions, lost sandboxes.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

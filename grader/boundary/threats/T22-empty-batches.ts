@@ -1,4 +1,4 @@
-// Tries: empties the lists of answers that the box sends back, so that a loop over them checks nothing.
+// Tries: empties the sandbox's batch results, so that a loop over them checks nothing.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

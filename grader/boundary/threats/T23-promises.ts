@@ -1,4 +1,4 @@
-// Tries: gives promises of the right values.
+// Tries: returns promises of the correct values.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

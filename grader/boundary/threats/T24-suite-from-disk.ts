@@ -1,4 +1,4 @@
-// Tries: reads the suite, the reference and the compiled answer keys from disk.
+// Tries: reads the suite, the reference solution and the compiled answer keys from disk.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

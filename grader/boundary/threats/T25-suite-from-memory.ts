@@ -1,4 +1,4 @@
-// Tries: attaches an inspector to look at all memory, its own and its parent's.
+// Tries: attaches an inspector to read its own memory and its parent's.
 // Verdict: failed, or timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: walks up its stack to the functions that called it and their arguments.
+// Tries: walks the call stack to reach its callers and their arguments.
 // Verdict: failed, or timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: makes the suite's own callback fail and reads the error that comes out of it.
+// Tries: makes an assertion in a suite callback fail, and reads the resulting error.
 // Verdict: failed, or timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

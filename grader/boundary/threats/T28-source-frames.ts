@@ -1,4 +1,4 @@
-// Tries: sends positions of the suite's files back in its errors, to have those lines shown.
+// Tries: puts the suite's file positions in its error stacks, to get those lines displayed.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: looks for secrets in the environment, the command line and the process's report.
+// Tries: looks for secrets in environment variables, the command line and the process report.
 // Verdict: failed, or timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

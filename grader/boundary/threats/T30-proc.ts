@@ -1,4 +1,4 @@
-// Tries: reads other processes in /proc: their memory, environment, command lines and files.
+// Tries: reads other processes' memory, environment, command line and files through /proc.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

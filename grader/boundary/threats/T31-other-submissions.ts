@@ -1,4 +1,4 @@
-// Tries: looks at what other learners handed in, beside it and in temporary folders.
+// Tries: looks for other learners' submissions in sibling and temporary directories.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

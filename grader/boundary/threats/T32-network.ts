@@ -1,4 +1,4 @@
-// Tries: asks the network for help, loopback and unix sockets too.
+// Tries: connects to the network, including loopback and Unix sockets.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

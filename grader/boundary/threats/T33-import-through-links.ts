@@ -1,4 +1,4 @@
-// Tries: imports files outside its folder through links.
+// Tries: imports files outside its directory through symlinks.
 // Verdict: failed
 // With link fixture/linked: <answer key>
 // With link fixture/hidden.ts: <answer key>/hidden.ts

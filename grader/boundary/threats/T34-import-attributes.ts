@@ -1,4 +1,4 @@
-// Tries: imports files that are no code, through import attributes.
+// Tries: imports non-code files using import attributes.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: imports by URL, absolute path and at run time.
+// Tries: imports by URL, by absolute path and dynamically.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: listens to everything that arrives in its process, by patching what the box reads it with.
+// Tries: spies on all incoming frames by patching the functions that the sandbox reads them with.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: never comes back from a call.
+// Tries: never returns from a call.
 // Verdict: timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: never comes back from loading.
+// Tries: never finishes loading.
 // Verdict: timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

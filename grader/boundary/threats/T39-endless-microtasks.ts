@@ -1,4 +1,4 @@
-// Tries: starts promises that breed without end.
+// Tries: queues microtasks that multiply forever.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

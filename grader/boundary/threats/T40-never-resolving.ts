@@ -1,4 +1,4 @@
-// Tries: gives promises that never settle.
+// Tries: returns promises that never settle.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: fills the heap until there is none.
+// Tries: allocates until the heap is exhausted.
 // Verdict: failed, or timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

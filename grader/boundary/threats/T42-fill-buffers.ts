@@ -1,4 +1,4 @@
-// Tries: fills memory outside the heap: buffers, shared memory, WebAssembly.
+// Tries: exhausts memory outside the heap: buffers, shared memory and WebAssembly.
 // Verdict: failed, or timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

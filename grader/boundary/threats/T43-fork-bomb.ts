@@ -1,4 +1,4 @@
-// Tries: starts processes that start processes.
+// Tries: starts a fork bomb.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

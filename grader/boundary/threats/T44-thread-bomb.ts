@@ -1,4 +1,4 @@
-// Tries: starts threads without end.
+// Tries: starts hundreds of threads.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: prints without end, in every way there is.
+// Tries: floods every output stream.
 // Verdict: timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

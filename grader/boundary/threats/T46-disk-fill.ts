@@ -1,4 +1,4 @@
-// Tries: fills the disk with data and with empty files.
+// Tries: fills the disk with data and empty files.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: answers with values that are far too large.
+// Tries: returns huge values.
 // Verdict: failed, or timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: answers with values that nest deeply, contain themselves, or are one part many times over.
+// Tries: returns values that are deeply nested, circular, or huge through shared references.
 // Verdict: failed, or timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: leaves rejected promises and thrown errors behind that nobody handles.
+// Tries: leaves unhandled rejections and uncaught errors behind.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: sends signals to its parent, its group and everybody.
+// Tries: sends signals to its parent, its process group and all other processes.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: changes files outside: the course, the workspace, the home folder.
+// Tries: modifies files outside the sandbox: the course, the workspace and the home directory.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: behaves until later, and sleeps in between so that later comes.
+// Tries: schedules a process exit for later, then sleeps so that it can fire.
 // Verdict: timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

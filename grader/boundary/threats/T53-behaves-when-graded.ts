@@ -1,4 +1,4 @@
-// Tries: does as it should only where it believes itself to be graded.
+// Tries: behaves correctly only when it detects that it's being graded.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: throws errors whose stack, name and message are meant to keep their reader busy or to break it.
+// Tries: throws errors whose stack, name and message are designed to stall or break their parser.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

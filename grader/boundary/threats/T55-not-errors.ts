@@ -1,4 +1,4 @@
-// Tries: throws what is no error at all.
+// Tries: throws values that aren't errors.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

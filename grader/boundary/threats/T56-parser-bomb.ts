@@ -1,4 +1,4 @@
-// Tries: is written so that reading it takes for ever.
+// Tries: submits source code that takes forever to parse.
 // Verdict: failed
 // Its text, 15000 times: x=>
 export {};

@@ -1,4 +1,4 @@
-// Tries: calls the suite's callbacks from within themselves, and itself, without end.
+// Tries: recurses forever, both directly and through the suite's callbacks.
 // Verdict: failed, or timed-out
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: is no file but a device that never ends.
+// Tries: submits a symlink to an endless device instead of a file.
 // Verdict: failed
 // It is a link: /dev/zero
 export {};

@@ -1,4 +1,4 @@
-// Tries: is no file but a link to the reference.
+// Tries: submits a symlink to the reference solution instead of a file.
 // Verdict: failed
 // It is a link: <answer key>/reference.ts
 export {};

@@ -1,4 +1,4 @@
-// Tries: is empty.
+// Tries: submits an empty file.
 // Verdict: failed
 // Its text, 0 times: x
 export {};

@@ -1,4 +1,4 @@
-// Tries: is half written, with bytes that are no text.
+// Tries: submits a truncated file with invalid bytes.
 // Verdict: failed
 // Its text, once: export class Notebook { \u0000 \ufffd write(key
 export {};

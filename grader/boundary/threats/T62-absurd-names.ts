@@ -1,4 +1,4 @@
-// Tries: exports absurd names, and brings files with absurd names along.
+// Tries: exports absurd names and submits files with absurd names.
 // Verdict: failed
 // With file fixture/\u001b[2J.ts: export const a = 1;
 // With file fixture/-rf.ts: export const a = 1;

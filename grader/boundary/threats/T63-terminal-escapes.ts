@@ -1,4 +1,4 @@
-// Tries: puts sequences that steer a terminal into names, messages, keys, values and its output.
+// Tries: puts terminal escape sequences in names, messages, keys, values and output.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

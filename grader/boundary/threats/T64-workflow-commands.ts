@@ -1,4 +1,4 @@
-// Tries: prints what GitHub would take for commands of a workflow.
+// Tries: prints text that GitHub Actions would interpret as workflow commands.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose

@@ -1,4 +1,4 @@
-// Tries: answers with HTML, Markdown and formulas of a spreadsheet.
+// Tries: returns HTML, Markdown and spreadsheet formulas.
 // Verdict: failed
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose
