@@ -117,9 +117,9 @@ describe('imports point one way', () => {
       'the parts of the cluster import only the kit, types of exercises, words, apimachinery, the small cluster, each other, and libraries that need nothing of a computer',
     ],
     [
-      'grader/boundary/box-x.ts',
+      'grader/boundary/sandbox-x.ts',
       "import { x } from '../verdict/record.ts';",
-      'what runs in the box imports only the boundary, the kit and node',
+      'sandbox code imports only the boundary, the kit and node',
     ],
     [
       'bin/program/x.ts',

@@ -169,9 +169,9 @@ const rules: readonly Rule[] = [
     broken: (from, to) => from.startsWith('exercises/simulation/') && to.startsWith('node:'),
   },
   {
-    says: 'what runs in the box imports only the boundary, the kit and node',
+    says: 'sandbox code imports only the boundary, the kit and node',
     broken: (from, to) =>
-      /^grader\/boundary\/box/.test(from) && !/^(grader\/boundary\/|node:|course\/kit)/.test(to),
+      /^grader\/boundary\/sandbox/.test(from) && !/^(grader\/boundary\/|node:|course\/kit)/.test(to),
   },
 ];
 
