@@ -17,14 +17,14 @@ export function testUpdate(): void {
   /** Returns a change function that appends `suffix` and records its arguments. */
   function createAppender(suffix: string): {
     (value: string | undefined): string;
-    given: unknown[];
+    received: unknown[];
   } {
     const received: unknown[] = [];
     const change = (value: string | undefined) => {
       received.push(value);
       return `${value ?? ''}${suffix}`;
     };
-    return Object.assign(change, { given: received });
+    return Object.assign(change, { received });
   }
 
   /**
@@ -61,7 +61,7 @@ export function testUpdate(): void {
   it('creates a missing key, passing undefined to change (rule 9)', () => {
     const change = createAppender('+');
     expect(callUpdate('a', change)).toBe(2);
-    expect(change.given, 'Passed to change').toEqual([undefined]);
+    expect(change.received, 'Passed to change').toEqual([undefined]);
     expect(getValue(server, 'a'), 'Value of "a" afterward').toBe('+');
   });
 
@@ -79,7 +79,7 @@ export function testUpdate(): void {
     server.interleave(noop, () => server.store.put('a', 'theirs'));
     expect(callUpdate('a', change)).toBe(4);
     expect(getValue(server, 'a'), 'Value of "a" afterward').toBe('theirs+');
-    expect(change.given, 'Passed to change, in order').toEqual(['x', 'theirs']);
+    expect(change.received, 'Passed to change, in order').toEqual(['x', 'theirs']);
   });
 
   it('sends one request per retry, because a failed swap returns the current value (rule 10)', () => {
@@ -119,7 +119,7 @@ export function testUpdate(): void {
       server.store.put('a', 'x');
     });
     expect(callUpdate('a', change)).toBe(5);
-    expect(change.given, 'Passed to change, in order').toEqual(['x', 'x']);
+    expect(change.received, 'Passed to change, in order').toEqual(['x', 'x']);
   });
 
   it('notices a key being deleted or created concurrently (rule 9)', () => {
@@ -131,7 +131,7 @@ export function testUpdate(): void {
       () => server.store.put('a', 'y'),
     );
     callUpdate('a', change);
-    expect(change.given, 'Passed to change, in order').toEqual(['x', undefined, 'y']);
+    expect(change.received, 'Passed to change, in order').toEqual(['x', undefined, 'y']);
     expect(getValue(server, 'a'), 'Value of "a" afterward').toBe('y+');
   });
 
@@ -192,7 +192,7 @@ export function testUpdate(): void {
     server.store.put('a', '');
     const change = createAppender('+');
     callUpdate('a', change);
-    expect(change.given, 'Passed to change (the key exists)').toEqual(['']);
+    expect(change.received, 'Passed to change (the key exists)').toEqual(['']);
   });
 
   it('loses no increments when two controllers share a counter (rule 9)', () => {
