@@ -1,20 +1,30 @@
 import type { Credentials } from 'course/kit';
 import fc from 'fast-check';
 import { ann, forged, plain, server } from './certificates.ts';
-import { token } from './tokens.ts';
-import { bootstrapToken, claims, web } from './world.ts';
+import { signToken } from './tokens.ts';
+import { bootstrapToken, claims, webUser } from './world.ts';
 
-/** A request, and what must become of it. In words when a property fails. */
-export interface AnyRequest {
+/**
+ * A random request, with enough information to predict its outcome. Prints as a short description
+ * when a property fails.
+ */
+export interface RandomRequest {
   readonly credentials: Credentials;
   readonly anonymous: boolean;
-  /** What the certificate and the token are worth each: a name, 'wrong', or undefined for nothing shown. */
+  /**
+   * The outcome of the certificate and of the token: a user name, 'wrong' if it's invalid, or
+   * undefined if it's absent.
+   */
   readonly worth: readonly (string | undefined)[];
 }
 
-type Shown = readonly [label: string, shown: string | undefined, worth: string | undefined];
+type CredentialOption = readonly [
+  label: string,
+  shown: string | undefined,
+  worth: string | undefined,
+];
 
-const certificate: Shown[] = [
+const certificateOptions: CredentialOption[] = [
   ['no certificate', undefined, undefined],
   ["ann's certificate", ann, 'ann'],
   ["plain's certificate", plain, 'plain'],
@@ -22,41 +32,56 @@ const certificate: Shown[] = [
   ['a server certificate', server, 'wrong'],
 ];
 
-const authorization: Shown[] = [
+const authorizationOptions: CredentialOption[] = [
   ['no header', undefined, undefined],
   ['Basic YTpi', 'Basic YTpi', undefined],
   ['an empty token', 'Bearer ', undefined],
   ['Bearer nonsense', 'Bearer nonsense', 'wrong'],
-  ['a valid service account token', `Bearer ${token(claims())}`, web.name],
-  ['an expired service account token', `bearer ${token(claims({ exp: 1 }))}`, 'wrong'],
-  ['a token from an unknown issuer', `Bearer ${token(claims({ iss: 'x' }))}`, 'wrong'],
+  ['a valid service account token', `Bearer ${signToken(claims())}`, webUser.name],
+  ['an expired service account token', `bearer ${signToken(claims({ exp: 1 }))}`, 'wrong'],
+  ['a token from an unknown issuer', `Bearer ${signToken(claims({ iss: 'x' }))}`, 'wrong'],
   ['a valid bootstrap token', `bearer ${bootstrapToken}`, 'system:bootstrap:abcdef'],
   ['an invalid bootstrap token', `Bearer ${bootstrapToken.replace('0', 'x')}`, 'wrong'],
 ];
 
-export const anyRequest: fc.Arbitrary<AnyRequest> = fc
-  .tuple(fc.constantFrom(...certificate), fc.constantFrom(...authorization), fc.boolean())
-  .map(([[one, pem, first], [two, header, second], anonymous]) => ({
-    credentials: {
-      headers: header === undefined ? {} : { authorization: [header] },
-      ...(pem !== undefined && { clientCertificate: pem }),
-    },
-    anonymous,
-    worth: [first, second],
-    ...told(`${one}, ${two}, anonymous ${anonymous ? 'allowed' : 'not allowed'}`),
-  }));
+export const anyRequest: fc.Arbitrary<RandomRequest> = fc
+  .tuple(
+    fc.constantFrom(...certificateOptions),
+    fc.constantFrom(...authorizationOptions),
+    fc.boolean(),
+  )
+  .map(
+    ([
+      [certificateLabel, pem, certificateOutcome],
+      [headerLabel, header, tokenOutcome],
+      anonymous,
+    ]) => ({
+      credentials: {
+        headers: header === undefined ? {} : { authorization: [header] },
+        ...(pem !== undefined && { clientCertificate: pem }),
+      },
+      anonymous,
+      worth: [certificateOutcome, tokenOutcome],
+      ...printedAs(
+        `${certificateLabel}, ${headerLabel}, anonymous ${anonymous ? 'allowed' : 'not allowed'}`,
+      ),
+    }),
+  );
 
-/** The first right credential counts; if there is none, a wrong one does; if there is none either, the switch. */
-export function modelOfRequest({ worth, anonymous }: AnyRequest): string {
-  const right = worth.find((each) => each !== undefined && each !== 'wrong');
-  if (right) return right;
+/**
+ * Predicts the outcome. The first valid credential wins. Failing that, an invalid one causes a 401.
+ * With no credentials, the `anonymous` setting decides.
+ */
+export function expectedOutcome({ worth, anonymous }: RandomRequest): string {
+  const userName = worth.find((each) => each !== undefined && each !== 'wrong');
+  if (userName) return userName;
   return !worth.includes('wrong') && anonymous
     ? 'system:anonymous'
     : 'throws ApiError 401 Unauthorized';
 }
 
-/** How a value is told when a property fails. */
-function told(text: string): { toString(): string } {
-  const tell = () => text;
-  return { toString: tell, [fc.toStringMethod]: tell } as { toString(): string };
+/** Returns the properties that make a value print as `text` when a property fails. */
+function printedAs(text: string): { toString(): string } {
+  const print = () => text;
+  return { toString: print, [fc.toStringMethod]: print } as { toString(): string };
 }

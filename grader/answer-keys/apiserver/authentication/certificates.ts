@@ -1,4 +1,4 @@
-// Made with OpenSSL 3.0 for these tests. The keys were thrown away.
+// Test certificates, generated with OpenSSL 3.0. The private keys were discarded.
 
 /** CN=course-ca, valid from 2025-01-01 to 2035-01-01. */
 export const authority = `-----BEGIN CERTIFICATE-----
@@ -11,7 +11,7 @@ tIv6VlSWADAKBggqhkjOPQQDAgNIADBFAiBaLpx30FaYbPZfjQyjFQY06HQogKwG
 f4NLuzvO2MG5rwIhAPkF47wFDWmyWRBz2VPFSnPvEL2tJkdceJwdlxl4xlyN
 -----END CERTIFICATE-----`;
 
-/** The same name and key, valid from 2020-01-01 to 2025-06-01. */
+/** The same subject and key as `authority`, valid from 2020-01-01 to 2025-06-01. */
 export const formerAuthority = `-----BEGIN CERTIFICATE-----
 MIIBSjCB8KADAgECAgIQAjAKBggqhkjOPQQDAjAUMRIwEAYDVQQDDAljb3Vyc2Ut
 Y2EwHhcNMjAwMTAxMDAwMDAwWhcNMjUwNjAxMDAwMDAwWjAUMRIwEAYDVQQDDAlj
@@ -22,7 +22,7 @@ tIv6VlSWADAKBggqhkjOPQQDAgNJADBGAiEAuaF/Qvuv8LFvmscMcID6jjhu/obd
 Yv9CwpwJdtkxe6ACIQCWHscvQI74tXy4N2B28jyCcZkzmtGFf8lTaJzgrD3jLA==
 -----END CERTIFICATE-----`;
 
-/** CN=course-ca as well, but with another key. */
+/** Also CN=course-ca, but with a different key. */
 export const impostor = `-----BEGIN CERTIFICATE-----
 MIIBSTCB8KADAgECAgIQATAKBggqhkjOPQQDAjAUMRIwEAYDVQQDDAljb3Vyc2Ut
 Y2EwHhcNMjUwMTAxMDAwMDAwWhcNMzUwMTAxMDAwMDAwWjAUMRIwEAYDVQQDDAlj
@@ -33,7 +33,10 @@ FxhV+QlZhDAKBggqhkjOPQQDAgNIADBFAiAbAmfo1iW/rMvtlBpb39nIuVNq+9O/
 72oQ6ZjdWhrQewIhAJNZV5v6OLl/wVsittr+MJC/VkKySKaC9hnNsB9G7HMs
 -----END CERTIFICATE-----`;
 
-/** CN=ann, O=dev, O=ops; for clients; issued by the authority. This and all below: valid from 2025-02-01 to 2026-02-01. */
+/**
+ * CN=ann, O=dev, O=ops; client auth; issued by `authority`. This and all following certificates are
+ * valid from 2025-02-01 to 2026-02-01.
+ */
 export const ann = `-----BEGIN CERTIFICATE-----
 MIIBhTCCASugAwIBAgICEAMwCgYIKoZIzj0EAwIwFDESMBAGA1UEAwwJY291cnNl
 LWNhMB4XDTI1MDIwMTAwMDAwMFoXDTI2MDIwMTAwMDAwMFowKjEMMAoGA1UECgwD
@@ -46,7 +49,7 @@ DpO2zh74U2PaNBjevxJiTREIthqg7AIhALL0V+f6VDX8LiKf8g5om/G4mLp1VYw+
 +muVyBNg6AXl
 -----END CERTIFICATE-----`;
 
-/** CN=system:node:n1, O=system:nodes; for servers and clients. */
+/** CN=system:node:n1, O=system:nodes; server and client auth. */
 export const node = `-----BEGIN CERTIFICATE-----
 MIIBlDCCATugAwIBAgICEAQwCgYIKoZIzj0EAwIwFDESMBAGA1UEAwwJY291cnNl
 LWNhMB4XDTI1MDIwMTAwMDAwMFoXDTI2MDIwMTAwMDAwMFowMDEVMBMGA1UECgwM
@@ -59,7 +62,7 @@ RwAwRAIgVC8B30ypo8XHmJJCB+GvYNXN0W7vbuSms2Emv81shscCIBqRefzmX0lT
 0aW/E7W0PD4HHiJhm0xdePwUsfFG2XQ3
 -----END CERTIFICATE-----`;
 
-/** CN=plain; its uses are not limited. */
+/** CN=plain; no extended key usage. */
 export const plain = `-----BEGIN CERTIFICATE-----
 MIIBYjCCAQegAwIBAgICEAUwCgYIKoZIzj0EAwIwFDESMBAGA1UEAwwJY291cnNl
 LWNhMB4XDTI1MDIwMTAwMDAwMFoXDTI2MDIwMTAwMDAwMFowEDEOMAwGA1UEAwwF
@@ -71,7 +74,7 @@ AiEA3qAPgt4IhgiX0y4gC+avMN7d7eE/YuxCUxXMMyTchZwCIQDUj5vIw+TtaOkX
 VUxlJ3xnhWUZEozu1aoxvlH6Xp66jQ==
 -----END CERTIFICATE-----`;
 
-/** CN=server; for servers alone. */
+/** CN=server; server auth only. */
 export const server = `-----BEGIN CERTIFICATE-----
 MIIBazCCARKgAwIBAgICEAYwCgYIKoZIzj0EAwIwFDESMBAGA1UEAwwJY291cnNl
 LWNhMB4XDTI1MDIwMTAwMDAwMFoXDTI2MDIwMTAwMDAwMFowETEPMA0GA1UEAwwG
@@ -95,7 +98,7 @@ BAMCA0gAMEUCIQCxzdYYrUDcdi7ZXrwy/rq8wBneDloxN4FhE3tVmwgG5wIgNkL1
 sm19Hq1v9p/tKwIDWB7t/yLrgiIxbAd1ChhqbRM=
 -----END CERTIFICATE-----`;
 
-/** CN=ann, O=system:masters; issued by the impostor. */
+/** CN=ann, O=system:masters; issued by `impostor`. */
 export const forged = `-----BEGIN CERTIFICATE-----
 MIIBgjCCASigAwIBAgICEAgwCgYIKoZIzj0EAwIwFDESMBAGA1UEAwwJY291cnNl
 LWNhMB4XDTI1MDIwMTAwMDAwMFoXDTI2MDIwMTAwMDAwMFowJzEXMBUGA1UECgwO

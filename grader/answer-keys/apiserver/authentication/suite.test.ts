@@ -1,15 +1,15 @@
 // @seed 1460420652
 import { describe } from 'vitest';
-import { allTogether } from './groups/all-together.ts';
-import { bearerTokens } from './groups/bearer-tokens.ts';
-import { chain } from './groups/chain.ts';
+import { testAuthenticateRequest } from './groups/all-together.ts';
+import { testBearerTokens } from './groups/bearer-tokens.ts';
+import { testChain } from './groups/chain.ts';
 import { door } from './groups/door.ts';
-import { serviceAccountTokens } from './groups/service-account-tokens.ts';
-import { timeAndAudience } from './groups/time-and-audience.ts';
+import { testServiceAccountTokens } from './groups/service-account-tokens.ts';
+import { testTimeAndAudience } from './groups/time-and-audience.ts';
 
-describe('Authenticator chain', chain);
+describe('Authenticator chain', testChain);
 describe('Anonymous or 401', door);
-describe('Bearer tokens', bearerTokens);
-describe('Service account tokens', serviceAccountTokens);
-describe('Time and audience', timeAndAudience);
-describe('Putting it together', allTogether);
+describe('Bearer tokens', testBearerTokens);
+describe('Service account tokens', testServiceAccountTokens);
+describe('Time and audience', testTimeAndAudience);
+describe('Putting it together', testAuthenticateRequest);

@@ -9,11 +9,12 @@ import {
 } from 'course/kit';
 import type { Claims } from '#exercise/apiserver/authentication';
 
-// A suite has no function that signs. RSA is short enough to write down, and quick when the secret exponent is the small
-// one: then these two keys are no secrets at all, and each test's token is the same in every run. They are as short as a
-// SHA-256 allows, since a failure prints them.
+// Suites have no signing API, so this file implements RSA signing. To keep it fast, the private
+// exponent is the small one (65537). That makes both keys insecure, which is fine for tests, and
+// tokens are the same in every run. The keys are as short as SHA-256 allows, because failure
+// messages print them.
 
-/** The public keys, `kid` the name. */
+/** The public keys, by `kid`. */
 export const publicKeys = {
   new: {
     kty: 'RSA',
@@ -31,49 +32,56 @@ export const publicKeys = {
 
 export type KeyName = keyof typeof publicKeys;
 
-/** A token with these claims, signed with a key. The header can say something else. */
-export function token(claims: Claims, key: KeyName = 'new', header: object = { kid: key }): string {
-  const signed = unsigned(claims, { alg: 'RS256', ...header });
-  return `${signed}.${base64url(signature(signed, key))}`;
+/** Creates a signed JWT. Pass `header` to make it disagree with the signing key. */
+export function signToken(
+  claims: Claims,
+  key: KeyName = 'new',
+  header: object = { kid: key },
+): string {
+  const signingInput = unsignedToken(claims, { alg: 'RS256', ...header });
+  return `${signingInput}.${base64url(rsaSign(signingInput, key))}`;
 }
 
-/** The first two parts of a token. */
-export function unsigned(claims: unknown, header: unknown): string {
+/** Encodes the header and payload of a JWT, without a signature. */
+export function unsignedToken(claims: unknown, header: unknown): string {
   return `${base64url(JSON.stringify(header))}.${base64url(JSON.stringify(claims))}`;
 }
 
-/** A token that says HS256, signed with what everybody knows: the public key's text. */
+/** Forges an HS256 token that uses the public key as the HMAC secret (algorithm confusion). */
 export function signedWithPublicKey(claims: Claims): string {
-  const signed = unsigned(claims, { alg: 'HS256' });
-  return `${signed}.${base64url(hmacSha256(publicKeys.new.n, signed))}`;
+  const signingInput = unsignedToken(claims, { alg: 'HS256' });
+  return `${signingInput}.${base64url(hmacSha256(publicKeys.new.n, signingInput))}`;
 }
 
-/** RSASSA-PKCS1-v1_5 with SHA-256 under a key of 64 bytes: RFC 8017, section 8.2.1. */
-function signature(text: string, key: KeyName): Uint8Array {
+/** Signs with RSASSA-PKCS1-v1_5, SHA-256 and a 64-byte key (RFC 8017, section 8.2.1). */
+function rsaSign(text: string, key: KeyName): Uint8Array {
   const digest = `3031300d060960864801650304020105000420${hex(sha256(text))}`;
   const padded = `0001${'ff'.repeat(64 - 3 - digest.length / 2)}00${digest}`;
-  const modulus = number(hex(fromBase64url(publicKeys[key].n)));
-  return bytes(toThe65537(number(padded), modulus));
+  const modulus = hexToBigInt(hex(fromBase64url(publicKeys[key].n)));
+  return toBytes(modPow65537(hexToBigInt(padded), modulus));
 }
 
-/** 65537 is 2 to the 16th, and one. */
-function toThe65537(base: bigint, modulus: bigint): bigint {
+/** Computes `base ** 65537 % modulus`, using 65537 = 2 ** 16 + 1. */
+function modPow65537(base: bigint, modulus: bigint): bigint {
   let power = base;
   for (let i = 0; i < 16; i++) power = (power * power) % modulus;
   return (power * base) % modulus;
 }
 
-function number(digits: string): bigint {
+function hexToBigInt(digits: string): bigint {
   return BigInt(`0x${digits}`);
 }
 
-function bytes(value: bigint): Uint8Array {
+function toBytes(value: bigint): Uint8Array {
   const digits = value.toString(16).padStart(128, '0');
   return Uint8Array.from(digits.match(/../g)!, (pair) => Number.parseInt(pair, 16));
 }
 
-/** What a token says, for a person to read; the text itself when it is none. */
-export function told(text: string): string {
+/**
+ * Decodes a token's header and claims for a failure message. Anything that isn't a JWT is just
+ * quoted.
+ */
+export function describeToken(text: string): string {
   try {
     const [header, claims] = text
       .split('.')

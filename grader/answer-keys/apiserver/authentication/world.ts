@@ -15,84 +15,92 @@ import type {
 } from '#exercise/apiserver/authentication';
 import { publicKeys } from './tokens.ts';
 
-/** When the tests happen, unless they say otherwise. */
+/** The default current time in the tests. */
 export const now = Date.parse('2025-06-15T12:00:00Z');
-/** The same in seconds, as tokens write it. */
+/** `now` in seconds, the unit of JWT timestamps. */
 export const nowSeconds = now / 1000;
 
-/** A user that an authenticator knows. */
+/** Builds a user with no UID or extra fields. */
 export function user(name: string, ...groups: string[]): User {
   return { name, uid: '', groups, extra: {} };
 }
 
-/** How a call ended, in words that a learner can read; what is neither an answer nor a refusal is thrown on. */
-export function ending(call: () => unknown): unknown {
+/**
+ * Returns a call's result, or a description such as `throws ApiError 401 Unauthorized`. Errors
+ * other than CredentialError and ApiError are rethrown.
+ */
+export function outcomeOf(call: () => unknown): unknown {
   try {
     return call();
   } catch (error) {
-    return refusal(error as Error);
+    return describeError(error as Error);
   }
 }
 
-/** The same for one call of a batch. */
-export function endingOf(outcome: { value: unknown } | { error: Error }): unknown {
-  return 'error' in outcome ? refusal(outcome.error) : outcome.value;
+/** Like `outcomeOf`, but for one result of a batch. */
+export function batchOutcomeOf(outcome: { value: unknown } | { error: Error }): unknown {
+  return 'error' in outcome ? describeError(outcome.error) : outcome.value;
 }
 
-function refusal(error: Error): string {
-  const silent = error.message === '' ? ', with no message' : '';
-  if (error.name === 'CredentialError') return `throws CredentialError${silent}`;
+function describeError(error: Error): string {
+  const suffix = error.message === '' ? ', with no message' : '';
+  if (error.name === 'CredentialError') return `throws CredentialError${suffix}`;
   if (error.name !== 'ApiError') throw error;
   const { code, reason } = error as ApiError;
-  return `throws ApiError ${code} ${reason}${silent}`;
+  return `throws ApiError ${code} ${reason}${suffix}`;
 }
 
-/** Objects that exist, by `resource/namespace/name`, each with its uid and perhaps the time of its deletion. */
-export type Existing = Record<string, { uid: string; deleted?: number }>;
+/**
+ * Existing objects by `resource/namespace/name`, each with its UID and an optional deletion time.
+ */
+export type ExistingObjects = Record<string, { uid: string; deleted?: number }>;
 
-/** How an authenticator finds objects, and what it has looked for. */
-export function lookupIn(existing: Existing): { lookup: Lookup; asked: string[] } {
-  const asked: string[] = [];
+/** Creates a Lookup over these objects that records the keys it's called with. */
+export function createLookup(existing: ExistingObjects): { lookup: Lookup; lookups: string[] } {
+  const lookups: string[] = [];
   const lookup: Lookup = (resource, namespace, name) => {
     const key = `${resource}/${namespace}/${name}`;
-    asked.push(key);
-    return Object.hasOwn(existing, key) ? object(existing[key]!) : undefined;
+    lookups.push(key);
+    return Object.hasOwn(existing, key) ? toObject(existing[key]!) : undefined;
   };
-  return { lookup, asked };
+  return { lookup, lookups };
 }
 
-function object({ uid, deleted }: Existing[string]): KubernetesObject {
+function toObject({ uid, deleted }: ExistingObjects[string]): KubernetesObject {
   return {
     metadata: { uid, ...(deleted !== undefined && { deletionTimestamp: formatTime(deleted) }) },
   };
 }
 
-/** The service account `shop/web` with the uid `u1`, the Pod `shop/p` with `u2`, the Secret `shop/s` with `u3`. */
-export const shop: Existing = {
+/** The default objects: a service account, a Pod and a Secret in the namespace `shop`. */
+export const shopObjects: ExistingObjects = {
   'serviceaccounts/shop/web': { uid: 'u1' },
   'pods/shop/p': { uid: 'u2' },
   'secrets/shop/s': { uid: 'u3' },
 };
 
-/** Which tokens of service accounts are taken, unless a test says otherwise. */
-export function tokensOf(
-  existing: Existing = shop,
-  more: Partial<ServiceAccountTokens> = {},
+/** Builds the default configuration for service account tokens, with optional overrides. */
+export function createTokenConfig(
+  existing: ExistingObjects = shopObjects,
+  overrides: Partial<ServiceAccountTokens> = {},
 ): ServiceAccountTokens {
-  const { lookup } = lookupIn(existing);
+  const { lookup } = createLookup(existing);
   const keys = [publicKeys.new];
-  return { issuers: ['https://api'], audiences: ['api'], keys, lookup, ...more };
+  return { issuers: ['https://api'], audiences: ['api'], keys, lookup, ...overrides };
 }
 
 const account = { namespace: 'shop', serviceaccount: { name: 'web', uid: 'u1' } };
 
-/** The claims of a token of `shop/web`; `bound` names the Pod or Secret that it lives with. */
-export function claims(more: Claims = {}, bound: Claims['kubernetes.io'] = {}): Claims {
-  return { iss: 'https://api', 'kubernetes.io': { ...account, ...bound }, ...more };
+/**
+ * Builds the claims of a token for `shop/web`. `bound` names the Pod or Secret that the token is
+ * bound to.
+ */
+export function claims(overrides: Claims = {}, bound: Claims['kubernetes.io'] = {}): Claims {
+  return { iss: 'https://api', 'kubernetes.io': { ...account, ...bound }, ...overrides };
 }
 
-/** A service account as a user. */
-export const web: User = {
+/** The user that the service account `shop/web` authenticates as. */
+export const webUser: User = {
   name: 'system:serviceaccount:shop:web',
   uid: 'u1',
   groups: ['system:serviceaccounts', 'system:serviceaccounts:shop'],
@@ -100,42 +108,50 @@ export const web: User = {
 };
 
 export const tokenType = 'bootstrap.kubernetes.io/token';
-/** A bootstrap token and the two halves of it. */
+/** The two halves of the default bootstrap token. */
 export const [tokenId, tokenSecret] = ['abcdef', '0123456789abcdef'];
 export const bootstrapToken = `${tokenId}.${tokenSecret}`;
 
-/** What the Secret of a bootstrap token says, as text; undefined for what it does not say. */
-export type Data = Record<string, string | undefined>;
+/** The data of a bootstrap token's Secret, in plain text. An undefined value omits the key. */
+export type SecretData = Record<string, string | undefined>;
 
-const usable = {
+const validData = {
   'token-id': tokenId,
   'token-secret': tokenSecret,
   'usage-bootstrap-authentication': 'true',
   'usage-bootstrap-signing': 'true',
 };
 
-/** The Secret of a bootstrap token, in order but for what `data` and `more` change. */
-export function tokenSecretOf(data: Data = {}, { metadata, ...more }: Secret = {}): Stored<Secret> {
+/** Builds a valid Secret for a bootstrap token, with optional overrides. */
+export function createTokenSecret(
+  data: SecretData = {},
+  { metadata, ...overrides }: Secret = {},
+): Stored<Secret> {
   const id = data['token-id'] ?? tokenId;
-  const said = Object.entries({ ...usable, ...data }).filter(([, text]) => text !== undefined);
+  const entries = Object.entries({ ...validData, ...data }).filter(
+    ([, text]) => text !== undefined,
+  );
   const identity = { name: `bootstrap-token-${id}`, namespace: 'kube-system', uid: `uid-${id}` };
   const stored = { resourceVersion: '1', creationTimestamp: formatTime(now - 3_600_000) };
   return {
     type: tokenType,
-    data: Object.fromEntries(said.map(([key, text]) => [key, base64(text!)])),
-    ...more,
+    data: Object.fromEntries(entries.map(([key, text]) => [key, base64(text!)])),
+    ...overrides,
     metadata: { ...identity, ...stored, ...metadata },
   };
 }
 
-/** A GetSecret that knows these, and what it was asked for. */
-export function secretsIn(...secrets: Stored<Secret>[]): { get: GetSecret; asked: string[] } {
-  const asked: string[] = [];
+/** Creates a GetSecret over these Secrets that records the keys it's called with. */
+export function createSecretGetter(...secrets: Stored<Secret>[]): {
+  get: GetSecret;
+  lookups: string[];
+} {
+  const lookups: string[] = [];
   const get: GetSecret = (namespace, name) => {
-    asked.push(`${namespace}/${name}`);
+    lookups.push(`${namespace}/${name}`);
     return secrets.find((each) => isNamed(each, namespace, name));
   };
-  return { get, asked };
+  return { get, lookups };
 }
 
 function isNamed({ metadata }: Stored, namespace: string, name: string): boolean {

@@ -4,133 +4,145 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { authenticateRequest } from '#exercise/apiserver/authentication';
 import { batch } from '#suite';
-import { anyRequest, modelOfRequest } from '../any.ts';
+import { anyRequest, expectedOutcome } from '../any.ts';
 import * as certificates from '../certificates.ts';
-import { token } from '../tokens.ts';
+import { signToken } from '../tokens.ts';
 import {
+  batchOutcomeOf,
   bootstrapToken,
   claims,
-  ending,
-  endingOf,
+  createSecretGetter,
+  createTokenConfig,
+  createTokenSecret,
   now,
-  secretsIn,
-  tokenSecretOf,
-  tokensOf,
+  outcomeOf,
   user,
-  web,
+  webUser,
 } from '../world.ts';
-import { nameOf, nothing } from './words.ts';
+import { nameOf, noCredentials } from './words.ts';
 
 const unauthorized = 'throws ApiError 401 Unauthorized';
 
-/** Rule 16, and all the others. */
-export function allTogether(): void {
+/** Tests `authenticateRequest`, which combines all the authenticators (rule 16). */
+export function testAuthenticateRequest(): void {
   const { ann, authority, forged, formerAuthority } = certificates;
   const bearer = (text: string) => ({ authorization: [`Bearer ${text}`] });
-  const config = { authorities: [authority], serviceAccounts: tokensOf(), anonymous: true };
-  const { get: bootstrapSecrets } = secretsIn(
-    tokenSecretOf({ expiration: formatTime(now + 60_000) }),
+  const config = {
+    authorities: [authority],
+    serviceAccounts: createTokenConfig(),
+    anonymous: true,
+  };
+  const { get: bootstrapSecrets } = createSecretGetter(
+    createTokenSecret({ expiration: formatTime(now + 60_000) }),
   );
 
-  function asking(
+  function authenticateWith(
     credentials: Parameters<typeof authenticateRequest>[1],
-    more: Partial<Parameters<typeof authenticateRequest>[0]> = {},
+    overrides: Partial<Parameters<typeof authenticateRequest>[0]> = {},
     at = now,
   ) {
     const call = () =>
-      authenticateRequest({ ...config, bootstrapSecrets, ...more }, credentials, at);
-    return ending(call) as User | string;
+      authenticateRequest({ ...config, bootstrapSecrets, ...overrides }, credentials, at);
+    return outcomeOf(call) as User | string;
   }
 
   it('authenticates a client certificate (rule 16)', () => {
-    expect(asking({ headers: {}, clientCertificate: ann })).toMatchObject({
+    expect(authenticateWith({ headers: {}, clientCertificate: ann })).toMatchObject({
       name: 'ann',
       groups: ['dev', 'ops', 'system:authenticated'],
     });
   });
 
   it('trusts every certificate authority (rule 16)', () => {
-    const found = asking(
+    const outcome = authenticateWith(
       { headers: {}, clientCertificate: ann },
       { authorities: [formerAuthority, authority] },
     );
-    expect(nameOf(found), 'the first of two authorities has expired').toBe('ann');
+    expect(nameOf(outcome), 'the first of two authorities has expired').toBe('ann');
   });
 
   it('authenticates a service account token (rule 16)', () => {
-    expect(asking({ headers: bearer(token(claims())) })).toEqual({
-      ...web,
-      groups: [...web.groups, 'system:authenticated'],
+    expect(authenticateWith({ headers: bearer(signToken(claims())) })).toEqual({
+      ...webUser,
+      groups: [...webUser.groups, 'system:authenticated'],
     });
   });
 
   it('authenticates a bootstrap token (rule 16)', () => {
-    expect(asking({ headers: bearer(bootstrapToken) })).toEqual(
+    expect(authenticateWith({ headers: bearer(bootstrapToken) })).toEqual(
       user('system:bootstrap:abcdef', 'system:bootstrappers', 'system:authenticated'),
     );
   });
 
   it("treats a request with no credentials as anonymous, if that's allowed (rules 6 and 16)", () => {
-    expect(asking(nothing)).toEqual(user('system:anonymous', 'system:unauthenticated'));
-    expect(asking(nothing, { anonymous: false })).toBe(unauthorized);
+    expect(authenticateWith(noCredentials)).toEqual(
+      user('system:anonymous', 'system:unauthenticated'),
+    );
+    expect(authenticateWith(noCredentials, { anonymous: false })).toBe(unauthorized);
   });
 
   it('prefers a certificate to a token (rule 16)', () => {
     const both = { headers: bearer(bootstrapToken), clientCertificate: ann };
-    expect(asking(both)).toMatchObject({ name: 'ann' });
+    expect(authenticateWith(both)).toMatchObject({ name: 'ann' });
   });
 
   it('accepts a request if only one of its two credentials is valid (rules 2 and 16)', () => {
     const badToken = { headers: bearer('nonsense'), clientCertificate: ann };
-    expect(asking(badToken)).toMatchObject({ name: 'ann' });
+    expect(authenticateWith(badToken)).toMatchObject({ name: 'ann' });
     const badCertificate = { headers: bearer(bootstrapToken), clientCertificate: forged };
-    expect(asking(badCertificate)).toMatchObject({ name: 'system:bootstrap:abcdef' });
+    expect(authenticateWith(badCertificate)).toMatchObject({ name: 'system:bootstrap:abcdef' });
   });
 
   it('responds with 401 to a lone invalid credential, even if anonymous is allowed (rules 7 and 16)', () => {
-    const wrongOnes = {
+    const invalidCredentials = {
       'a forged certificate': { headers: {}, clientCertificate: forged },
       'a server certificate': { headers: {}, clientCertificate: certificates.server },
       'a token that no authenticator recognizes': { headers: bearer('nonsense') },
-      'an expired token': { headers: bearer(token(claims({ exp: 1 }))) },
-      'a token from another issuer': { headers: bearer(token(claims({ iss: 'x' }))) },
+      'an expired token': { headers: bearer(signToken(claims({ exp: 1 }))) },
+      'a token from another issuer': { headers: bearer(signToken(claims({ iss: 'x' }))) },
       'an invalid bootstrap token': { headers: bearer(bootstrapToken.replace('0', 'x')) },
     };
-    for (const [what, credentials] of Object.entries(wrongOnes))
-      expect(asking(credentials), what).toBe(unauthorized);
+    for (const [description, credentials] of Object.entries(invalidCredentials))
+      expect(authenticateWith(credentials), description).toBe(unauthorized);
   });
 
   it("doesn't treat a header without a bearer token as a credential (rules 9 and 16)", () => {
     for (const header of ['Basic YTpi', 'Bearer ']) {
       const headers = { authorization: [header] };
-      expect(nameOf(asking({ headers })), JSON.stringify(header)).toBe('system:anonymous');
-      expect(asking({ headers, clientCertificate: forged }), 'with a forged certificate').toBe(
-        unauthorized,
+      expect(nameOf(authenticateWith({ headers })), JSON.stringify(header)).toBe(
+        'system:anonymous',
       );
+      expect(
+        authenticateWith({ headers, clientCertificate: forged }),
+        'with a forged certificate',
+      ).toBe(unauthorized);
     }
   });
 
   it('accepts a valid credential with anonymous access and bootstrap tokens disabled (rule 16)', () => {
     const strict = { anonymous: false, bootstrapSecrets: undefined };
-    expect(nameOf(asking({ headers: {}, clientCertificate: ann }, strict))).toBe('ann');
-    expect(nameOf(asking({ headers: bearer(token(claims())) }, strict))).toBe(web.name);
+    expect(nameOf(authenticateWith({ headers: {}, clientCertificate: ann }, strict))).toBe('ann');
+    expect(nameOf(authenticateWith({ headers: bearer(signToken(claims())) }, strict))).toBe(
+      webUser.name,
+    );
   });
 
   it('prefers a certificate to a service account token (rule 16)', () => {
-    const headers = bearer(token(claims()));
-    expect(nameOf(asking({ headers, clientCertificate: ann }))).toBe('ann');
+    const headers = bearer(signToken(claims()));
+    expect(nameOf(authenticateWith({ headers, clientCertificate: ann }))).toBe('ann');
     expect(
-      nameOf(asking({ headers, clientCertificate: forged })),
+      nameOf(authenticateWith({ headers, clientCertificate: forged })),
       'the certificate is forged',
-    ).toBe(web.name);
+    ).toBe(webUser.name);
   });
 
   it("rejects a bootstrap token if it has expired or they're disabled (rules 10 and 16)", () => {
-    const machine = { headers: bearer(bootstrapToken) };
-    expect(asking(machine, {}, now + 60_000), 'it has expired').toBe(unauthorized);
-    expect(asking(machine, { bootstrapSecrets: undefined }), 'bootstrap tokens are disabled').toBe(
-      unauthorized,
-    );
+    const joiningNode = { headers: bearer(bootstrapToken) };
+    expect(authenticateWith(joiningNode, {}, now + 60_000), 'it has expired').toBe(unauthorized);
+    expect(
+      authenticateWith(joiningNode, { bootstrapSecrets: undefined }),
+      'bootstrap tokens are disabled',
+    ).toBe(unauthorized);
   });
 
   it('agrees with a simple model on whether any request is authenticated, anonymous or rejected', () => {
@@ -140,9 +152,9 @@ export function allTogether(): void {
         credentials,
         now,
       ]);
-      const endings = batch(authenticateRequest, calls).map(endingOf);
+      const outcomes = batch(authenticateRequest, calls).map(batchOutcomeOf);
       for (const [i, request] of requests.entries())
-        expect(nameOf(endings[i]), String(request)).toBe(modelOfRequest(request));
+        expect(nameOf(outcomes[i]), String(request)).toBe(expectedOutcome(request));
     });
     fc.assert(property, { numRuns: 1 });
   });

@@ -1,62 +1,68 @@
 import { type Authenticator, CredentialError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { authenticateBearer } from '#exercise/apiserver/authentication';
-import { ending, now, user } from '../world.ts';
-import { fails, knows, messageOf, silent, wrong } from './words.ts';
+import { now, outcomeOf, user } from '../world.ts';
+import { errorMessageOf, fails, recognizes, rejected, silent } from './words.ts';
 
-/** Rules 8 to 10. */
-export function bearerTokens(): void {
-  /** Knows the token `good`, finds `bad` wrong, and notes what it was asked. */
-  function tokens() {
-    const asked: string[] = [];
+/** Tests reading a bearer token from the Authorization header (rules 8 to 10). */
+export function testBearerTokens(): void {
+  /**
+   * Creates an authenticator that accepts the token `good`, rejects `bad` and records the tokens it
+   * receives.
+   */
+  function createTokenAuthenticator() {
+    const received: string[] = [];
     const one: Authenticator<string> = (text) => {
-      asked.push(text);
+      received.push(text);
       if (text === 'bad') throw new CredentialError('a bad token');
       return text === 'good' ? user('ann') : undefined;
     };
-    return { one, asked };
+    return { one, received };
   }
 
-  function bearer(...values: string[]) {
-    const { one, asked } = tokens();
+  function authenticateHeader(...values: string[]) {
+    const { one, received } = createTokenAuthenticator();
     const headers = values.length > 0 ? { authorization: values } : {};
     return {
-      answer: ending(() => authenticateBearer([one], { headers }, now)),
-      tokensAsked: asked,
+      answer: outcomeOf(() => authenticateBearer([one], { headers }, now)),
+      tokensAsked: received,
     };
   }
 
   it('reads the token after the word Bearer (rule 8)', () => {
-    expect(bearer('Bearer good')).toEqual({ answer: user('ann'), tokensAsked: ['good'] });
+    expect(authenticateHeader('Bearer good')).toEqual({
+      answer: user('ann'),
+      tokensAsked: ['good'],
+    });
   });
 
   it('ignores the case of the word Bearer, but not of the token (rule 8)', () => {
     for (const header of ['bearer good', 'BEARER good', 'bEaReR good'])
-      expect(bearer(header).answer, header).toEqual(user('ann'));
-    expect(bearer('Bearer GOOD')).toEqual({ answer: wrong, tokensAsked: ['GOOD'] });
+      expect(authenticateHeader(header).answer, header).toEqual(user('ann'));
+    expect(authenticateHeader('Bearer GOOD')).toEqual({ answer: rejected, tokensAsked: ['GOOD'] });
   });
 
   it("uses only the header's first value (rule 8)", () => {
-    expect(bearer('Bearer good', 'Bearer bad').answer).toEqual(user('ann'));
-    expect(bearer('Basic YTpi', 'Bearer good').answer).toBeUndefined();
-    expect(bearer('Bearer', 'good').answer).toBeUndefined();
+    expect(authenticateHeader('Bearer good', 'Bearer bad').answer).toEqual(user('ann'));
+    expect(authenticateHeader('Basic YTpi', 'Bearer good').answer).toBeUndefined();
+    expect(authenticateHeader('Bearer', 'good').answer).toBeUndefined();
   });
 
   it('passes the whole token to the authenticators (rule 10)', () => {
     for (const text of ['good2', 'good~x', 'good==', 'good.'.repeat(800)])
-      expect(bearer(`Bearer ${text}`), text.slice(0, 10)).toEqual({
-        answer: wrong,
+      expect(authenticateHeader(`Bearer ${text}`), text.slice(0, 10)).toEqual({
+        answer: rejected,
         tokensAsked: [text],
       });
   });
 
   it('returns undefined if the header is missing (rule 9)', () => {
-    expect(bearer()).toEqual({ answer: undefined, tokensAsked: [] });
+    expect(authenticateHeader()).toEqual({ answer: undefined, tokensAsked: [] });
   });
 
   it('returns undefined for a different scheme (rule 9)', () => {
     for (const header of ['Basic YTpi', 'bear good', 'Forbearer good', 'Bearer: good', 'good', ''])
-      expect(bearer(header), JSON.stringify(header)).toEqual({
+      expect(authenticateHeader(header), JSON.stringify(header)).toEqual({
         answer: undefined,
         tokensAsked: [],
       });
@@ -64,26 +70,29 @@ export function bearerTokens(): void {
 
   it('returns undefined for a missing or empty token (rule 9)', () => {
     for (const header of ['Bearer', 'Bearer '])
-      expect(bearer(header), JSON.stringify(header)).toEqual({
+      expect(authenticateHeader(header), JSON.stringify(header)).toEqual({
         answer: undefined,
         tokensAsked: [],
       });
   });
 
   it('rejects a token that no authenticator recognizes (rule 10)', () => {
-    expect(bearer('Bearer nonsense')).toEqual({ answer: wrong, tokensAsked: ['nonsense'] });
+    expect(authenticateHeader('Bearer nonsense')).toEqual({
+      answer: rejected,
+      tokensAsked: ['nonsense'],
+    });
     const headers = { authorization: ['Bearer good'] };
     expect(
-      ending(() => authenticateBearer([], { headers }, now)),
+      outcomeOf(() => authenticateBearer([], { headers }, now)),
       'no authenticators',
-    ).toBe(wrong);
+    ).toBe(rejected);
   });
 
   it('rejects an invalid token unless a later authenticator recognizes it (rule 10)', () => {
     const headers = { authorization: ['Bearer bad'] };
-    const { one } = tokens();
-    expect(ending(() => authenticateBearer([one, silent], { headers }, now))).toBe(wrong);
-    const next = authenticateBearer([one, knows('bob')], { headers }, now);
+    const { one } = createTokenAuthenticator();
+    expect(outcomeOf(() => authenticateBearer([one, silent], { headers }, now))).toBe(rejected);
+    const next = authenticateBearer([one, recognizes('bob')], { headers }, now);
     expect(next, 'the second recognizes it').toEqual(user('bob'));
   });
 
@@ -92,6 +101,6 @@ export function bearerTokens(): void {
     const clock: Authenticator<string> = (_, at) => user(`it is ${at}`);
     expect(authenticateBearer([clock], { headers }, 5)).toEqual(user('it is 5'));
     const failing = () => authenticateBearer([fails], { headers }, now);
-    expect(messageOf(failing)).toBe("the database isn't responding");
+    expect(errorMessageOf(failing)).toBe("the database isn't responding");
   });
 }

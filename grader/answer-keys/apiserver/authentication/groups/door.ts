@@ -1,20 +1,20 @@
 import type { Authenticator } from 'course/kit';
 import { expect, it } from 'vitest';
 import { authenticate } from '#exercise/apiserver/authentication';
-import { ending, now, user } from '../world.ts';
-import { fails, knows, messageOf, nothing, refuses, silent } from './words.ts';
+import { now, outcomeOf, user } from '../world.ts';
+import { errorMessageOf, fails, noCredentials, recognizes, rejects, silent } from './words.ts';
 
 const unauthorized = 'throws ApiError 401 Unauthorized';
 
-/** Rules 5 to 7. */
-export function door(): void {
+/** Tests when a request is authenticated, anonymous or rejected with a 401 (rules 5 to 7). */
+export function testAnonymous(): void {
   const door = (chain: Authenticator[], anonymous = true) =>
-    ending(() => authenticate(chain, nothing, anonymous, now));
+    outcomeOf(() => authenticate(chain, noCredentials, anonymous, now));
 
   it('adds a recognized user to system:authenticated (rule 5)', () => {
     const ann = user('ann', 'dev', 'ops', 'system:authenticated');
-    expect(door([knows('ann', 'dev', 'ops')])).toEqual(ann);
-    expect(door([knows('ann', 'dev', 'ops')], false), 'with anonymous disabled').toEqual(ann);
+    expect(door([recognizes('ann', 'dev', 'ops')])).toEqual(ann);
+    expect(door([recognizes('ann', 'dev', 'ops')], false), 'with anonymous disabled').toEqual(ann);
     expect(door([() => ann]), 'a user who is already in the group').toEqual(ann);
   });
 
@@ -35,34 +35,36 @@ export function door(): void {
   });
 
   it("doesn't treat a request with an invalid credential as anonymous (rule 7)", () => {
-    expect(door([refuses('forged')])).toBe(unauthorized);
-    expect(door([refuses('forged'), silent]), 'the next authenticator returns undefined').toBe(
+    expect(door([rejects('forged')])).toBe(unauthorized);
+    expect(door([rejects('forged'), silent]), 'the next authenticator returns undefined').toBe(
       unauthorized,
     );
-    expect(door([refuses('forged')], false), 'with anonymous disabled').toBe(unauthorized);
+    expect(door([rejects('forged')], false), 'with anonymous disabled').toBe(unauthorized);
   });
 
   it('accepts a request with one valid credential (rules 2 and 5)', () => {
-    expect(door([refuses('forged'), knows('ann')])).toEqual(user('ann', 'system:authenticated'));
+    expect(door([rejects('forged'), recognizes('ann')])).toEqual(
+      user('ann', 'system:authenticated'),
+    );
   });
 
   it("doesn't reveal the reason for a 401 (rule 7)", () => {
-    const attempt = () => authenticate([refuses('expired in May')], nothing, true, now);
-    expect(messageOf(attempt)).toBe('Unauthorized');
+    const attempt = () => authenticate([rejects('expired in May')], noCredentials, true, now);
+    expect(errorMessageOf(attempt)).toBe('Unauthorized');
   });
 
   it('passes the request and the time to each authenticator (rule 1)', () => {
-    const asked: unknown[] = [];
+    const calls: unknown[] = [];
     const noted: Authenticator = ({ headers }, at) => {
-      asked.push([headers, at]);
+      calls.push([headers, at]);
       return undefined;
     };
     authenticate([noted], { headers: { a: ['b'] } }, true, 5);
-    expect(asked).toEqual([[{ a: ['b'] }, 5]]);
+    expect(calls).toEqual([[{ a: ['b'] }, 5]]);
   });
 
   it("propagates an error that isn't a CredentialError (rule 7)", () => {
-    expect(messageOf(() => authenticate([fails], nothing, true, now))).toBe(
+    expect(errorMessageOf(() => authenticate([fails], noCredentials, true, now))).toBe(
       "the database isn't responding",
     );
   });

@@ -1,25 +1,31 @@
 import { expect } from 'vitest';
 import { authenticateServiceAccount } from '#exercise/apiserver/authentication';
 import { batch } from '#suite';
-import { told } from '../tokens.ts';
-import { ending, endingOf, now, tokensOf } from '../world.ts';
+import { describeToken } from '../tokens.ts';
+import { batchOutcomeOf, createTokenConfig, now, outcomeOf } from '../world.ts';
 
-/** Expects something of what becomes of a service account's token; a failure tells what the token says. */
-export function judged(text: string, { why = 'a token', config = tokensOf(), at = now } = {}) {
-  const end = ending(() => authenticateServiceAccount(config, text, at));
-  return expect(end, `${why}: ${told(text)}`);
+/**
+ * Authenticates a service account token and returns an `expect` for the outcome. A failure shows
+ * the decoded token.
+ */
+export function expectToken(
+  text: string,
+  { why = 'a token', config = createTokenConfig(), at = now } = {},
+) {
+  const outcome = outcomeOf(() => authenticateServiceAccount(config, text, at));
+  return expect(outcome, `${why}: ${describeToken(text)}`);
 }
 
-/** Expects the same end of each of these tokens, which go in one crossing. */
-export function expectOfAll(
-  end: unknown,
+/** Expects the same outcome for all of these tokens, using a single round trip to the sandbox. */
+export function expectAllTokens(
+  outcome: unknown,
   tokens: readonly (readonly [text: string, why: string])[],
 ): void {
-  const config = tokensOf();
+  const config = createTokenConfig();
   const outcomes = batch(
     authenticateServiceAccount,
     tokens.map(([text]) => [config, text, now]),
   );
   for (const [i, [text, why]] of tokens.entries())
-    expect(endingOf(outcomes[i]!), `${why}: ${told(text)}`).toBe(end);
+    expect(batchOutcomeOf(outcomes[i]!), `${why}: ${describeToken(text)}`).toBe(outcome);
 }

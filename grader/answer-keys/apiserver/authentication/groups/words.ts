@@ -8,53 +8,52 @@ import {
 } from 'course/kit';
 import { user } from '../world.ts';
 
-/** How a call ends that finds a credential wrong. */
-export const wrong = 'throws CredentialError';
-/** A request that shows nothing. */
-export const nothing: Credentials = { headers: {} };
+/** The outcome of a call that rejects a credential. */
+export const rejected = 'throws CredentialError';
+export const noCredentials: Credentials = { headers: {} };
 
-// A failure prints a function by its name, so each has one.
+// Failure messages print functions by name, so each fake authenticator has one.
 
-/** An authenticator that knows this user. */
-export function knows(name: string, ...groups: string[]): () => User {
+/** Creates an authenticator that recognizes this user. */
+export function recognizes(name: string, ...groups: string[]): () => User {
   const known = () => user(name, ...groups);
   return known;
 }
 
-/** An authenticator that has nothing to say. */
+/** An authenticator that doesn't recognize the credential. */
 export const silent = () => undefined;
 
-/** An authenticator that finds the credential wrong. */
-export function refuses(message: string): () => never {
+/** Creates an authenticator that rejects the credential. */
+export function rejects(message: string): () => never {
   const refusing = () => {
     throw new CredentialError(message);
   };
   return refusing;
 }
 
-/** An authenticator that cannot find out. */
+/** An authenticator whose backend is down. */
 export const fails = () => {
   throw new RangeError("the database isn't responding");
 };
 
-/** The same with the kind of error that the apiserver's own storage throws. */
+/** Like `fails`, but throws the kind of error that the apiserver's storage throws. */
 export const unavailable = () => {
   throw new ApiError({ code: 503, reason: 'ServiceUnavailable', message: "etcd isn't responding" });
 };
 
-/** A signature as anybody else computes it. */
-export function signature(content: string, id: string, secret: string): string {
+/** Computes a detached JWS signature, independently of the code under test. */
+export function detachedSignature(content: string, id: string, secret: string): string {
   const header = base64url(`{"alg":"HS256","kid":"${id}"}`);
   return `${header}..${base64url(hmacSha256(secret, `${header}.${base64url(content)}`))}`;
 }
 
-/** The name of the user that a call gave, or how else it ended. */
-export function nameOf(end: unknown): unknown {
-  return (end as User | undefined)?.name ?? end;
+/** Returns the user's name if the outcome is a user, and the outcome itself otherwise. */
+export function nameOf(outcome: unknown): unknown {
+  return (outcome as User | undefined)?.name ?? outcome;
 }
 
-/** The message of what a call throws. */
-export function messageOf(call: () => unknown): string {
+/** Returns the message of the error that a call throws. */
+export function errorMessageOf(call: () => unknown): string {
   try {
     return `nothing thrown, but returned: ${JSON.stringify(call())}`;
   } catch (error) {

@@ -2,120 +2,141 @@ import { authenticateBootstrapToken, formatTime } from 'course/kit';
 import { expect, it } from 'vitest';
 import {
   bootstrapToken,
-  type Data,
-  ending,
+  createSecretGetter,
+  createTokenSecret,
   now,
-  secretsIn,
+  outcomeOf,
+  type SecretData,
   tokenSecret,
-  tokenSecretOf,
   user,
 } from '../world.ts';
 
-export function bootstrapTokens(): void {
-  /** Expects something of what becomes of a token whose Secret says this; a failure tells it. */
-  function joining(
-    data: Data = {},
-    { why = 'a Secret', more = {}, text = bootstrapToken, at = now } = {},
+/** Tests the provided authenticator for bootstrap tokens. */
+export function testBootstrapTokens(): void {
+  /**
+   * Authenticates a token against a Secret with this data and returns an `expect` for the outcome.
+   * A failure shows the data.
+   */
+  function expectJoin(
+    data: SecretData = {},
+    { why = 'a Secret', more: overrides = {}, text = bootstrapToken, at = now } = {},
   ) {
-    const { get } = secretsIn(tokenSecretOf(data, more));
-    const end = ending(() => authenticateBootstrapToken(get, text, at));
-    return expect(end, `${why}: it says ${JSON.stringify(data, (_, said) => said ?? null)}`);
+    const { get } = createSecretGetter(createTokenSecret(data, overrides));
+    const outcome = outcomeOf(() => authenticateBootstrapToken(get, text, at));
+    return expect(
+      outcome,
+      `${why}: its data is ${JSON.stringify(data, (_, value) => value ?? null)}`,
+    );
   }
 
-  const known = user('system:bootstrap:abcdef', 'system:bootstrappers');
+  const bootstrapUser = user('system:bootstrap:abcdef', 'system:bootstrappers');
 
-  it('names its id, in the group system:bootstrappers', () => {
-    joining({}).toEqual(known);
+  it('names the user after the token ID and adds system:bootstrappers', () => {
+    expectJoin({}).toEqual(bootstrapUser);
   });
 
-  it('its Secret is found by its id, in kube-system', () => {
-    const { get, asked } = secretsIn(tokenSecretOf());
+  it('looks up the Secret by token ID in kube-system', () => {
+    const { get, lookups } = createSecretGetter(createTokenSecret());
     authenticateBootstrapToken(get, bootstrapToken, now);
-    expect([...new Set(asked)]).toEqual(['kube-system/bootstrap-token-abcdef']);
+    expect([...new Set(lookups)]).toEqual(['kube-system/bootstrap-token-abcdef']);
     expect(
-      ending(() => authenticateBootstrapToken(get, `fedcba.${tokenSecret}`, now)),
+      outcomeOf(() => authenticateBootstrapToken(get, `fedcba.${tokenSecret}`, now)),
       'no Secret',
     ).toBeUndefined();
   });
 
-  it('a text of another form is not looked up', () => {
-    const forms = ['abcde.0123456789abcdef', 'abcdefg.0123456789abcdef', 'abcdef.0123456789abcde'];
-    forms.push('abcdef.0123456789abcdef0', 'ABCDEF.0123456789abcdef', 'abcdef0123456789abcdef', '');
-    forms.push(
+  it('ignores a malformed token without looking it up', () => {
+    const malformedTokens = [
+      'abcde.0123456789abcdef',
+      'abcdefg.0123456789abcdef',
+      'abcdef.0123456789abcde',
+    ];
+    malformedTokens.push(
+      'abcdef.0123456789abcdef0',
+      'ABCDEF.0123456789abcdef',
+      'abcdef0123456789abcdef',
+      '',
+    );
+    malformedTokens.push(
       'abcdef.0123456789abcdeF',
       'abcdef-0123456789abcdef',
       `${bootstrapToken}\n`,
       ` ${bootstrapToken}`,
     );
-    const { get, asked } = secretsIn(tokenSecretOf());
-    for (const form of forms)
+    const { get, lookups } = createSecretGetter(createTokenSecret());
+    for (const malformed of malformedTokens)
       expect(
-        authenticateBootstrapToken(get, form, now),
-        `the token ${JSON.stringify(form)}`,
+        authenticateBootstrapToken(get, malformed, now),
+        `the token ${JSON.stringify(malformed)}`,
       ).toBeUndefined();
-    expect(asked, 'what was looked up').toEqual([]);
+    expect(lookups, 'what was looked up').toEqual([]);
   });
 
-  it('the secret half must be the same', () => {
-    joining({ 'token-secret': 'fedcba9876543210' }).toBeUndefined();
-    joining({ 'token-secret': undefined }, { why: 'none there' }).toBeUndefined();
+  it('requires the token secret to match', () => {
+    expectJoin({ 'token-secret': 'fedcba9876543210' }).toBeUndefined();
+    expectJoin({ 'token-secret': undefined }, { why: 'missing' }).toBeUndefined();
   });
 
-  it('the Secret must say the same id as its name', () => {
+  it("requires token-id to match the Secret's name", () => {
     const metadata = { name: 'bootstrap-token-abcdef' };
-    joining({ 'token-id': 'fedcba' }, { more: { metadata } }).toBeUndefined();
-    joining({ 'token-id': undefined }, { why: 'none there', more: { metadata } }).toBeUndefined();
+    expectJoin({ 'token-id': 'fedcba' }, { overrides: { metadata } }).toBeUndefined();
+    expectJoin(
+      { 'token-id': undefined },
+      { why: 'missing', overrides: { metadata } },
+    ).toBeUndefined();
   });
 
-  it('the Secret must have the type of a bootstrap token', () => {
-    joining({}, { more: { type: 'Opaque' } }).toBeUndefined();
-    joining({}, { why: 'no type', more: { type: undefined } }).toBeUndefined();
-    joining({}, { why: 'no data', more: { data: undefined } }).toBeUndefined();
+  it('requires the bootstrap token Secret type', () => {
+    expectJoin({}, { overrides: { type: 'Opaque' } }).toBeUndefined();
+    expectJoin({}, { why: 'no type', overrides: { type: undefined } }).toBeUndefined();
+    expectJoin({}, { why: 'no data', overrides: { data: undefined } }).toBeUndefined();
   });
 
-  it('the Secret must not be on its way out', () => {
+  it('ignores a Secret that is being deleted', () => {
     const metadata = { deletionTimestamp: formatTime(now + 30_000) };
-    joining({}, { more: { metadata } }).toBeUndefined();
+    expectJoin({}, { overrides: { metadata } }).toBeUndefined();
   });
 
-  it('the Secret must be meant for authentication', () => {
+  it('requires usage-bootstrap-authentication to be exactly true', () => {
     for (const usage of [undefined, '', 'false', 'True', '1'])
-      joining(
+      expectJoin(
         { 'usage-bootstrap-authentication': usage },
         { why: `usage ${usage}` },
       ).toBeUndefined();
-    joining({ 'usage-bootstrap-signing': undefined }, { why: 'not for signing' }).toEqual(known);
+    expectJoin({ 'usage-bootstrap-signing': undefined }, { why: 'not for signing' }).toEqual(
+      bootstrapUser,
+    );
   });
 
-  it('it expires to the millisecond', () => {
+  it('expires the token exactly at its expiration time', () => {
     const expiration = '2025-06-15T14:00:00+02:00';
-    joining({ expiration }, { why: 'a millisecond before', at: now - 1 }).toEqual(known);
-    joining({ expiration }, { why: 'at that time' }).toBeUndefined();
+    expectJoin({ expiration }, { why: 'a millisecond before', at: now - 1 }).toEqual(bootstrapUser);
+    expectJoin({ expiration }, { why: 'at that time' }).toBeUndefined();
   });
 
-  it('it never expires without a time, and is expired when the time cannot be read', () => {
-    joining({ expiration: '' }, { why: 'an empty time' }).toEqual(known);
+  it('treats an empty expiration as never, and an invalid one as expired', () => {
+    expectJoin({ expiration: '' }, { why: 'an empty time' }).toEqual(bootstrapUser);
     for (const expiration of ['never', '2099-13-01T00:00:00Z', '4102444800'])
-      joining({ expiration }, { why: expiration }).toBeUndefined();
+      expectJoin({ expiration }, { why: expiration }).toBeUndefined();
   });
 
-  it('more groups come from the Secret, sorted and each once', () => {
+  it("adds the Secret's extra groups, sorted and deduplicated", () => {
     const groups = 'system:bootstrappers:web,system:bootstrappers:db:1,system:bootstrappers:web';
-    joining({ 'auth-extra-groups': groups }).toEqual(
+    expectJoin({ 'auth-extra-groups': groups }).toEqual(
       user(
-        known.name,
+        bootstrapUser.name,
         'system:bootstrappers',
         'system:bootstrappers:db:1',
         'system:bootstrappers:web',
       ),
     );
-    joining({ 'auth-extra-groups': '' }, { why: 'an empty text' }).toEqual(known);
+    expectJoin({ 'auth-extra-groups': '' }, { why: 'an empty string' }).toEqual(bootstrapUser);
   });
 
-  it('one group that is none for bootstrap tokens spoils it', () => {
+  it('ignores the token if any extra group is invalid', () => {
     const prefix = 'system:bootstrappers:';
     const good = `${prefix}a,${prefix}${'a'.repeat(256)}`;
-    joining({ 'auth-extra-groups': good }).toMatchObject({ name: known.name });
+    expectJoin({ 'auth-extra-groups': good }).toMatchObject({ name: bootstrapUser.name });
     const bad = [
       'system:masters',
       prefix,
@@ -132,7 +153,7 @@ export function bootstrapTokens(): void {
       'system:bootstrappers',
     );
     for (const group of bad)
-      joining(
+      expectJoin(
         { 'auth-extra-groups': `${prefix}z,${group}` },
         { why: JSON.stringify(group) },
       ).toBeUndefined();

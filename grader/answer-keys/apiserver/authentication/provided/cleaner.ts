@@ -1,75 +1,87 @@
 import { apiResources, cleanTokens, conflict, forbidden, formatTime, notFound } from 'course/kit';
 import { expect, it } from 'vitest';
-import { type Data, ending, now, tokenSecretOf } from '../world.ts';
-import { clusterWith, refuseWrites, secretsOf, writesOf } from './cluster.ts';
+import { createTokenSecret, now, outcomeOf, type SecretData } from '../world.ts';
+import { createCluster, formatWrites, listSecretNames, rejectWrites } from './cluster.ts';
 
-export function cleaner(): void {
-  const inMs = (ms: number) => ({ expiration: formatTime(now + ms) });
-  const named = (id: string, data: Data = {}, more = {}) =>
-    tokenSecretOf({ 'token-id': id, ...data }, more);
+/** Tests the provided controller that deletes expired bootstrap tokens. */
+export function testTokenCleaner(): void {
+  const expiresIn = (ms: number) => ({ expiration: formatTime(now + ms) });
+  const secretWithId = (id: string, data: SecretData = {}, overrides = {}) =>
+    createTokenSecret({ 'token-id': id, ...data }, overrides);
 
-  function cleaning(...secrets: ReturnType<typeof tokenSecretOf>[]) {
-    const cluster = clusterWith(secrets);
+  function runCleaner(...secrets: ReturnType<typeof createTokenSecret>[]) {
+    const cluster = createCluster(secrets);
     const next = cleanTokens(cluster.client, now);
-    return { next, writes: writesOf(cluster), left: secretsOf(cluster) };
+    return { next, writes: formatWrites(cluster), remaining: listSecretNames(cluster) };
   }
 
-  it('deletes what has expired, and only this very Secret', () => {
+  it('deletes only expired tokens, with a UID precondition', () => {
     expect(
-      cleaning(named('aaaaaa', inMs(-1000)), named('bbbbbb', inMs(1000)), named('cccccc')),
+      runCleaner(
+        secretWithId('aaaaaa', expiresIn(-1000)),
+        secretWithId('bbbbbb', expiresIn(1000)),
+        secretWithId('cccccc'),
+      ),
     ).toMatchObject({
       writes: ['delete secrets/kube-system/bootstrap-token-aaaaaa if it is uid-aaaaaa'],
-      left: ['bootstrap-token-bbbbbb', 'bootstrap-token-cccccc'],
+      remaining: ['bootstrap-token-bbbbbb', 'bootstrap-token-cccccc'],
     });
   });
 
-  it('a token ends at its time, or at once when that cannot be read', () => {
-    expect(cleaning(named('aaaaaa', inMs(0))).left, 'at this very time').toEqual([]);
-    expect(cleaning(named('aaaaaa', { expiration: 'soon' })).left, 'unreadable').toEqual([]);
-    expect(cleaning(named('aaaaaa', { expiration: '' })).left, 'empty').toEqual([
+  it('deletes a token at its expiration time, or immediately if that time is invalid', () => {
+    expect(runCleaner(secretWithId('aaaaaa', expiresIn(0))).remaining, 'expires right now').toEqual(
+      [],
+    );
+    expect(
+      runCleaner(secretWithId('aaaaaa', { expiration: 'soon' })).remaining,
+      'unreadable',
+    ).toEqual([]);
+    expect(runCleaner(secretWithId('aaaaaa', { expiration: '' })).remaining, 'empty').toEqual([
       'bootstrap-token-aaaaaa',
     ]);
   });
 
-  it('the name does not matter, the type and the namespace do', () => {
-    const old = inMs(-1000);
-    const { left } = cleaning(
-      named('aaaaaa', old, { metadata: { name: 'any-name' } }),
-      named('bbbbbb', old, { type: 'Opaque', metadata: { name: 'opaque' } }),
-      named('cccccc', old, { metadata: { name: 'elsewhere', namespace: 'default' } }),
+  it('selects Secrets by type and namespace, not by name', () => {
+    const old = expiresIn(-1000);
+    const { remaining } = runCleaner(
+      secretWithId('aaaaaa', old, { metadata: { name: 'any-name' } }),
+      secretWithId('bbbbbb', old, { type: 'Opaque', metadata: { name: 'opaque' } }),
+      secretWithId('cccccc', old, { metadata: { name: 'elsewhere', namespace: 'default' } }),
     );
-    expect(left).toEqual(['elsewhere', 'opaque']);
+    expect(remaining).toEqual(['elsewhere', 'opaque']);
   });
 
-  it('says when the next one ends', () => {
-    const { next } = cleaning(
-      named('aaaaaa', inMs(5000)),
-      named('bbbbbb', inMs(2000)),
-      named('cccccc', inMs(-1000)),
-      named('dddddd', inMs(1000), { type: 'Opaque' }),
-      named('eeeeee'),
+  it('returns the time until the next token expires', () => {
+    const { next } = runCleaner(
+      secretWithId('aaaaaa', expiresIn(5000)),
+      secretWithId('bbbbbb', expiresIn(2000)),
+      secretWithId('cccccc', expiresIn(-1000)),
+      secretWithId('dddddd', expiresIn(1000), { type: 'Opaque' }),
+      secretWithId('eeeeee'),
     );
     expect(next).toBe(2000);
   });
 
-  it('says nothing when none will end', () => {
-    expect(cleaning(named('aaaaaa'), named('bbbbbb', inMs(-1000))).next).toBeUndefined();
-    expect(cleaning().next, 'no tokens').toBeUndefined();
+  it('returns undefined if no token will expire', () => {
+    expect(
+      runCleaner(secretWithId('aaaaaa'), secretWithId('bbbbbb', expiresIn(-1000))).next,
+    ).toBeUndefined();
+    expect(runCleaner().next, 'no tokens').toBeUndefined();
   });
 
-  it('goes on when somebody was faster; other errors go through', () => {
-    const cluster = clusterWith([
-      named('aaaaaa', inMs(-1)),
-      named('bbbbbb', inMs(-1)),
-      named('cccccc', inMs(3000)),
+  it('ignores Conflict and NotFound errors, and propagates others', () => {
+    const cluster = createCluster([
+      secretWithId('aaaaaa', expiresIn(-1)),
+      secretWithId('bbbbbb', expiresIn(-1)),
+      secretWithId('cccccc', expiresIn(3000)),
     ]);
     const { secrets } = apiResources;
     for (const error of [conflict(secrets, 'x'), notFound(secrets, 'x')]) {
-      refuseWrites(cluster, error);
+      rejectWrites(cluster, error);
       expect(cleanTokens(cluster.client, now), error.reason).toBe(3000);
-      expect(cluster.takeWrites(), 'tries to delete').toHaveLength(2);
+      expect(cluster.takeWrites(), 'delete attempts').toHaveLength(2);
     }
-    refuseWrites(cluster, forbidden(secrets, 'x', 'no'));
-    expect(ending(() => cleanTokens(cluster.client, now))).toBe('throws ApiError 403 Forbidden');
+    rejectWrites(cluster, forbidden(secrets, 'x', 'no'));
+    expect(outcomeOf(() => cleanTokens(cluster.client, now))).toBe('throws ApiError 403 Forbidden');
   });
 }

@@ -1,80 +1,87 @@
 import { authenticateCertificate, hex, parseCertificate, sha256 } from 'course/kit';
 import { expect, it } from 'vitest';
 import * as certificates from '../certificates.ts';
-import { nothing, wrong } from '../groups/words.ts';
-import { ending, now } from '../world.ts';
+import { noCredentials, rejected } from '../groups/words.ts';
+import { now, outcomeOf } from '../world.ts';
 
-export function clientCertificates(): void {
+/** Tests the provided authenticator for X.509 client certificates. */
+export function testClientCertificates(): void {
   const { ann, authority, forged, formerAuthority, impostor, nameless, node, plain, server } =
     certificates;
 
-  const certified = (clientCertificate: string, authorities = [authority], at = now) =>
-    ending(() => authenticateCertificate(authorities, { headers: {}, clientCertificate }, at));
+  const authenticateWith = (clientCertificate: string, authorities = [authority], at = now) =>
+    outcomeOf(() => authenticateCertificate(authorities, { headers: {}, clientCertificate }, at));
   const at = (time: string) => Date.parse(time);
-  const known = (name: string, groups: string[], pem: string) => {
+  const expectedUser = (name: string, groups: string[], pem: string) => {
     const fingerprint = `X509SHA256=${hex(sha256(parseCertificate(pem).raw))}`;
     const extra = { 'authentication.kubernetes.io/credential-id': [fingerprint] };
     return { name, uid: '', groups, extra };
   };
 
-  it('the common name is the user, the organizations are the groups', () => {
-    expect(certified(ann)).toEqual(known('ann', ['dev', 'ops'], ann));
+  it('uses the common name as the user name and the organizations as groups', () => {
+    expect(authenticateWith(ann)).toEqual(expectedUser('ann', ['dev', 'ops'], ann));
   });
 
-  it('without organizations there are no groups', () => {
-    expect(certified(plain)).toEqual(known('plain', [], plain));
+  it('returns no groups for a certificate without organizations', () => {
+    expect(authenticateWith(plain)).toEqual(expectedUser('plain', [], plain));
   });
 
-  it('no certificate is no credential', () => {
-    expect(authenticateCertificate([authority], nothing, now)).toBeUndefined();
+  it('returns undefined for a request without a certificate', () => {
+    expect(authenticateCertificate([authority], noCredentials, now)).toBeUndefined();
   });
 
-  it('without authorities a certificate says nothing', () => {
-    expect(certified(ann, [])).toBeUndefined();
-    expect(certified(ann, [], at('2030-01-01T00:00:00Z')), 'an expired one').toBeUndefined();
+  it('returns undefined if no authorities are configured', () => {
+    expect(authenticateWith(ann, [])).toBeUndefined();
+    expect(authenticateWith(ann, [], at('2030-01-01T00:00:00Z')), 'an expired one').toBeUndefined();
   });
 
-  it('who issued it counts, not what that authority is called', () => {
-    expect(certified(forged), 'issued by somebody of the same name').toBe(wrong);
-    expect(certified(ann, [impostor])).toBe(wrong);
+  it("verifies the issuer's signature, not just its name", () => {
+    expect(authenticateWith(forged), 'issued by another CA with the same name').toBe(rejected);
+    expect(authenticateWith(ann, [impostor])).toBe(rejected);
   });
 
-  it('one of several authorities is enough', () => {
-    expect(certified(ann, [impostor, authority])).toEqual(known('ann', ['dev', 'ops'], ann));
-    expect(certified(forged, [authority, impostor])).toMatchObject({ groups: ['system:masters'] });
+  it('accepts a certificate from any of the authorities', () => {
+    expect(authenticateWith(ann, [impostor, authority])).toEqual(
+      expectedUser('ann', ['dev', 'ops'], ann),
+    );
+    expect(authenticateWith(forged, [authority, impostor])).toMatchObject({
+      groups: ['system:masters'],
+    });
   });
 
-  it('it is valid from its first to its last millisecond', () => {
+  it('includes both ends of the validity period', () => {
     const first = at('2025-02-01T00:00:00Z');
     const last = at('2026-02-01T00:00:00Z');
-    expect(certified(ann, [authority], first - 1), 'one millisecond early').toBe(wrong);
-    expect(certified(ann, [authority], first), 'the first').toMatchObject({ name: 'ann' });
-    expect(certified(ann, [authority], last), 'the last').toMatchObject({ name: 'ann' });
-    expect(certified(ann, [authority], last + 1), 'one millisecond late').toBe(wrong);
+    expect(authenticateWith(ann, [authority], first - 1), 'one millisecond early').toBe(rejected);
+    expect(authenticateWith(ann, [authority], first), 'the first').toMatchObject({ name: 'ann' });
+    expect(authenticateWith(ann, [authority], last), 'the last').toMatchObject({ name: 'ann' });
+    expect(authenticateWith(ann, [authority], last + 1), 'one millisecond late').toBe(rejected);
   });
 
-  it('an authority that has expired vouches for nobody', () => {
+  it('rejects a certificate whose authority has expired', () => {
     const last = at('2025-06-01T00:00:00Z');
-    expect(certified(ann, [formerAuthority], last), 'its last millisecond').toMatchObject({
+    expect(authenticateWith(ann, [formerAuthority], last), 'its last millisecond').toMatchObject({
       name: 'ann',
     });
-    expect(certified(ann, [formerAuthority], last + 1)).toBe(wrong);
+    expect(authenticateWith(ann, [formerAuthority], last + 1)).toBe(rejected);
     expect(
-      certified(ann, [formerAuthority, authority], last + 1),
-      'beside a valid one',
+      authenticateWith(ann, [formerAuthority, authority], last + 1),
+      'along with a valid authority',
     ).toMatchObject({
       name: 'ann',
     });
   });
 
-  it('if its uses are limited, clients must be among them', () => {
-    expect(certified(server), 'for servers alone').toBe(wrong);
-    expect(certified(node), 'for servers and clients').toMatchObject({ name: 'system:node:n1' });
-    expect(certified(plain), 'not limited').toMatchObject({ name: 'plain' });
+  it('requires client auth if the certificate has an extended key usage', () => {
+    expect(authenticateWith(server), 'for servers only').toBe(rejected);
+    expect(authenticateWith(node), 'for servers and clients').toMatchObject({
+      name: 'system:node:n1',
+    });
+    expect(authenticateWith(plain), 'not limited').toMatchObject({ name: 'plain' });
   });
 
-  it('a right one without a common name names nobody; a wrong one is wrong', () => {
-    expect(certified(nameless)).toBeUndefined();
-    expect(certified(nameless, [impostor])).toBe(wrong);
+  it('returns undefined for a certificate without a common name, but still verifies it', () => {
+    expect(authenticateWith(nameless)).toBeUndefined();
+    expect(authenticateWith(nameless, [impostor])).toBe(rejected);
   });
 }

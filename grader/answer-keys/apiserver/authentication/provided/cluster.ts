@@ -11,36 +11,36 @@ import {
 import { FakeCluster } from '#suite';
 import { now } from '../world.ts';
 
-/** The ConfigMap `cluster-info`. */
+/** Builds the `cluster-info` ConfigMap. */
 export function clusterInfo(data: ConfigMap['data']): Stored<ConfigMap> {
   const identity = { name: 'cluster-info', namespace: 'kube-public', uid: 'uid-info' };
   const stored = { resourceVersion: '7', creationTimestamp: formatTime(now - 3_600_000) };
   return { metadata: { ...identity, ...stored }, data };
 }
 
-/** A cluster with these Secrets, and perhaps a `cluster-info`. */
-export function clusterWith(secrets: readonly Secret[], info?: ConfigMap): FakeCluster {
+/** Creates a fake cluster with these Secrets and an optional `cluster-info` ConfigMap. */
+export function createCluster(secrets: readonly Secret[], info?: ConfigMap): FakeCluster {
   const cluster = new FakeCluster();
   for (const secret of secrets) cluster.server.place('secrets', secret);
   if (info) cluster.server.place('configmaps', info);
   return cluster;
 }
 
-/** The data of `cluster-info` as they are now. */
-export function infoOf({ server }: FakeCluster): ConfigMap['data'] {
+/** Returns the current data of `cluster-info`. */
+export function getClusterInfoData({ server }: FakeCluster): ConfigMap['data'] {
   return server.get('configmaps', 'kube-public', 'cluster-info').data;
 }
 
-/** The names of all Secrets, sorted. */
-export function secretsOf({ server }: FakeCluster): string[] {
+/** Returns the names of all Secrets, sorted. */
+export function listSecretNames({ server }: FakeCluster): string[] {
   return server
     .list('secrets')
     .items.map(({ metadata }) => metadata.name)
     .sort();
 }
 
-/** What was written, and on which condition. */
-export function writesOf({ writes }: FakeCluster): string[] {
+/** Formats each recorded write with its precondition. */
+export function formatWrites({ writes }: FakeCluster): string[] {
   return writes.map(({ verb, resource, key, body }) => {
     const { preconditions, metadata } = (body ?? {}) as DeleteOptions & KubernetesObject;
     const condition = preconditions?.uid ?? metadata?.resourceVersion ?? 'whatever is there';
@@ -48,22 +48,22 @@ export function writesOf({ writes }: FakeCluster): string[] {
   });
 }
 
-/** Every write of this kind is refused from now on. */
-export function refuseWrites(cluster: FakeCluster, error: ApiError): void {
+/** Makes all further ConfigMap updates and Secret deletions fail with this error. */
+export function rejectWrites(cluster: FakeCluster, error: ApiError): void {
   cluster.heal();
   cluster.fail({ verb: 'update', resource: 'configmaps', error });
   cluster.fail({ verb: 'delete', resource: 'secrets', error });
 }
 
-/** An authorizer that allows what `allows` says, and what it was asked. */
-export function authorizer(allows: (question: string) => boolean = () => true) {
-  const asked: string[] = [];
+/** Creates a fake authorizer that records each check as a sentence and passes it to `allows`. */
+export function createAuthorizer(allows: (check: string) => boolean = () => true) {
+  const checks: string[] = [];
   const authorize = (attributes: RequestAttributes) => {
-    const { user: who, verb, apiGroup, resource, subresource, namespace, name } = attributes;
-    const where = [apiGroup, namespace, resource + (subresource && `/${subresource}`), name];
-    const question = `may ${who.name} ${verb} ${where.filter(Boolean).join(' ')}`;
-    asked.push(attributes.isResourceRequest ? question : `${question}, as no resource request`);
-    return { allowed: allows(question), reason: '' };
+    const { user: caller, verb, apiGroup, resource, subresource, namespace, name } = attributes;
+    const target = [apiGroup, namespace, resource + (subresource && `/${subresource}`), name];
+    const check = `may ${caller.name} ${verb} ${target.filter(Boolean).join(' ')}`;
+    checks.push(attributes.isResourceRequest ? check : `${check}, as no resource request`);
+    return { allowed: allows(check), reason: '' };
   };
-  return { authorize, asked };
+  return { authorize, checks };
 }

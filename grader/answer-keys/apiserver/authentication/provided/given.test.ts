@@ -1,17 +1,17 @@
 import { describe } from 'vitest';
-import { bootstrapTokens } from './bootstrap-tokens.ts';
-import { cleaner } from './cleaner.ts';
-import { clientCertificates } from './client-certificates.ts';
-import { impersonation } from './impersonation.ts';
-import { knownUsers } from './known-users.ts';
-import { serviceAccounts } from './service-accounts.ts';
+import { testBootstrapTokens } from './bootstrap-tokens.ts';
+import { testTokenCleaner } from './cleaner.ts';
+import { testClientCertificates } from './client-certificates.ts';
+import { testImpersonation } from './impersonation.ts';
+import { testAuthenticatedUsers } from './known-users.ts';
+import { testServiceAccounts } from './service-accounts.ts';
 import { signer } from './signer.ts';
 
-// What the stub gives. Its suite tests only what learners write.
-describe('Known users', knownUsers);
-describe('Client certificates', clientCertificates);
-describe('Service accounts', serviceAccounts);
-describe('Bootstrap tokens', bootstrapTokens);
-describe('Impersonation', impersonation);
-describe('The signer', signer);
-describe('The cleaner', cleaner);
+// Tests the code that the stub provides. The hidden suite covers only what learners write.
+describe('Authenticated users', testAuthenticatedUsers);
+describe('Client certificates', testClientCertificates);
+describe('Service accounts', testServiceAccounts);
+describe('Bootstrap tokens', testBootstrapTokens);
+describe('Impersonation', testImpersonation);
+describe('Bootstrap signer', signer);
+describe('Token cleaner', testTokenCleaner);

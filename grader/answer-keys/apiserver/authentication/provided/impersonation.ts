@@ -1,110 +1,131 @@
 import { type Credentials, impersonate } from 'course/kit';
 import { expect, it } from 'vitest';
-import { ending, user, web } from '../world.ts';
-import { authorizer } from './cluster.ts';
+import { outcomeOf, user, webUser } from '../world.ts';
+import { createAuthorizer } from './cluster.ts';
 
-export function impersonation(): void {
+/** Tests the provided handling of the Impersonate-* headers. */
+export function testImpersonation(): void {
   const ann = { name: 'ann', uid: 'u9', groups: ['dev'], extra: { a: ['b'] } };
-  const as = (name: string, ...groups: string[]) => ({
+  const headersFor = (name: string, ...groups: string[]) => ({
     'impersonate-user': [name],
     ...(groups.length > 0 && { 'impersonate-group': groups }),
   });
 
-  function acting(headers: Credentials['headers'], allows?: (question: string) => boolean) {
-    const { authorize, asked } = authorizer(allows);
-    return { ends: ending(() => impersonate(ann, { headers }, authorize)), asked: asked.sort() };
+  function impersonateWith(headers: Credentials['headers'], allows?: (check: string) => boolean) {
+    const { authorize, checks } = createAuthorizer(allows);
+    return {
+      outcome: outcomeOf(() => impersonate(ann, { headers }, authorize)),
+      checks: checks.sort(),
+    };
   }
 
-  it('who asks for nobody else stays who they are', () => {
-    expect(acting({ accept: ['*/*'] })).toEqual({ ends: ann, asked: [] });
-    expect(acting({ 'impersonate-user': [''] }), 'an empty header').toEqual({
-      ends: ann,
-      asked: [],
+  it('returns the caller unchanged without impersonation headers', () => {
+    expect(impersonateWith({ accept: ['*/*'] })).toEqual({ outcome: ann, checks: [] });
+    expect(impersonateWith({ 'impersonate-user': [''] }), 'an empty header').toEqual({
+      outcome: ann,
+      checks: [],
     });
   });
 
-  it('groups without a user make no sense', () => {
-    for (const headers of [{ 'impersonate-group': ['ops'] }, as('', 'ops')])
-      expect(acting(headers).ends).toBe('throws ApiError 500 InternalError');
+  it('rejects groups without a user', () => {
+    for (const headers of [{ 'impersonate-group': ['ops'] }, headersFor('', 'ops')])
+      expect(impersonateWith(headers).outcome).toBe('throws ApiError 500 InternalError');
   });
 
-  it('for a user one must be allowed to impersonate that user', () => {
-    expect(acting(as('bob')).asked).toEqual(['may ann impersonate users bob']);
-    expect(acting({ 'impersonate-user': ['bob', 'carl'] }).asked, 'two values').toEqual([
+  it('checks permission to impersonate the user', () => {
+    expect(impersonateWith(headersFor('bob')).checks).toEqual(['may ann impersonate users bob']);
+    expect(impersonateWith({ 'impersonate-user': ['bob', 'carl'] }).checks, 'two values').toEqual([
       'may ann impersonate users bob',
     ]);
   });
 
-  it('for each group one must be allowed to impersonate that group', () => {
-    expect(acting(as('bob', 'ops', 'dev')).asked).toEqual([
+  it('checks permission to impersonate each group', () => {
+    expect(impersonateWith(headersFor('bob', 'ops', 'dev')).checks).toEqual([
       'may ann impersonate groups dev',
       'may ann impersonate groups ops',
       'may ann impersonate users bob',
     ]);
   });
 
-  it('a service account is asked for in its namespace', () => {
-    const { asked } = acting(as('system:serviceaccount:shop:web'));
-    expect(asked).toEqual(['may ann impersonate shop serviceaccounts web']);
+  it('checks permission for a service account in its namespace', () => {
+    const { checks } = impersonateWith(headersFor('system:serviceaccount:shop:web'));
+    expect(checks).toEqual(['may ann impersonate shop serviceaccounts web']);
   });
 
-  it('what only looks like a service account is a user', () => {
+  it('treats a malformed service account name as an ordinary user', () => {
     const prefix = 'system:serviceaccount:';
-    const ends = ['shop', 'shop:', ':web', 'shop:web:x'];
-    for (const name of [...ends.map((end) => prefix + end), `x:${prefix}shop:web`])
-      expect(acting(as(name)), name).toEqual({
-        ends: user(name, 'system:authenticated'),
-        asked: [`may ann impersonate users ${name}`],
+    const suffixes = ['shop', 'shop:', ':web', 'shop:web:x'];
+    for (const name of [...suffixes.map((suffix) => prefix + suffix), `x:${prefix}shop:web`])
+      expect(impersonateWith(headersFor(name)), name).toEqual({
+        outcome: user(name, 'system:authenticated'),
+        checks: [`may ann impersonate users ${name}`],
       });
   });
 
-  it('what is not allowed ends with a 403, not a 401', () => {
-    expect(acting(as('bob'), () => false).ends).toBe('throws ApiError 403 Forbidden');
-    const noGroup = acting(
-      as('bob', 'dev', 'system:masters'),
-      (question) => !question.includes('masters'),
+  it('responds with 403, not 401, if impersonation is denied', () => {
+    expect(impersonateWith(headersFor('bob'), () => false).outcome).toBe(
+      'throws ApiError 403 Forbidden',
     );
-    expect(noGroup.ends, 'the user is allowed, one group is not').toBe(
+    const noGroup = impersonateWith(
+      headersFor('bob', 'dev', 'system:masters'),
+      (check) => !check.includes('masters'),
+    );
+    expect(noGroup.outcome, 'the user is allowed, one group is not').toBe(
       'throws ApiError 403 Forbidden',
     );
   });
 
-  it('a uid and more about the user have rights of their own', () => {
-    const more = { 'impersonate-uid': ['u1'], 'impersonate-extra-example.com%2fteam': ['blue'] };
-    const { asked, ends } = acting({ ...as('bob'), ...more });
-    expect(asked).toEqual([
+  it('checks separate permissions for the UID and extra fields', () => {
+    const extraHeaders = {
+      'impersonate-uid': ['u1'],
+      'impersonate-extra-example.com%2fteam': ['blue'],
+    };
+    const { checks, outcome } = impersonateWith({ ...headersFor('bob'), ...extraHeaders });
+    expect(checks).toEqual([
       'may ann impersonate authentication.k8s.io uids u1',
       'may ann impersonate authentication.k8s.io userextras/example.com/team blue',
       'may ann impersonate users bob',
     ]);
-    expect(ends).toMatchObject({ name: 'bob', uid: 'u1', extra: { 'example.com/team': ['blue'] } });
-    expect(acting(more).ends, 'without a user').toBe('throws ApiError 500 InternalError');
-  });
-
-  it('nothing of the old user is left', () => {
-    expect(acting(as('bob')).ends).toEqual(user('bob', 'system:authenticated'));
-    expect(acting(as('bob', 'ops')).ends).toEqual(user('bob', 'ops', 'system:authenticated'));
-  });
-
-  it('a service account has its groups, unless others are asked for', () => {
-    expect(acting(as(web.name)).ends).toEqual(
-      user(web.name, ...web.groups, 'system:authenticated'),
+    expect(outcome).toMatchObject({
+      name: 'bob',
+      uid: 'u1',
+      extra: { 'example.com/team': ['blue'] },
+    });
+    expect(impersonateWith(extraHeaders).outcome, 'without a user').toBe(
+      'throws ApiError 500 InternalError',
     );
-    expect(acting(as(web.name, 'ops')).ends).toEqual(user(web.name, 'ops', 'system:authenticated'));
   });
 
-  it('no group is added twice, and none beside system:unauthenticated', () => {
+  it("drops the caller's UID, groups and extra fields", () => {
+    expect(impersonateWith(headersFor('bob')).outcome).toEqual(user('bob', 'system:authenticated'));
+    expect(impersonateWith(headersFor('bob', 'ops')).outcome).toEqual(
+      user('bob', 'ops', 'system:authenticated'),
+    );
+  });
+
+  it("uses a service account's default groups unless others are requested", () => {
+    expect(impersonateWith(headersFor(webUser.name)).outcome).toEqual(
+      user(webUser.name, ...webUser.groups, 'system:authenticated'),
+    );
+    expect(impersonateWith(headersFor(webUser.name, 'ops')).outcome).toEqual(
+      user(webUser.name, 'ops', 'system:authenticated'),
+    );
+  });
+
+  it("doesn't add system:authenticated twice, or next to system:unauthenticated", () => {
     for (const group of ['system:authenticated', 'system:unauthenticated'])
-      expect(acting(as('bob', group)).ends, group).toEqual(user('bob', group));
+      expect(impersonateWith(headersFor('bob', group)).outcome, group).toEqual(user('bob', group));
   });
 
-  it('system:anonymous is unauthenticated', () => {
+  it('adds system:anonymous to system:unauthenticated', () => {
     const name = 'system:anonymous';
-    const last = 'system:unauthenticated';
-    expect(acting(as(name)).ends).toEqual(user(name, last));
-    expect(acting(as(name, last)).ends).toEqual(user(name, last));
-    expect(acting(as(name, 'system:authenticated')).ends).toEqual(
-      user(name, 'system:authenticated', last),
+    const unauthenticated = 'system:unauthenticated';
+    expect(impersonateWith(headersFor(name)).outcome).toEqual(user(name, unauthenticated));
+    expect(impersonateWith(headersFor(name, unauthenticated)).outcome).toEqual(
+      user(name, unauthenticated),
+    );
+    expect(impersonateWith(headersFor(name, 'system:authenticated')).outcome).toEqual(
+      user(name, 'system:authenticated', unauthenticated),
     );
   });
 }

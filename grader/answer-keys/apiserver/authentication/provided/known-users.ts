@@ -2,8 +2,9 @@ import { addAuthenticated, anonymousUser } from 'course/kit';
 import { expect, it } from 'vitest';
 import { user } from '../world.ts';
 
-export function knownUsers(): void {
-  it('who is known is in system:authenticated, once, and not beside system:unauthenticated', () => {
+/** Tests which users are added to the group system:authenticated. */
+export function testAuthenticatedUsers(): void {
+  it('adds system:authenticated unless the user has it or system:unauthenticated', () => {
     expect(addAuthenticated(user('ann', 'dev'))).toEqual(
       user('ann', 'dev', 'system:authenticated'),
     );
@@ -11,9 +12,9 @@ export function knownUsers(): void {
       expect(addAuthenticated(user('ann', group, 'dev'))).toEqual(user('ann', group, 'dev'));
   });
 
-  it('system:anonymous is not authenticated, whoever says so', () => {
+  it('never adds system:authenticated to system:anonymous', () => {
     expect(anonymousUser()).toEqual(user('system:anonymous', 'system:unauthenticated'));
-    const odd = user('system:anonymous', 'dev');
-    expect(addAuthenticated(odd)).toEqual(odd);
+    const anonymousInGroup = user('system:anonymous', 'dev');
+    expect(addAuthenticated(anonymousInGroup)).toEqual(anonymousInGroup);
   });
 }

@@ -9,30 +9,36 @@ import {
   signDetached,
 } from 'course/kit';
 import { expect, it } from 'vitest';
-import { signature } from '../groups/words.ts';
-import { ending, now, tokenId, tokenSecret, tokenSecretOf } from '../world.ts';
-import { clusterInfo, clusterWith, infoOf, refuseWrites, writesOf } from './cluster.ts';
+import { detachedSignature } from '../groups/words.ts';
+import { createTokenSecret, now, outcomeOf, tokenId, tokenSecret } from '../world.ts';
+import {
+  clusterInfo,
+  createCluster,
+  formatWrites,
+  getClusterInfoData,
+  rejectWrites,
+} from './cluster.ts';
 
 export function signer(): void {
   const kubeconfig = 'server: https://api';
-  const signed = signature(kubeconfig, tokenId, tokenSecret);
+  const signed = detachedSignature(kubeconfig, tokenId, tokenSecret);
   const key = `jws-kubeconfig-${tokenId}`;
 
-  function signing(secrets: Parameters<typeof tokenSecretOf>[], data?: Record<string, string>) {
+  function signing(secrets: Parameters<typeof createTokenSecret>[], data?: Record<string, string>) {
     const info = data && clusterInfo(data);
-    const cluster = clusterWith(
-      secrets.map((each) => tokenSecretOf(...each)),
+    const cluster = createCluster(
+      secrets.map((each) => createTokenSecret(...each)),
       info,
     );
     signClusterInfo(cluster.client, now);
-    return { info: info && infoOf(cluster), writes: writesOf(cluster) };
+    return { info: info && getClusterInfoData(cluster), writes: formatWrites(cluster) };
   }
 
   it('signs with the secret half and leaves the content out', () => {
     expect(signDetached(kubeconfig, tokenId, tokenSecret)).toBe(signed);
-    expect(signDetached('', 'a', 'b')).toBe(signature('', 'a', 'b'));
+    expect(signDetached('', 'a', 'b')).toBe(detachedSignature('', 'a', 'b'));
     expect(signDetached('Grüße 🚀', tokenId, tokenSecret)).toBe(
-      signature('Grüße 🚀', tokenId, tokenSecret),
+      detachedSignature('Grüße 🚀', tokenId, tokenSecret),
     );
   });
 
@@ -42,20 +48,20 @@ export function signer(): void {
       kubeconfig,
       note: 'stays',
       [key]: signed,
-      'jws-kubeconfig-fedcba': signature(kubeconfig, 'fedcba', 'x'),
+      'jws-kubeconfig-fedcba': detachedSignature(kubeconfig, 'fedcba', 'x'),
     });
   });
 
   it('an empty kubeconfig is one', () => {
     expect(signing([[{}]], { kubeconfig: '' }).info).toEqual({
       kubeconfig: '',
-      [key]: signature('', tokenId, tokenSecret),
+      [key]: detachedSignature('', tokenId, tokenSecret),
     });
   });
 
   it('does not sign with what is not for signing', () => {
     const name = 'bootstrap-token-abcdef';
-    const unusable: [why: string, ...Parameters<typeof tokenSecretOf>][] = [
+    const unusable: [why: string, ...Parameters<typeof createTokenSecret>][] = [
       ['no usage', { 'usage-bootstrap-signing': undefined }],
       ['another usage', { 'usage-bootstrap-signing': 'yes' }],
       ['another type', {}, { type: 'Opaque' }],
@@ -102,7 +108,7 @@ export function signer(): void {
   });
 
   it('writes once, over the version that it has read', () => {
-    const cluster = clusterWith([tokenSecretOf()], clusterInfo({ kubeconfig }));
+    const cluster = createCluster([createTokenSecret()], clusterInfo({ kubeconfig }));
     const { resourceVersion } = cluster.server.get(
       'configmaps',
       'kube-public',
@@ -110,32 +116,32 @@ export function signer(): void {
     ).metadata;
     signClusterInfo(cluster.client, now);
     const write = `update configmaps/kube-public/cluster-info if it is ${resourceVersion}`;
-    expect(writesOf(cluster)).toEqual([write]);
+    expect(formatWrites(cluster)).toEqual([write]);
   });
 
   it('has nothing to do without a ConfigMap or without a kubeconfig', () => {
     expect(signing([[{}]]).writes, 'no ConfigMap').toEqual([]);
     expect(signing([[{}]], { [key]: 'old' }).writes, 'no kubeconfig').toEqual([]);
-    const bare = clusterWith([tokenSecretOf()], clusterInfo(undefined));
+    const bare = createCluster([createTokenSecret()], clusterInfo(undefined));
     signClusterInfo(bare.client, now);
-    expect(writesOf(bare), 'no data').toEqual([]);
+    expect(formatWrites(bare), 'no data').toEqual([]);
   });
 
   it('an error of reading goes through, unless there is nothing', () => {
-    const cluster = clusterWith([tokenSecretOf()], clusterInfo({ kubeconfig }));
+    const cluster = createCluster([createTokenSecret()], clusterInfo({ kubeconfig }));
     const error = forbidden(apiResources.configmaps, 'cluster-info', 'no');
     const fails = () => {
       throw error;
     };
     const client = { ...cluster.client, get: fails, list: fails };
-    expect(ending(() => signClusterInfo(client, now))).toBe('throws ApiError 403 Forbidden');
+    expect(outcomeOf(() => signClusterInfo(client, now))).toBe('throws ApiError 403 Forbidden');
   });
 
   it('leaves it to the next round when somebody was faster; other errors go through', () => {
     const refused = (error: ApiError) => {
-      const cluster = clusterWith([tokenSecretOf()], clusterInfo({ kubeconfig }));
-      refuseWrites(cluster, error);
-      return ending(() => signClusterInfo(cluster.client, now));
+      const cluster = createCluster([createTokenSecret()], clusterInfo({ kubeconfig }));
+      rejectWrites(cluster, error);
+      return outcomeOf(() => signClusterInfo(cluster.client, now));
     };
     const { configmaps } = apiResources;
     expect(refused(conflict(configmaps, 'cluster-info')), 'a conflict').toBeUndefined();
