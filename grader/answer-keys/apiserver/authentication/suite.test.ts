@@ -1,9 +1,9 @@
 // @seed 1460420652
 import { describe } from 'vitest';
-import { testAuthenticateRequest } from './groups/all-together.ts';
+import { door } from './groups/anonymous.ts';
+import { testAuthenticateRequest } from './groups/authenticate-request.ts';
 import { testBearerTokens } from './groups/bearer-tokens.ts';
 import { testChain } from './groups/chain.ts';
-import { door } from './groups/door.ts';
 import { testServiceAccountTokens } from './groups/service-account-tokens.ts';
 import { testTimeAndAudience } from './groups/time-and-audience.ts';
 

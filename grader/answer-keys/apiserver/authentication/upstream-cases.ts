@@ -1,5 +1,5 @@
 import type { User } from 'course/kit';
-import type { SecretData } from './world.ts';
+import type { SecretData } from './fixtures.ts';
 
 // Cases adapted from the Kubernetes tests (v1.32; apiserver and cluster-bootstrap v0.32). Omitted:
 // impersonation of extra fields and UIDs, which the exercise leaves out; certificates, whose test

@@ -1,6 +1,15 @@
 import { type Authenticator, CredentialError, formatTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import {
+  createLookup,
+  createSecretGetter,
+  createTokenConfig,
+  createTokenSecret,
+  type ExistingObjects,
+  now,
+  user,
+} from './fixtures.ts';
+import {
   clusterInfo,
   createCluster,
   formatWrites,
@@ -19,15 +28,6 @@ import {
 } from './reference.ts';
 import { signToken } from './tokens.ts';
 import * as cases from './upstream-cases.ts';
-import {
-  createLookup,
-  createSecretGetter,
-  createTokenConfig,
-  createTokenSecret,
-  type ExistingObjects,
-  now,
-  user,
-} from './world.ts';
 
 const inHours = (hours: number | undefined) =>
   hours === undefined ? undefined : formatTime(now + hours * 3_600_000);

@@ -1,8 +1,8 @@
 import { type Authenticator, CredentialError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { authenticateBearer } from '#exercise/apiserver/authentication';
-import { now, outcomeOf, user } from '../world.ts';
-import { errorMessageOf, fails, recognizes, rejected, silent } from './words.ts';
+import { now, outcomeOf, user } from '../fixtures.ts';
+import { errorMessageOf, fails, recognizes, rejected, silent } from './fake-authenticators.ts';
 
 /** Tests reading a bearer token from the Authorization header (rules 8 to 10). */
 export function testBearerTokens(): void {

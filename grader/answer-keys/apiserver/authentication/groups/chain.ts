@@ -1,7 +1,7 @@
 import type { User } from 'course/kit';
 import { expect, it } from 'vitest';
 import { union } from '#exercise/apiserver/authentication';
-import { now, outcomeOf, user } from '../world.ts';
+import { now, outcomeOf, user } from '../fixtures.ts';
 import {
   errorMessageOf,
   fails,
@@ -10,7 +10,7 @@ import {
   rejects,
   silent,
   unavailable,
-} from './words.ts';
+} from './fake-authenticators.ts';
 
 /** Tests trying a chain of authenticators in order (rules 1 to 4). */
 export function testChain(): void {

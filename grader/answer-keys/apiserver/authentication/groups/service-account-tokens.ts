@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { publicKeys, signedWithPublicKey, signToken, unsignedToken } from '../tokens.ts';
 import {
   bootstrapToken,
   claims,
@@ -9,9 +8,10 @@ import {
   nowSeconds,
   shopObjects,
   webUser,
-} from '../world.ts';
-import { expectAllTokens, expectToken } from './judged.ts';
-import { rejected, unavailable } from './words.ts';
+} from '../fixtures.ts';
+import { publicKeys, signedWithPublicKey, signToken, unsignedToken } from '../tokens.ts';
+import { expectAllTokens, expectToken } from './expect-token.ts';
+import { rejected, unavailable } from './fake-authenticators.ts';
 
 /** Tests the issuer, signature and bound objects of service account tokens (rules 11 to 13). */
 export function testServiceAccountTokens(): void {

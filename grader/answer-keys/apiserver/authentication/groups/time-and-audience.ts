@@ -1,8 +1,8 @@
 import { it } from 'vitest';
+import { claims, createTokenConfig, now, nowSeconds, shopObjects, webUser } from '../fixtures.ts';
 import { signToken } from '../tokens.ts';
-import { claims, createTokenConfig, now, nowSeconds, shopObjects, webUser } from '../world.ts';
-import { expectAllTokens, expectToken } from './judged.ts';
-import { rejected } from './words.ts';
+import { expectAllTokens, expectToken } from './expect-token.ts';
+import { rejected } from './fake-authenticators.ts';
 
 /** Tests the `exp`, `nbf`, `iat` and `aud` claims (rules 14 and 15). */
 export function testTimeAndAudience(): void {

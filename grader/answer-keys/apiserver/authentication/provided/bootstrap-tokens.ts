@@ -9,7 +9,7 @@ import {
   type SecretData,
   tokenSecret,
   user,
-} from '../world.ts';
+} from '../fixtures.ts';
 
 /** Tests the provided authenticator for bootstrap tokens. */
 export function testBootstrapTokens(): void {

@@ -1,6 +1,6 @@
 import { apiResources, cleanTokens, conflict, forbidden, formatTime, notFound } from 'course/kit';
 import { expect, it } from 'vitest';
-import { createTokenSecret, now, outcomeOf, type SecretData } from '../world.ts';
+import { createTokenSecret, now, outcomeOf, type SecretData } from '../fixtures.ts';
 import { createCluster, formatWrites, listSecretNames, rejectWrites } from './cluster.ts';
 
 /** Tests the provided controller that deletes expired bootstrap tokens. */

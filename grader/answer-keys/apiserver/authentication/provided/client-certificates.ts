@@ -1,8 +1,8 @@
 import { authenticateCertificate, hex, parseCertificate, sha256 } from 'course/kit';
 import { expect, it } from 'vitest';
 import * as certificates from '../certificates.ts';
-import { noCredentials, rejected } from '../groups/words.ts';
-import { now, outcomeOf } from '../world.ts';
+import { now, outcomeOf } from '../fixtures.ts';
+import { noCredentials, rejected } from '../groups/fake-authenticators.ts';
 
 /** Tests the provided authenticator for X.509 client certificates. */
 export function testClientCertificates(): void {

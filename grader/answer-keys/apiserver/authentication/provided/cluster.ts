@@ -9,7 +9,7 @@ import {
   type Stored,
 } from 'course/kit';
 import { FakeCluster } from '#suite';
-import { now } from '../world.ts';
+import { now } from '../fixtures.ts';
 
 /** Builds the `cluster-info` ConfigMap. */
 export function clusterInfo(data: ConfigMap['data']): Stored<ConfigMap> {

@@ -1,6 +1,6 @@
 import { type Credentials, impersonate } from 'course/kit';
 import { expect, it } from 'vitest';
-import { outcomeOf, user, webUser } from '../world.ts';
+import { outcomeOf, user, webUser } from '../fixtures.ts';
 import { createAuthorizer } from './cluster.ts';
 
 /** Tests the provided handling of the Impersonate-* headers. */

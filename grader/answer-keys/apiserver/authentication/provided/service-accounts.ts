@@ -1,7 +1,5 @@
 import { findServiceAccount, isSignedBy, readToken } from 'course/kit';
 import { expect, it } from 'vitest';
-import { rejected } from '../groups/words.ts';
-import { publicKeys, signedWithPublicKey, signToken, unsignedToken } from '../tokens.ts';
 import {
   bootstrapToken,
   claims,
@@ -11,7 +9,9 @@ import {
   outcomeOf,
   shopObjects,
   webUser,
-} from '../world.ts';
+} from '../fixtures.ts';
+import { rejected } from '../groups/fake-authenticators.ts';
+import { publicKeys, signedWithPublicKey, signToken, unsignedToken } from '../tokens.ts';
 
 /** Tests the provided functions that parse and verify service account tokens. */
 export function testServiceAccounts(): void {

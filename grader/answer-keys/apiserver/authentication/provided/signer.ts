@@ -9,8 +9,8 @@ import {
   signDetached,
 } from 'course/kit';
 import { expect, it } from 'vitest';
-import { detachedSignature } from '../groups/words.ts';
-import { createTokenSecret, now, outcomeOf, tokenId, tokenSecret } from '../world.ts';
+import { createTokenSecret, now, outcomeOf, tokenId, tokenSecret } from '../fixtures.ts';
+import { detachedSignature } from '../groups/fake-authenticators.ts';
 import {
   clusterInfo,
   createCluster,

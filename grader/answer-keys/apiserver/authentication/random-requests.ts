@@ -1,8 +1,8 @@
 import type { Credentials } from 'course/kit';
 import fc from 'fast-check';
 import { ann, forged, plain, server } from './certificates.ts';
+import { bootstrapToken, claims, webUser } from './fixtures.ts';
 import { signToken } from './tokens.ts';
-import { bootstrapToken, claims, webUser } from './world.ts';
 
 /**
  * A random request, with enough information to predict its outcome. Prints as a short description

@@ -4,9 +4,7 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { authenticateRequest } from '#exercise/apiserver/authentication';
 import { batch } from '#suite';
-import { anyRequest, expectedOutcome } from '../any.ts';
 import * as certificates from '../certificates.ts';
-import { signToken } from '../tokens.ts';
 import {
   batchOutcomeOf,
   bootstrapToken,
@@ -18,8 +16,10 @@ import {
   outcomeOf,
   user,
   webUser,
-} from '../world.ts';
-import { nameOf, noCredentials } from './words.ts';
+} from '../fixtures.ts';
+import { anyRequest, expectedOutcome } from '../random-requests.ts';
+import { signToken } from '../tokens.ts';
+import { nameOf, noCredentials } from './fake-authenticators.ts';
 
 const unauthorized = 'throws ApiError 401 Unauthorized';
 

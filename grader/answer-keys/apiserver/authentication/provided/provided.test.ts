@@ -1,9 +1,9 @@
 import { describe } from 'vitest';
+import { testAuthenticatedUsers } from './authenticated-users.ts';
 import { testBootstrapTokens } from './bootstrap-tokens.ts';
 import { testTokenCleaner } from './cleaner.ts';
 import { testClientCertificates } from './client-certificates.ts';
 import { testImpersonation } from './impersonation.ts';
-import { testAuthenticatedUsers } from './known-users.ts';
 import { testServiceAccounts } from './service-accounts.ts';
 import { signer } from './signer.ts';
 

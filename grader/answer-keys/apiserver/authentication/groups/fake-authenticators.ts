@@ -6,7 +6,7 @@ import {
   hmacSha256,
   type User,
 } from 'course/kit';
-import { user } from '../world.ts';
+import { user } from '../fixtures.ts';
 
 /** The outcome of a call that rejects a credential. */
 export const rejected = 'throws CredentialError';

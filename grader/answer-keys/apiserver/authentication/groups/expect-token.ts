@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { authenticateServiceAccount } from '#exercise/apiserver/authentication';
 import { batch } from '#suite';
+import { batchOutcomeOf, createTokenConfig, now, outcomeOf } from '../fixtures.ts';
 import { describeToken } from '../tokens.ts';
-import { batchOutcomeOf, createTokenConfig, now, outcomeOf } from '../world.ts';
 
 /**
  * Authenticates a service account token and returns an `expect` for the outcome. A failure shows

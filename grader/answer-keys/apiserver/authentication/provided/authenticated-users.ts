@@ -1,6 +1,6 @@
 import { addAuthenticated, anonymousUser } from 'course/kit';
 import { expect, it } from 'vitest';
-import { user } from '../world.ts';
+import { user } from '../fixtures.ts';
 
 /** Tests which users are added to the group system:authenticated. */
 export function testAuthenticatedUsers(): void {

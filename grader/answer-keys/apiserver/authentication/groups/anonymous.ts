@@ -1,8 +1,15 @@
 import type { Authenticator } from 'course/kit';
 import { expect, it } from 'vitest';
 import { authenticate } from '#exercise/apiserver/authentication';
-import { now, outcomeOf, user } from '../world.ts';
-import { errorMessageOf, fails, noCredentials, recognizes, rejects, silent } from './words.ts';
+import { now, outcomeOf, user } from '../fixtures.ts';
+import {
+  errorMessageOf,
+  fails,
+  noCredentials,
+  recognizes,
+  rejects,
+  silent,
+} from './fake-authenticators.ts';
 
 const unauthorized = 'throws ApiError 401 Unauthorized';
 
