@@ -1,6 +1,6 @@
 // @seed 1460420652
 import { describe } from 'vitest';
-import { door } from './groups/anonymous.ts';
+import { testAnonymous } from './groups/anonymous.ts';
 import { testAuthenticateRequest } from './groups/authenticate-request.ts';
 import { testBearerTokens } from './groups/bearer-tokens.ts';
 import { testChain } from './groups/chain.ts';
@@ -8,7 +8,7 @@ import { testServiceAccountTokens } from './groups/service-account-tokens.ts';
 import { testTimeAndAudience } from './groups/time-and-audience.ts';
 
 describe('Authenticator chain', testChain);
-describe('Anonymous or 401', door);
+describe('Anonymous or 401', testAnonymous);
 describe('Bearer tokens', testBearerTokens);
 describe('Service account tokens', testServiceAccountTokens);
 describe('Time and audience', testTimeAndAudience);

@@ -105,7 +105,7 @@ const basicClaimsCases: ClaimsCase[] = [
   { origin: claimsOrigin('different uid pod'), existing: { sa: true, pod: true }, pod: 'poduidold', valid: false },
 ];
 
-const deletions: [name: string, seconds: number, right: boolean][] = [
+const deletions: [name: string, seconds: number, valid: boolean][] = [
   ['deleted now', 0, true],
   ['deleted near past', -1, true],
   ['deleted near future', 1, true],

@@ -50,12 +50,12 @@ describe('the reference solution agrees with the Kubernetes tests', () => {
     expect(actual).toEqual(user(name, ...expected));
   });
 
-  it.each(withTitles(cases.headers))('%s', (_, values, behavior, expected, asked) => {
+  it.each(withTitles(cases.headers))('%s', (_, values, behavior, expected, received) => {
     const tokens: string[] = [];
     const tokenAuthenticator = createAuthenticator(behavior, tokens);
     const headers = { authorization: values };
     expectResult(() => authenticateBearer([tokenAuthenticator], { headers }, now), expected);
-    expect(tokens).toEqual(asked === undefined ? [] : [asked]);
+    expect(tokens).toEqual(received === undefined ? [] : [received]);
   });
 
   it.each(cases.claimsCases.map((testCase) => [formatTitle(testCase.origin), testCase] as const))(
@@ -75,8 +75,8 @@ describe('the reference solution agrees with the Kubernetes tests', () => {
         },
       });
       const config = createTokenConfig({}, { lookup: createLookup(existing(testCase)).lookup });
-      const asked = () => authenticateServiceAccount(config, text, cases.claimsNow * 1000);
-      expectResult(asked, testCase.valid ? 'system:serviceaccount:ns:saname' : { error: [] });
+      const call = () => authenticateServiceAccount(config, text, cases.claimsNow * 1000);
+      expectResult(call, testCase.valid ? 'system:serviceaccount:ns:saname' : { error: [] });
     },
   );
 

@@ -20,8 +20,8 @@ export function testChain(): void {
       calls.push(name);
       return result;
     };
-    const testChain = [noted('a'), noted('b', user('bob')), noted('c', user('carl'))];
-    expect(union(testChain, 'x', now)).toEqual(user('bob'));
+    const chain = [noted('a'), noted('b', user('bob')), noted('c', user('carl'))];
+    expect(union(chain, 'x', now)).toEqual(user('bob'));
     expect(calls, 'which authenticators were called').toEqual(['a', 'b']);
   });
 

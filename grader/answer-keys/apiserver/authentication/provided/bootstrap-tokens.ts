@@ -19,7 +19,7 @@ export function testBootstrapTokens(): void {
    */
   function expectJoin(
     data: SecretData = {},
-    { why = 'a Secret', more: overrides = {}, text = bootstrapToken, at = now } = {},
+    { why = 'a Secret', overrides = {}, text = bootstrapToken, at = now } = {},
   ) {
     const { get } = createSecretGetter(createTokenSecret(data, overrides));
     const outcome = outcomeOf(() => authenticateBootstrapToken(get, text, at));
