@@ -2,7 +2,7 @@ import type { Container, NodeInfo, Pod } from 'course/kit';
 import fc from 'fast-check';
 import { casesOf } from '#cases';
 import { namesLike, namespaces, oneOf, withGaps } from '#lifelike';
-import { container, type List, mi, numbered, sidecar } from './objects.ts';
+import { container, mi, type ResourceList, sidecar, withUniqueNames } from './objects.ts';
 
 /**
  * The resources used in random cases, each with the factor that converts it to the units of
@@ -120,13 +120,13 @@ export function createPod({ inits, mains, overhead }: PodShape, i = -1): Pod {
     metadata: { namespace, name: `web-${Math.floor((i + 1) / 3)}` },
     spec: {
       restartPolicy: 'Always',
-      initContainers: numbered(
+      initContainers: withUniqueNames(
         'init',
         inits.map((requested) =>
           (requested.stays ? sidecar : container)(toResourceList(requested)),
         ),
       ),
-      containers: numbered(
+      containers: withUniqueNames(
         'c',
         mains.map((requested): Container => container(toResourceList(requested))),
       ),
@@ -146,7 +146,7 @@ export function createNodeInfo({ name, has, places, lives }: NodeShape, nodeInde
   };
 }
 
-function toResourceList(amounts: Amounts): List {
+function toResourceList(amounts: Amounts): ResourceList {
   const entries = resources.flatMap((name): [string, string][] => {
     const suffix = name === 'cpu' ? 'm' : units[name] === mi ? 'Mi' : '';
     return amounts[name] === undefined ? [] : [[name, `${amounts[name]}${suffix}`]];

@@ -1,6 +1,6 @@
 import type { ContainerStatus, Pod } from 'course/kit';
 
-const ended = (name: string): ContainerStatus => ({
+const exitedStatus = (name: string): ContainerStatus => ({
   name,
   state: { terminated: { exitCode: 0 } },
   ready: false,
@@ -13,13 +13,13 @@ const ownedBy = (kind: string) => ({
   ownerReferences: [{ kind, name: 'owner', apiVersion: 'apps/v1', uid: 'u1', controller: true }],
 });
 
-/** What real Pods say about themselves. None of it changes what they request, or whether they count. */
-const kinds: Record<string, { metadata?: object; spec?: object; status?: Pod['status'] }> = {
+/** Fields that real Pods have. None of them affects what a Pod requests or whether it counts. */
+const variants: Record<string, { metadata?: object; spec?: object; status?: Pod['status'] }> = {
   'that is running': { status: { phase: 'Running' } },
   'that has not started': { status: { phase: 'Pending' } },
   'that is being deleted': { metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } },
-  'whose init container has exited': { status: { initContainerStatuses: [ended('init')] } },
-  'whose container has exited': { status: { containerStatuses: [ended('c')] } },
+  'whose init container has exited': { status: { initContainerStatuses: [exitedStatus('init')] } },
+  'whose container has exited': { status: { containerStatuses: [exitedStatus('c')] } },
   'owned by a Job': { metadata: ownedBy('Job'), spec: { restartPolicy: 'Never' } },
   'owned by a DaemonSet': { metadata: ownedBy('DaemonSet') },
   'in kube-system': { metadata: { namespace: 'kube-system' } },
@@ -33,10 +33,10 @@ const kinds: Record<string, { metadata?: object; spec?: object; status?: Pod['st
   },
 };
 
-/** The same Pod in many kinds, each with its words, such as `of a Job`. */
-export function listKindsOf(plain: Pod): [words: string, pod: Pod][] {
-  return Object.entries(kinds).map(([words, more]) => [
-    words,
-    { ...more, spec: { ...more.spec, ...plain.spec! } } as Pod,
+/** Returns every variant of a Pod, each with a description such as `owned by a Job`. */
+export function podVariants(base: Pod): [words: string, pod: Pod][] {
+  return Object.entries(variants).map(([description, overrides]) => [
+    description,
+    { ...overrides, spec: { ...overrides.spec, ...base.spec! } } as Pod,
   ]);
 }

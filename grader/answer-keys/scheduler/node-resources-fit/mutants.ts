@@ -1,24 +1,24 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-const requests = 'What a Pod requests';
-const starting = 'Init containers and overhead';
-const room = 'Insufficient resources';
-const score = 'Score';
+const requestsGroup = 'What a Pod requests';
+const initGroup = 'Init containers and overhead';
+const fitGroup = 'Insufficient resources';
+const scoreGroup = 'Score';
 
-/** Mistakes that people make with requests and room. */
+/** Common mistakes in computing requests, fit and scores. */
 export const mutants: Mutant[] = [
   {
     name: 'takes-the-last-container',
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace: 'running = requestsOf(container, ifMissing);',
-    fails: [`${requests} > adds up the containers' requests for each resource (rule 6)`],
+    fails: [`${requestsGroup} > adds up the containers' requests for each resource (rule 6)`],
   },
   {
     name: 'counts-limits',
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace:
       'running = add(running, { ...requestsOf(container, ifMissing), ...container.resources?.limits });',
-    fails: [`${requests} > ignores limits (rule 6)`],
+    fails: [`${requestsGroup} > ignores limits (rule 6)`],
   },
   {
     name: 'rounds-each-container',
@@ -27,19 +27,23 @@ export const mutants: Mutant[] = [
     const own = Object.entries(toAmounts(requestsOf(container, ifMissing)));
     running = add(running, Object.fromEntries(own.map(([name, amount]) => [name, name === 'cpu' ? \`\${amount}m\` : \`\${amount}\`])));
   }`,
-    fails: [`${requests} > rounds up only once, after adding everything (rule 7)`],
+    fails: [`${requestsGroup} > rounds up only once, after adding everything (rule 7)`],
   },
   {
     name: 'missing-once-for-the-pod',
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace: 'running = { ...ifMissing, ...add(running, requestsOf(container, {})) };',
-    fails: [`${requests} > applies ifMissing to each container that omits the resource (rule 8)`],
+    fails: [
+      `${requestsGroup} > applies ifMissing to each container that omits the resource (rule 8)`,
+    ],
   },
   {
     name: 'forgets-what-is-missing',
     find: 'running = add(running, requestsOf(container, ifMissing));',
     replace: 'running = add(running, requestsOf(container, {}));',
-    fails: [`${requests} > applies ifMissing to each container that omits the resource (rule 8)`],
+    fails: [
+      `${requestsGroup} > applies ifMissing to each container that omits the resource (rule 8)`,
+    ],
   },
   {
     name: 'takes-the-overhead-out-of-the-pod',
@@ -47,14 +51,14 @@ export const mutants: Mutant[] = [
     replace: `  const total = toAmounts(add(larger(most, running), overhead));
   delete (pod.spec as { overhead?: unknown })?.overhead;
   return total;`,
-    fails: [`${requests} > doesn't modify the Pod or ifMissing`],
+    fails: [`${requestsGroup} > doesn't modify the Pod or ifMissing`],
   },
   {
     name: 'adds-init-containers',
     find: 'add(larger(most, running), overhead)',
     replace: 'add(add(most, running), overhead)',
     fails: [
-      `${starting} > counts an init container only if it requests more than the containers combined (rule 9)`,
+      `${initGroup} > counts an init container only if it requests more than the containers combined (rule 9)`,
     ],
   },
   {
@@ -62,20 +66,20 @@ export const mutants: Mutant[] = [
     find: 'add(larger(most, running), overhead)',
     replace: 'add(running, overhead)',
     fails: [
-      `${starting} > counts an init container only if it requests more than the containers combined (rule 9)`,
+      `${initGroup} > counts an init container only if it requests more than the containers combined (rule 9)`,
     ],
   },
   {
     name: 'takes-the-last-init-container',
     find: 'most = larger(most, atOnce);',
     replace: 'most = atOnce;',
-    fails: [`${starting} > doesn't add init containers together (rule 9)`],
+    fails: [`${initGroup} > doesn't add init containers together (rule 9)`],
   },
   {
     name: 'adds-up-init-containers',
     find: 'most = larger(most, atOnce);',
     replace: 'most = add(most, requestsOf(container, ifMissing));',
-    fails: [`${starting} > doesn't add init containers together (rule 9)`],
+    fails: [`${initGroup} > doesn't add init containers together (rule 9)`],
   },
   {
     name: 'compares-quantities-as-texts',
@@ -85,33 +89,33 @@ export const mutants: Mutant[] = [
     return other === undefined || String(toAmounts({ [name]: own })[name]) > String(toAmounts({ [name]: other })[name]);
   });
   return toAmounts(add({ ...most, ...Object.fromEntries(mains) }, overhead));`,
-    fails: [`${starting} > compares quantities as numbers, not as strings (rule 9)`],
+    fails: [`${initGroup} > compares quantities as numbers, not as strings (rule 9)`],
   },
   {
     name: 'takes-the-moment-with-the-most-cpu',
     find: 'add(larger(most, running), overhead)',
     replace:
       'add((toAmounts(most).cpu ?? 0) > (toAmounts(running).cpu ?? 0) ? most : running, overhead)',
-    fails: [`${starting} > finds the peak separately for each resource (rule 9)`],
+    fails: [`${initGroup} > finds the peak separately for each resource (rule 9)`],
   },
   {
     name: 'sidecars-end-before-the-containers-start',
     find: '  for (const container of containers)',
     replace: '  running = {};\n  for (const container of containers)',
-    fails: [`${starting} > adds a sidecar to the containers (rule 10)`],
+    fails: [`${initGroup} > adds a sidecar to the containers (rule 10)`],
   },
   {
     name: 'knows-no-sidecars',
     find: "if (container.restartPolicy === 'Always') running = atOnce;",
     replace: '',
-    fails: [`${starting} > adds a sidecar to the containers (rule 10)`],
+    fails: [`${initGroup} > adds a sidecar to the containers (rule 10)`],
   },
   {
     name: 'init-containers-run-without-sidecars',
     find: 'most = larger(most, atOnce);',
     replace: 'most = larger(most, requestsOf(container, ifMissing));',
     fails: [
-      `${starting} > adds earlier sidecars to an init container, but not later ones (rule 10)`,
+      `${initGroup} > adds earlier sidecars to an init container, but not later ones (rule 10)`,
     ],
   },
   {
@@ -122,7 +126,7 @@ export const mutants: Mutant[] = [
       most = larger(most, add(running, requestsOf(container, ifMissing)));
   for (const container of containers)`,
     fails: [
-      `${starting} > adds earlier sidecars to an init container, but not later ones (rule 10)`,
+      `${initGroup} > adds earlier sidecars to an init container, but not later ones (rule 10)`,
     ],
   },
   {
@@ -130,7 +134,7 @@ export const mutants: Mutant[] = [
     find: 'running = atOnce;',
     replace: 'running = requestsOf(container, ifMissing);',
     fails: [
-      `${starting} > adds earlier sidecars to an init container, but not later ones (rule 10)`,
+      `${initGroup} > adds earlier sidecars to an init container, but not later ones (rule 10)`,
     ],
   },
   {
@@ -138,27 +142,27 @@ export const mutants: Mutant[] = [
     find: "container.restartPolicy === 'Always'",
     replace: 'container.restartPolicy',
     fails: [
-      `${starting} > treats an init container as a sidecar only if its restartPolicy is Always (rule 10)`,
+      `${initGroup} > treats an init container as a sidecar only if its restartPolicy is Always (rule 10)`,
     ],
   },
   {
     name: 'forgets-overhead',
     find: 'add(larger(most, running), overhead)',
     replace: 'larger(most, running)',
-    fails: [`${starting} > adds the overhead to the peak (rule 11)`],
+    fails: [`${initGroup} > adds the overhead to the peak (rule 11)`],
   },
   {
     name: 'overhead-only-for-containers',
     find: 'add(larger(most, running), overhead)',
     replace: 'larger(most, add(running, overhead))',
-    fails: [`${starting} > adds the overhead to the peak (rule 11)`],
+    fails: [`${initGroup} > adds the overhead to the peak (rule 11)`],
   },
   {
     name: 'fills-in-the-overhead',
     find: 'add(larger(most, running), overhead)',
     replace: 'add(larger(most, running), { ...ifMissing, ...overhead })',
     fails: [
-      `${starting} > applies ifMissing to init containers, but not to the overhead (rule 11)`,
+      `${initGroup} > applies ifMissing to init containers, but not to the overhead (rule 11)`,
     ],
   },
   {
@@ -166,21 +170,21 @@ export const mutants: Mutant[] = [
     find: 'row.requested > row.capacity - row.used',
     replace: 'row.requested > row.capacity',
     fails: [
-      `${room} > reports a resource when the node's Pods leave too little for the new one (rules 1 and 4)`,
+      `${fitGroup} > reports a resource when the node's Pods leave too little for the new one (rules 1 and 4)`,
     ],
   },
   {
     name: 'equal-does-not-fit',
     find: 'row.requested > row.capacity - row.used',
     replace: 'row.requested >= row.capacity - row.used',
-    fails: [`${room} > accepts a Pod that requests exactly what is left (rule 1)`],
+    fails: [`${fitGroup} > accepts a Pod that requests exactly what is left (rule 1)`],
   },
   {
     name: 'counts-only-pods-that-run',
     find: '  for (const pod of pods)\n',
     replace: "  for (const pod of pods.filter(({ status }) => status?.phase !== 'Pending'))\n",
     fails: [
-      `${room} > counts Pods on the node that are still starting or being deleted (rules 2 and 4)`,
+      `${fitGroup} > counts Pods on the node that are still starting or being deleted (rules 2 and 4)`,
     ],
   },
   {
@@ -188,7 +192,7 @@ export const mutants: Mutant[] = [
     find: '  for (const pod of pods)\n',
     replace: '  for (const pod of pods.filter(({ metadata }) => !metadata?.deletionTimestamp))\n',
     fails: [
-      `${room} > counts Pods on the node that are still starting or being deleted (rules 2 and 4)`,
+      `${fitGroup} > counts Pods on the node that are still starting or being deleted (rules 2 and 4)`,
     ],
   },
   {
@@ -199,13 +203,13 @@ export const mutants: Mutant[] = [
   if (!pods.some(({ spec }) => spec?.initContainers ?? spec?.overhead))
     return podRequest({ spec: { containers: pods.flatMap(({ spec }) => spec?.containers ?? []) } }, ifMissing);
   for (const pod of pods)`,
-    fails: [`${room} > rounds the request of each Pod on the node separately (rule 4)`],
+    fails: [`${fitGroup} > rounds the request of each Pod on the node separately (rule 4)`],
   },
   {
     name: 'compares-with-capacity',
     find: 'node.status?.allocatable ?? {}',
     replace: 'node.status?.capacity ?? node.status?.allocatable ?? {}',
-    fails: [`${room} > uses the node's allocatable resources, not its capacity (rule 5)`],
+    fails: [`${fitGroup} > uses the node's allocatable resources, not its capacity (rule 5)`],
   },
   {
     name: 'unknown-resources-are-plenty',
@@ -213,25 +217,25 @@ export const mutants: Mutant[] = [
   }));`,
     replace: `    capacity: capacity[resource] ?? Number.POSITIVE_INFINITY,
   }));`,
-    fails: [`${room} > treats a resource that the node doesn't list as 0 (rule 5)`],
+    fails: [`${fitGroup} > treats a resource that the node doesn't list as 0 (rule 5)`],
   },
   {
     name: 'blames-the-pod-for-a-full-node',
     find: 'row.requested > 0 && row.requested',
     replace: 'row.requested',
-    fails: [`${room} > never reports a resource that the Pod doesn't request (rule 1)`],
+    fails: [`${fitGroup} > never reports a resource that the Pod doesn't request (rule 1)`],
   },
   {
     name: 'pods-without-requests-need-no-place',
     find: '    requested: 1,\n',
     replace: '    requested: Object.keys(podRequest(pod)).length > 0 ? 1 : 0,\n',
-    fails: [`${room} > requires a Pod slot even for a Pod with no requests (rule 2)`],
+    fails: [`${fitGroup} > requires a Pod slot even for a Pod with no requests (rule 2)`],
   },
   {
     name: 'one-place-too-many',
     find: 'used: nodeInfo.pods.length,',
     replace: 'used: nodeInfo.pods.length - 1,',
-    fails: [`${room} > requires a Pod slot even for a Pod with no requests (rule 2)`],
+    fails: [`${fitGroup} > requires a Pod slot even for a Pod with no requests (rule 2)`],
   },
   {
     name: 'reports-only-the-first',
@@ -239,13 +243,13 @@ export const mutants: Mutant[] = [
   );`,
     replace: `    (row) => row.requested > 0 && row.requested > row.capacity - row.used,
   ).slice(0, 1);`,
-    fails: [`${room} > lists every insufficient resource, in order (rules 2 and 3)`],
+    fails: [`${fitGroup} > lists every insufficient resource, in order (rules 2 and 3)`],
   },
   {
     name: 'places-come-last',
     find: 'return [places, ...rows].filter(',
     replace: 'return [...rows, places].filter(',
-    fails: [`${room} > lists every insufficient resource, in order (rules 2 and 3)`],
+    fails: [`${fitGroup} > lists every insufficient resource, in order (rules 2 and 3)`],
   },
   {
     name: 'filters-with-the-defaults-of-the-score',
@@ -253,75 +257,77 @@ export const mutants: Mutant[] = [
   const used = requestsOn(nodeInfo);`,
     replace: `  const request = podRequest(pod, scoringDefaults);
   const used = requestsOn(nodeInfo);`,
-    fails: [`${room} > doesn't apply the scoring defaults when checking the fit (rule 4)`],
+    fails: [`${fitGroup} > doesn't apply the scoring defaults when checking the fit (rule 4)`],
   },
   {
     name: 'puts-the-new-pod-on-the-node',
     find: `  return [places, ...rows].filter(`,
     replace: `  (nodeInfo.pods as Pod[]).push(pod);
   return [places, ...rows].filter(`,
-    fails: [`${room} > doesn't modify the Pod or the node`],
+    fails: [`${fitGroup} > doesn't modify the Pod or the node`],
   },
   {
     name: 'does-not-count-the-new-pod',
     find: 'has - (used[name] ?? 0) - (request[name] ?? 0)',
     replace: 'has - (used[name] ?? 0)',
-    fails: [`${score} > gives a higher score to a node with more left over (rules 12 and 13)`],
+    fails: [`${scoreGroup} > gives a higher score to a node with more left over (rules 12 and 13)`],
   },
   {
     name: 'scores-nodes-as-if-they-were-empty',
     find: 'has - (used[name] ?? 0) - (request[name] ?? 0)',
     replace: 'has - (request[name] ?? 0)',
-    fails: [`${score} > counts the requests of the Pods on the node (rule 12)`],
+    fails: [`${scoreGroup} > counts the requests of the Pods on the node (rule 12)`],
   },
   {
     name: 'prefers-full-nodes',
     find: '(left * maxNodeScore) / has',
     replace: '((has - left) * maxNodeScore) / has',
-    fails: [`${score} > gives a higher score to a node with more left over (rules 12 and 13)`],
+    fails: [`${scoreGroup} > gives a higher score to a node with more left over (rules 12 and 13)`],
   },
   {
     name: 'rounds-only-the-score-of-the-node',
     find: 'Math.max(0, Math.floor((left * maxNodeScore) / has))',
     replace: 'Math.max(0, (left * maxNodeScore) / has)',
-    fails: [`${score} > rounds down each resource's score, then the node's (rules 12 and 13)`],
+    fails: [`${scoreGroup} > rounds down each resource's score, then the node's (rules 12 and 13)`],
   },
   {
     name: 'rounds-to-the-nearest',
     find: 'Math.floor(points / sumOfWeights)',
     replace: 'Math.round(points / sumOfWeights)',
-    fails: [`${score} > gives a higher score to a node with more left over (rules 12 and 13)`],
+    fails: [`${scoreGroup} > gives a higher score to a node with more left over (rules 12 and 13)`],
   },
   {
     name: 'divides-before-it-multiplies',
     find: '(left * maxNodeScore) / has',
     replace: '(left / has) * maxNodeScore',
-    fails: [`${score} > multiplies by 100 before dividing, to avoid rounding errors (rule 12)`],
+    fails: [
+      `${scoreGroup} > multiplies by 100 before dividing, to avoid rounding errors (rule 12)`,
+    ],
   },
   {
     name: 'ignores-weights',
     find: 'points += weight * Math.max(',
     replace: 'points += Math.max(',
-    fails: [`${score} > counts a resource more if it has a higher weight (rule 13)`],
+    fails: [`${scoreGroup} > counts a resource more if it has a higher weight (rule 13)`],
   },
   {
     name: 'divides-by-the-number-of-resources',
     find: 'sumOfWeights += weight;',
     replace: 'sumOfWeights += 1;',
-    fails: [`${score} > counts a resource more if it has a higher weight (rule 13)`],
+    fails: [`${scoreGroup} > counts a resource more if it has a higher weight (rule 13)`],
   },
   {
     name: 'scores-below-zero',
     find: 'Math.max(0, Math.floor(',
     replace: 'Math.max(-100, Math.floor(',
-    fails: [`${score} > scores an overcommitted resource as 0, never less (rule 12)`],
+    fails: [`${scoreGroup} > scores an overcommitted resource as 0, never less (rule 12)`],
   },
   {
     name: 'scores-without-defaults',
     find: 'const request = podRequest(pod, scoringDefaults);',
     replace: 'const request = podRequest(pod);',
     fails: [
-      `${score} > treats a container with no requests as requesting 100m and 200Mi (rule 14)`,
+      `${scoreGroup} > treats a container with no requests as requesting 100m and 200Mi (rule 14)`,
     ],
   },
   {
@@ -329,35 +335,37 @@ export const mutants: Mutant[] = [
     find: 'const used = requestsOn(nodeInfo, scoringDefaults);',
     replace: 'const used = requestsOn(nodeInfo);',
     fails: [
-      `${score} > treats a container with no requests as requesting 100m and 200Mi (rule 14)`,
+      `${scoreGroup} > treats a container with no requests as requesting 100m and 200Mi (rule 14)`,
     ],
   },
   {
     name: 'all-weights-count',
     find: 'of weightsThatCount(weights, request, capacity)',
     replace: 'of Object.entries(weights).filter(([name]) => capacity[name])',
-    fails: [`${score} > leaves out the weight of a resource that doesn't count (rule 13)`],
+    fails: [`${scoreGroup} > leaves out the weight of a resource that doesn't count (rule 13)`],
   },
   {
     name: 'a-node-without-the-resource-scores-zero-for-it',
     find: 'sumOfWeights === 0 ? 0 : Math.floor(points / sumOfWeights)',
     replace:
       'sumOfWeights === 0 ? 0 : Math.floor(points / Object.keys(weights).reduce((sum, name) => sum + (capacity[name] || name === "cpu" ? (weights[name] ?? 0) : 0), 0))',
-    fails: [`${score} > leaves out the weight of a resource that doesn't count (rule 13)`],
+    fails: [`${scoreGroup} > leaves out the weight of a resource that doesn't count (rule 13)`],
   },
   {
     name: 'scores-without-pods-that-are-being-deleted',
     find: 'requestsOn(nodeInfo, scoringDefaults)',
     replace:
       'requestsOn({ ...nodeInfo, pods: nodeInfo.pods.filter((each) => !each.metadata?.deletionTimestamp) }, scoringDefaults)',
-    fails: [`${score} > counts a Pod on the node that is being deleted (rules 4 and 12)`],
+    fails: [`${scoreGroup} > counts a Pod on the node that is being deleted (rules 4 and 12)`],
   },
   {
     name: 'scores-by-all-that-the-node-has',
     find: '    const capacity = capacityOf(nodeInfo);\n    const used',
     replace:
       '    const capacity = { ...capacityOf(nodeInfo), ...toAmounts(nodeInfo.node.status?.capacity ?? {}) };\n    const used',
-    fails: [`${score} > uses the node's allocatable resources as its capacity (rules 5 and 12)`],
+    fails: [
+      `${scoreGroup} > uses the node's allocatable resources as its capacity (rules 5 and 12)`,
+    ],
   },
   {
     name: 'takes-the-policy-of-the-pod-for-that-of-a-container',

@@ -1,45 +1,48 @@
 import type { Container, NodeInfo, Pod, Quantity } from 'course/kit';
 
-/** Bytes. */
+/** Bytes in a MiB and in a GiB. */
 export const mi = 2 ** 20;
 export const gi = 2 ** 30;
 
-/** Quantities by resource. */
-export type List = Readonly<Record<string, Quantity>>;
+/** Quantities by resource name. */
+export type ResourceList = Readonly<Record<string, Quantity>>;
 
-/** A container with these requests. */
-export function container(requests?: List): Container {
+/** Creates a container with these requests. */
+export function container(requests?: ResourceList): Container {
   return { name: 'c', ...(requests && { resources: { requests } }) };
 }
 
-/** A sidecar: an init container that stays. */
-export function sidecar(requests?: List): Container {
+/** Creates a sidecar, which is an init container that keeps running. */
+export function sidecar(requests?: ResourceList): Container {
   return { ...container(requests), restartPolicy: 'Always' };
 }
 
-/** No two containers of a Pod have one name. One that a test has named keeps its name. */
-export function numbered(name: string, containers: readonly Container[]): Container[] {
+/**
+ * Gives containers unique names within their Pod. A container that a test has already named keeps
+ * its name.
+ */
+export function withUniqueNames(prefix: string, containers: readonly Container[]): Container[] {
   return containers.map((each, i) =>
-    each.name === 'c' ? { ...each, name: `${name}${i === 0 ? '' : i + 1}` } : each,
+    each.name === 'c' ? { ...each, name: `${prefix}${i === 0 ? '' : i + 1}` } : each,
   );
 }
 
-/** A Pod whose containers have these requests. */
-export function pod(...requests: List[]): Pod {
-  return { spec: { containers: numbered('c', requests.map(container)) } };
+/** Creates a Pod with one container per set of requests. */
+export function pod(...requests: ResourceList[]): Pod {
+  return { spec: { containers: withUniqueNames('c', requests.map(container)) } };
 }
 
-/** A Pod with init containers, and containers with these requests. */
-export function startingPod(initContainers: Container[], ...requests: List[]): Pod {
+/** Creates a Pod with these init containers and one regular container per set of requests. */
+export function podWithInit(initContainers: Container[], ...requests: ResourceList[]): Pod {
   return {
     spec: {
-      initContainers: numbered('init', initContainers),
-      containers: numbered('c', requests.map(container)),
+      initContainers: withUniqueNames('init', initContainers),
+      containers: withUniqueNames('c', requests.map(container)),
     },
   };
 }
 
-/** A node with this to give and these Pods on it. It has 110 places, unless the list says something else. */
-export function nodeInfo(allocatable: List, ...pods: Pod[]): NodeInfo {
+/** Creates a node with these allocatable resources and Pods. It has 110 Pod slots by default. */
+export function nodeInfo(allocatable: ResourceList, ...pods: Pod[]): NodeInfo {
   return { node: { status: { allocatable: { pods: '110', ...allocatable } } }, pods };
 }

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { insufficientResources, scoreLeastAllocated } from './reference.ts';
 import { fitCases, type Origin, scoreCases } from './upstream-cases.ts';
 
-describe('the reference agrees with the test tables of Kubernetes', () => {
-  for (const { origin, pod, node, short } of fitCases)
-    it(titled(origin), () => {
+describe('the reference solution passes the upstream Kubernetes test cases', () => {
+  for (const { origin, pod, node, insufficient } of fitCases)
+    it(formatTitle(origin), () => {
       const rows = insufficientResources(pod, node);
       expect(
         rows.map(({ resource, requested, used, capacity }) => [
@@ -13,15 +13,15 @@ describe('the reference agrees with the test tables of Kubernetes', () => {
           used,
           capacity,
         ]),
-      ).toEqual(short);
+      ).toEqual(insufficient);
     });
 
   for (const { origin, pod, nodes, weights, expected } of scoreCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       expect(scoreLeastAllocated(pod, nodes, weights)).toEqual(expected);
     });
 });
 
-function titled([file, test, about]: Origin): string {
-  return `${file.split('/').at(-1)} ${test}: ${about}`;
+function formatTitle([file, test, description]: Origin): string {
+  return `${file.split('/').at(-1)} ${test}: ${description}`;
 }

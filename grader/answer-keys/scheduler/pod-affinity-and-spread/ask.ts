@@ -4,27 +4,30 @@ import {
   filterTopologySpread,
 } from '#exercise/scheduler/pod-affinity-and-spread';
 import { attachCalls, callAll } from '#suite';
-import { tellScene } from './scene.ts';
+import { formatScenario } from './scene.ts';
 
 const spreadReason = "node(s) didn't match pod topology spread constraints";
 
-/** The answers of both filters, by their names in the brief. */
+/** The statuses that the two filters return, keyed by their names in the brief. */
 const statuses = {
   fits: { code: 'Success', reasons: [] },
-  breaksAffinity: refuse('UnschedulableAndUnresolvable', "node(s) didn't match pod affinity rules"),
-  breaksAntiAffinity: refuse('Unschedulable', "node(s) didn't match pod anti-affinity rules"),
-  breaksAntiAffinityOfOthers: refuse(
+  breaksAffinity: rejection(
+    'UnschedulableAndUnresolvable',
+    "node(s) didn't match pod affinity rules",
+  ),
+  breaksAntiAffinity: rejection('Unschedulable', "node(s) didn't match pod anti-affinity rules"),
+  breaksAntiAffinityOfOthers: rejection(
     'Unschedulable',
     "node(s) didn't satisfy existing pods anti-affinity rules",
   ),
-  breaksSpread: refuse('Unschedulable', spreadReason),
-  lacksSpreadLabel: refuse(
+  breaksSpread: rejection('Unschedulable', spreadReason),
+  lacksSpreadLabel: rejection(
     'UnschedulableAndUnresolvable',
     `${spreadReason} (missing required label)`,
   ),
 };
 
-export type Answer = keyof typeof statuses;
+export type StatusName = keyof typeof statuses;
 export const fits = 'fits';
 export const breaksAffinity = 'breaksAffinity';
 export const breaksAntiAffinity = 'breaksAntiAffinity';
@@ -32,47 +35,56 @@ export const breaksAntiAffinityOfOthers = 'breaksAntiAffinityOfOthers';
 export const breaksSpread = 'breaksSpread';
 export const lacksSpreadLabel = 'lacksSpreadLabel';
 
-/** The name of an answer. One that the brief does not know stays as it is. */
-export function nameAnswer(answer: unknown): unknown {
-  const { code, reasons } = (answer ?? {}) as Partial<Status>;
-  const known = Object.entries(statuses).find(
+/** Returns the brief's name for a status, or the value itself if it isn't one of those statuses. */
+export function toStatusName(result: unknown): unknown {
+  const { code, reasons } = (result ?? {}) as Partial<Status>;
+  const match = Object.entries(statuses).find(
     ([, status]) => JSON.stringify(status) === JSON.stringify({ code, reasons }),
   );
-  return known?.[0] ?? answer;
+  return match?.[0] ?? result;
 }
 
-function refuse(code: Status['code'], reason: string): Status {
+function rejection(code: Status['code'], reason: string): Status {
   return { code, reasons: [reason] };
 }
 
-/** The labels of the namespaces. */
-type Namespaces = Record<string, StringMap>;
+/** Labels by namespace name. */
+type NamespaceLabels = Record<string, StringMap>;
 
-/** What `filterPodAffinity` answers for a Pod on each of the nodes, by their names. */
-export function askAffinity(pod: Pod, nodes: readonly NodeInfo[], namespaces?: Namespaces) {
-  return askEach(filterPodAffinity, 'filterPodAffinity', pod, nodes, namespaces);
+/**
+ * Runs the learner's `filterPodAffinity` on every node and returns the status names by node name.
+ */
+export function runAffinityFilter(
+  pod: Pod,
+  nodes: readonly NodeInfo[],
+  namespaces?: NamespaceLabels,
+) {
+  return runOnEachNode(filterPodAffinity, 'filterPodAffinity', pod, nodes, namespaces);
 }
 
-/** What `filterTopologySpread` answers for a Pod on each of the nodes, by their names. */
-export function askSpread(pod: Pod, nodes: readonly NodeInfo[]) {
-  return askEach(filterTopologySpread, 'filterTopologySpread', pod, nodes);
+/**
+ * Runs the learner's `filterTopologySpread` on every node and returns the status names by node
+ * name.
+ */
+export function runSpreadFilter(pod: Pod, nodes: readonly NodeInfo[]) {
+  return runOnEachNode(filterTopologySpread, 'filterTopologySpread', pod, nodes);
 }
 
-function askEach(
+function runOnEachNode(
   filter: typeof filterPodAffinity,
   name: string,
   pod: Pod,
   nodeInfos: readonly NodeInfo[],
-  namespaceLabels: Namespaces = {},
+  namespaceLabels: NamespaceLabels = {},
 ): Record<string, unknown> {
-  // The calls with all their arguments are too long to be read.
-  const scene = tellScene(pod, nodeInfos).replace(/^/gm, '  ');
-  attachCalls(() => [`${name}(pod, node, snapshot), once for each node\n${scene}`]);
+  // The raw arguments would be too long to read, so summarize them.
+  const summary = formatScenario(pod, nodeInfos).replace(/^/gm, '  ');
+  attachCalls(() => [`${name}(pod, node, snapshot), once for each node\n${summary}`]);
   const snapshot = { nodeInfos, namespaceLabels };
-  const answers = callAll(
+  const results = callAll(
     nodeInfos.map(({ node }) => ({ on: filter, args: [pod, node, snapshot] })),
   );
   return Object.fromEntries(
-    answers.map((answer, i) => [nodeInfos[i]!.node.metadata!.name, nameAnswer(answer)]),
+    results.map((result, i) => [nodeInfos[i]!.node.metadata!.name, toStatusName(result)]),
   );
 }

@@ -1,26 +1,36 @@
 import type { LabelSelector, NodeInfo, Pod, PodAffinityTerm, StringMap } from 'course/kit';
 import type { Snapshot } from '#exercise/scheduler/pod-affinity-and-spread';
 
-// The model thinks in racks: it first cuts the cluster into groups of nodes, then asks questions about their Pods.
+// An independent model of both filters. It groups the nodes into topology domains first, then
+// examines each domain's Pods.
 
-type Namespaces = Readonly<Record<string, StringMap>>;
+type NamespaceLabels = Readonly<Record<string, StringMap>>;
 
-/** The groups of nodes by a label. Nodes without it are in none. */
-function groups(nodeInfos: readonly NodeInfo[], key: string): Map<string, NodeInfo[]> {
-  const found = new Map<string, NodeInfo[]>();
+/** Groups nodes into domains by a label's value. Nodes without the label are left out. */
+function groupByDomain(nodeInfos: readonly NodeInfo[], key: string): Map<string, NodeInfo[]> {
+  const domains = new Map<string, NodeInfo[]>();
   for (const info of nodeInfos)
     for (const [name, value] of Object.entries(info.node.metadata?.labels ?? {}))
-      if (name === key) found.set(value, [...(found.get(value) ?? []), info]);
-  return found;
+      if (name === key) domains.set(value, [...(domains.get(value) ?? []), info]);
+  return domains;
 }
 
-function mates(snapshot: Snapshot, me: NodeInfo, key: string): NodeInfo[] | undefined {
-  return [...groups(snapshot.nodeInfos, key).values()].find((group) => group.includes(me));
+function nodesInSameDomain(
+  snapshot: Snapshot,
+  candidate: NodeInfo,
+  key: string,
+): NodeInfo[] | undefined {
+  return [...groupByDomain(snapshot.nodeInfos, key).values()].find((group) =>
+    group.includes(candidate),
+  );
 }
 
-/** The random tests use only `In`, `Exists` and `DoesNotExist`. */
+/**
+ * Matches a label selector. It supports only the operators that the random tests use: `In`,
+ * `Exists` and `DoesNotExist`.
+ */
 function selects(selector: LabelSelector | undefined, labels: StringMap = {}): boolean {
-  const refuses = ({
+  const violates = ({
     key,
     operator,
     values = [],
@@ -32,79 +42,103 @@ function selects(selector: LabelSelector | undefined, labels: StringMap = {}): b
     operator === 'DoesNotExist'
       ? key in labels
       : !(key in labels) || (operator === 'In' && !values.includes(labels[key]!));
-  const isOther = ([key, value]: [string, string]) => labels[key] !== value;
+  const differs = ([key, value]: [string, string]) => labels[key] !== value;
   return (
     selector !== undefined &&
-    !Object.entries(selector.matchLabels ?? {}).some(isOther) &&
-    !(selector.matchExpressions ?? []).some(refuses)
+    !Object.entries(selector.matchLabels ?? {}).some(differs) &&
+    !(selector.matchExpressions ?? []).some(violates)
   );
 }
 
-function means(all: Namespaces, term: PodAffinityTerm, owner: Pod, other: Pod): boolean {
-  const own = term.namespaces?.length || term.namespaceSelector ? [] : [owner.metadata!.namespace!];
+function termMatches(
+  namespaceLabels: NamespaceLabels,
+  term: PodAffinityTerm,
+  owner: Pod,
+  other: Pod,
+): boolean {
+  const defaultNamespaces =
+    term.namespaces?.length || term.namespaceSelector ? [] : [owner.metadata!.namespace!];
   const { namespace = '', labels } = other.metadata!;
-  const isListed = [...own, ...(term.namespaces ?? [])].includes(namespace);
-  const isReached = isListed || selects(term.namespaceSelector, all[namespace]);
-  return isReached && selects(term.labelSelector, labels);
+  const isListed = [...defaultNamespaces, ...(term.namespaces ?? [])].includes(namespace);
+  const isInScope = isListed || selects(term.namespaceSelector, namespaceLabels[namespace]);
+  return isInScope && selects(term.labelSelector, labels);
 }
 
-function terms(pod: Pod, which: 'podAffinity' | 'podAntiAffinity'): PodAffinityTerm[] {
-  return pod.spec?.affinity?.[which]?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+function requiredTerms(pod: Pod, kind: 'podAffinity' | 'podAntiAffinity'): PodAffinityTerm[] {
+  return pod.spec?.affinity?.[kind]?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
 }
 
-/** Which of the three demands fails first on this node; undefined if none does. */
-export function findBrokenAffinity(pod: Pod, me: NodeInfo, snapshot: Snapshot) {
-  const all = snapshot.namespaceLabels;
-  const wants = terms(pod, 'podAffinity');
-  const friendly = (other: Pod) => wants.every((term) => means(all, term, pod, other));
-  const friends = (infos: NodeInfo[]) => infos.flatMap(({ pods }) => pods.filter(friendly));
-  const homes = wants.map(({ topologyKey }) => mates(snapshot, me, topologyKey));
-  const anywhere = wants.flatMap(({ topologyKey }) =>
-    [...groups(snapshot.nodeInfos, topologyKey).values()].flatMap(friends),
+/**
+ * Returns the first check that fails on this node (affinity, anti-affinity, or other Pods'
+ * anti-affinity), or undefined.
+ */
+export function findAffinityViolation(pod: Pod, candidate: NodeInfo, snapshot: Snapshot) {
+  const namespaceLabels = snapshot.namespaceLabels;
+  const affinityTerms = requiredTerms(pod, 'podAffinity');
+  const matchesAllTerms = (other: Pod) =>
+    affinityTerms.every((term) => termMatches(namespaceLabels, term, pod, other));
+  const matchingPods = (infos: NodeInfo[]) =>
+    infos.flatMap(({ pods }) => pods.filter(matchesAllTerms));
+  const ownDomains = affinityTerms.map(({ topologyKey }) =>
+    nodesInSameDomain(snapshot, candidate, topologyKey),
   );
-  const founder = anywhere.length === 0 && friendly(pod);
-  if (homes.some((home) => !home || (friends(home).length === 0 && !founder))) return 'affinity';
+  const matchesAnywhere = affinityTerms.flatMap(({ topologyKey }) =>
+    [...groupByDomain(snapshot.nodeInfos, topologyKey).values()].flatMap(matchingPods),
+  );
+  const isFirstPod = matchesAnywhere.length === 0 && matchesAllTerms(pod);
+  if (ownDomains.some((domain) => !domain || (matchingPods(domain).length === 0 && !isFirstPod)))
+    return 'affinity';
 
-  const near = (key: string) => mates(snapshot, me, key)?.flatMap(({ pods }) => pods) ?? [];
+  const podsInDomain = (key: string) =>
+    nodesInSameDomain(snapshot, candidate, key)?.flatMap(({ pods }) => pods) ?? [];
   if (
-    terms(pod, 'podAntiAffinity').some((term) =>
-      near(term.topologyKey).some((other) => means(all, term, pod, other)),
+    requiredTerms(pod, 'podAntiAffinity').some((term) =>
+      podsInDomain(term.topologyKey).some((other) =>
+        termMatches(namespaceLabels, term, pod, other),
+      ),
     )
   )
     return 'anti-affinity';
 
-  const hostile = snapshot.nodeInfos.some((info) =>
+  const isRepelled = snapshot.nodeInfos.some((info) =>
     info.pods.some((other) =>
-      terms(other, 'podAntiAffinity').some(
+      requiredTerms(other, 'podAntiAffinity').some(
         (term) =>
-          means(all, term, other, pod) && mates(snapshot, info, term.topologyKey)?.includes(me),
+          termMatches(namespaceLabels, term, other, pod) &&
+          nodesInSameDomain(snapshot, info, term.topologyKey)?.includes(candidate),
       ),
     ),
   );
-  return hostile ? 'others' : undefined;
+  return isRepelled ? 'others' : undefined;
 }
 
-/** What the first constraint that fails finds on this node; undefined if none does. */
-export function findBrokenSpread(pod: Pod, me: NodeInfo, snapshot: Snapshot) {
-  const all = pod.spec?.topologySpreadConstraints ?? [];
-  const hard = all.filter((each) => each.whenUnsatisfiable !== 'ScheduleAnyway');
-  const seen = snapshot.nodeInfos.filter((info) =>
-    hard.every(({ topologyKey }) => mates(snapshot, info, topologyKey)),
+/**
+ * Returns why the first violated constraint fails on this node (a missing label or too much skew),
+ * or undefined.
+ */
+export function findSpreadViolation(pod: Pod, candidate: NodeInfo, snapshot: Snapshot) {
+  const constraints = pod.spec?.topologySpreadConstraints ?? [];
+  const hard = constraints.filter((each) => each.whenUnsatisfiable !== 'ScheduleAnyway');
+  const eligible = snapshot.nodeInfos.filter((info) =>
+    hard.every(({ topologyKey }) => nodesInSameDomain(snapshot, info, topologyKey)),
   );
   const verdicts = hard.map(({ topologyKey, labelSelector, maxSkew, minDomains }) => {
-    const home = mates(snapshot, me, topologyKey);
-    if (!home) return 'label';
-    const like = ({ metadata }: Pod) => selects(labelSelector, metadata!.labels);
-    const size = (infos: NodeInfo[]) =>
+    const domain = nodesInSameDomain(snapshot, candidate, topologyKey);
+    if (!domain) return 'label';
+    const isSelected = ({ metadata }: Pod) => selects(labelSelector, metadata!.labels);
+    const countPods = (infos: NodeInfo[]) =>
       infos
         .flatMap(({ pods }) => pods)
         .filter(({ metadata }) => metadata!.namespace === pod.metadata!.namespace)
-        .filter((other) => !other.metadata!.deletionTimestamp && like(other)).length;
-    const sizes = [...groups(seen, topologyKey).values()].map(size);
-    const missing = sizes.length < (minDomains ?? 1);
-    const floor = missing ? 0 : sizes.reduce((least, each) => (each < least ? each : least));
-    const after = size(home.filter((info) => seen.includes(info))) + Number(like(pod));
-    return after > floor + maxSkew ? 'skew' : undefined;
+        .filter((other) => !other.metadata!.deletionTimestamp && isSelected(other)).length;
+    const counts = [...groupByDomain(eligible, topologyKey).values()].map(countPods);
+    const hasTooFewDomains = counts.length < (minDomains ?? 1);
+    const globalMin = hasTooFewDomains
+      ? 0
+      : counts.reduce((min, each) => (each < min ? each : min));
+    const countAfter =
+      countPods(domain.filter((info) => eligible.includes(info))) + Number(isSelected(pod));
+    return countAfter > globalMin + maxSkew ? 'skew' : undefined;
   });
   return verdicts.find((verdict) => verdict !== undefined);
 }

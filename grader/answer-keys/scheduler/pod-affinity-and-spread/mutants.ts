@@ -12,7 +12,7 @@ const maxSkew = 'Spreading > lets a zone get at most maxSkew ahead, counting the
 const minDomains =
   'Spreading > uses a minimum of 0 if there are fewer domains than minDomains (rule 13)';
 
-/** Mistakes that people make with Pods that want to be together, apart or even. */
+/** Common mistakes in Pod affinity, anti-affinity and topology spread. */
 export const mutants: Mutant[] = [
   {
     name: 'affinity-is-to-the-node',

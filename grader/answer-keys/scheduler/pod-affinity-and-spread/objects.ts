@@ -7,13 +7,19 @@ import type {
   TopologySpreadConstraint,
 } from 'course/kit';
 
-/** Labels as kubectl writes them: `app=db,tier=back`; `app=` or `app` for an empty value, `` for none. */
+/**
+ * Parses labels in kubectl's format: `app=db,tier=back`. Both `app=` and `app` set an empty value,
+ * and an empty string means no labels.
+ */
 export function labels(text: string): StringMap {
   const pairs = text === '' ? [] : text.split(',').map((pair) => pair.split('='));
   return Object.fromEntries(pairs.map(([key, value = '']) => [key!, value]));
 }
 
-/** A selector as kubectl writes it: `app=db`, `app` (there), `!app` (not there), `app!=db`, `app=db|web` (in). */
+/**
+ * Parses a kubectl-style selector: `app=db`, `app` (Exists), `!app` (DoesNotExist), `app!=db` or
+ * `app=db|web` (In).
+ */
 export function selector(text: string): LabelSelector {
   return { matchExpressions: text.split(',').map(requirement) };
 }
@@ -25,43 +31,46 @@ function requirement(text: string) {
   return { key, operator: not ? 'NotIn' : 'In', values: list!.split('|') };
 }
 
-/** A term: which Pods, by which topology key, and where it says so, in which namespaces. */
+/**
+ * Creates an affinity term from a selector and a topology key. Use `overrides` to set its
+ * namespaces.
+ */
 export function term(
-  which: string,
+  selectorText: string,
   topologyKey: string,
-  more: Partial<PodAffinityTerm> = {},
+  overrides: Partial<PodAffinityTerm> = {},
 ): PodAffinityTerm {
-  return { labelSelector: selector(which), topologyKey, ...more };
+  return { labelSelector: selector(selectorText), topologyKey, ...overrides };
 }
 
-/** A hard constraint with maxSkew 1, unless it says otherwise. */
+/** Creates a spread constraint. By default it's a hard constraint with maxSkew 1. */
 export function spread(
-  which: string,
+  selectorText: string,
   topologyKey: string,
-  more: Partial<TopologySpreadConstraint> = {},
+  overrides: Partial<TopologySpreadConstraint> = {},
 ): TopologySpreadConstraint {
   return {
     maxSkew: 1,
     topologyKey,
     whenUnsatisfiable: 'DoNotSchedule',
-    labelSelector: selector(which),
-    ...more,
+    labelSelector: selector(selectorText),
+    ...overrides,
   };
 }
 
-/** What a Pod of the tests can have. */
-export interface PodParts {
+export interface PodOptions {
   readonly name?: string;
   readonly namespace?: string;
   readonly affinity?: PodAffinityTerm[];
   readonly antiAffinity?: PodAffinityTerm[];
   readonly spread?: TopologySpreadConstraint[];
+  /** Whether the Pod is being deleted. */
   readonly ending?: boolean;
 }
 
-/** A Pod with these labels, in the namespace `shop` unless it says otherwise. */
-export function pod(text: string, parts: PodParts = {}): Pod {
-  const { name, namespace = 'shop', affinity, antiAffinity, ending } = parts;
+/** Creates a Pod with these labels, by default in the namespace `shop`. */
+export function pod(labelText: string, options: PodOptions = {}): Pod {
+  const { name, namespace = 'shop', affinity, antiAffinity, ending } = options;
   const required = <Term>(terms: Term[]) => ({
     requiredDuringSchedulingIgnoredDuringExecution: terms,
   });
@@ -69,7 +78,7 @@ export function pod(text: string, parts: PodParts = {}): Pod {
     metadata: {
       ...(name && { name }),
       namespace,
-      labels: labels(text),
+      labels: labels(labelText),
       ...(ending && { deletionTimestamp: '2026-11-24T10:00:00Z' }),
     },
     spec: {
@@ -80,13 +89,13 @@ export function pod(text: string, parts: PodParts = {}): Pod {
           ...(antiAffinity && { podAntiAffinity: required(antiAffinity) }),
         },
       }),
-      ...(parts.spread && { topologySpreadConstraints: parts.spread }),
+      ...(options.spread && { topologySpreadConstraints: options.spread }),
     },
     status: { phase: 'Pending' },
   };
 }
 
-/** A node with a name, labels and Pods. */
-export function node(name: string, text: string, ...pods: Pod[]): NodeInfo {
-  return { node: { metadata: { name, labels: labels(text) } }, pods };
+/** Creates a NodeInfo with these labels and Pods. */
+export function node(name: string, labelText: string, ...pods: Pod[]): NodeInfo {
+  return { node: { metadata: { name, labels: labels(labelText) } }, pods };
 }

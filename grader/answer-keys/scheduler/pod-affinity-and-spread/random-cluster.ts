@@ -5,27 +5,27 @@ import { casesOf } from '#cases';
 import type { filterPodAffinity, Snapshot } from '#exercise/scheduler/pod-affinity-and-spread';
 import { namesLike } from '#lifelike';
 import { batch } from '#suite';
-import { type Answer, nameAnswer } from './ask.ts';
-import { node, type PodParts, pod, selector } from './objects.ts';
-import { tellScene } from './scene.ts';
+import { type StatusName, toStatusName } from './ask.ts';
+import { node, type PodOptions, pod, selector } from './objects.ts';
+import { formatScenario } from './scene.ts';
 
 const namespaces = ['shop', 'shop2', 'sho'];
-const oftenThere = fc.constantFrom('zone', 'zone', 'zone', 'host', 'host', 'rack');
-const key = fc.constantFrom('zone', 'zone', 'host', 'rack');
-const which = fc.oneof(
+const anySpreadKey = fc.constantFrom('zone', 'zone', 'zone', 'host', 'host', 'rack');
+const anyAffinityKey = fc.constantFrom('zone', 'zone', 'host', 'rack');
+const anySelector = fc.oneof(
   {
     weight: 8,
     arbitrary: fc.constantFrom('app=a', 'app=b', 'app', '!app', 'app=a|b', 'tier').map(selector),
   },
   { weight: 1, arbitrary: fc.constantFrom({}, { matchLabels: { app: 'a' } }) },
 );
-const few = <T>(arbitrary: fc.Arbitrary<T>) =>
+const upToThree = <T>(arbitrary: fc.Arbitrary<T>) =>
   fc.oneof(
     { weight: 2, arbitrary: fc.constant<T[]>([]) },
     { weight: 3, arbitrary: fc.array(arbitrary, { minLength: 1, maxLength: 3 }) },
   );
 
-const reach = fc.record(
+const anyNamespaceScope = fc.record(
   {
     namespaces: fc.subarray(namespaces, { minLength: 1 }),
     namespaceSelector: fc.constantFrom({}, selector('team=red'), selector('!team')),
@@ -34,28 +34,31 @@ const reach = fc.record(
 );
 const term: fc.Arbitrary<PodAffinityTerm> = fc
   .tuple(
-    fc.record({ labelSelector: which, topologyKey: key }),
-    fc.oneof({ weight: 1, arbitrary: fc.constant({}) }, { weight: 1, arbitrary: reach }),
+    fc.record({ labelSelector: anySelector, topologyKey: anyAffinityKey }),
+    fc.oneof(
+      { weight: 1, arbitrary: fc.constant({}) },
+      { weight: 1, arbitrary: anyNamespaceScope },
+    ),
   )
-  .map(([base, more]) => ({ ...base, ...more }));
+  .map(([base, scope]) => ({ ...base, ...scope }));
 
 const constraint: fc.Arbitrary<TopologySpreadConstraint> = fc
   .record(
     {
       maxSkew: fc.constantFrom(1, 1, 2, 9),
-      topologyKey: oftenThere,
-      labelSelector: which,
+      topologyKey: anySpreadKey,
+      labelSelector: anySelector,
       whenUnsatisfiable: fc.constantFrom('DoNotSchedule', 'DoNotSchedule', 'ScheduleAnyway'),
       minDomains: fc.integer({ min: 1, max: 4 }),
     },
     { requiredKeys: ['maxSkew', 'topologyKey', 'whenUnsatisfiable'] },
   )
-  // The apiserver takes minDomains only with DoNotSchedule.
+  // The apiserver accepts minDomains only with DoNotSchedule.
   .map(({ minDomains, ...rest }) =>
     minDomains && rest.whenUnsatisfiable === 'DoNotSchedule' ? { ...rest, minDomains } : rest,
   );
 
-/** The apiserver refuses a second one with the same key of the same kind. */
+/** The apiserver rejects two constraints with the same topologyKey and whenUnsatisfiable. */
 const constraints = fc.uniqueArray(constraint, {
   minLength: 1,
   maxLength: 3,
@@ -65,12 +68,12 @@ const constraints = fc.uniqueArray(constraint, {
 const podLabels = fc.constantFrom('app=a', 'app=b', 'app=a,tier=x', '');
 const namespace = fc.constantFrom('shop', 'shop', ...namespaces);
 
-const existing: fc.Arbitrary<Pod> = fc
+const anyExistingPod: fc.Arbitrary<Pod> = fc
   .tuple(
     podLabels,
     fc.record({
       namespace,
-      antiAffinity: few(term),
+      antiAffinity: upToThree(term),
       ending: fc.constantFrom(false, false, false, true),
     }),
   )
@@ -91,9 +94,9 @@ const nodeLabels = fc.constantFrom(
   '',
 );
 
-/** Mostly a few Pods, now and then eleven of a kind. */
+/** Usually a few Pods, occasionally eleven identical ones. */
 const podsOfNode = fc.oneof(
-  { weight: 9, arbitrary: fc.array(existing, { maxLength: 4 }) },
+  { weight: 9, arbitrary: fc.array(anyExistingPod, { maxLength: 4 }) },
   { weight: 1, arbitrary: podLabels.map((text) => Array.from({ length: 11 }, () => pod(text))) },
 );
 
@@ -105,73 +108,83 @@ const nodeInfos: fc.Arbitrary<NodeInfo[]> = fc
     ),
   );
 
-/** A small cluster: three namespaces, up to four nodes, some without a zone. */
+/** A small cluster with three namespaces and up to four nodes, some without a zone. */
 const snapshot: fc.Arbitrary<Snapshot> = nodeInfos.map((infos) => ({
   nodeInfos: infos,
   namespaceLabels: { shop: { team: 'red' }, shop2: {} },
 }));
 
-const incoming = (parts: fc.Arbitrary<PodParts>): fc.Arbitrary<Pod> =>
-  fc.tuple(podLabels, parts).map(([text, own]) => pod(text, own));
+const anyNewPod = (parts: fc.Arbitrary<PodOptions>): fc.Arbitrary<Pod> =>
+  fc.tuple(podLabels, parts).map(([text, options]) => pod(text, options));
 
-/** A Pod that wants to be together with some and apart from others. */
-export const choosyPod = incoming(
-  fc.record({ namespace, affinity: few(term), antiAffinity: few(term) }),
+/** A Pod with random affinity and anti-affinity terms. */
+export const anyAffinityPod = anyNewPod(
+  fc.record({ namespace, affinity: upToThree(term), antiAffinity: upToThree(term) }),
 );
 
-/** A Pod that is to be spread. */
-export const spreadPod = incoming(fc.record({ namespace, spread: constraints }));
+/** A Pod with random spread constraints. */
+export const anySpreadPod = anyNewPod(fc.record({ namespace, spread: constraints }));
 
+/** The Pod to schedule (`who`) and the cluster. */
 interface Case {
   readonly who: Pod;
   readonly snapshot: Snapshot;
 }
 
-/** Each Pod has a name that no other one in its namespace has. The new one is called as one in another namespace. */
+/**
+ * Gives each Pod a name that is unique in its namespace. The new Pod deliberately shares its name
+ * with Pods in other namespaces.
+ */
 function withNames({ who, snapshot: { nodeInfos: infos, namespaceLabels } }: Case): Case {
-  const next = new Map([[who.metadata!.namespace, 1]]);
-  const named = (each: Pod): Pod => {
-    const i = next.get(each.metadata!.namespace) ?? 0;
-    next.set(each.metadata!.namespace, i + 1);
+  const nextIndex = new Map([[who.metadata!.namespace, 1]]);
+  const withName = (each: Pod): Pod => {
+    const i = nextIndex.get(each.metadata!.namespace) ?? 0;
+    nextIndex.set(each.metadata!.namespace, i + 1);
     return { ...each, metadata: { name: `pod-${i}`, ...each.metadata } };
   };
   return {
     who: { ...who, metadata: { name: 'pod-0', ...who.metadata } },
     snapshot: {
-      nodeInfos: infos.map(({ node: own, pods }) => ({ node: own, pods: pods.map(named) })),
+      nodeInfos: infos.map(({ node: nodeObject, pods }) => ({
+        node: nodeObject,
+        pods: pods.map(withName),
+      })),
       namespaceLabels,
     },
   };
 }
 
-/** Many Pods of one kind, each with a cluster of its own. */
+/** Generates 60 cases, each with a new Pod and its own cluster. */
 export function anyCases(who: fc.Arbitrary<Pod>): fc.Arbitrary<Case[]> {
   return casesOf(fc.record({ who, snapshot }).map(withNames), 60).map((cases) =>
     Object.assign(cases, {
       [fc.toStringMethod]: () =>
-        cases.map((each) => tellScene(each.who, each.snapshot.nodeInfos)).join('\n'),
+        cases.map((each) => formatScenario(each.who, each.snapshot.nodeInfos)).join('\n'),
     }),
   );
 }
 
-/** Asks a filter about each case and each of its nodes, in one crossing, and compares its answers. */
-export function expectAnswers(
+/**
+ * Runs a filter on every node of every case in one sandbox round trip, and compares the results
+ * with the model.
+ */
+export function expectModelResults(
   filter: typeof filterPodAffinity,
   cases: readonly Case[],
-  answerOf: (who: Pod, info: NodeInfo, snapshot: Snapshot) => Answer,
+  model: (who: Pod, info: NodeInfo, snapshot: Snapshot) => StatusName,
 ): void {
-  const calls = cases.flatMap(({ who, snapshot: seen }) =>
-    seen.nodeInfos.map((info) => ({ who, info, seen })),
+  const calls = cases.flatMap(({ who, snapshot: cluster }) =>
+    cluster.nodeInfos.map((info) => ({ who, info, cluster })),
   );
-  const answers = batch(
+  const outcomes = batch(
     filter,
-    calls.map(({ who, info, seen }) => [who, info.node, seen]),
+    calls.map(({ who, info, cluster }) => [who, info.node, cluster]),
   );
-  for (const [i, { who, info, seen }] of calls.entries()) {
-    const answer = answers[i]!;
-    if ('error' in answer) throw answer.error;
-    expect(nameAnswer(answer.value), `On ${info.node.metadata!.name}`).toEqual(
-      answerOf(who, info, seen),
+  for (const [i, { who, info, cluster }] of calls.entries()) {
+    const outcome = outcomes[i]!;
+    if ('error' in outcome) throw outcome.error;
+    expect(toStatusName(outcome.value), `On ${info.node.metadata!.name}`).toEqual(
+      model(who, info, cluster),
     );
   }
 }

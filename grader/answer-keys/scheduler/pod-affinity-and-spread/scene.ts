@@ -7,27 +7,33 @@ import type {
   StringMap,
 } from 'course/kit';
 
-/** A Pod to be placed and a cluster, one node a line. */
-export function tellScene(pod: Pod, nodeInfos: readonly NodeInfo[]): string {
-  return [`pod: ${podText(pod)}`, ...nodeInfos.map((info) => `node ${nodeText(info)}`)].join('\n');
+/** Formats the Pod to schedule and the cluster, one node per line, for a failure message. */
+export function formatScenario(pod: Pod, nodeInfos: readonly NodeInfo[]): string {
+  return [`pod: ${formatPod(pod)}`, ...nodeInfos.map((info) => `node ${formatNode(info)}`)].join(
+    '\n',
+  );
 }
 
-function nodeText({ node, pods }: NodeInfo): string {
-  const texts = pods.map(podText);
-  const isCrowd = texts.length > 4 && new Set(texts).size === 1;
-  const there = isCrowd ? `${texts.length} Pods ${texts[0]}` : texts.join(' and ') || 'no Pods';
-  return `${node.metadata?.name} (${labelText(node.metadata?.labels)}): ${there}`;
+function formatNode({ node, pods }: NodeInfo): string {
+  const texts = pods.map(formatPod);
+  const isRepetitive = texts.length > 4 && new Set(texts).size === 1;
+  const podList = isRepetitive
+    ? `${texts.length} Pods ${texts[0]}`
+    : texts.join(' and ') || 'no Pods';
+  return `${node.metadata?.name} (${formatLabels(node.metadata?.labels)}): ${podList}`;
 }
 
-function podText({ metadata, spec }: Pod): string {
-  const said = [
+function formatPod({ metadata, spec }: Pod): string {
+  const details = [
     metadata?.namespace === 'shop' ? '' : `in namespace ${metadata?.namespace ?? '""'}`,
     metadata?.deletionTimestamp ? 'being deleted' : '',
-    ...required(spec?.affinity?.podAffinity).map((term) => `near ${termText(term)}`),
-    ...required(spec?.affinity?.podAntiAffinity).map((term) => `away from ${termText(term)}`),
+    ...requiredTerms(spec?.affinity?.podAffinity).map((term) => `near ${formatTerm(term)}`),
+    ...requiredTerms(spec?.affinity?.podAntiAffinity).map(
+      (term) => `away from ${formatTerm(term)}`,
+    ),
     ...(spec?.topologySpreadConstraints ?? []).map((each) =>
       [
-        `${each.whenUnsatisfiable === 'DoNotSchedule' ? 'spread' : 'softly spread'} ${termText(each)}`,
+        `${each.whenUnsatisfiable === 'DoNotSchedule' ? 'spread' : 'softly spread'} ${formatTerm(each)}`,
         `maxSkew ${each.maxSkew}`,
         each.minDomains === undefined ? '' : `minDomains ${each.minDomains}`,
       ]
@@ -36,44 +42,49 @@ function podText({ metadata, spec }: Pod): string {
     ),
   ].filter(Boolean);
   const name = metadata?.name ? `${metadata.name}, ` : '';
-  return `${name}${labelText(metadata?.labels)}${said.length === 0 ? '' : ` [${said.join('; ')}]`}`;
+  return `${name}${formatLabels(metadata?.labels)}${details.length === 0 ? '' : ` [${details.join('; ')}]`}`;
 }
 
-function required(
+function requiredTerms(
   affinity: { requiredDuringSchedulingIgnoredDuringExecution?: PodAffinityTerm[] } = {},
 ): PodAffinityTerm[] {
   return affinity.requiredDuringSchedulingIgnoredDuringExecution ?? [];
 }
 
-interface Which {
+interface TermLike {
   readonly labelSelector?: LabelSelector;
   readonly topologyKey: string;
   readonly namespaces?: string[];
   readonly namespaceSelector?: LabelSelector;
 }
 
-function termText({ labelSelector, topologyKey, namespaces, namespaceSelector }: Which): string {
+function formatTerm({
+  labelSelector,
+  topologyKey,
+  namespaces,
+  namespaceSelector,
+}: TermLike): string {
   const listed = namespaces?.length ? ` in ${namespaces.join(', ')}` : '';
   const selected = namespaceSelector
-    ? ` in namespaces matching ${selectorText(namespaceSelector)}`
+    ? ` in namespaces matching ${formatSelector(namespaceSelector)}`
     : '';
-  return `${selectorText(labelSelector)}${listed}${selected} by ${topologyKey}`;
+  return `${formatSelector(labelSelector)}${listed}${selected} by ${topologyKey}`;
 }
 
-function selectorText(selector: LabelSelector | undefined): string {
+function formatSelector(selector: LabelSelector | undefined): string {
   if (!selector) return 'no Pod';
   const pairs = Object.entries(selector.matchLabels ?? {}).map(([key, value]) => `${key}=${value}`);
-  const others = (selector.matchExpressions ?? []).map(requirementText);
-  return [...pairs, ...others].join(',') || 'all';
+  const expressions = (selector.matchExpressions ?? []).map(formatRequirement);
+  return [...pairs, ...expressions].join(',') || 'all';
 }
 
-function requirementText({ key, operator, values = [] }: LabelSelectorRequirement): string {
+function formatRequirement({ key, operator, values = [] }: LabelSelectorRequirement): string {
   if (operator === 'Exists') return key;
   if (operator === 'DoesNotExist') return `!${key}`;
   return `${key}${operator === 'In' ? '=' : '!='}${values.join('|')}`;
 }
 
-function labelText(labels: StringMap = {}): string {
+function formatLabels(labels: StringMap = {}): string {
   const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
   return pairs.join(',') || 'no labels';
 }

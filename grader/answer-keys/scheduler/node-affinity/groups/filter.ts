@@ -59,9 +59,7 @@ export function testFilter(): void {
     const noNodeAffinity = { spec: { containers: [], affinity: { nodeAffinity: {} } } };
     const preferring = podPreferring(prefer(100, term(expression('zone', 'In', 'eu-1'))));
     const pods = [{}, podRequiring(), podRequiring({}), noAffinity, noNodeAffinity, preferring];
-    for (const result of callAll(
-      pods.map((pod) => ({ testNode: filterNodeAffinity, args: [pod, {}] })),
-    ))
+    for (const result of callAll(pods.map((pod) => ({ on: filterNodeAffinity, args: [pod, {}] }))))
       expect(result, 'rule 11: nothing is required').toEqual(accepted);
   });
 

@@ -45,7 +45,7 @@ export function testTerms(): void {
     ] as const;
     const results = callAll(
       cases.map(([, criteria, testNode]) => ({
-        testNode: matchNodeSelector,
+        on: matchNodeSelector,
         args: [allOf(criteria), testNode],
       })),
     );

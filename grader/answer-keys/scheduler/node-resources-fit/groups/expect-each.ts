@@ -3,21 +3,21 @@ import { expect } from 'vitest';
 import { batch } from '#suite';
 
 /**
- * Expects the same answer to all calls, which are sent together. A call that goes wrong is made again alone, so that a
- * learner reads one small case.
+ * Sends all calls in one batch and expects the same result from each. A failing call is repeated on
+ * its own, so that the learner sees one small case.
  */
-export function expectEach<Graded extends (...args: never[]) => unknown>(
-  graded: Graded,
-  calls: readonly (readonly [why: string, ...args: Parameters<Graded>])[],
+export function expectEach<Fn extends (...args: never[]) => unknown>(
+  fn: Fn,
+  calls: readonly (readonly [why: string, ...args: Parameters<Fn>])[],
   expected: unknown,
 ): void {
-  const answers = batch(
-    graded,
+  const outcomes = batch(
+    fn,
     calls.map((call) => call.slice(1)),
   );
-  for (const [i, [why, ...args]] of calls.entries()) {
-    if (deepEqual(answers[i], { value: expected })) continue;
-    expect(graded(...(args as never[])), why).toEqual(expected);
-    expect(answers[i], why).toEqual({ value: expected });
+  for (const [i, [message, ...args]] of calls.entries()) {
+    if (deepEqual(outcomes[i], { value: expected })) continue;
+    expect(fn(...(args as never[])), message).toEqual(expected);
+    expect(outcomes[i], message).toEqual({ value: expected });
   }
 }

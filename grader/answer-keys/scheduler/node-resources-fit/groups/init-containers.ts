@@ -1,24 +1,24 @@
 import type { Container, Pod } from 'course/kit';
 import { expect, it } from 'vitest';
 import { podRequest } from '#exercise/scheduler/node-resources-fit';
-import { listKindsOf } from '../kinds-of-pods.ts';
-import { container, gi, mi, pod, sidecar, startingPod } from '../objects.ts';
+import { podVariants } from '../kinds-of-pods.ts';
+import { container, gi, mi, pod, podWithInit, sidecar } from '../objects.ts';
 import { expectEach } from './expect-each.ts';
 
-/** Checks what a Pod requests in its largest moment. */
-export function checkInitContainers(): void {
+/** Tests a Pod's peak request, with init containers, sidecars and overhead. */
+export function testInitContainers(): void {
   it('counts an init container only if it requests more than the containers combined (rule 9)', () => {
-    expect(podRequest(startingPod([container({ cpu: '3' })], { cpu: '1' }, { cpu: '1' }))).toEqual({
+    expect(podRequest(podWithInit([container({ cpu: '3' })], { cpu: '1' }, { cpu: '1' }))).toEqual({
       cpu: 3000,
     });
-    expect(podRequest(startingPod([container({ cpu: '1' })], { cpu: '1' }, { cpu: '1' }))).toEqual({
+    expect(podRequest(podWithInit([container({ cpu: '1' })], { cpu: '1' }, { cpu: '1' }))).toEqual({
       cpu: 2000,
     });
   });
 
   it('finds the peak separately for each resource (rule 9)', () => {
     const init = container({ cpu: '3', memory: '1Gi' });
-    expect(podRequest(startingPod([init], { cpu: '1', memory: '2Gi' }))).toEqual({
+    expect(podRequest(podWithInit([init], { cpu: '1', memory: '2Gi' }))).toEqual({
       cpu: 3000,
       memory: 2 * gi,
     });
@@ -26,27 +26,27 @@ export function checkInitContainers(): void {
 
   it("doesn't add init containers together (rule 9)", () => {
     const inits = [container({ cpu: '2' }), container({ cpu: '3' }), container({ cpu: '1' })];
-    expect(podRequest(startingPod(inits, { cpu: '1' }))).toEqual({ cpu: 3000 });
+    expect(podRequest(podWithInit(inits, { cpu: '1' }))).toEqual({ cpu: 3000 });
   });
 
   it('compares quantities as numbers, not as strings (rule 9)', () => {
-    expect(podRequest(startingPod([container({ cpu: '900m' })], { cpu: '10' }))).toEqual({
+    expect(podRequest(podWithInit([container({ cpu: '900m' })], { cpu: '10' }))).toEqual({
       cpu: 10_000,
     });
   });
 
   it('includes a resource that only an init container requests (rule 9)', () => {
-    expect(podRequest(startingPod([container({ 'example.com/gpu': '1' })], {}))).toEqual({
+    expect(podRequest(podWithInit([container({ 'example.com/gpu': '1' })], {}))).toEqual({
       'example.com/gpu': 1,
     });
   });
 
   it('adds a sidecar to the containers (rule 10)', () => {
-    expect(podRequest(startingPod([sidecar({ cpu: '200m' })], { cpu: '1' }))).toEqual({
+    expect(podRequest(podWithInit([sidecar({ cpu: '200m' })], { cpu: '1' }))).toEqual({
       cpu: 1200,
     });
     expect(
-      podRequest(startingPod([sidecar({ cpu: '3' })], { cpu: '1' })),
+      podRequest(podWithInit([sidecar({ cpu: '3' })], { cpu: '1' })),
       'The sidecar requests more than the container, and both run at once',
     ).toEqual({ cpu: 4000 });
   });
@@ -54,15 +54,15 @@ export function checkInitContainers(): void {
   it('adds earlier sidecars to an init container, but not later ones (rule 10)', () => {
     const big = container({ cpu: '2' });
     const small = sidecar({ cpu: '500m' });
-    expect(podRequest(startingPod([small, big], { cpu: '1' })), 'The sidecar comes first').toEqual({
+    expect(podRequest(podWithInit([small, big], { cpu: '1' })), 'The sidecar comes first').toEqual({
       cpu: 2500,
     });
-    expect(podRequest(startingPod([big, small], { cpu: '1' })), 'The sidecar comes last').toEqual({
+    expect(podRequest(podWithInit([big, small], { cpu: '1' })), 'The sidecar comes last').toEqual({
       cpu: 2000,
     });
     const inits = [sidecar({ cpu: '100m' }), sidecar({ cpu: '200m' }), big, sidecar({ cpu: '1' })];
     expect(
-      podRequest(startingPod(inits, { cpu: '1' })),
+      podRequest(podWithInit(inits, { cpu: '1' })),
       'Two sidecars come first, and one comes last',
     ).toEqual({
       cpu: 2300,
@@ -71,8 +71,8 @@ export function checkInitContainers(): void {
 
   it('adds up all sidecars, with or without containers (rule 10)', () => {
     const inits = [sidecar({ cpu: '1' }), container({ cpu: '100m' }), sidecar({ cpu: '2' })];
-    expect(podRequest(startingPod(inits, { cpu: '4' }))).toEqual({ cpu: 7000 });
-    expect(podRequest(startingPod(inits)), 'A Pod with no containers').toEqual({ cpu: 3000 });
+    expect(podRequest(podWithInit(inits, { cpu: '4' }))).toEqual({ cpu: 7000 });
+    expect(podRequest(podWithInit(inits)), 'A Pod with no containers').toEqual({ cpu: 3000 });
   });
 
   it('adds a sidecar to every later init container, whatever each requests (rules 9 and 10)', () => {
@@ -81,20 +81,20 @@ export function checkInitContainers(): void {
       container({ cpu: '2' }),
       container({ cpu: '1', memory: '2Gi' }),
     ];
-    expect(podRequest(startingPod(inits, {}))).toEqual({ cpu: 3000, memory: 3 * gi });
+    expect(podRequest(podWithInit(inits, {}))).toEqual({ cpu: 3000, memory: 3 * gi });
   });
 
   it("doesn't add a finished init container to a later sidecar (rules 9 and 10)", () => {
     const inits = [container({ cpu: '3' }), sidecar({ cpu: '1' }), container({ cpu: '1' })];
-    expect(podRequest(startingPod(inits, { cpu: '1' }))).toEqual({ cpu: 3000 });
+    expect(podRequest(podWithInit(inits, { cpu: '1' }))).toEqual({ cpu: 3000 });
   });
 
   it('treats an init container as a sidecar only if its restartPolicy is Always (rule 10)', () => {
     const other = { ...container({ cpu: '2' }), restartPolicy: 'OnFailure' } as Container;
-    expect(podRequest(startingPod([other], { cpu: '1' }))).toEqual({ cpu: 2000 });
-    const usual = startingPod([container({ cpu: '2' })], { cpu: '1' });
+    expect(podRequest(podWithInit([other], { cpu: '1' }))).toEqual({ cpu: 2000 });
+    const regular = podWithInit([container({ cpu: '2' })], { cpu: '1' });
     expect(
-      podRequest({ spec: { ...usual.spec!, restartPolicy: 'Always' } }),
+      podRequest({ spec: { ...regular.spec!, restartPolicy: 'Always' } }),
       "The Pod's own restartPolicy doesn't matter",
     ).toEqual({ cpu: 2000 });
   });
@@ -105,22 +105,24 @@ export function checkInitContainers(): void {
       { ...sidecar({ cpu: '1' }), name: 'proxy' },
       { name: 'migrate', resources },
     ];
-    expect(podRequest(startingPod(inits, {}))).toEqual({ cpu: 3000 });
+    expect(podRequest(podWithInit(inits, {}))).toEqual({ cpu: 3000 });
   });
 
   it("counts every stage, whatever the Pod's purpose or progress (rules 9 and 10)", () => {
     const inits = [sidecar({ cpu: '1' }), container({ cpu: '2' })];
-    const kinds = listKindsOf(startingPod(inits, { cpu: '1', memory: '1Gi' }));
-    const calls = kinds.map(([words, who]) => [`A Pod ${words}`, who] as const);
+    const variants = podVariants(podWithInit(inits, { cpu: '1', memory: '1Gi' }));
+    const calls = variants.map(
+      ([description, testPod]) => [`A Pod ${description}`, testPod] as const,
+    );
     expectEach(podRequest, calls, { cpu: 3000, memory: gi });
   });
 
   it('adds the overhead to the peak (rule 11)', () => {
     const overhead = { cpu: '250m', memory: '120Mi' };
-    const withOverhead = (who: Pod): Pod => ({ spec: { ...who.spec!, overhead } });
+    const withOverhead = (testPod: Pod): Pod => ({ spec: { ...testPod.spec!, overhead } });
     expect(podRequest(withOverhead(pod({ cpu: '1' })))).toEqual({ cpu: 1250, memory: 120 * mi });
-    const starting = startingPod([container({ cpu: '3' })], { cpu: '1' });
-    expect(podRequest(withOverhead(starting)), 'The init container is the peak').toEqual({
+    const withInit = podWithInit([container({ cpu: '3' })], { cpu: '1' });
+    expect(podRequest(withOverhead(withInit)), 'The init container is the peak').toEqual({
       cpu: 3250,
       memory: 120 * mi,
     });
@@ -139,18 +141,18 @@ export function checkInitContainers(): void {
   });
 
   it('adds the overhead before rounding (rules 7 and 11)', () => {
-    const who: Pod = { spec: { ...pod({ cpu: '500u' }).spec!, overhead: { cpu: '500u' } } };
-    expect(podRequest(who)).toEqual({ cpu: 1 });
+    const testPod: Pod = { spec: { ...pod({ cpu: '500u' }).spec!, overhead: { cpu: '500u' } } };
+    expect(podRequest(testPod)).toEqual({ cpu: 1 });
   });
 
   it('applies ifMissing to init containers, but not to the overhead (rule 11)', () => {
     const ifMissing = { cpu: '100m' };
     expect(
-      podRequest(startingPod([sidecar(), container()]), ifMissing),
+      podRequest(podWithInit([sidecar(), container()]), ifMissing),
       'A sidecar and an init container',
     ).toEqual({ cpu: 200 });
-    const who: Pod = { spec: { containers: [{ name: 'c' }], overhead: { memory: '1Mi' } } };
-    expect(podRequest(who, ifMissing), 'A container plus overhead').toEqual({
+    const testPod: Pod = { spec: { containers: [{ name: 'c' }], overhead: { memory: '1Mi' } } };
+    expect(podRequest(testPod, ifMissing), 'A container plus overhead').toEqual({
       cpu: 100,
       memory: mi,
     });

@@ -2,10 +2,13 @@ import type { Pod } from 'course/kit';
 import { expect, it } from 'vitest';
 import { podRequest } from '#exercise/scheduler/node-resources-fit';
 import { attachCalls, copyBack, runBeside } from '#suite';
-import { container, gi, mi, pod, sidecar, startingPod } from '../objects.ts';
+import { container, gi, mi, pod, podWithInit, sidecar } from '../objects.ts';
 
-/** Plain data is copied for each call. An instance with a method stays beside the graded code, so each call gets the very same object. */
-function keepBeside(who: Pod): Pod {
+/**
+ * Creates the Pod inside the learner's sandbox, so that every call receives the same object. Plain
+ * data is copied for each call, but an instance with a method isn't.
+ */
+function pinInSandbox(testPod: Pod): Pod {
   return runBeside(
     podRequest,
     (fields: Pod) =>
@@ -15,18 +18,18 @@ function keepBeside(who: Pod): Pod {
         })(),
         fields,
       ),
-    who,
+    testPod,
   );
 }
 
-/** Checks what a Pod without init containers requests. */
-export function checkRequests(): void {
+/** Tests the requests of a Pod without init containers. */
+export function testRequests(): void {
   it("adds up the containers' requests for each resource (rule 6)", () => {
     expect(podRequest(pod({ cpu: '300m', memory: '1Gi' }, { cpu: '400m', memory: '1Gi' }))).toEqual(
       { cpu: 700, memory: 2 * gi },
     );
-    const who = pod({ cpu: '250m', memory: '64Mi' }, { cpu: '1' }, { memory: '1Gi' });
-    expect(podRequest(who), 'Not every container requests every resource').toEqual({
+    const testPod = pod({ cpu: '250m', memory: '64Mi' }, { cpu: '1' }, { memory: '1Gi' });
+    expect(podRequest(testPod), 'Not every container requests every resource').toEqual({
       cpu: 1250,
       memory: gi + 64 * mi,
     });
@@ -38,8 +41,8 @@ export function checkRequests(): void {
   });
 
   it('returns no amounts for a Pod with no requests (rule 6)', () => {
-    for (const who of [{}, pod(), pod({}), { spec: { containers: [{ name: 'c' }] } }])
-      expect(podRequest(who)).toEqual({});
+    for (const testPod of [{}, pod(), pod({}), { spec: { containers: [{ name: 'c' }] } }])
+      expect(podRequest(testPod)).toEqual({});
   });
 
   it('ignores limits (rule 6)', () => {
@@ -76,8 +79,8 @@ export function checkRequests(): void {
 
   it('applies ifMissing to each container that omits the resource (rule 8)', () => {
     const ifMissing = { cpu: '100m', memory: '200Mi' };
-    const who = pod({ cpu: '1' }, { memory: '1Gi' }, {});
-    expect(podRequest(who, ifMissing)).toEqual({ cpu: 1200, memory: gi + 400 * mi });
+    const testPod = pod({ cpu: '1' }, { memory: '1Gi' }, {});
+    expect(podRequest(testPod, ifMissing)).toEqual({ cpu: 1200, memory: gi + 400 * mi });
     expect(
       podRequest({ spec: { containers: [{ name: 'c' }] } }, ifMissing),
       'A container with no resources',
@@ -95,16 +98,16 @@ export function checkRequests(): void {
       'podRequest(web)',
       "podRequest(web, { cpu: '100m' })",
     ]);
-    const same = keepBeside(web);
+    const pinned = pinInSandbox(web);
     expect(
-      [podRequest(same).cpu ?? 0, podRequest(same, { cpu: '100m' }).cpu],
+      [podRequest(pinned).cpu ?? 0, podRequest(pinned, { cpu: '100m' }).cpu],
       'The cpu in the two results',
     ).toEqual([0, 100]);
   });
 
   it("doesn't modify the Pod or ifMissing", () => {
-    const who = startingPod([sidecar(), container({ memory: '2' })], { cpu: '1' }, {});
-    const before = [{ spec: { ...who.spec!, overhead: { cpu: '1m' } } }, { cpu: '100m' }];
+    const testPod = podWithInit([sidecar(), container({ memory: '2' })], { cpu: '1' }, {});
+    const before = [{ spec: { ...testPod.spec!, overhead: { cpu: '1m' } } }, { cpu: '100m' }];
     expect(copyBack(podRequest, ...before).args, 'Your code modified its arguments').toEqual(
       before,
     );

@@ -18,28 +18,30 @@ import {
   resources,
   totalRequest,
 } from '../any-pods.ts';
-import { listKindsOf } from '../kinds-of-pods.ts';
-import { container, gi, nodeInfo, pod, startingPod } from '../objects.ts';
+import { podVariants } from '../kinds-of-pods.ts';
+import { container, gi, nodeInfo, pod, podWithInit } from '../objects.ts';
 import { expectEach } from './expect-each.ts';
 
-/** Checks which resources of a node are too few for a Pod. */
-export function checkRoom(): void {
+/** Tests which of a node's resources are insufficient for a Pod. */
+export function testInsufficientResources(): void {
   it("reports a resource when the node's Pods leave too little for the new one (rules 1 and 4)", () => {
-    const on = nodeInfo({ cpu: '4' }, pod({ cpu: '3500m' }));
-    expect(insufficientResources(pod({ cpu: '700m' }), on)).toEqual([row('cpu', 700, 3500, 4000)]);
-    expect(insufficientResources(pod({ cpu: '400m' }), on)).toEqual([]);
+    const info = nodeInfo({ cpu: '4' }, pod({ cpu: '3500m' }));
+    expect(insufficientResources(pod({ cpu: '700m' }), info)).toEqual([
+      shortage('cpu', 700, 3500, 4000),
+    ]);
+    expect(insufficientResources(pod({ cpu: '400m' }), info)).toEqual([]);
     const gpu = pod({ 'example.com/gpu': '1' });
     expect(
       insufficientResources(gpu, nodeInfo({ 'example.com/gpu': '1' }, gpu)),
       'The only GPU is taken',
-    ).toEqual([row('example.com/gpu', 1, 1, 1)]);
+    ).toEqual([shortage('example.com/gpu', 1, 1, 1)]);
   });
 
   it('accepts a Pod that requests exactly what is left (rule 1)', () => {
-    const on = nodeInfo({ cpu: '4', memory: '8Gi' }, pod({ cpu: '3', memory: '4Gi' }));
-    expect(insufficientResources(pod({ cpu: '1', memory: '4Gi' }), on)).toEqual([]);
-    expect(insufficientResources(pod({ cpu: '1001m' }), on), 'One millicore too many').toEqual([
-      row('cpu', 1001, 3000, 4000),
+    const info = nodeInfo({ cpu: '4', memory: '8Gi' }, pod({ cpu: '3', memory: '4Gi' }));
+    expect(insufficientResources(pod({ cpu: '1', memory: '4Gi' }), info)).toEqual([]);
+    expect(insufficientResources(pod({ cpu: '1001m' }), info), 'One millicore too many').toEqual([
+      shortage('cpu', 1001, 3000, 4000),
     ]);
   });
 
@@ -48,65 +50,68 @@ export function checkRoom(): void {
     expect(insufficientResources(pod(), full)).toEqual([]);
     expect(insufficientResources(pod({ cpu: '0' }), full), 'A request of 0').toEqual([]);
     expect(insufficientResources(pod({ memory: '1' }), full)).toEqual([
-      row('memory', 1, 4 * gi, gi),
+      shortage('memory', 1, 4 * gi, gi),
     ]);
   });
 
   it('requires a Pod slot even for a Pod with no requests (rule 2)', () => {
     const [one, two] = [nodeInfo({ pods: '2' }, pod()), nodeInfo({ pods: '2' }, pod(), pod())];
     expect(insufficientResources(pod(), one), 'One slot is free').toEqual([]);
-    expect(insufficientResources(pod(), two), 'No slots are free').toEqual([places(2, 2)]);
+    expect(insufficientResources(pod(), two), 'No slots are free').toEqual([tooManyPods(2, 2)]);
     expect(
       insufficientResources({}, { node: {}, pods: [] }),
       'The node lists no Pod slots',
-    ).toEqual([places(0, 0)]);
+    ).toEqual([tooManyPods(0, 0)]);
   });
 
   it('lists every insufficient resource, in order (rules 2 and 3)', () => {
     const request = { 'ephemeral-storage': '3', memory: '2', cpu: '1m', 'example.com/gpu': '4' };
     expect(insufficientResources(pod(request), nodeInfo({ pods: '0' }))).toEqual([
-      places(0, 0),
-      row('cpu', 1, 0, 0),
-      row('memory', 2, 0, 0),
-      row('ephemeral-storage', 3, 0, 0),
-      row('example.com/gpu', 4, 0, 0),
+      tooManyPods(0, 0),
+      shortage('cpu', 1, 0, 0),
+      shortage('memory', 2, 0, 0),
+      shortage('ephemeral-storage', 3, 0, 0),
+      shortage('example.com/gpu', 4, 0, 0),
     ]);
   });
 
   it('counts Pods on the node that are still starting or being deleted (rules 2 and 4)', () => {
     const waiting: Pod = { ...pod({ cpu: '1' }), status: { phase: 'Pending' } };
-    const leaving: Pod = {
+    const terminating: Pod = {
       ...pod({ cpu: '2' }),
       metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' },
       status: { phase: 'Running' },
     };
-    const on = nodeInfo({ cpu: '3', pods: '2' }, waiting, leaving);
-    expect(insufficientResources(pod({ cpu: '1' }), on)).toEqual([
-      places(2, 2),
-      row('cpu', 1000, 3000, 3000),
+    const info = nodeInfo({ cpu: '3', pods: '2' }, waiting, terminating);
+    expect(insufficientResources(pod({ cpu: '1' }), info)).toEqual([
+      tooManyPods(2, 2),
+      shortage('cpu', 1000, 3000, 3000),
     ]);
   });
 
   it('treats every kind of Pod the same (rules 1, 2 and 4)', () => {
-    const plain = pod({ cpu: '1' });
-    const fill = (who: Pod) => nodeInfo({ cpu: '1', pods: '1' }, who);
-    const calls = listKindsOf(plain).flatMap(([words, who]) => [
-      [`The node has a Pod ${words}`, plain, fill(who)] as const,
-      [`The new Pod is one ${words}`, who, fill(plain)] as const,
+    const base = pod({ cpu: '1' });
+    const fullNodeWith = (testPod: Pod) => nodeInfo({ cpu: '1', pods: '1' }, testPod);
+    const calls = podVariants(base).flatMap(([description, testPod]) => [
+      [`The node has a Pod ${description}`, base, fullNodeWith(testPod)] as const,
+      [`The new Pod is one ${description}`, testPod, fullNodeWith(base)] as const,
     ]);
-    expectEach(insufficientResources, calls, [places(1, 1), row('cpu', 1000, 1000, 1000)]);
+    expectEach(insufficientResources, calls, [
+      tooManyPods(1, 1),
+      shortage('cpu', 1000, 1000, 1000),
+    ]);
   });
 
   it('counts every Pod on a large node, down to the byte (rules 2 and 4)', () => {
     const many = Array.from({ length: 120 }, () => pod({ memory: '1000000001' }));
-    const on = nodeInfo({ memory: '120000000120', pods: '250' }, ...many);
+    const info = nodeInfo({ memory: '120000000120', pods: '250' }, ...many);
     attachCalls(() => [
       `insufficientResources(pod, nodeInfo)
   The node has 250 Pod slots and 120000000120 bytes of memory.
   Each of its 120 Pods requests 1000000001 bytes, and the new Pod requests 1.`,
     ]);
-    expect(insufficientResources(pod({ memory: '1' }), on)).toEqual([
-      row('memory', 1, 120_000_000_120, 120_000_000_120),
+    expect(insufficientResources(pod({ memory: '1' }), info)).toEqual([
+      shortage('memory', 1, 120_000_000_120, 120_000_000_120),
     ]);
   });
 
@@ -115,78 +120,85 @@ export function checkRoom(): void {
       const { node, pods } = nodeInfo({ 'example.com/gpu': gpus });
       return { node: { metadata: { name: 'n1', uid: 'u1' }, ...node }, pods };
     };
-    const who = pod({ 'example.com/gpu': '1' });
-    expect(insufficientResources(who, withGpus('1')), 'At first').toEqual([]);
-    expect(insufficientResources(who, withGpus('0')), 'The GPU has failed').toEqual([
-      row('example.com/gpu', 1, 0, 0),
+    const testPod = pod({ 'example.com/gpu': '1' });
+    expect(insufficientResources(testPod, withGpus('1')), 'At first').toEqual([]);
+    expect(insufficientResources(testPod, withGpus('0')), 'The GPU has failed').toEqual([
+      shortage('example.com/gpu', 1, 0, 0),
     ]);
   });
 
   it('uses podRequest for each Pod on the node (rule 4)', () => {
     const first: Pod = { spec: { ...pod({ cpu: '1' }).spec!, overhead: { cpu: '250m' } } };
-    const second = startingPod([container({ cpu: '2' })], { cpu: '500m' });
+    const second = podWithInit([container({ cpu: '2' })], { cpu: '500m' });
     const third = pod({ cpu: '100m' }, { cpu: '200m' });
-    const used = cpuOf(first) + cpuOf(second) + cpuOf(third);
-    const on = nodeInfo({ cpu: '4' }, first, second, third);
-    expect(insufficientResources(pod({ cpu: '4' }), on)).toEqual([row('cpu', 4000, used, 4000)]);
+    const used = cpuRequest(first) + cpuRequest(second) + cpuRequest(third);
+    const info = nodeInfo({ cpu: '4' }, first, second, third);
+    expect(insufficientResources(pod({ cpu: '4' }), info)).toEqual([
+      shortage('cpu', 4000, used, 4000),
+    ]);
   });
 
   it('uses the new requests of a Pod recreated with the same name (rule 4)', () => {
     const web = (cpu: string): Pod => ({ ...pod({ cpu }), metadata: { name: 'web-0' } });
     const used = ['1', '3'].map((cpu) => {
-      const on = nodeInfo({ cpu: '4' }, web(cpu));
-      return insufficientResources(pod({ cpu: '4' }), on)[0]?.used;
+      const info = nodeInfo({ cpu: '4' }, web(cpu));
+      return insufficientResources(pod({ cpu: '4' }), info)[0]?.used;
     });
     expect(used, '`used` before and after').toEqual([1000, 3000]);
   });
 
   it('rounds the request of each Pod on the node separately (rule 4)', () => {
-    const on = nodeInfo({ cpu: '2m' }, pod({ cpu: '100u' }), pod({ cpu: '100u' }));
-    expect(insufficientResources(pod({ cpu: '1m' }), on)).toEqual([row('cpu', 1, 2, 2)]);
+    const info = nodeInfo({ cpu: '2m' }, pod({ cpu: '100u' }), pod({ cpu: '100u' }));
+    expect(insufficientResources(pod({ cpu: '1m' }), info)).toEqual([shortage('cpu', 1, 2, 2)]);
   });
 
   it("uses the node's allocatable resources, not its capacity (rule 5)", () => {
     const status = { allocatable: { pods: '110', cpu: '1' }, capacity: { pods: '110', cpu: '8' } };
-    const on: NodeInfo = { node: { status }, pods: [] };
-    expect(insufficientResources(pod({ cpu: '2' }), on)).toEqual([row('cpu', 2000, 0, 1000)]);
+    const info: NodeInfo = { node: { status }, pods: [] };
+    expect(insufficientResources(pod({ cpu: '2' }), info)).toEqual([
+      shortage('cpu', 2000, 0, 1000),
+    ]);
   });
 
   it("treats a resource that the node doesn't list as 0 (rule 5)", () => {
     const status = { allocatable: { pods: '110' }, capacity: { 'example.com/gpu': '1' } };
-    const on: NodeInfo = { node: { status }, pods: [] };
-    expect(insufficientResources(pod({ 'example.com/gpu': '1' }), on)).toEqual([
-      row('example.com/gpu', 1, 0, 0),
+    const info: NodeInfo = { node: { status }, pods: [] };
+    expect(insufficientResources(pod({ 'example.com/gpu': '1' }), info)).toEqual([
+      shortage('example.com/gpu', 1, 0, 0),
     ]);
   });
 
   it('handles a node with more Pods than slots (rule 2)', () => {
-    const on = nodeInfo({ pods: '1', cpu: '4' }, pod(), pod());
-    expect(insufficientResources(pod({ cpu: '1' }), on)).toEqual([places(2, 1)]);
+    const info = nodeInfo({ pods: '1', cpu: '4' }, pod(), pod());
+    expect(insufficientResources(pod({ cpu: '1' }), info)).toEqual([tooManyPods(2, 1)]);
   });
 
   it('accepts a request of 0 for an extended resource too (rule 1)', () => {
-    const on = nodeInfo({}, pod({ 'example.com/gpu': '1' }));
-    expect(insufficientResources(pod({ 'example.com/gpu': '0' }), on)).toEqual([]);
-    expect(insufficientResources(pod(), on), "The new Pod doesn't mention the GPU").toEqual([]);
+    const info = nodeInfo({}, pod({ 'example.com/gpu': '1' }));
+    expect(insufficientResources(pod({ 'example.com/gpu': '0' }), info)).toEqual([]);
+    expect(insufficientResources(pod(), info), "The new Pod doesn't mention the GPU").toEqual([]);
   });
 
   it('keeps a separate total for each resource, whatever its name (rules 3 and 4)', () => {
     const [gpu, pages] = ['example.com/gpu', 'hugepages-2Mi'];
-    const on = nodeInfo(
+    const info = nodeInfo(
       { cpu: '4', [gpu]: '2', [pages]: '4' },
       pod({ [gpu]: '1' }),
       pod({ [pages]: '3' }),
       pod({ [gpu]: '1' }),
     );
-    const rows = insufficientResources(pod({ cpu: '1', [pages]: '2', [gpu]: '1' }), on);
-    expect(sortRows(rows), 'In any order').toEqual([row(gpu, 1, 2, 2), row(pages, 2, 3, 4)]);
+    const rows = insufficientResources(pod({ cpu: '1', [pages]: '2', [gpu]: '1' }), info);
+    expect(sortRows(rows), 'In any order').toEqual([
+      shortage(gpu, 1, 2, 2),
+      shortage(pages, 2, 3, 4),
+    ]);
   });
 
   it('uses podRequest for the new Pod (rule 4)', () => {
-    const { spec } = startingPod([container({ cpu: '2' })], { cpu: '1' }, { cpu: '1500m' });
-    const who: Pod = { spec: { ...spec!, overhead: { cpu: '250m' } } };
-    const tooMuch = row('cpu', cpuOf(who), 0, 500);
-    expect(insufficientResources(who, nodeInfo({ cpu: '500m' }))).toEqual([tooMuch]);
+    const { spec } = podWithInit([container({ cpu: '2' })], { cpu: '1' }, { cpu: '1500m' });
+    const testPod: Pod = { spec: { ...spec!, overhead: { cpu: '250m' } } };
+    const tooMuch = shortage('cpu', cpuRequest(testPod), 0, 500);
+    expect(insufficientResources(testPod, nodeInfo({ cpu: '500m' }))).toEqual([tooMuch]);
   });
 
   it('counts a Pod on the node that has no requests as using nothing (rule 4)', () => {
@@ -199,8 +211,8 @@ export function checkRoom(): void {
   });
 
   it('reports every reason through filterResources (rule 3)', () => {
-    const on = nodeInfo({ pods: '1', cpu: '1' }, pod({ cpu: '1' }));
-    expect(filterResources(pod({ memory: '1Gi', cpu: '1m' }), on)).toEqual({
+    const info = nodeInfo({ pods: '1', cpu: '1' }, pod({ cpu: '1' }));
+    expect(filterResources(pod({ memory: '1Gi', cpu: '1m' }), info)).toEqual({
       code: 'Unschedulable',
       reasons: ['Too many pods', 'Insufficient cpu', 'Insufficient memory'],
     });
@@ -220,38 +232,41 @@ export function checkRoom(): void {
 
   it('handles random Pods and nodes', () => {
     const property = fc.property(anySingleContainerCases, (cases) => {
-      const answers = batch(
+      const outcomes = batch(
         insufficientResources,
         cases.map(({ life, nodes }) => [createPod(life), createNodeInfo(nodes[0]!)]),
       );
       for (const [i, { life, nodes }] of cases.entries()) {
-        const answer = answers[i]!;
-        if ('error' in answer) throw answer.error;
-        const on = nodes[0]!;
+        const outcome = outcomes[i]!;
+        if ('error' in outcome) throw outcome.error;
+        const info = nodes[0]!;
         const rows = resources.map((name) =>
-          row(
+          shortage(
             name,
             peakRequest(life, name),
-            totalRequest(on.lives, name),
-            getAllocatable(on, name),
+            totalRequest(info.lives, name),
+            getAllocatable(info, name),
           ),
         );
-        const short = [places(on.lives.length, on.places), ...rows].filter(
+        const expected = [tooManyPods(info.lives.length, info.places), ...rows].filter(
           ({ requested, used, capacity }) => requested > 0 && requested + used > capacity,
         );
-        expect(sortRows(answer.value), describeCase(life, on)).toEqual(sortRows(short));
+        expect(sortRows(outcome.value), describeCase(life, info)).toEqual(sortRows(expected));
       }
     });
     fc.assert(property, { numRuns: 1 });
   });
 }
 
-/** This group is the first step, so it must pass while `podRequest` knows only one container. Later groups judge that function. */
-function cpuOf(who: Pod): number {
-  return podRequest(who).cpu ?? 0;
+/**
+ * Uses the learner's own `podRequest`. This group is the first step, so it must pass while that
+ * function handles only one container. Later groups test the rest.
+ */
+function cpuRequest(testPod: Pod): number {
+  return podRequest(testPod).cpu ?? 0;
 }
 
-function row(
+function shortage(
   resource: string,
   requested: number,
   used: number,
@@ -260,12 +275,15 @@ function row(
   return { resource, reason: `Insufficient ${resource}`, requested, used, capacity };
 }
 
-/** The order of what is not ordinary depends on the order in which the containers name it. */
+/**
+ * Sorts rows by resource, because the order of extended resources depends on the order in which the
+ * containers list them.
+ */
 function sortRows(rows: unknown): unknown {
   if (!Array.isArray(rows)) return rows;
   return rows.toSorted((a, b) => `${a?.resource}`.localeCompare(`${b?.resource}`));
 }
 
-function places(used: number, capacity: number): InsufficientResource {
+function tooManyPods(used: number, capacity: number): InsufficientResource {
   return { resource: 'pods', reason: 'Too many pods', requested: 1, used, capacity };
 }

@@ -4,30 +4,31 @@ import { expect, it } from 'vitest';
 import { scoreLeastAllocated } from '#exercise/scheduler/node-resources-fit';
 import { attachCalls, batch, copyBack } from '#suite';
 import { anyCases, createNodeInfo, createPod, describeCase, expectedScore } from '../any-pods.ts';
-import { listKindsOf } from '../kinds-of-pods.ts';
-import { nodeInfo, pod, startingPod } from '../objects.ts';
+import { podVariants } from '../kinds-of-pods.ts';
+import { nodeInfo, pod, podWithInit } from '../objects.ts';
 import { expectEach } from './expect-each.ts';
 
-/** Checks how many points each node gets for what would be left on it. */
-export function checkScore(): void {
-  const three = pod({ cpu: '1', memory: '2000' }, { cpu: '2', memory: '3000' });
+/** Tests least-allocated scoring, which favors the nodes with the most resources left. */
+export function testScore(): void {
+  const threeCpuPod = pod({ cpu: '1', memory: '2000' }, { cpu: '2', memory: '3000' });
 
   it('gives a higher score to a node with more left over (rules 12 and 13)', () => {
     const small = nodeInfo({ cpu: '4', memory: '10000' });
     const large = nodeInfo({ cpu: '6', memory: '10000' });
     expect(
-      scoreLeastAllocated(three, [small, large]),
+      scoreLeastAllocated(threeCpuPod, [small, large]),
       'The first node scores 25 for cpu and 50 for memory. The second scores 50 and 50',
     ).toEqual([37, 50]);
-    expect(scoreLeastAllocated(three, [large, small]), 'The same nodes in reverse order').toEqual([
-      50, 37,
-    ]);
+    expect(
+      scoreLeastAllocated(threeCpuPod, [large, small]),
+      'The same nodes in reverse order',
+    ).toEqual([50, 37]);
   });
 
   it("rounds down each resource's score, then the node's (rules 12 and 13)", () => {
-    const on = nodeInfo({ cpu: '3', memory: '3' });
+    const info = nodeInfo({ cpu: '3', memory: '3' });
     expect(
-      scoreLeastAllocated(pod({ cpu: '1', memory: '2' }), [on]),
+      scoreLeastAllocated(pod({ cpu: '1', memory: '2' }), [info]),
       '66 for cpu and 33 for memory',
     ).toEqual([49]);
   });
@@ -38,24 +39,28 @@ export function checkScore(): void {
       nodeInfo({ cpu: '10', memory: '50000' }, pod({ cpu: '3', memory: '5000' })),
     ];
     expect(
-      scoreLeastAllocated(three, nodes),
+      scoreLeastAllocated(threeCpuPod, nodes),
       'The first node scores 40 for cpu and 75 for memory. The second scores 40 and 80',
     ).toEqual([57, 60]);
   });
 
   it('counts a Pod on the node that is being deleted (rules 4 and 12)', () => {
-    const leaving: Pod = {
+    const terminating: Pod = {
       ...pod({ cpu: '3', memory: '0' }),
       metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' },
     };
-    const on = nodeInfo({ cpu: '10', memory: '20000' }, leaving);
-    expect(scoreLeastAllocated(three, [on]), '40 for cpu and 75 for memory').toEqual([57]);
+    const info = nodeInfo({ cpu: '10', memory: '20000' }, terminating);
+    expect(scoreLeastAllocated(threeCpuPod, [info]), '40 for cpu and 75 for memory').toEqual([57]);
   });
 
   it('counts every kind of Pod on the node (rules 4 and 12)', () => {
-    const calls = listKindsOf(pod({ cpu: '3', memory: '0' })).map(([words, who]) => {
-      const nodes = [nodeInfo({ cpu: '10', memory: '20000' }, who)];
-      return [`The node has a Pod ${words}: 40 for cpu and 75 for memory`, three, nodes] as const;
+    const calls = podVariants(pod({ cpu: '3', memory: '0' })).map(([description, testPod]) => {
+      const nodes = [nodeInfo({ cpu: '10', memory: '20000' }, testPod)];
+      return [
+        `The node has a Pod ${description}: 40 for cpu and 75 for memory`,
+        threeCpuPod,
+        nodes,
+      ] as const;
     });
     expectEach(scoreLeastAllocated, calls, [57]);
   });
@@ -65,32 +70,34 @@ export function checkScore(): void {
     attachCalls(() => [
       'scoreLeastAllocated(pod, nodeInfos), with 110 empty 4-CPU nodes and a Pod that requests 3 CPUs',
     ]);
-    expect(scoreLeastAllocated(three, nodes)[109], "The last node's score").toBe(25);
+    expect(scoreLeastAllocated(threeCpuPod, nodes)[109], "The last node's score").toBe(25);
   });
 
   it("uses the node's allocatable resources as its capacity (rules 5 and 12)", () => {
     const allocatable = { cpu: '4', memory: '10000' };
     const status = { allocatable, capacity: { cpu: '6', memory: '20000' } };
     expect(
-      scoreLeastAllocated(three, [{ node: { status }, pods: [] }]),
+      scoreLeastAllocated(threeCpuPod, [{ node: { status }, pods: [] }]),
       '25 for cpu and 50 for memory',
     ).toEqual([37]);
   });
 
   it('multiplies by 100 before dividing, to avoid rounding errors (rule 12)', () => {
-    const on = nodeInfo({ cpu: '1' });
-    expect(scoreLeastAllocated(pod({ cpu: '900m' }), [on], { cpu: 1 })).toEqual([10]);
-    expect(scoreLeastAllocated(pod({ cpu: '430m' }), [on], { cpu: 1 })).toEqual([57]);
-    expect(scoreLeastAllocated(pod({ cpu: '710m' }), [on], { cpu: 1 })).toEqual([29]);
+    const info = nodeInfo({ cpu: '1' });
+    expect(scoreLeastAllocated(pod({ cpu: '900m' }), [info], { cpu: 1 })).toEqual([10]);
+    expect(scoreLeastAllocated(pod({ cpu: '430m' }), [info], { cpu: 1 })).toEqual([57]);
+    expect(scoreLeastAllocated(pod({ cpu: '710m' }), [info], { cpu: 1 })).toEqual([29]);
   });
 
   it('counts a resource more if it has a higher weight (rule 13)', () => {
     const nodes = [nodeInfo({ cpu: '4', memory: '10000' })];
     expect(
-      scoreLeastAllocated(three, nodes, { memory: 2, cpu: 1 }),
+      scoreLeastAllocated(threeCpuPod, nodes, { memory: 2, cpu: 1 }),
       '25 for cpu, and 50 for memory with weight 2',
     ).toEqual([41]);
-    expect(scoreLeastAllocated(three, nodes, { cpu: 1 }), 'Only cpu has a weight').toEqual([25]);
+    expect(scoreLeastAllocated(threeCpuPod, nodes, { cpu: 1 }), 'Only cpu has a weight').toEqual([
+      25,
+    ]);
   });
 
   it('scores an overcommitted resource as 0, never less (rule 12)', () => {
@@ -105,56 +112,64 @@ export function checkScore(): void {
   });
 
   it('treats a container with no requests as requesting 100m and 200Mi (rule 14)', () => {
-    const silent = pod({});
-    const on = (...pods: Pod[]) => nodeInfo({ cpu: '1', memory: '2000Mi' }, ...pods);
+    const noRequests = pod({});
+    const nodeWith = (...pods: Pod[]) => nodeInfo({ cpu: '1', memory: '2000Mi' }, ...pods);
     expect(
-      scoreLeastAllocated(silent, [on()]),
+      scoreLeastAllocated(noRequests, [nodeWith()]),
       'The new Pod has such a container, and the node is empty',
     ).toEqual([90]);
     expect(
-      scoreLeastAllocated(silent, [on(silent, pod({}, {}))]),
+      scoreLeastAllocated(noRequests, [nodeWith(noRequests, pod({}, {}))]),
       'The node has three such containers, and each one also counts as 100m and 200Mi',
     ).toEqual([60]);
     expect(
-      scoreLeastAllocated(pod({ cpu: '500m' }), [on()]),
+      scoreLeastAllocated(pod({ cpu: '500m' }), [nodeWith()]),
       'Only the memory request is missing',
     ).toEqual([70]);
-    expect(scoreLeastAllocated(pod({ cpu: '0', memory: '0' }), [on()]), 'Requests of 0').toEqual([
-      100,
-    ]);
+    expect(
+      scoreLeastAllocated(pod({ cpu: '0', memory: '0' }), [nodeWith()]),
+      'Requests of 0',
+    ).toEqual([100]);
   });
 
   it("leaves out the weight of a resource that doesn't count (rule 13)", () => {
     expect(
-      scoreLeastAllocated(three, [nodeInfo({ memory: '10000' })]),
+      scoreLeastAllocated(threeCpuPod, [nodeInfo({ memory: '10000' })]),
       'The node has no cpu',
     ).toEqual([50]);
     expect(
-      scoreLeastAllocated(three, [{ node: {}, pods: [] }]),
+      scoreLeastAllocated(threeCpuPod, [{ node: {}, pods: [] }]),
       'The node has no resources',
     ).toEqual([0]);
     const weights = { cpu: 1, memory: 1, 'example.com/gpu': 1 };
-    const on = nodeInfo({ cpu: '6', memory: '10000', 'example.com/gpu': '10' });
-    expect(scoreLeastAllocated(three, [on], weights), 'The Pod requests no GPU').toEqual([50]);
-    const two = pod({ cpu: '3', memory: '5000', 'example.com/gpu': '2' });
-    expect(scoreLeastAllocated(two, [on], weights), 'The Pod requests 2 of 10 GPUs').toEqual([60]);
+    const info = nodeInfo({ cpu: '6', memory: '10000', 'example.com/gpu': '10' });
+    expect(scoreLeastAllocated(threeCpuPod, [info], weights), 'The Pod requests no GPU').toEqual([
+      50,
+    ]);
+    const twoGpuPod = pod({ cpu: '3', memory: '5000', 'example.com/gpu': '2' });
+    expect(
+      scoreLeastAllocated(twoGpuPod, [info], weights),
+      'The Pod requests 2 of 10 GPUs',
+    ).toEqual([60]);
   });
 
   it('skips a resource that the node lists as 0 (rule 13)', () => {
-    expect(scoreLeastAllocated(three, [nodeInfo({ cpu: '0', memory: '10000' })])).toEqual([50]);
+    expect(scoreLeastAllocated(threeCpuPod, [nodeInfo({ cpu: '0', memory: '10000' })])).toEqual([
+      50,
+    ]);
   });
 
   it('scores a resource that no Pod requests as entirely free (rules 12 and 13)', () => {
-    const on = nodeInfo({ cpu: '6', 'ephemeral-storage': '1Gi' });
+    const info = nodeInfo({ cpu: '6', 'ephemeral-storage': '1Gi' });
     expect(
-      scoreLeastAllocated(three, [on], { cpu: 1, 'ephemeral-storage': 1 }),
+      scoreLeastAllocated(threeCpuPod, [info], { cpu: 1, 'ephemeral-storage': 1 }),
       '50 for cpu and 100 for ephemeral-storage',
     ).toEqual([75]);
   });
 
   it("counts the cpu of the node's Pods even if the new Pod requests 0 (rules 12 and 13)", () => {
-    const on = nodeInfo({ cpu: '4' }, pod({ cpu: '3' }));
-    expect(scoreLeastAllocated(pod({ cpu: '0' }), [on])).toEqual([25]);
+    const info = nodeInfo({ cpu: '4' }, pod({ cpu: '3' }));
+    expect(scoreLeastAllocated(pod({ cpu: '0' }), [info])).toEqual([25]);
   });
 
   it("scores an extended resource using its weight and the node's Pods (rules 12 and 13)", () => {
@@ -170,26 +185,26 @@ export function checkScore(): void {
   });
 
   it('includes init containers and overhead, with the scoring defaults (rules 12 and 14)', () => {
-    const { spec } = startingPod([{ name: 'proxy', restartPolicy: 'Always' }], { cpu: '100m' });
-    const who: Pod = { spec: { ...spec!, overhead: { cpu: '50m' } } };
+    const { spec } = podWithInit([{ name: 'proxy', restartPolicy: 'Always' }], { cpu: '100m' });
+    const testPod: Pod = { spec: { ...spec!, overhead: { cpu: '50m' } } };
     expect(
-      scoreLeastAllocated(who, [nodeInfo({ cpu: '1' }, who)], { cpu: 1 }),
+      scoreLeastAllocated(testPod, [nodeInfo({ cpu: '1' }, testPod)], { cpu: 1 }),
       'Each of the two Pods counts as 250m',
     ).toEqual([50]);
   });
 
   it("handles byte counts that don't fit in 32 bits (rule 12)", () => {
-    const on = nodeInfo({ memory: '4Ti' }, pod({ memory: '2Ti' }));
-    expect(scoreLeastAllocated(pod({ memory: '1Ti' }), [on])).toEqual([25]);
+    const info = nodeInfo({ memory: '4Ti' }, pod({ memory: '2Ti' }));
+    expect(scoreLeastAllocated(pod({ memory: '1Ti' }), [info])).toEqual([25]);
   });
 
   it('returns no scores if there are no nodes', () => {
-    expect(scoreLeastAllocated(three, [])).toEqual([]);
+    expect(scoreLeastAllocated(threeCpuPod, [])).toEqual([]);
   });
 
   it("doesn't modify the Pod or the nodes", () => {
     const nodes = [nodeInfo({ cpu: '4' }, pod({}), pod({ cpu: '1' })), nodeInfo({ cpu: '8' })];
-    const before = [three, nodes, { cpu: 2 }];
+    const before = [threeCpuPod, nodes, { cpu: 2 }];
     expect(
       copyBack(scoreLeastAllocated, ...before).args,
       'Your code modified its arguments',
@@ -198,7 +213,7 @@ export function checkScore(): void {
 
   it('handles random Pods and nodes', () => {
     const property = fc.property(anyCases, (cases) => {
-      const answers = batch(
+      const outcomes = batch(
         scoreLeastAllocated,
         cases.map(({ life, nodes, weights }) => [
           createPod(life),
@@ -206,12 +221,12 @@ export function checkScore(): void {
           weights,
         ]),
       );
-      for (const [i, one] of cases.entries()) {
-        const answer = answers[i]!;
-        if ('error' in answer) throw answer.error;
-        const scores = one.nodes.map((on) => expectedScore(one, on));
-        const about = `The weights are ${JSON.stringify(one.weights)}. ${describeCase(one.life, ...one.nodes)}`;
-        expect(answer.value, about).toEqual(scores);
+      for (const [i, testCase] of cases.entries()) {
+        const outcome = outcomes[i]!;
+        if ('error' in outcome) throw outcome.error;
+        const scores = testCase.nodes.map((info) => expectedScore(testCase, info));
+        const message = `The weights are ${JSON.stringify(testCase.weights)}. ${describeCase(testCase.life, ...testCase.nodes)}`;
+        expect(outcome.value, message).toEqual(scores);
       }
     });
     fc.assert(property, { numRuns: 1 });

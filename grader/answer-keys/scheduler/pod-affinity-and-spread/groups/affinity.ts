@@ -1,48 +1,55 @@
 import { expect, it } from 'vitest';
 import { filterPodAffinity } from '#exercise/scheduler/pod-affinity-and-spread';
 import { copyBack } from '#suite';
-import { askAffinity, breaksAffinity, fits } from '../ask.ts';
+import { breaksAffinity, fits, runAffinityFilter } from '../ask.ts';
 import { node, pod, selector, term } from '../objects.ts';
 
-/** Checks that a Pod comes only into a domain of the Pods that it wants to be near. */
-export function checkAffinity(): void {
+/** Tests that a Pod fits only in domains that contain Pods matching its affinity terms. */
+export function testAffinity(): void {
   const db = pod('app=db');
   const toDb = pod('app=web', { affinity: [term('app=db', 'zone')] });
 
   it("accepts every node in the other Pod's zone, and no others (rules 2 and 3)", () => {
     const nodes = [node('a', 'zone=1', db), node('b', 'zone=1'), node('c', 'zone=2')];
-    expect(askAffinity(toDb, nodes)).toEqual({ a: fits, b: fits, c: breaksAffinity });
+    expect(runAffinityFilter(toDb, nodes)).toEqual({ a: fits, b: fits, c: breaksAffinity });
   });
 
   it('accepts every node for a Pod with no terms (rule 3)', () => {
-    const choosy = pod('app=db', { affinity: [term('app=cache', 'zone')] });
-    const nodes = [node('a', 'zone=1', choosy), node('b', '')];
-    expect(askAffinity(pod('app=web'), nodes)).toEqual({ a: fits, b: fits });
-    expect(askAffinity({}, nodes), 'A Pod with no labels or spec').toEqual({ a: fits, b: fits });
+    const dbWithAffinity = pod('app=db', { affinity: [term('app=cache', 'zone')] });
+    const nodes = [node('a', 'zone=1', dbWithAffinity), node('b', '')];
+    expect(runAffinityFilter(pod('app=web'), nodes)).toEqual({ a: fits, b: fits });
+    expect(runAffinityFilter({}, nodes), 'A Pod with no labels or spec').toEqual({
+      a: fits,
+      b: fits,
+    });
   });
 
   it('requires the same node if the topology key is the hostname (rule 2)', () => {
-    const who = pod('app=web', { affinity: [term('app=db', 'host')] });
+    const newPod = pod('app=web', { affinity: [term('app=db', 'host')] });
     const nodes = [node('a', 'zone=1,host=a', db), node('b', 'zone=1,host=b')];
-    expect(askAffinity(who, nodes)).toEqual({ a: fits, b: breaksAffinity });
+    expect(runAffinityFilter(newPod, nodes)).toEqual({ a: fits, b: breaksAffinity });
   });
 
   it('rejects a node without the label, even if the other Pod is on it (rule 3)', () => {
     const nodes = [node('a', 'zone=1', db), node('b', 'rack=1', db), node('c', '')];
-    expect(askAffinity(toDb, nodes)).toEqual({ a: fits, b: breaksAffinity, c: breaksAffinity });
+    expect(runAffinityFilter(toDb, nodes)).toEqual({
+      a: fits,
+      b: breaksAffinity,
+      c: breaksAffinity,
+    });
   });
 
   it('counts a Pod only if it matches all the terms (rule 1)', () => {
-    const who = pod('', { affinity: [term('app=db', 'zone'), term('tier=back', 'zone')] });
+    const newPod = pod('', { affinity: [term('app=db', 'zone'), term('tier=back', 'zone')] });
     const nodes = [
       node('a', 'zone=1', db, pod('tier=back')),
       node('b', 'zone=2', pod('app=db,tier=back')),
     ];
-    expect(askAffinity(who, nodes)).toEqual({ a: breaksAffinity, b: fits });
+    expect(runAffinityFilter(newPod, nodes)).toEqual({ a: breaksAffinity, b: fits });
   });
 
   it('requires the right domain for every term (rule 2)', () => {
-    const who = pod('', { affinity: [term('app=db', 'zone'), term('app=db', 'rack')] });
+    const newPod = pod('', { affinity: [term('app=db', 'zone'), term('app=db', 'rack')] });
     const nodes = [
       node('a', 'zone=1,rack=2', db),
       node('b', 'zone=1,rack=1'),
@@ -50,7 +57,7 @@ export function checkAffinity(): void {
       node('d', 'zone=1'),
       node('e', 'zone=1,rack=2'),
     ];
-    expect(askAffinity(who, nodes)).toEqual({
+    expect(runAffinityFilter(newPod, nodes)).toEqual({
       a: fits,
       e: fits,
       b: breaksAffinity,
@@ -60,13 +67,13 @@ export function checkAffinity(): void {
   });
 
   it('lets a different Pod satisfy each term (rule 2)', () => {
-    const who = pod('', { affinity: [term('app=db', 'zone'), term('app=db', 'rack')] });
+    const newPod = pod('', { affinity: [term('app=db', 'zone'), term('app=db', 'rack')] });
     const nodes = [
       node('a', 'zone=1,rack=1', db),
       node('b', 'zone=2,rack=2', db),
       node('c', 'zone=1,rack=2'),
     ];
-    expect(askAffinity(who, nodes)).toEqual({ a: fits, b: fits, c: fits });
+    expect(runAffinityFilter(newPod, nodes)).toEqual({ a: fits, b: fits, c: fits });
   });
 
   it('counts a Pod in another namespace only if the term covers that namespace (rule 1)', () => {
@@ -74,38 +81,41 @@ export function checkAffinity(): void {
       node('a', 'zone=1', pod('app=db', { namespace: 'bank' })),
       node('b', 'zone=2', db),
     ];
-    expect(askAffinity(toDb, nodes)).toEqual({ a: breaksAffinity, b: fits });
+    expect(runAffinityFilter(toDb, nodes)).toEqual({ a: breaksAffinity, b: fits });
     const toRed = { namespaceSelector: selector('team=red') };
-    const who = pod('app=web', { affinity: [term('app=db', 'zone', toRed)] });
+    const newPod = pod('app=web', { affinity: [term('app=db', 'zone', toRed)] });
     expect(
-      askAffinity(who, nodes, { bank: { team: 'red' } }),
+      runAffinityFilter(newPod, nodes, { bank: { team: 'red' } }),
       "The term selects the red team's namespaces, and bank is the only one",
     ).toEqual({ a: fits, b: breaksAffinity });
     const toListed = [term('app=db', 'zone', { ...toRed, namespaces: ['bank'] })];
     expect(
-      askAffinity(pod('app=web', { affinity: toListed }), nodes, { shop: { team: 'red' } }),
+      runAffinityFilter(pod('app=web', { affinity: toListed }), nodes, { shop: { team: 'red' } }),
       'The term lists bank and selects shop',
     ).toEqual({ a: fits, b: fits });
   });
 
   it('treats a label with an empty value as a domain (rule 2)', () => {
     const nodes = [node('a', 'zone=', db), node('b', 'zone='), node('c', '')];
-    expect(askAffinity(toDb, nodes)).toEqual({ a: fits, b: fits, c: breaksAffinity });
+    expect(runAffinityFilter(toDb, nodes)).toEqual({ a: fits, b: fits, c: breaksAffinity });
   });
 
   it('counts a Pod that is being deleted (rule 1)', () => {
     const nodes = [node('a', 'zone=1', pod('app=db', { ending: true })), node('b', 'zone=2')];
-    expect(askAffinity(toDb, nodes)).toEqual({ a: fits, b: breaksAffinity });
+    expect(runAffinityFilter(toDb, nodes)).toEqual({ a: fits, b: breaksAffinity });
   });
 
   it("doesn't modify the Pod or the cluster", () => {
-    const who = pod('app=web', {
+    const newPod = pod('app=web', {
       affinity: [term('app=db', 'zone'), term('app', 'host')],
       antiAffinity: [term('app=cache', 'zone'), term('app=cache', 'host')],
     });
     const [b, a] = ['b', 'a'].map((name) => pod('app=db', { name }));
-    const nodes = [node('b', 'zone=2,host=b', toDb, b!, a!), node('a', 'zone=1,host=a', who, db)];
-    const handedIn = [who, nodes[0]!.node, { nodeInfos: nodes, namespaceLabels: {} }];
-    expect(copyBack(filterPodAffinity, ...handedIn).args).toEqual(handedIn);
+    const nodes = [
+      node('b', 'zone=2,host=b', toDb, b!, a!),
+      node('a', 'zone=1,host=a', newPod, db),
+    ];
+    const input = [newPod, nodes[0]!.node, { nodeInfos: nodes, namespaceLabels: {} }];
+    expect(copyBack(filterPodAffinity, ...input).args).toEqual(input);
   });
 }

@@ -3,24 +3,24 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { filterPodAffinity } from '#exercise/scheduler/pod-affinity-and-spread';
 import {
-  askAffinity,
   breaksAffinity,
   breaksAntiAffinity,
   breaksAntiAffinityOfOthers,
   fits,
+  runAffinityFilter,
 } from '../ask.ts';
-import { findBrokenAffinity } from '../model.ts';
+import { findAffinityViolation } from '../model.ts';
 import { node, pod, selector, term } from '../objects.ts';
-import { anyCases, choosyPod, expectAnswers } from '../random-cluster.ts';
+import { anyAffinityPod, anyCases, expectModelResults } from '../random-cluster.ts';
 
-/** Checks that Pods on the nodes keep the new Pod out of their domains. */
-export function checkAntiAffinityOfOthers(): void {
+/** Tests that the anti-affinity of existing Pods keeps the new Pod out of their domains. */
+export function testAntiAffinityOfOthers(): void {
   const web = pod('app=web');
-  const fromWeb = pod('app=db', { antiAffinity: [term('app=web', 'zone')] });
+  const avoidsWeb = pod('app=db', { antiAffinity: [term('app=web', 'zone')] });
 
   it('lets a placed Pod keep the new one out of its whole zone (rule 8)', () => {
-    const nodes = [node('a', 'zone=1', fromWeb), node('b', 'zone=1'), node('c', 'zone=2')];
-    expect(askAffinity(web, nodes)).toEqual({
+    const nodes = [node('a', 'zone=1', avoidsWeb), node('b', 'zone=1'), node('c', 'zone=2')];
+    expect(runAffinityFilter(web, nodes)).toEqual({
       a: breaksAntiAffinityOfOthers,
       b: breaksAntiAffinityOfOthers,
       c: fits,
@@ -28,26 +28,26 @@ export function checkAntiAffinityOfOthers(): void {
   });
 
   it("keeps out only the Pods that the placed Pod's term matches (rule 8)", () => {
-    const nodes = [node('a', 'zone=1', fromWeb)];
-    expect(askAffinity(pod('app=cache'), nodes)).toEqual({ a: fits });
+    const nodes = [node('a', 'zone=1', avoidsWeb)];
+    expect(runAffinityFilter(pod('app=cache'), nodes)).toEqual({ a: fits });
     expect(
-      askAffinity(pod('app=db'), nodes),
+      runAffinityFilter(pod('app=db'), nodes),
       'A Pod with the same labels as the placed one',
     ).toEqual({ a: fits });
   });
 
   it('keeps out a new Pod that has terms of its own (rule 8)', () => {
-    const fromCache = pod('app=web', { antiAffinity: [term('app=cache', 'zone')] });
-    const nodes = [node('a', 'zone=1', fromWeb), node('b', 'zone=2')];
-    expect(askAffinity(fromCache, nodes), 'There is no cache').toEqual({
+    const avoidsCache = pod('app=web', { antiAffinity: [term('app=cache', 'zone')] });
+    const nodes = [node('a', 'zone=1', avoidsWeb), node('b', 'zone=2')];
+    expect(runAffinityFilter(avoidsCache, nodes), 'There is no cache').toEqual({
       a: breaksAntiAffinityOfOthers,
       b: fits,
     });
   });
 
   it("ignores the term of a Pod whose node doesn't have the label (rule 8)", () => {
-    const nodes = [node('a', '', fromWeb), node('b', 'zone=1'), node('c', '')];
-    expect(askAffinity(web, nodes)).toEqual({ a: fits, b: fits, c: fits });
+    const nodes = [node('a', '', avoidsWeb), node('b', 'zone=1'), node('c', '')];
+    expect(runAffinityFilter(web, nodes)).toEqual({ a: fits, b: fits, c: fits });
   });
 
   it("applies each of a placed Pod's terms with its own topology key (rule 8)", () => {
@@ -57,7 +57,7 @@ export function checkAntiAffinityOfOthers(): void {
       node('b', 'zone=1,rack=2'),
       node('c', 'zone=2,rack=1'),
     ];
-    expect(askAffinity(web, nodes)).toEqual({
+    expect(runAffinityFilter(web, nodes)).toEqual({
       a: breaksAntiAffinityOfOthers,
       b: fits,
       c: breaksAntiAffinityOfOthers,
@@ -65,24 +65,27 @@ export function checkAntiAffinityOfOthers(): void {
   });
 
   it("defaults a placed Pod's term to that Pod's namespace (rule 8)", () => {
-    const inBank = (more: Partial<PodAffinityTerm>) =>
+    const inBank = (overrides: Partial<PodAffinityTerm>) =>
       node(
         ...(['a', 'zone=1'] as const),
-        pod('', { namespace: 'bank', antiAffinity: [term('app=web', 'zone', more)] }),
+        pod('', { namespace: 'bank', antiAffinity: [term('app=web', 'zone', overrides)] }),
       );
-    expect(askAffinity(web, [inBank({})]), 'The term covers bank').toEqual({ a: fits });
-    expect(askAffinity(web, [inBank({ namespaces: ['shop'] })]), 'The term covers shop').toEqual({
+    expect(runAffinityFilter(web, [inBank({})]), 'The term covers bank').toEqual({ a: fits });
+    expect(
+      runAffinityFilter(web, [inBank({ namespaces: ['shop'] })]),
+      'The term covers shop',
+    ).toEqual({
       a: breaksAntiAffinityOfOthers,
     });
     const toRed = [inBank({ namespaceSelector: selector('team=red') })];
     expect(
-      askAffinity(web, toRed, { shop: { team: 'red' } }),
+      runAffinityFilter(web, toRed, { shop: { team: 'red' } }),
       'shop belongs to the red team',
     ).toEqual({
       a: breaksAntiAffinityOfOthers,
     });
     expect(
-      askAffinity(web, toRed, { bank: { team: 'red' } }),
+      runAffinityFilter(web, toRed, { bank: { team: 'red' } }),
       'bank belongs to the red team',
     ).toEqual({
       a: fits,
@@ -90,8 +93,8 @@ export function checkAntiAffinityOfOthers(): void {
   });
 
   it('applies the terms of a Pod that is being deleted (rule 8)', () => {
-    const going = pod('', { ending: true, antiAffinity: [term('app=web', 'zone')] });
-    expect(askAffinity(web, [node('a', 'zone=1', going)])).toEqual({
+    const terminating = pod('', { ending: true, antiAffinity: [term('app=web', 'zone')] });
+    expect(runAffinityFilter(web, [node('a', 'zone=1', terminating)])).toEqual({
       a: breaksAntiAffinityOfOthers,
     });
   });
@@ -99,17 +102,24 @@ export function checkAntiAffinityOfOthers(): void {
   it('ignores the affinity terms of placed Pods (rule 8)', () => {
     const toCache = pod('app=db', { affinity: [term('app=cache', 'zone')] });
     const nodes = [node('a', 'zone=1', toCache), node('b', 'zone=2')];
-    expect(askAffinity(web, nodes)).toEqual({ a: fits, b: fits });
+    expect(runAffinityFilter(web, nodes)).toEqual({ a: fits, b: fits });
   });
 
   it("reports the new Pod's own terms first if they also reject the node (rule 9)", () => {
-    const fromDb = pod('app=web', { antiAffinity: [term('app=db', 'zone')] });
-    expect(askAffinity(fromDb, [node('a', 'zone=1', fromWeb)]), 'Both want to be apart').toEqual({
+    const avoidsDb = pod('app=web', { antiAffinity: [term('app=db', 'zone')] });
+    expect(
+      runAffinityFilter(avoidsDb, [node('a', 'zone=1', avoidsWeb)]),
+      'Both want to be apart',
+    ).toEqual({
       a: breaksAntiAffinity,
     });
     const toDb = pod('app=web', { affinity: [term('app=db', 'zone')] });
-    const nodes = [node('a', 'zone=1', fromWeb), node('b', 'zone=2', fromWeb), node('c', 'zone=3')];
-    expect(askAffinity(toDb, nodes), 'Only the new Pod wants to be near').toEqual({
+    const nodes = [
+      node('a', 'zone=1', avoidsWeb),
+      node('b', 'zone=2', avoidsWeb),
+      node('c', 'zone=3'),
+    ];
+    expect(runAffinityFilter(toDb, nodes), 'Only the new Pod wants to be near').toEqual({
       a: breaksAntiAffinityOfOthers,
       b: breaksAntiAffinityOfOthers,
       c: breaksAffinity,
@@ -117,25 +127,31 @@ export function checkAntiAffinityOfOthers(): void {
   });
 
   it('returns the same reason whatever order the Pods are in (rule 9)', () => {
-    const fromCache = pod('app=web', { antiAffinity: [term('app=cache', 'zone')] });
-    const nodes = [node('a', 'zone=1', fromWeb), node('b', 'zone=1', pod('app=cache'))];
-    expect(askAffinity(fromCache, nodes)).toEqual({ a: breaksAntiAffinity, b: breaksAntiAffinity });
+    const avoidsCache = pod('app=web', { antiAffinity: [term('app=cache', 'zone')] });
+    const nodes = [node('a', 'zone=1', avoidsWeb), node('b', 'zone=1', pod('app=cache'))];
+    expect(runAffinityFilter(avoidsCache, nodes)).toEqual({
+      a: breaksAntiAffinity,
+      b: breaksAntiAffinity,
+    });
     const toCache = pod('app=web', { affinity: [term('app=cache', 'zone')] });
-    expect(askAffinity(toCache, [node('a', 'zone=1', fromWeb)]), 'There is no cache').toEqual({
+    expect(
+      runAffinityFilter(toCache, [node('a', 'zone=1', avoidsWeb)]),
+      'There is no cache',
+    ).toEqual({
       a: breaksAffinity,
     });
   });
 
   it('keeps out even the first Pod of a group (rules 4 and 8)', () => {
     const first = pod('app=web', { affinity: [term('app=web', 'zone')] });
-    const nodes = [node('a', 'zone=1', pod('app=cache'), fromWeb), node('b', 'zone=2')];
-    expect(askAffinity(first, nodes)).toEqual({ a: breaksAntiAffinityOfOthers, b: fits });
+    const nodes = [node('a', 'zone=1', pod('app=cache'), avoidsWeb), node('b', 'zone=2')];
+    expect(runAffinityFilter(first, nodes)).toEqual({ a: breaksAntiAffinityOfOthers, b: fits });
   });
 
   it("still applies a placed Pod's other terms when its node lacks one term's label (rules 7 and 8)", () => {
     const strict = pod('', { antiAffinity: [term('app=web', 'rack'), term('app=web', 'zone')] });
     expect(
-      askAffinity(web, [node('a', 'zone=', strict)]),
+      runAffinityFilter(web, [node('a', 'zone=', strict)]),
       'The zone label has an empty value',
     ).toEqual({
       a: breaksAntiAffinityOfOthers,
@@ -143,15 +159,15 @@ export function checkAntiAffinityOfOthers(): void {
   });
 
   it('handles random Pods and nodes', () => {
-    const answers = {
+    const statusByViolation = {
       affinity: breaksAffinity,
       'anti-affinity': breaksAntiAffinity,
       others: breaksAntiAffinityOfOthers,
     } as const;
-    const property = fc.property(anyCases(choosyPod), (cases) => {
-      expectAnswers(filterPodAffinity, cases, (...situation) => {
-        const broken = findBrokenAffinity(...situation);
-        return broken ? answers[broken] : fits;
+    const property = fc.property(anyCases(anyAffinityPod), (cases) => {
+      expectModelResults(filterPodAffinity, cases, (...args) => {
+        const violation = findAffinityViolation(...args);
+        return violation ? statusByViolation[violation] : fits;
       });
     });
     fc.assert(property, { numRuns: 1 });

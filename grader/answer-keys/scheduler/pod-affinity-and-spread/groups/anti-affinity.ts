@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
-import { askAffinity, breaksAffinity, breaksAntiAffinity, fits } from '../ask.ts';
+import { breaksAffinity, breaksAntiAffinity, fits, runAffinityFilter } from '../ask.ts';
 import { node, pod, selector, term } from '../objects.ts';
 
-/** Checks that a Pod stays out of the domains of the Pods that it wants to be apart from. */
-export function checkAntiAffinity(): void {
+/** Tests that a Pod stays out of domains that contain Pods matching its anti-affinity terms. */
+export function testAntiAffinity(): void {
   const db = pod('app=db');
-  const fromDb = pod('app=web', { antiAffinity: [term('app=db', 'zone')] });
+  const avoidsDb = pod('app=web', { antiAffinity: [term('app=db', 'zone')] });
 
   it("rejects every node in the other Pod's zone, and no others (rule 6)", () => {
     const nodes = [
       ...[node('a', 'zone=10', db), node('b', 'zone=10')],
       ...[node('c', 'zone=1'), node('d', 'zone=100')],
     ];
-    expect(askAffinity(fromDb, nodes)).toEqual({
+    expect(runAffinityFilter(avoidsDb, nodes)).toEqual({
       a: breaksAntiAffinity,
       b: breaksAntiAffinity,
       c: fits,
@@ -22,11 +22,11 @@ export function checkAntiAffinity(): void {
 
   it('accepts a node without the label, even if the other Pod is on it (rule 7)', () => {
     const nodes = [node('a', 'zone=1', db), node('b', '', db), node('c', 'rack=1')];
-    expect(askAffinity(fromDb, nodes)).toEqual({ a: breaksAntiAffinity, b: fits, c: fits });
+    expect(runAffinityFilter(avoidsDb, nodes)).toEqual({ a: breaksAntiAffinity, b: fits, c: fits });
   });
 
   it("rejects the node if any term matches, using that term's topology key (rule 6)", () => {
-    const who = pod('', { antiAffinity: [term('app=db', 'rack'), term('app=cache', 'zone')] });
+    const newPod = pod('', { antiAffinity: [term('app=db', 'rack'), term('app=cache', 'zone')] });
     const nodes = [
       node('a', 'zone=1,rack=1', db),
       node('b', 'zone=1,rack=2'),
@@ -35,7 +35,7 @@ export function checkAntiAffinity(): void {
       node('e', 'zone=3,rack=4'),
       node('f', 'zone=1,rack=3'),
     ];
-    expect(askAffinity(who, nodes)).toEqual({
+    expect(runAffinityFilter(newPod, nodes)).toEqual({
       a: breaksAntiAffinity,
       c: breaksAntiAffinity,
       d: breaksAntiAffinity,
@@ -46,40 +46,40 @@ export function checkAntiAffinity(): void {
   });
 
   it("still applies the other terms when the node lacks one term's label (rule 7)", () => {
-    const who = pod('', { antiAffinity: [term('app=db', 'rack'), term('app=db', 'zone')] });
-    expect(askAffinity(who, [node('a', 'zone=1', db)])).toEqual({ a: breaksAntiAffinity });
+    const newPod = pod('', { antiAffinity: [term('app=db', 'rack'), term('app=db', 'zone')] });
+    expect(runAffinityFilter(newPod, [node('a', 'zone=1', db)])).toEqual({ a: breaksAntiAffinity });
   });
 
   it('counts a Pod in another namespace only if the term covers that namespace (rule 6)', () => {
     const nodes = [node('a', 'zone=1', pod('app=db', { namespace: 'bank' })), node('b', 'zone=2')];
-    expect(askAffinity(fromDb, nodes)).toEqual({ a: fits, b: fits });
-    const fromRed = { namespaceSelector: selector('team=red') };
-    const who = pod('app=web', { antiAffinity: [term('app=db', 'zone', fromRed)] });
+    expect(runAffinityFilter(avoidsDb, nodes)).toEqual({ a: fits, b: fits });
+    const redNamespaces = { namespaceSelector: selector('team=red') };
+    const newPod = pod('app=web', { antiAffinity: [term('app=db', 'zone', redNamespaces)] });
     expect(
-      askAffinity(who, nodes, { bank: { team: 'red' } }),
+      runAffinityFilter(newPod, nodes, { bank: { team: 'red' } }),
       "The term selects the red team's namespaces, which include bank",
     ).toEqual({ a: breaksAntiAffinity, b: fits });
   });
 
   it('counts a Pod in another namespace even if it has the same name (rule 6)', () => {
-    const fromShop = { namespaces: ['shop'] };
-    const who = pod('app=web', {
+    const shopNamespace = { namespaces: ['shop'] };
+    const newPod = pod('app=web', {
       name: 'web-0',
       namespace: 'shop2',
-      antiAffinity: [term('app=db', 'zone', fromShop)],
+      antiAffinity: [term('app=db', 'zone', shopNamespace)],
     });
     const nodes = [node('a', 'zone=1', pod('app=db', { name: 'web-0' })), node('b', 'zone=2')];
-    expect(askAffinity(who, nodes)).toEqual({ a: breaksAntiAffinity, b: fits });
+    expect(runAffinityFilter(newPod, nodes)).toEqual({ a: breaksAntiAffinity, b: fits });
   });
 
   it('counts a Pod that is being deleted (rule 6)', () => {
     const nodes = [node('a', 'zone=1', pod('app=db', { ending: true }))];
-    expect(askAffinity(fromDb, nodes)).toEqual({ a: breaksAntiAffinity });
+    expect(runAffinityFilter(avoidsDb, nodes)).toEqual({ a: breaksAntiAffinity });
   });
 
   it('treats a label with an empty value as a domain (rules 6 and 7)', () => {
     const nodes = [node('a', 'zone=', pod('app=cache'), db), node('b', 'zone='), node('c', '')];
-    expect(askAffinity(fromDb, nodes)).toEqual({
+    expect(runAffinityFilter(avoidsDb, nodes)).toEqual({
       a: breaksAntiAffinity,
       b: breaksAntiAffinity,
       c: fits,
@@ -87,26 +87,26 @@ export function checkAntiAffinity(): void {
   });
 
   it('applies anti-affinity to the first Pod of a group too (rules 4 and 6)', () => {
-    const who = pod('app=web', {
+    const newPod = pod('app=web', {
       affinity: [term('app=web', 'zone')],
       antiAffinity: [term('app=db', 'zone')],
     });
-    expect(askAffinity(who, [node('a', 'zone=1', db), node('b', 'zone=2')])).toEqual({
+    expect(runAffinityFilter(newPod, [node('a', 'zone=1', db), node('b', 'zone=2')])).toEqual({
       a: breaksAntiAffinity,
       b: fits,
     });
   });
 
   it("doesn't let a Pod that matches its own term keep itself out (rule 6)", () => {
-    const who = pod('app=db', { antiAffinity: [term('app=db', 'zone')] });
-    expect(askAffinity(who, [node('a', 'zone=1', db), node('b', 'zone=2')])).toEqual({
+    const newPod = pod('app=db', { antiAffinity: [term('app=db', 'zone')] });
+    expect(runAffinityFilter(newPod, [node('a', 'zone=1', db), node('b', 'zone=2')])).toEqual({
       a: breaksAntiAffinity,
       b: fits,
     });
   });
 
   it('reports affinity first if it also rejects the node (rule 9)', () => {
-    const who = pod('app=web', {
+    const newPod = pod('app=web', {
       affinity: [term('app=cache', 'zone')],
       antiAffinity: [term('app=db', 'host')],
     });
@@ -115,6 +115,10 @@ export function checkAntiAffinity(): void {
       node('b', 'zone=1,host=b', db),
       node('c', 'zone=2,host=c', db),
     ];
-    expect(askAffinity(who, nodes)).toEqual({ a: fits, b: breaksAntiAffinity, c: breaksAffinity });
+    expect(runAffinityFilter(newPod, nodes)).toEqual({
+      a: fits,
+      b: breaksAntiAffinity,
+      c: breaksAffinity,
+    });
   });
 }

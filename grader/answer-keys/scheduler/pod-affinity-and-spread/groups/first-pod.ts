@@ -1,105 +1,122 @@
 import { expect, it } from 'vitest';
-import { askAffinity, breaksAffinity, fits } from '../ask.ts';
+import { breaksAffinity, fits, runAffinityFilter } from '../ask.ts';
 import { node, pod, selector, term } from '../objects.ts';
 
-/** Checks that a group of Pods that want to be together can begin, and only then. */
-export function checkFirstPod(): void {
+/**
+ * Tests the exception that lets the first Pod of a group with self-affinity be scheduled, and when
+ * it stops applying.
+ */
+export function testFirstPod(): void {
   const web = pod('app=web', { affinity: [term('app=web', 'zone')] });
 
   it('lets the first Pod of a group go to any zone, and makes the second follow it (rule 4)', () => {
     const empty = [node('a', 'zone=1', pod('app=db')), node('b', 'zone=2')];
-    expect(askAffinity(web, empty), 'The first Pod').toEqual({ a: fits, b: fits });
-    const begun = [node('a', 'zone=1', web), node('b', 'zone=2')];
-    expect(askAffinity(web, begun), 'The second Pod').toEqual({ a: fits, b: breaksAffinity });
+    expect(runAffinityFilter(web, empty), 'The first Pod').toEqual({ a: fits, b: fits });
+    const withFirstPod = [node('a', 'zone=1', web), node('b', 'zone=2')];
+    expect(runAffinityFilter(web, withFirstPod), 'The second Pod').toEqual({
+      a: fits,
+      b: breaksAffinity,
+    });
   });
 
   it("makes no exception for a Pod that doesn't match its own term (rule 4)", () => {
     const toDb = pod('app=web', { affinity: [term('app=db', 'zone')] });
     const nodes = [node('a', 'zone=1'), node('b', 'zone=2')];
-    expect(askAffinity(toDb, nodes)).toEqual({ a: breaksAffinity, b: breaksAffinity });
+    expect(runAffinityFilter(toDb, nodes)).toEqual({ a: breaksAffinity, b: breaksAffinity });
   });
 
   it('requires the first Pod to match all of its own terms (rule 4)', () => {
     const affinity = [term('app=web', 'zone'), term('tier=back', 'zone')];
     const nodes = [node('a', 'zone=1')];
-    expect(askAffinity(pod('app=web', { affinity }), nodes), 'It matches one of two terms').toEqual(
-      {
-        a: breaksAffinity,
-      },
-    );
-    expect(askAffinity(pod('app=web,tier=back', { affinity }), nodes), 'Both').toEqual({ a: fits });
+    expect(
+      runAffinityFilter(pod('app=web', { affinity }), nodes),
+      'It matches one of two terms',
+    ).toEqual({
+      a: breaksAffinity,
+    });
+    expect(runAffinityFilter(pod('app=web,tier=back', { affinity }), nodes), 'Both').toEqual({
+      a: fits,
+    });
   });
 
   it('keeps the exception when a placed Pod matches only some of the terms (rule 4)', () => {
-    const who = pod('app=web,tier=back', {
+    const newPod = pod('app=web,tier=back', {
       affinity: [term('app=web', 'zone'), term('tier=back', 'zone')],
     });
     const nodes = [node('a', 'zone=1', pod('app=web')), node('b', 'zone=2')];
-    expect(askAffinity(who, nodes)).toEqual({ a: fits, b: fits });
+    expect(runAffinityFilter(newPod, nodes)).toEqual({ a: fits, b: fits });
   });
 
   it('requires the topology label even for the first Pod (rule 5)', () => {
     const nodes = [node('a', ''), node('b', 'zone=2')];
-    expect(askAffinity(web, nodes)).toEqual({ a: breaksAffinity, b: fits });
+    expect(runAffinityFilter(web, nodes)).toEqual({ a: breaksAffinity, b: fits });
   });
 
   it("requires every term's topology label for the first Pod (rule 5)", () => {
-    const who = pod('app=web', { affinity: [term('app=web', 'zone'), term('app=web', 'rack')] });
+    const newPod = pod('app=web', { affinity: [term('app=web', 'zone'), term('app=web', 'rack')] });
     const nodes = [node('a', 'zone=1'), node('b', 'rack=1'), node('c', 'zone=1,rack=1')];
-    expect(askAffinity(who, nodes)).toEqual({ a: breaksAffinity, b: breaksAffinity, c: fits });
+    expect(runAffinityFilter(newPod, nodes)).toEqual({
+      a: breaksAffinity,
+      b: breaksAffinity,
+      c: fits,
+    });
   });
 
   it("ends the exception everywhere once a Pod that counts is in any term's domain (rule 4)", () => {
-    const who = pod('app=web', { affinity: [term('app=web', 'zone'), term('app=web', 'rack')] });
+    const newPod = pod('app=web', { affinity: [term('app=web', 'zone'), term('app=web', 'rack')] });
     const nodes = [
       node('a', 'zone=1', pod('app=web')),
       node('b', 'zone=2,rack=2'),
       node('c', 'zone=1,rack=2'),
     ];
-    expect(askAffinity(who, nodes), 'A web Pod is in zone 1, but not in any rack').toEqual({
-      a: breaksAffinity,
-      b: breaksAffinity,
-      c: breaksAffinity,
-    });
+    expect(runAffinityFilter(newPod, nodes), 'A web Pod is in zone 1, but not in any rack').toEqual(
+      {
+        a: breaksAffinity,
+        b: breaksAffinity,
+        c: breaksAffinity,
+      },
+    );
   });
 
   it("keeps the exception when a Pod that counts isn't in any domain (rule 4)", () => {
     const nodes = [node('a', '', web), node('b', 'zone=2')];
-    expect(askAffinity(web, nodes)).toEqual({ a: breaksAffinity, b: fits });
+    expect(runAffinityFilter(web, nodes)).toEqual({ a: breaksAffinity, b: fits });
   });
 
   it('keeps the exception when the other Pod is in another namespace (rule 4)', () => {
     const nodes = [node('a', 'zone=1', pod('app=web', { namespace: 'bank' })), node('b', 'zone=2')];
-    expect(askAffinity(web, nodes)).toEqual({ a: fits, b: fits });
+    expect(runAffinityFilter(web, nodes)).toEqual({ a: fits, b: fits });
   });
 
   it('ends the exception even if the other Pod is being deleted (rules 1 and 4)', () => {
     const nodes = [node('a', 'zone=1', pod('app=web', { ending: true })), node('b', 'zone=2')];
-    expect(askAffinity(web, nodes)).toEqual({ a: fits, b: breaksAffinity });
+    expect(runAffinityFilter(web, nodes)).toEqual({ a: fits, b: breaksAffinity });
   });
 
   it("ends the exception when the other Pod's node has only the last term's label (rule 4)", () => {
-    const who = pod('app=web', { affinity: [term('app=web', 'zone'), term('app=web', 'rack')] });
+    const newPod = pod('app=web', { affinity: [term('app=web', 'zone'), term('app=web', 'rack')] });
     const nodes = [node('a', 'rack=1', pod('app=web')), node('b', 'zone=2,rack=2')];
-    expect(askAffinity(who, nodes), 'A web Pod is in rack 1, but not in any zone').toEqual({
-      a: breaksAffinity,
-      b: breaksAffinity,
-    });
+    expect(runAffinityFilter(newPod, nodes), 'A web Pod is in rack 1, but not in any zone').toEqual(
+      {
+        a: breaksAffinity,
+        b: breaksAffinity,
+      },
+    );
   });
 
   it('lets a Pod match its own term through a namespace selector (rule 4)', () => {
-    const who = pod('app=web', {
+    const newPod = pod('app=web', {
       affinity: [term('app=web', 'zone', { namespaceSelector: selector('team=red') })],
     });
     expect(
-      askAffinity(who, [node('a', 'zone=1')], { shop: { team: 'red' } }),
+      runAffinityFilter(newPod, [node('a', 'zone=1')], { shop: { team: 'red' } }),
       'shop belongs to the red team',
     ).toEqual({ a: fits });
   });
 
   it("doesn't match a Pod to its own term if the term covers another namespace (rule 4)", () => {
     const toBank = term('app=web', 'zone', { namespaces: ['bank'] });
-    const who = pod('app=web', { affinity: [toBank] });
-    expect(askAffinity(who, [node('a', 'zone=1')])).toEqual({ a: breaksAffinity });
+    const newPod = pod('app=web', { affinity: [toBank] });
+    expect(runAffinityFilter(newPod, [node('a', 'zone=1')])).toEqual({ a: breaksAffinity });
   });
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { filterTopologySpread } from '#exercise/scheduler/pod-affinity-and-spread';
 import { copyBack } from '#suite';
-import { askSpread, breaksSpread, fits, lacksSpreadLabel } from '../ask.ts';
+import { breaksSpread, fits, lacksSpreadLabel, runSpreadFilter } from '../ask.ts';
 import { node, pod, spread } from '../objects.ts';
 
 /** Checks that no domain gets too far ahead of the emptiest one. */
@@ -14,7 +14,7 @@ export function checkSpreading(): void {
 
   it('rejects the fuller zone and accepts the emptier one (rule 12)', () => {
     const nodes = [node('a', 'zone=1', web), node('b', 'zone=1', web), node('c', 'zone=2', web)];
-    expect(askSpread(byZone, nodes), 'Zones with 2 and 1 Pods').toEqual({
+    expect(runSpreadFilter(byZone, nodes), 'Zones with 2 and 1 Pods').toEqual({
       a: breaksSpread,
       b: breaksSpread,
       c: fits,
@@ -23,12 +23,12 @@ export function checkSpreading(): void {
 
   it('accepts every zone if they all have the same number of Pods (rule 12)', () => {
     const nodes = [node('a', 'zone=1', ...webs(3)), node('b', 'zone=2', ...webs(3))];
-    expect(askSpread(byZone, nodes)).toEqual({ a: fits, b: fits });
+    expect(runSpreadFilter(byZone, nodes)).toEqual({ a: fits, b: fits });
   });
 
   it('uses a minimum of 0 when a zone has no Pods (rule 12)', () => {
     const nodes = [node('a', 'zone=1', web), node('b', 'zone=2', web), node('c', 'zone=3')];
-    expect(askSpread(byZone, nodes)).toEqual({ a: breaksSpread, b: breaksSpread, c: fits });
+    expect(runSpreadFilter(byZone, nodes)).toEqual({ a: breaksSpread, b: breaksSpread, c: fits });
   });
 
   it('lets a zone get at most maxSkew ahead, counting the new Pod (rule 12)', () => {
@@ -39,7 +39,7 @@ export function checkSpreading(): void {
       node('d', 'zone=4', ...webs(3)),
     ];
     const open = (maxSkew: number) =>
-      Object.entries(askSpread(spreadBy(['app=web', 'zone', { maxSkew }]), nodes))
+      Object.entries(runSpreadFilter(spreadBy(['app=web', 'zone', { maxSkew }]), nodes))
         .filter(([, answer]) => answer === fits)
         .map(([name]) => name);
     const about = (maxSkew: number) => `maxSkew ${maxSkew}; nodes a to d have 2, 1, 0 and 3 Pods`;
@@ -53,15 +53,15 @@ export function checkSpreading(): void {
     const names = ['1', '10', '', 'eu'];
     const nodes = names.map((name, i) => node(`zone-${name}`, `zone=${name}`, ...webs(9 + i)));
     const answers = [fits, breaksSpread, breaksSpread, breaksSpread];
-    expect(askSpread(byZone, nodes), 'The zones have 9, 10, 11 and 12 Pods').toEqual(
+    expect(runSpreadFilter(byZone, nodes), 'The zones have 9, 10, 11 and 12 Pods').toEqual(
       Object.fromEntries(names.map((name, i) => [`zone-${name}`, answers[i]])),
     );
   });
 
   it('rejects a node without the label (rule 11)', () => {
     const nodes = [node('a', 'rack=1'), node('b', 'zone=2')];
-    expect(askSpread(byZone, nodes)).toEqual({ a: lacksSpreadLabel, b: fits });
-    expect(askSpread(byZone, [node('a', '')]), 'No node has the label').toEqual({
+    expect(runSpreadFilter(byZone, nodes)).toEqual({ a: lacksSpreadLabel, b: fits });
+    expect(runSpreadFilter(byZone, [node('a', '')]), 'No node has the label').toEqual({
       a: lacksSpreadLabel,
     });
   });
@@ -69,27 +69,27 @@ export function checkSpreading(): void {
   it("adds nothing for a new Pod that doesn't match its own constraint (rule 12)", () => {
     const cache = pod('app=cache', { spread: [spread('app=web', 'zone')] });
     const nodes = [node('a', 'zone=1', ...webs(2)), node('b', 'zone=2', web), node('c', 'zone=3')];
-    expect(askSpread(cache, nodes)).toEqual({ a: breaksSpread, b: fits, c: fits });
+    expect(runSpreadFilter(cache, nodes)).toEqual({ a: breaksSpread, b: fits, c: fits });
   });
 
   it('counts only Pods that match the selector (rule 12)', () => {
     const nodes = [node('a', 'zone=1', pod('app=db'), pod('')), node('b', 'zone=2', web)];
-    expect(askSpread(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
+    expect(runSpreadFilter(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
   });
 
   it('treats a lone domain as the emptiest (rules 12 and 13)', () => {
-    expect(askSpread(byZone, [node('a', 'zone=1', ...webs(3))])).toEqual({ a: fits });
+    expect(runSpreadFilter(byZone, [node('a', 'zone=1', ...webs(3))])).toEqual({ a: fits });
   });
 
   it('matches no Pods with a missing selector, and all Pods with an empty one (rule 12)', () => {
     const nodes = [node('a', 'zone=1', web, pod('')), node('b', 'zone=2')];
     const { labelSelector: _, ...bare } = spread('app', 'zone');
-    expect(askSpread(pod('app=web', { spread: [bare] }), nodes), 'No selector').toEqual({
+    expect(runSpreadFilter(pod('app=web', { spread: [bare] }), nodes), 'No selector').toEqual({
       a: fits,
       b: fits,
     });
     expect(
-      askSpread(spreadBy(['app', 'zone', { labelSelector: {} }]), nodes),
+      runSpreadFilter(spreadBy(['app', 'zone', { labelSelector: {} }]), nodes),
       'An empty selector',
     ).toEqual({ a: breaksSpread, b: fits });
   });
@@ -98,7 +98,7 @@ export function checkSpreading(): void {
     const soft = spreadBy(['app=web', 'zone', { whenUnsatisfiable: 'ScheduleAnyway' }]);
     const nodes = [node('a', 'zone=1', ...webs(5)), node('b', 'zone=2'), node('c', '')];
     for (const who of [web, {}, soft])
-      expect(askSpread(who, nodes)).toEqual({ a: fits, b: fits, c: fits });
+      expect(runSpreadFilter(who, nodes)).toEqual({ a: fits, b: fits, c: fits });
   });
 
   it('requires every constraint to be satisfied (rule 10)', () => {
@@ -109,7 +109,10 @@ export function checkSpreading(): void {
       node('c', 'zone=2,host=c', web),
       node('d', 'zone=2,host=d'),
     ];
-    expect(askSpread(both, nodes), 'Zones with 2 and 1 Pods, hosts with 2, 0, 1 and 0').toEqual({
+    expect(
+      runSpreadFilter(both, nodes),
+      'Zones with 2 and 1 Pods, hosts with 2, 0, 1 and 0',
+    ).toEqual({
       a: breaksSpread,
       b: breaksSpread,
       c: breaksSpread,
@@ -124,13 +127,13 @@ export function checkSpreading(): void {
       node('c', 'zone=1'),
     ];
     const zoneFirst = spreadBy(['app=web', 'zone'], ['app=web', 'rack']);
-    expect(askSpread(zoneFirst, nodes), 'zone, then rack').toEqual({
+    expect(runSpreadFilter(zoneFirst, nodes), 'zone, then rack').toEqual({
       a: breaksSpread,
       b: fits,
       c: breaksSpread,
     });
     const rackFirst = spreadBy(['app=web', 'rack'], ['app=web', 'zone']);
-    expect(askSpread(rackFirst, nodes), 'rack, then zone').toEqual({
+    expect(runSpreadFilter(rackFirst, nodes), 'rack, then zone').toEqual({
       a: breaksSpread,
       b: fits,
       c: lacksSpreadLabel,
@@ -141,11 +144,11 @@ export function checkSpreading(): void {
     const nodes = [node('a', 'zone=1', ...webs(2)), node('b', 'zone=2', ...webs(1))];
     const atLeast = (minDomains: number) =>
       spreadBy(['app=web', 'zone', { maxSkew: 2, minDomains }]);
-    expect(askSpread(atLeast(3), nodes), 'There are 2 zones, and minDomains is 3').toEqual({
+    expect(runSpreadFilter(atLeast(3), nodes), 'There are 2 zones, and minDomains is 3').toEqual({
       a: breaksSpread,
       b: fits,
     });
-    expect(askSpread(atLeast(2), nodes), 'There are 2 zones, and minDomains is 2').toEqual({
+    expect(runSpreadFilter(atLeast(2), nodes), 'There are 2 zones, and minDomains is 2').toEqual({
       a: fits,
       b: fits,
     });
@@ -154,7 +157,7 @@ export function checkSpreading(): void {
   it('compares minDomains with the number of domains, not nodes (rule 13)', () => {
     const who = spreadBy(['app=web', 'zone', { minDomains: 2 }]);
     const nodes = [node('a', 'zone=1', web), node('b', 'zone=1', web)];
-    expect(askSpread(who, nodes)).toEqual({ a: breaksSpread, b: breaksSpread });
+    expect(runSpreadFilter(who, nodes)).toEqual({ a: breaksSpread, b: breaksSpread });
   });
 
   it("doesn't modify the Pod or the cluster", () => {

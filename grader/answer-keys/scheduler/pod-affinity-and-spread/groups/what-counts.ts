@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { filterTopologySpread } from '#exercise/scheduler/pod-affinity-and-spread';
-import { askSpread, breaksSpread, fits, lacksSpreadLabel } from '../ask.ts';
-import { findBrokenSpread } from '../model.ts';
+import { breaksSpread, fits, lacksSpreadLabel, runSpreadFilter } from '../ask.ts';
+import { findSpreadViolation } from '../model.ts';
 import { node, pod, spread } from '../objects.ts';
-import { anyCases, expectAnswers, spreadPod } from '../random-cluster.ts';
+import { anyCases, anySpreadPod, expectModelResults } from '../random-cluster.ts';
 
 /** Checks that spreading counts the right nodes and the right Pods. */
 export function checkWhatCounts(): void {
@@ -15,14 +15,14 @@ export function checkWhatCounts(): void {
     for (const namespace of ['bank', 'shop2', 'sho', 'default']) {
       const other = pod('app=web', { namespace });
       const nodes = [node('a', 'zone=1', other, other), node('b', 'zone=2', web)];
-      expect(askSpread(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
+      expect(runSpreadFilter(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
     }
   });
 
   it("doesn't count Pods that are being deleted (rule 14)", () => {
     const going = pod('app=web', { ending: true });
     const nodes = [node('a', 'zone=1', going, going), node('b', 'zone=2', web)];
-    expect(askSpread(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
+    expect(runSpreadFilter(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
   });
 
   it("ignores a node for every constraint if it lacks one constraint's label (rule 15)", () => {
@@ -34,7 +34,7 @@ export function checkWhatCounts(): void {
       node('d', 'zone=3'),
     ];
     expect(
-      askSpread(who, nodes),
+      runSpreadFilter(who, nodes),
       'Ignoring c and d, which have no host label, zones 1 and 2 have one Pod each',
     ).toEqual({ a: fits, b: fits, c: lacksSpreadLabel, d: lacksSpreadLabel });
   });
@@ -47,7 +47,10 @@ export function checkWhatCounts(): void {
       node('b', 'zone=2,host=b,rack=x'),
       node('c', 'zone=2,host=c', web),
     ];
-    expect(askSpread(who, nodes), 'Ignoring c, which has no rack label, zone 2 is empty').toEqual({
+    expect(
+      runSpreadFilter(who, nodes),
+      'Ignoring c, which has no rack label, zone 2 is empty',
+    ).toEqual({
       a: breaksSpread,
       b: fits,
       c: lacksSpreadLabel,
@@ -58,14 +61,14 @@ export function checkWhatCounts(): void {
     const soft = spread('app=web', 'host', { whenUnsatisfiable: 'ScheduleAnyway' });
     const who = pod('app=web', { spread: [soft, spread('app=web', 'zone')] });
     const nodes = [node('a', 'zone=1', web), node('b', 'zone=2,host=b')];
-    expect(askSpread(who, nodes)).toEqual({ a: breaksSpread, b: fits });
+    expect(runSpreadFilter(who, nodes)).toEqual({ a: breaksSpread, b: fits });
   });
 
   it("doesn't count a zone toward minDomains if none of its nodes count (rules 13 and 15)", () => {
     const byBoth = [spread('app=web', 'zone', { minDomains: 2 }), spread('app=web', 'host')];
     const nodes = [node('a', 'zone=1,host=a', web), node('b', 'zone=2')];
     expect(
-      askSpread(pod('app=web', { spread: byBoth }), nodes),
+      runSpreadFilter(pod('app=web', { spread: byBoth }), nodes),
       'Ignoring b, which has no host label, there is one zone, and minDomains is 2',
     ).toEqual({ a: breaksSpread, b: lacksSpreadLabel });
   });
@@ -76,13 +79,13 @@ export function checkWhatCounts(): void {
       node('a', 'zone=1', web, web),
       node('b', 'zone=2', pod('app=web', { namespace: 'bank' })),
     ];
-    expect(askSpread(who, nodes)).toEqual({ a: fits, b: breaksSpread });
+    expect(runSpreadFilter(who, nodes)).toEqual({ a: fits, b: breaksSpread });
   });
 
   it('treats a zone as having 0 Pods if none of its nodes count (rules 10 and 15)', () => {
     const who = pod('app=web', { spread: [spread('app=web', 'zone'), spread('app=web', 'rack')] });
     const nodes = [node('a', 'zone=1', web, web), node('b', 'zone=2')];
-    expect(askSpread(who, nodes), 'No node has a rack').toEqual({
+    expect(runSpreadFilter(who, nodes), 'No node has a rack').toEqual({
       a: lacksSpreadLabel,
       b: lacksSpreadLabel,
     });
@@ -93,7 +96,7 @@ export function checkWhatCounts(): void {
       spread: [spread('app=web', 'zone', { maxSkew: 9, minDomains: 3 }), spread('app=web', 'host')],
     });
     const nodes = [node('a', 'zone=1,host=a', web, web), node('b', 'zone=2,host=b', web)];
-    expect(askSpread(who, nodes)).toEqual({ a: breaksSpread, b: fits });
+    expect(runSpreadFilter(who, nodes)).toEqual({ a: breaksSpread, b: fits });
   });
 
   it("uses each constraint's own selector (rule 12)", () => {
@@ -105,14 +108,14 @@ export function checkWhatCounts(): void {
       node('b', 'zone=2,host=b', pod('tier=front')),
       node('c', 'zone=2,host=c'),
     ];
-    expect(askSpread(who, nodes)).toEqual({ a: breaksSpread, b: breaksSpread, c: fits });
+    expect(runSpreadFilter(who, nodes)).toEqual({ a: breaksSpread, b: breaksSpread, c: fits });
   });
 
   it('handles random Pods and nodes', () => {
     const answers = { label: lacksSpreadLabel, skew: breaksSpread } as const;
-    const property = fc.property(anyCases(spreadPod), (cases) => {
-      expectAnswers(filterTopologySpread, cases, (...situation) => {
-        const broken = findBrokenSpread(...situation);
+    const property = fc.property(anyCases(anySpreadPod), (cases) => {
+      expectModelResults(filterTopologySpread, cases, (...situation) => {
+        const broken = findSpreadViolation(...situation);
         return broken ? answers[broken] : fits;
       });
     });
