@@ -1,8 +1,8 @@
 // @seed 1243603397
 import { describe } from 'vitest';
 import { testInitContainers } from './groups/init-containers.ts';
+import { testInsufficientResources } from './groups/insufficient-resources.ts';
 import { testRequests } from './groups/requests.ts';
-import { testInsufficientResources } from './groups/room.ts';
 import { testScore } from './groups/score.ts';
 
 describe('Insufficient resources', testInsufficientResources);

@@ -5,9 +5,9 @@ import { casesOf } from '#cases';
 import type { filterPodAffinity, Snapshot } from '#exercise/scheduler/pod-affinity-and-spread';
 import { namesLike } from '#lifelike';
 import { batch } from '#suite';
-import { type StatusName, toStatusName } from './ask.ts';
+import { formatScenario } from './format-scenario.ts';
 import { node, type PodOptions, pod, selector } from './objects.ts';
-import { formatScenario } from './scene.ts';
+import { type StatusName, toStatusName } from './run-filter.ts';
 
 const namespaces = ['shop', 'shop2', 'sho'];
 const anySpreadKey = fc.constantFrom('zone', 'zone', 'zone', 'host', 'host', 'rack');

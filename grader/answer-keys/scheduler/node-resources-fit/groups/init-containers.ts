@@ -1,8 +1,8 @@
 import type { Container, Pod } from 'course/kit';
 import { expect, it } from 'vitest';
 import { podRequest } from '#exercise/scheduler/node-resources-fit';
-import { podVariants } from '../kinds-of-pods.ts';
 import { container, gi, mi, pod, podWithInit, sidecar } from '../objects.ts';
+import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
 /** Tests a Pod's peak request, with init containers, sidecars and overhead. */

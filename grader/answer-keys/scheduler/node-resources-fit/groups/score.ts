@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { scoreLeastAllocated } from '#exercise/scheduler/node-resources-fit';
 import { attachCalls, batch, copyBack } from '#suite';
 import { anyCases, createNodeInfo, createPod, describeCase, expectedScore } from '../any-pods.ts';
-import { podVariants } from '../kinds-of-pods.ts';
 import { nodeInfo, pod, podWithInit } from '../objects.ts';
+import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
 /** Tests least-allocated scoring, which favors the nodes with the most resources left. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { filterPodAffinity } from '#exercise/scheduler/pod-affinity-and-spread';
 import { copyBack } from '#suite';
-import { breaksAffinity, fits, runAffinityFilter } from '../ask.ts';
 import { node, pod, selector, term } from '../objects.ts';
+import { breaksAffinity, fits, runAffinityFilter } from '../run-filter.ts';
 
 /** Tests that a Pod fits only in domains that contain Pods matching its affinity terms. */
 export function testAffinity(): void {

@@ -2,16 +2,16 @@ import type { PodAffinityTerm } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { filterPodAffinity } from '#exercise/scheduler/pod-affinity-and-spread';
+import { findAffinityViolation } from '../model.ts';
+import { node, pod, selector, term } from '../objects.ts';
+import { anyAffinityPod, anyCases, expectModelResults } from '../random-cluster.ts';
 import {
   breaksAffinity,
   breaksAntiAffinity,
   breaksAntiAffinityOfOthers,
   fits,
   runAffinityFilter,
-} from '../ask.ts';
-import { findAffinityViolation } from '../model.ts';
-import { node, pod, selector, term } from '../objects.ts';
-import { anyAffinityPod, anyCases, expectModelResults } from '../random-cluster.ts';
+} from '../run-filter.ts';
 
 /** Tests that the anti-affinity of existing Pods keeps the new Pod out of their domains. */
 export function testAntiAffinityOfOthers(): void {

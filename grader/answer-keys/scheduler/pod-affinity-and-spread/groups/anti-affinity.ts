@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { breaksAffinity, breaksAntiAffinity, fits, runAffinityFilter } from '../ask.ts';
 import { node, pod, selector, term } from '../objects.ts';
+import { breaksAffinity, breaksAntiAffinity, fits, runAffinityFilter } from '../run-filter.ts';
 
 /** Tests that a Pod stays out of domains that contain Pods matching its anti-affinity terms. */
 export function testAntiAffinity(): void {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { breaksAffinity, fits, runAffinityFilter } from '../ask.ts';
 import { node, pod, selector, term } from '../objects.ts';
+import { breaksAffinity, fits, runAffinityFilter } from '../run-filter.ts';
 
 /**
  * Tests the exception that lets the first Pod of a group with self-affinity be scheduled, and when

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { filterTopologySpread } from '#exercise/scheduler/pod-affinity-and-spread';
 import { copyBack } from '#suite';
-import { breaksSpread, fits, lacksSpreadLabel, runSpreadFilter } from '../ask.ts';
 import { node, pod, spread } from '../objects.ts';
+import { breaksSpread, fits, lacksSpreadLabel, runSpreadFilter } from '../run-filter.ts';
 
 /** Checks that no domain gets too far ahead of the emptiest one. */
 export function checkSpreading(): void {

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { filterTopologySpread } from '#exercise/scheduler/pod-affinity-and-spread';
-import { breaksSpread, fits, lacksSpreadLabel, runSpreadFilter } from '../ask.ts';
 import { findSpreadViolation } from '../model.ts';
 import { node, pod, spread } from '../objects.ts';
 import { anyCases, anySpreadPod, expectModelResults } from '../random-cluster.ts';
+import { breaksSpread, fits, lacksSpreadLabel, runSpreadFilter } from '../run-filter.ts';
 
 /** Checks that spreading counts the right nodes and the right Pods. */
 export function checkWhatCounts(): void {

@@ -18,8 +18,8 @@ import {
   resources,
   totalRequest,
 } from '../any-pods.ts';
-import { podVariants } from '../kinds-of-pods.ts';
 import { container, gi, nodeInfo, pod, podWithInit } from '../objects.ts';
+import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
 /** Tests which of a node's resources are insufficient for a Pod. */

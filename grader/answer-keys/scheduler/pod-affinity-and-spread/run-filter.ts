@@ -4,7 +4,7 @@ import {
   filterTopologySpread,
 } from '#exercise/scheduler/pod-affinity-and-spread';
 import { attachCalls, callAll } from '#suite';
-import { formatScenario } from './scene.ts';
+import { formatScenario } from './format-scenario.ts';
 
 const spreadReason = "node(s) didn't match pod topology spread constraints";
 
