@@ -1,7 +1,7 @@
 import type { Simulation } from '#simulation';
 import { type OperatorPart, WebsiteWorld } from './simulation/website-world.ts';
 
-/** One Website, its operator, and a reader who gets in their way. */
+/** Shows an operator managing one Website while the user interferes. */
 export const simulation: Simulation<OperatorPart> = {
   title: 'A Website and its operator',
   about:

@@ -2,7 +2,7 @@ import type { Simulation } from '#simulation';
 import type { VolumePart } from './simulation/part.ts';
 import { VolumeWorld } from './simulation/volume-world.ts';
 
-/** A controller that never gets further than its next write. */
+/** Shows a volume binder that crashes after every write. */
 export const simulation: Simulation<VolumePart> = {
   title: 'The controller that always crashes',
   about:

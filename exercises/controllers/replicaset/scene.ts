@@ -17,23 +17,29 @@ import {
 } from '#scene';
 
 const exercise = 'controllers/replicaset';
-const you = 'your controller';
-/** The deleted Pod needs so many seconds to end. After so many looks, even a late cache has shown that it does. */
-const ending = { seconds: 6, looks: 22 };
-/** The controller's cache shows each change to a Pod this late. A sync within the first `looks` can't have seen it. */
-const lag = { ms: 2000, looks: 4 };
+const learnerPartName = 'your controller';
+/**
+ * How long the deleted Pod takes to terminate. After `polls` polls, even a lagging cache has seen
+ * that it's terminating.
+ */
+const termination = { seconds: 6, polls: 22 };
+/**
+ * The controller's cache sees each change to a Pod this late. A sync within the first `polls` polls
+ * can't have seen it.
+ */
+const lag = { ms: 2000, polls: 4 };
 
-/** A Deployment is created, loses a Pod, and shrinks. */
+/** Shows a Deployment being created, losing a Pod and scaling down. */
 export const scene: Scene = {
   listens: { [exercise]: ['ReplicaSetController.sync'] },
-  // Without expectations, a controller creates the same Pods again meanwhile.
+  // The lag exposes a controller without expectations, which would create the same Pods twice.
   lags: { pods: lag.ms },
   async play(stage) {
     drawCount(stage, 3);
     await stage.step('The scene creates a Deployment that wants 3 Pods.', createWebCommand(3));
     await stage.cluster.create('deployments', slowDeployment(3));
     return (
-      (await follow(stage, 0, 3)) ??
+      (await watchScaling(stage, 0, 3)) ??
       (await losePod(stage)) ??
       (await shrink(stage)) ??
       'Your controller now creates the Pods for every Deployment in your cluster.'
@@ -41,12 +47,15 @@ export const scene: Scene = {
   },
 };
 
-/** Its Pods are Pending for a moment, and they end slowly. So it matters which Pods count. */
+/**
+ * Creates a Deployment whose Pods stay Pending for a moment and terminate slowly, so that it
+ * matters which Pods the controller counts.
+ */
 function slowDeployment(replicas: number): Deployment {
   const deployment = webDeployment(replicas);
   deployment.spec!.template.spec = {
-    ...webSpec({ lifecycle: { preStop: { sleep: { seconds: ending.seconds } } } }),
-    terminationGracePeriodSeconds: ending.seconds,
+    ...webSpec({ lifecycle: { preStop: { sleep: { seconds: termination.seconds } } } }),
+    terminationGracePeriodSeconds: termination.seconds,
     initContainers: [
       { name: 'prepare', image: 'busybox', command: ['sh', '-c', 'sleep 1; exit 0'] },
     ],
@@ -62,27 +71,30 @@ async function losePod(stage: Stage): Promise<Mismatch | undefined> {
   );
   const url = `/api/v1/namespaces/${stage.namespace}/pods/${name}`;
   await stage.cluster.request({ method: 'DELETE', url });
-  return follow(stage, 2, 3);
+  return watchScaling(stage, 2, 3);
 }
 
 async function shrink(stage: Stage): Promise<Mismatch | undefined> {
   drawCount(stage, 1);
   await scaleWeb(stage, 1);
-  return follow(stage, 3, 1);
+  return watchScaling(stage, 3, 1);
 }
 
-/** Shows the way from one number of Pods to another. Gives what went wrong on it. */
-async function follow(stage: Stage, from: number, to: number): Promise<Mismatch | undefined> {
+/**
+ * Shows the controller going from one number of Pods to another. Returns a mismatch if it doesn't
+ * get there correctly.
+ */
+async function watchScaling(stage: Stage, from: number, to: number): Promise<Mismatch | undefined> {
   const done = { create: 0, delete: 0 };
   const needed = { create: Math.max(0, to - from), delete: Math.max(0, from - to) };
   const findExcess = () => verbs.find((verb) => done[verb] > needed[verb]);
-  let [count, waited, looks] = [from, 0, 0];
+  let [count, waited, polls] = [from, 0, 0];
   let overshoot: Overshoot | undefined;
-  const isLate = () => waited >= ending.looks;
-  const isDone = (plain: ClusterPicture) => {
-    const pods = listPods(plain);
-    count = countActive(plain);
-    looks++;
+  const isLate = () => waited >= termination.polls;
+  const isDone = (picture: ClusterPicture) => {
+    const pods = listPods(picture);
+    count = countActive(picture);
+    polls++;
     const isSettled = pods.every(({ state }) => state === 'running' || state === 'leaving');
     if (count < to && pods.length > count) waited++;
     return findExcess() !== undefined || isLate() || (count === to && isSettled);
@@ -93,13 +105,13 @@ async function follow(stage: Stage, from: number, to: number): Promise<Mismatch 
     if (!verb) return undefined;
     const pods = podsWritten(call, verb).map(shortName);
     if (findExcess())
-      overshoot ??= pods.length > needed[verb] ? 'at once' : looks < lag.looks ? 'early' : 'late';
+      overshoot ??= pods.length > needed[verb] ? 'at once' : polls < lag.polls ? 'early' : 'late';
     const label = `${verb} ${countNoun(pods.length, 'Pod')}`;
     return {
       asked: "sync(web's ReplicaSet)",
       answered: `${verb}s ${pods.join(', ')}`,
       meaning: findExcess() ? `That makes ${done[verb]}, but it only needed ${needed[verb]}.` : '',
-      arrow: { from: you, to: pods[0]!, label },
+      arrow: { from: learnerPartName, to: pods[0]!, label },
     };
   });
   const blame = async (expected: string, actual: string, suspects: string) => ({
@@ -127,7 +139,10 @@ async function follow(stage: Stage, from: number, to: number): Promise<Mismatch 
   );
 }
 
-/** When a controller did too much: in a single sync, in a later one before its cache caught up, or after that. */
+/**
+ * When a controller created or deleted too many Pods: in a single sync, in a later sync before its
+ * cache caught up, or after that.
+ */
 type Overshoot = 'at once' | 'early' | 'late';
 
 const overshootSuspects = {
@@ -143,7 +158,10 @@ const overshootSuspects = {
   },
 } as const;
 
-/** Every count depends on `isActive`, so a failing scene asks it directly about the kinds of Pods that it has used. */
+/**
+ * Calls `isActive` directly with the kinds of Pods that the scene uses. Every count depends on it,
+ * so it's the first suspect when the scene fails.
+ */
 async function isActiveWrong(stage: Stage): Promise<boolean> {
   const deletionTimestamp = '2025-01-01T00:00:00Z';
   for (const [metadata, phase, expected] of [
@@ -159,17 +177,17 @@ async function isActiveWrong(stage: Stage): Promise<boolean> {
 
 const verbs = ['create', 'delete'] as const;
 
-function drawCount(stage: Stage, wanted: number): void {
-  stage.draw((plain) => {
-    const count = countActive(plain);
-    const note = `wants ${countNoun(wanted, 'Pod')}, has ${count}`;
+function drawCount(stage: Stage, desired: number): void {
+  stage.draw((picture) => {
+    const count = countActive(picture);
+    const note = `wants ${countNoun(desired, 'Pod')}, has ${count}`;
     return {
-      ...mapPods(plain, (pod) => ({ ...pod, name: shortName(pod.name), mine: true })),
-      parts: [{ name: you, mine: true, note, isWrong: count !== wanted }],
+      ...mapPods(picture, (pod) => ({ ...pod, name: shortName(pod.name), mine: true })),
+      parts: [{ name: learnerPartName, mine: true, note, isWrong: count !== desired }],
     };
   });
 }
 
-function countActive(plain: ClusterPicture): number {
-  return listPods(plain).filter(({ state }) => state !== 'leaving').length;
+function countActive(picture: ClusterPicture): number {
+  return listPods(picture).filter(({ state }) => state !== 'leaving').length;
 }

@@ -2,7 +2,9 @@ import type { Simulation } from '#simulation';
 import { DatabaseWorld } from './simulation/database-world.ts';
 import type { StatefulSetPart } from './simulation/part.ts';
 
-/** A database of three Pods with disks. The kubelets are played. */
+/**
+ * Shows a StatefulSet that runs a database as three Pods with disks. The kubelets are simulated.
+ */
 export const simulation: Simulation<StatefulSetPart> = {
   title: 'Pods with stable names and disks',
   about:

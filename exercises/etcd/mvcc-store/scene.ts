@@ -11,20 +11,23 @@ import {
 } from '#scene';
 
 const exercise = 'etcd/mvcc-store';
-const you = 'your store';
-/** etcd makes each change in a write. */
+const learnerPartName = 'your store';
+/** The call to listen for. The cluster's etcd makes every change through `write()`. */
 const clusterPut = 'MvccStore.write.put';
 
-/** Two keys are written, read in the past, deleted and compacted: one act for each step. */
+/**
+ * Writes two keys, reads their history, deletes one and compacts the store. There is one act for
+ * each step of the exercise.
+ */
 export const scene: Scene = {
   listens: { [exercise]: [clusterPut] },
-  standalone: alone,
-  play: async (stage) => (await alone(stage)) ?? putInCluster(stage),
+  standalone: playStandalone,
+  play: async (stage) => (await playStandalone(stage)) ?? putInCluster(stage),
 };
 
-function alone(stage: StandaloneStage): Promise<Mismatch | undefined> {
-  const board = new Board(stage, exercise, [{ name: you, mine: true, note: 'empty' }]);
-  return board.play([write, readPast, remove, compact, readChanges]);
+function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefined> {
+  const board = new Board(stage, exercise, [{ name: learnerPartName, mine: true, note: 'empty' }]);
+  return board.play([write, readHistory, remove, compact, readChanges]);
 }
 
 async function write(board: Board): Promise<Mismatch | undefined> {
@@ -41,7 +44,7 @@ async function write(board: Board): Promise<Mismatch | undefined> {
     const put = await board.call<PutResponse>('store.put', key, value);
     const read = await board.call<RangeResponse>('store.range', key);
     const kv = read.value?.kvs?.[0];
-    const answered = tellRevision(put);
+    const answered = formatRevision(put);
     const rule = 'each put to create a new revision and version (step 1)';
     const mismatch =
       board.compare(key, {
@@ -63,8 +66,8 @@ async function write(board: Board): Promise<Mismatch | undefined> {
         mine: put.mine,
       });
     if (mismatch === undefined) board.remove('answer');
-    board.set({ name: you, mine: true, note: `at ${answered}` });
-    const arrow = { from: you, to: key, label: `put ${value}` };
+    board.set({ name: learnerPartName, mine: true, note: `at ${answered}` });
+    const arrow = { from: learnerPartName, to: key, label: `put ${value}` };
     if (key === 'size' && !mismatch)
       board.stage.narrate('A different key gets revision 3.', { ...arrow, mine: put.mine });
     else
@@ -79,40 +82,40 @@ async function write(board: Board): Promise<Mismatch | undefined> {
   return undefined;
 }
 
-async function readPast(board: Board): Promise<Mismatch | undefined> {
+async function readHistory(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step(
     'Step 2: The scene reads both keys as they were at each revision.',
     'etcdctl get color --rev=2',
   );
   const read = await board.call<RangeResponse>('store.range', 'color', { revision: 2 });
   board.remove('color', 'size');
-  const mismatch = await comparePast(board, 'old values to stay readable (step 2)', read, {
+  const mismatch = await compareHistory(board, 'old values to stay readable (step 2)', read, {
     color: ['blue', 'blue', 'green'],
     size: ['no key', 'big', 'big'],
   });
   await board.showCall(read, {
     asked: 'range("color", { revision: 2 })',
-    answered: tellValue(read),
+    answered: formatValue(read),
     meaning: mismatch ? '' : 'The old value is still there.',
-    arrow: { from: you, to: rowOf('color'), label: 'read at 2' },
+    arrow: { from: learnerPartName, to: formatRowName('color'), label: 'read at 2' },
   });
   return mismatch;
 }
 
 async function remove(board: Board): Promise<Mismatch | undefined> {
   await board.stage.step('Step 3: The scene deletes color.', 'etcdctl del color');
-  const done = await board.call<DeleteRangeResponse>('store.deleteRange', 'color');
-  board.set({ name: you, mine: true, note: `at ${tellRevision(done)}` });
+  const response = await board.call<DeleteRangeResponse>('store.deleteRange', 'color');
+  board.set({ name: learnerPartName, mine: true, note: `at ${formatRevision(response)}` });
   const rule = 'color to be deleted at revision 5, with its history kept (step 3)';
-  const mismatch = await comparePast(board, rule, done, {
+  const mismatch = await compareHistory(board, rule, response, {
     color: ['blue', 'blue', 'green', 'no key'],
     size: ['no key', 'big', 'big', 'big'],
   });
-  await board.showCall(done, {
+  await board.showCall(response, {
     asked: 'deleteRange("color")',
-    answered: tellRevision(done),
+    answered: formatRevision(response),
     meaning: mismatch ? '' : 'A deletion is just another change.',
-    arrow: { from: you, to: rowOf('color'), label: 'delete' },
+    arrow: { from: learnerPartName, to: formatRowName('color'), label: 'delete' },
   });
   return mismatch;
 }
@@ -122,11 +125,11 @@ async function compact(board: Board): Promise<Mismatch | undefined> {
     'Step 4: The scene compacts the history before revision 4.',
     'etcdctl compaction 4',
   );
-  const done = await board.call<PutResponse>('store.compact', 4);
+  const response = await board.call<PutResponse>('store.compact', 4);
   const { value: count } = await board.call<number>('store.versionCount');
   const rule = 'revisions 2 and 3 to be rejected as too old, and the rest to be kept (step 4)';
   const mismatch =
-    (await comparePast(board, rule, done, {
+    (await compareHistory(board, rule, response, {
       color: ['too old', 'too old', 'green', 'no key'],
       size: ['too old', 'too old', 'big', 'big'],
     })) ??
@@ -134,13 +137,13 @@ async function compact(board: Board): Promise<Mismatch | undefined> {
       rule: 'the store to discard color = blue, which is no longer readable (step 4)',
       wanted: ['3 changes'],
       came: [`${count} changes`],
-      mine: done.mine,
+      mine: response.mine,
     });
-  await board.showCall(done, {
+  await board.showCall(response, {
     asked: 'compact(4)',
-    answered: tellRevision(done),
+    answered: formatRevision(response),
     meaning: mismatch ? '' : "size was written at 3, but it's still needed.",
-    arrow: { from: you, to: rowOf('color'), label: 'compact 4' },
+    arrow: { from: learnerPartName, to: formatRowName('color'), label: 'compact 4' },
   });
   return mismatch;
 }
@@ -151,7 +154,7 @@ async function readChanges(board: Board): Promise<Mismatch | undefined> {
     'etcdctl put size small; etcdctl watch "" --prefix --rev=5',
   );
   const put = await board.call<PutResponse>('store.put', 'size', 'small');
-  board.set({ name: you, mine: true, note: `at ${tellRevision(put)}` });
+  board.set({ name: learnerPartName, mine: true, note: `at ${formatRevision(put)}` });
   const changes = await board.call<KeyValueEvent[]>('store.changes', 5);
   const came = formatEach(
     changes,
@@ -165,59 +168,62 @@ async function readChanges(board: Board): Promise<Mismatch | undefined> {
     asked: 'changes(5)',
     answered: came.join(', ') || '[]',
     meaning: '',
-    arrow: { from: you, to: 'watcher', label: 'changes' },
+    arrow: { from: learnerPartName, to: 'watcher', label: 'changes' },
   });
   return mismatch;
 }
 
-/** Reads each key at each revision from 2 on. */
-async function comparePast(
+/** Reads each key at every revision from 2 on and compares the values with `expected`. */
+async function compareHistory(
   board: Board,
   rule: string,
   { mine }: RigResult,
-  past: Readonly<Record<string, readonly string[]>>,
+  expected: Readonly<Record<string, readonly string[]>>,
 ): Promise<Mismatch | undefined> {
-  let first: Mismatch | undefined;
-  const number = (value: string, at: number) => `${at + 2}: ${value}`;
-  for (const [key, values] of Object.entries(past)) {
-    const found: string[] = [];
-    for (const at of values.keys())
-      found.push(tellValue(await board.call('store.range', key, { revision: at + 2 })));
-    const [wanted, came] = [values.map(number), found.map(number)];
-    const mismatch = board.compare(rowOf(key), { rule, wanted, came, mine });
-    first ??= mismatch && { ...mismatch, actual: `for ${key}, ${mismatch.actual}` };
+  let firstMismatch: Mismatch | undefined;
+  const withRevision = (value: string, index: number) => `${index + 2}: ${value}`;
+  for (const [key, values] of Object.entries(expected)) {
+    const actual: string[] = [];
+    for (const index of values.keys())
+      actual.push(formatValue(await board.call('store.range', key, { revision: index + 2 })));
+    const [wanted, came] = [values.map(withRevision), actual.map(withRevision)];
+    const mismatch = board.compare(formatRowName(key), { rule, wanted, came, mine });
+    firstMismatch ??= mismatch && { ...mismatch, actual: `for ${key}, ${mismatch.actual}` };
   }
-  return first;
+  return firstMismatch;
 }
 
 async function putInCluster(stage: Stage): Promise<string> {
   const key = `/${stage.namespace}/color`;
-  const board = new Board(stage, exercise, [{ name: 'etcd' }, { name: you, mine: true }]);
+  const board = new Board(stage, exercise, [
+    { name: 'etcd' },
+    { name: learnerPartName, mine: true },
+  ]);
   await stage.step("Now the scene writes to your cluster's etcd.", `etcdctl put ${key} blue`);
   await stage.etcd({ call: 'put', key, value: 'blue' });
   await stage.show(clusterPut, ({ args, result }: Call<string[], PutResponse>) => {
     if (args[0] !== key) return undefined;
     const text = `${key}: blue since ${result.revision}`;
-    board.set({ name: you, mine: true, items: [{ text, state: 'new', mine: true }] });
+    board.set({ name: learnerPartName, mine: true, items: [{ text, state: 'new', mine: true }] });
     return {
       asked: `put("${key}", "blue")`,
       answered: `revision ${result.revision}`,
       meaning: 'Your cluster wrote the earlier revisions.',
-      arrow: { from: 'etcd', to: you, label: 'put blue' },
+      arrow: { from: 'etcd', to: learnerPartName, label: 'put blue' },
     };
   });
   return 'Everything your cluster knows is now in your store.';
 }
 
-function rowOf(key: string): string {
+function formatRowName(key: string): string {
   return `${key} at rev`;
 }
 
-function tellRevision({ value, refused }: RigResult<{ revision: number }>): string {
+function formatRevision({ value, refused }: RigResult<{ revision: number }>): string {
   return refused ? `error ${refused}` : `revision ${value?.revision}`;
 }
 
-function tellValue({ value, refused }: RigResult<RangeResponse>): string {
+function formatValue({ value, refused }: RigResult<RangeResponse>): string {
   if (refused) return refused === 'Compacted' ? 'too old' : `error ${refused}`;
   const kv = value?.kvs?.[0];
   return kv ? kv.value || 'empty' : 'no key';

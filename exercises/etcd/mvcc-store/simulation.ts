@@ -2,12 +2,14 @@ import { type MultiVersionStore, seededRandom } from 'course/kit';
 import type { Simulation } from '#simulation';
 import { StoreWorld } from './simulation/store-world.ts';
 
-/** What the exercise's file exports, as far as this simulation needs it. */
+/** The exports of the exercise's module that this simulation uses. */
 interface StorePart {
   readonly MvccStore: new () => MultiVersionStore;
 }
 
-/** Revisions and watchers on a timeline: clients write, watchers follow, compaction forgets. */
+/**
+ * Shows revisions and watchers on a timeline while clients write and compaction discards history.
+ */
 export const simulation: Simulation<StorePart> = {
   title: 'Revisions on a timeline',
   about:

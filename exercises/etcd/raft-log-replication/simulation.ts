@@ -2,7 +2,7 @@ import type { ElectionConfig, ElectionHalf, ReplicationHalf, SavedLog } from 'co
 import type { Simulation } from '#simulation';
 import { RaftWorld } from './simulation/raft-world.ts';
 
-/** What this exercise's file exports, as far as the simulation needs it. */
+/** The exports of the exercise's module that this simulation uses. */
 interface LogPart {
   readonly Replication: new (
     id: number,
@@ -11,14 +11,14 @@ interface LogPart {
   ) => ReplicationHalf;
 }
 
-/** The other half of a node. */
+/** The exercise that provides the other half of a Raft node. */
 interface ElectionParts {
   readonly 'etcd/raft-leader-election': {
     readonly Election: new (config: ElectionConfig) => ElectionHalf;
   };
 }
 
-/** A Raft cluster with its messages under way. */
+/** Shows a Raft cluster and its messages in flight. */
 export const simulation: Simulation<LogPart, ElectionParts> = {
   title: 'A Raft cluster',
   about:

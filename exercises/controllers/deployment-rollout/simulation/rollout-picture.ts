@@ -3,12 +3,12 @@ import { Canvas, type Line, type Tone } from '#simulation';
 import { sizeOf, versionOf } from './part.ts';
 import type { PodSimulator } from './pod-simulator.ts';
 
-/** The state that the picture shows. */
+/** The state shown in the picture. */
 export interface RolloutSnapshot {
   readonly deployment: Stored<Deployment>;
   /** Newest revision first. */
   readonly sets: readonly Stored<ReplicaSet>[];
-  readonly crew: PodSimulator;
+  readonly podSimulator: PodSimulator;
   readonly maxPods: number;
   readonly minAvailable: number;
   readonly now: number;
@@ -35,7 +35,7 @@ export function drawRollout(snapshot: RolloutSnapshot): Line[] {
   for (const [index, set] of snapshot.sets.entries())
     drawReplicaSet(canvas, 5 + index, set, snapshot);
   const requested = snapshot.sets.reduce((sum, set) => sum + sizeOf(set), 0);
-  const available = snapshot.crew.listAvailable().length;
+  const available = snapshot.podSimulator.listAvailable().length;
   drawBar(canvas, 1, 'requested', requested, snapshot.maxPods);
   canvas.put(textColumn, 1, `${requested}, at most ${snapshot.maxPods}`);
   drawBar(canvas, 2, 'available', available, snapshot.minAvailable);
@@ -63,7 +63,7 @@ function drawReplicaSet(
   canvas.put(1, rowIndex, isNew ? `${version} ◂ new` : version, isNew ? 'strong' : 'plain');
   canvas.put(14, rowIndex, String(revisionOf(set)));
   canvas.put(24, rowIndex, String(sizeOf(set)));
-  const owned = snapshot.crew.pods.filter(({ set: name }) => name === set.metadata.name);
+  const owned = snapshot.podSimulator.pods.filter(({ set: name }) => name === set.metadata.name);
   let column = 30;
   for (const state of ['available', 'starting', 'failing', 'terminating'] as const)
     for (const pod of owned) {

@@ -29,7 +29,7 @@ const failureOdds = 12;
 /** The colleague releases a new version after this many idle steps. */
 const idleStepsBeforeRelease = 2;
 
-/** Simulates the Deployment `web` with its controller, its Pods and a colleague. */
+/** Simulates the Deployment `web`, its controller, its Pods and a colleague. */
 export class RolloutWorld implements SimulationRun {
   private readonly cluster = new SmallCluster();
   private readonly log = new WriteLog(this.cluster.server, () => this.cluster.server.revision);
@@ -41,7 +41,7 @@ export class RolloutWorld implements SimulationRun {
   private idleSteps = 0;
   /** Set by the user's first choice. It turns off the colleague and random failures. */
   private isManual = false;
-  private said: string[];
+  private narration: string[];
 
   constructor(
     private readonly part: RolloutPart,
@@ -61,14 +61,14 @@ export class RolloutWorld implements SimulationRun {
       pods: cluster.informer('pods'),
     });
     for (let step = 0; step < 12 && this.idleSteps <= idleStepsBeforeRelease; step++) this.tick();
-    this.said = [
+    this.narration = [
       `The Deployment web wants ${countNoun(sizeOf(this.deployment), 'Pod')} of v1 and has ${this.podSimulator.listAvailable().length} available.`,
       this.describeLimits(),
     ];
   }
 
   step(): void {
-    this.said = [...this.runRandomEvents(), ...this.tick()];
+    this.narration = [...this.runRandomEvents(), ...this.tick()];
   }
 
   choices(): Choice[] {
@@ -76,9 +76,11 @@ export class RolloutWorld implements SimulationRun {
   }
 
   choose(id: string): void {
-    this.said = this.applyChoice(id);
+    this.narration = this.applyChoice(id);
     if (!this.isManual)
-      this.said.push('From now on, only you change the Deployment, and no Pods fail at random.');
+      this.narration.push(
+        'From now on, only you change the Deployment, and no Pods fail at random.',
+      );
     this.isManual = true;
   }
 
@@ -87,11 +89,11 @@ export class RolloutWorld implements SimulationRun {
     const snapshot = {
       deployment,
       sets,
-      crew: podSimulator,
+      podSimulator: podSimulator,
       now: this.cluster.clock.now(),
       ...this.limits,
     };
-    return { sentences: this.said, picture: drawRollout(snapshot) };
+    return { sentences: this.narration, picture: drawRollout(snapshot) };
   }
 
   private get deployment(): Stored<Deployment> {

@@ -1,7 +1,7 @@
 import type { Node, Pod, Stored } from 'course/kit';
 import { listNames } from '#simulation';
 import type { Write } from '#small-cluster';
-import { byText, readyOf, taintName } from './parts.ts';
+import { formatTaint, getReadyStatus, groupByText } from './parts.ts';
 
 /** Describes the controllers' writes. Nodes with the same change share one sentence. */
 export function describeWrites(writes: readonly Write[]): string[] {
@@ -10,10 +10,10 @@ export function describeWrites(writes: readonly Write[]): string[] {
     .map(({ before, after }) => [before as Node, after as Stored<Node>] as const);
   const evicted = writes.filter(({ resource, verb }) => resource === 'pods' && verb === 'delete');
   return [
-    ...byText(nodes.flatMap(([before, after]) => readyChange(before, after))).map(
+    ...groupByText(nodes.flatMap(([before, after]) => readyChange(before, after))).map(
       ([ready, names]) => `The controller sets Ready to ${ready} on ${listNames(names)}.`,
     ),
-    ...byText(nodes.flatMap(([before, after]) => taintChanges(before, after))).map(
+    ...groupByText(nodes.flatMap(([before, after]) => taintChanges(before, after))).map(
       ([change, names]) => {
         const [singularVerb, taint] = change.split(' ') as [string, string];
         const verb = names.length === 1 ? singularVerb : singularVerb.slice(0, -1);
@@ -29,14 +29,14 @@ export function describeWrites(writes: readonly Write[]): string[] {
 }
 
 function readyChange(before: Node, after: Stored<Node>): [string, string][] {
-  const ready = readyOf(after) ?? 'none';
-  return readyOf(before) === ready ? [] : [[ready, after.metadata.name]];
+  const ready = getReadyStatus(after) ?? 'none';
+  return getReadyStatus(before) === ready ? [] : [[ready, after.metadata.name]];
 }
 
 /** Returns pairs of a change, such as `gets unreachable:NoExecute`, and the node's name. */
 function taintChanges(before: Node, after: Stored<Node>): [string, string][] {
   const [oldTaints, newTaints] = [before, after].map(({ spec }) =>
-    (spec?.taints ?? []).map(taintName),
+    (spec?.taints ?? []).map(formatTaint),
   );
   const added = newTaints!
     .filter((taint) => !oldTaints!.includes(taint))
@@ -52,7 +52,7 @@ function describeNotReadyPods(writes: readonly Write[]): string[] {
   const marked = writes
     .filter(({ resource, verb }) => resource === 'pods' && verb === 'updateStatus')
     .map(({ after }) => after as Stored<Pod>);
-  return byText(
+  return groupByText(
     marked.map(({ metadata, spec }) => [spec?.nodeName ?? '', metadata.name] as const),
   ).map(
     ([node, names]) =>

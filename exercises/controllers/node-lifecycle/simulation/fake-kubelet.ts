@@ -1,7 +1,7 @@
 import { formatMicroTime, formatTime, type Node, type Pod, type Stored } from 'course/kit';
 import { listNames } from '#simulation';
 import type { SmallCluster } from '#small-cluster';
-import { isEnding, readyOf } from './parts.ts';
+import { getReadyStatus, isTerminating } from './parts.ts';
 
 const leaseNamespace = 'kube-node-lease';
 const pressureConditions = ['MemoryPressure', 'DiskPressure', 'PIDPressure'] as const;
@@ -48,10 +48,10 @@ export class FakeKubelet {
       spec: { ...lease.spec, renewTime: this.renewTime() },
     });
     const pods = this.listPods();
-    const terminating = pods.filter(isEnding);
+    const terminating = pods.filter(isTerminating);
     for (const { metadata } of terminating)
       this.cluster.server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
-    const starting = pods.filter((pod) => !isEnding(pod) && readyOf(pod) !== 'True');
+    const starting = pods.filter((pod) => !isTerminating(pod) && getReadyStatus(pod) !== 'True');
     for (const pod of starting) this.markReady(pod);
     return [
       ...this.postStatus(),
@@ -82,7 +82,7 @@ export class FakeKubelet {
 
   private postStatus(): string[] {
     const node = this.cluster.server.get('nodes', '', this.name);
-    const before = readyOf(node);
+    const before = getReadyStatus(node);
     if (before === 'True') return [];
     this.cluster.server.updateStatus('nodes', {
       ...node,

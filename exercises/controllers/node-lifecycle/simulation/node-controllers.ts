@@ -1,7 +1,7 @@
 import { type Controller, keyOf, type SyncResult } from 'course/kit';
 import { type SmallCluster, type SmallQueue, syncKey, WriteLog } from '#small-cluster';
 import { describeWrites } from './describe-writes.ts';
-import { isEnding, type NodePart, type TaintsPart } from './parts.ts';
+import { isTerminating, type NodePart, type TaintsPart } from './parts.ts';
 
 /**
  * Runs the exercise's two controllers with their queues, and tracks the evictions that are
@@ -94,7 +94,7 @@ export class NodeControllers {
   private syncEvictions(): string[] {
     const before = new Set(this.requeueTimes.keys());
     const failures = this.drain(this.eviction, this.podQueue, this.requeueTimes);
-    const pods = this.cluster.server.list('pods').items.filter((pod) => !isEnding(pod));
+    const pods = this.cluster.server.list('pods').items.filter((pod) => !isTerminating(pod));
     const changed = pods.filter(
       (pod) => before.has(keyOf(pod)) !== this.requeueTimes.has(keyOf(pod)),
     );

@@ -1,6 +1,6 @@
 import type { Node, Pod, Stored } from 'course/kit';
 import { Canvas, type Line, type Tone } from '#simulation';
-import { isEnding, readyOf, zoneOf } from './parts.ts';
+import { getReadyStatus, isTerminating, zoneOf } from './parts.ts';
 
 /** A zone's health, as computed by the exercise's code. */
 export interface ZoneView {
@@ -68,7 +68,7 @@ function drawNode(
 ): void {
   const { name } = node.metadata;
   const seconds = snapshot.secondsSinceHeartbeat(name);
-  const ready = readyOf(node) ?? 'none';
+  const ready = getReadyStatus(node) ?? 'none';
   canvas.put(columns.zone, rowIndex, zoneOf(node));
   canvas.put(columns.node, rowIndex, name, 'strong');
   canvas.put(
@@ -92,10 +92,10 @@ function drawNode(
 function drawPods(canvas: Canvas, rowIndex: number, node: string, snapshot: NodeSnapshot): void {
   let column: number = columns.pods;
   const nodePods = snapshot.pods.filter(({ spec }) => spec?.nodeName === node);
-  const terminatingCount = nodePods.filter(isEnding).length;
-  for (const pod of nodePods.filter((each) => !isEnding(each))) {
+  const terminatingCount = nodePods.filter(isTerminating).length;
+  for (const pod of nodePods.filter((each) => !isTerminating(each))) {
     const text = formatPod(pod, snapshot);
-    canvas.put(column, rowIndex, text, readyOf(pod) === 'True' ? 'good' : 'bad');
+    canvas.put(column, rowIndex, text, getReadyStatus(pod) === 'True' ? 'good' : 'bad');
     column += text.length + 1;
   }
   if (terminatingCount > 0) canvas.put(column, rowIndex, `${terminatingCount}†`, 'dim');
@@ -108,5 +108,5 @@ function formatPod(pod: Stored<Pod>, { secondsUntilEviction }: NodeSnapshot): st
   const short = kind === 'agent' ? 'a' : `${kind[0]}${number}`;
   const seconds = secondsUntilEviction(pod.metadata.name);
   if (seconds !== undefined) return `${short}·${seconds}`;
-  return readyOf(pod) === 'True' ? short : `${short}?`;
+  return getReadyStatus(pod) === 'True' ? short : `${short}?`;
 }

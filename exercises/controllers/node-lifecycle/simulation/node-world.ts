@@ -4,30 +4,39 @@ import { SmallCluster } from '#small-cluster';
 import { FakeKubelet } from './fake-kubelet.ts';
 import { NodeControllers } from './node-controllers.ts';
 import { drawNodes, formatRate, type ZoneView } from './node-picture.ts';
-import { byText, type NodePart, readyOf, type TaintsPart, taintName, zoneOf } from './parts.ts';
-import { readerChoices, repaired } from './reader-choices.ts';
+import {
+  formatTaint,
+  getReadyStatus,
+  groupByText,
+  type NodePart,
+  type TaintsPart,
+  zoneOf,
+} from './parts.ts';
+import { listChoices, repairNode } from './reader-choices.ts';
 import { Workloads, workloadNames } from './workloads.ts';
 
 const stepMs = 10_000;
 const hourMs = 3_600_000;
-const zones = { n1: 'a', n2: 'a', n3: 'a', n4: 'a', n5: 'b', n6: 'b' } as const;
-/** By chance the next node falls silent after so many steps, and is back after 8 to 21. */
-const calmSteps = 2;
+const zoneByNode = { n1: 'a', n2: 'a', n3: 'a', n4: 'a', n5: 'b', n6: 'b' } as const;
+/**
+ * A random node is disconnected after this many quiet steps, and reconnects 8 to 21 steps later.
+ */
+const quietStepsBeforeOutage = 2;
 
-/** Nodes, what runs on them, and the two controllers that watch over them. */
+/** Simulates six nodes, their Pods and the two controllers that monitor them. */
 export class NodeWorld implements SimulationRun {
   private readonly cluster = new SmallCluster();
   private readonly random: Random;
   private readonly kubelets: readonly FakeKubelet[];
   private readonly workloads: Workloads;
   private readonly controllers: NodeControllers;
-  private judged: readonly ZoneView[];
-  private waiting: readonly string[] = [];
-  private calm = 0;
-  private silentSteps = 0;
-  /** Once the reader interferes, chance does no more. */
-  private inHand = false;
-  private said: string[];
+  private lastZones: readonly ZoneView[];
+  private awaitingTaint: readonly string[] = [];
+  private quietSteps = 0;
+  private outageStepsLeft = 0;
+  /** Set by the user's first choice. It turns off random outages. */
+  private isManual = false;
+  private narration: string[];
 
   constructor(
     private readonly part: NodePart,
@@ -37,82 +46,88 @@ export class NodeWorld implements SimulationRun {
     const { cluster } = this;
     this.random = seededRandom(seed);
     this.workloads = new Workloads(cluster, part, this.random);
-    this.kubelets = Object.entries(zones).map(
+    this.kubelets = Object.entries(zoneByNode).map(
       ([name, zone]) => new FakeKubelet(cluster, name, zone, name === 'n6' ? hourMs : 0),
     );
     for (const { name } of this.kubelets) this.workloads.placeAgent(name);
-    this.workloads.fill();
+    this.workloads.reconcile();
     this.controllers = new NodeControllers(cluster, part, taints);
-    this.judged = this.zones;
-    this.pass();
-    this.said = [
+    this.lastZones = this.zones;
+    this.tick();
+    this.narration = [
       'Six nodes renew their Leases: n1 to n4 in zone a, n5 and n6 in zone b. The clock on n6 is an hour slow.',
       `These Pods are ready: ${this.readiness}, and an agent on each node.`,
     ];
   }
 
   step(): void {
-    const chance = this.inHand ? [] : this.misfortune();
-    const news = this.pass();
-    const silent = this.kubelets.filter(({ name }) => this.silence(name) > 0);
-    const waits = byText(silent.map(({ name }) => [`for ${this.silence(name)} s`, name]));
-    const quiet = chance.length + news.length === 0;
-    const told =
-      waits.length > 0 && (quiet || silent.some(({ name }) => this.isReady(name)))
+    const outageMessages = this.isManual ? [] : this.runRandomOutage();
+    const messages = this.tick();
+    const silent = this.kubelets.filter(({ name }) => this.secondsSinceHeartbeat(name) > 0);
+    const silences = groupByText(
+      silent.map(({ name }) => [`for ${this.secondsSinceHeartbeat(name)} s`, name]),
+    );
+    const quiet = outageMessages.length + messages.length === 0;
+    const heartbeatMessages =
+      silences.length > 0 && (quiet || silent.some(({ name }) => this.isReady(name)))
         ? [
-            `There has been no heartbeat ${waits.map(([time, names]) => `from ${listNames(names)} ${time}`).join(', ')}.`,
+            `There has been no heartbeat ${silences.map(([time, names]) => `from ${listNames(names)} ${time}`).join(', ')}.`,
           ]
         : [];
-    this.said = [...chance, ...told, ...news];
-    if (this.said.length === 0) this.said.push('All six nodes renew their Leases.');
+    this.narration = [...outageMessages, ...heartbeatMessages, ...messages];
+    if (this.narration.length === 0) this.narration.push('All six nodes renew their Leases.');
   }
 
   choices(): Choice[] {
-    return readerChoices(this.kubelets, this.isTainted);
+    return listChoices(this.kubelets, this.isTainted);
   }
 
   choose(id: string): void {
-    this.said = this.interfere(id);
-    if (!this.inHand)
-      this.said.push('From now on, only you cut nodes off. None are lost at random.');
-    this.inHand = true;
+    this.narration = this.applyChoice(id);
+    if (!this.isManual)
+      this.narration.push('From now on, only you cut nodes off. None are lost at random.');
+    this.isManual = true;
   }
 
   frame(): Frame {
-    const { zones } = this;
+    const { zones: zoneByNode } = this;
     const picture = drawNodes({
-      zones,
+      zones: zoneByNode,
       workloads: this.readiness,
       nodes: this.cluster.server.list('nodes').items,
       pods: this.cluster.server.list('pods').items,
-      secondsSinceHeartbeat: (node) => this.silence(node),
+      secondsSinceHeartbeat: (node) => this.secondsSinceHeartbeat(node),
       secondsUntilEviction: (pod) => this.controllers.secondsUntilEviction(pod),
     });
-    return { sentences: this.said, picture };
+    return { sentences: this.narration, picture };
   }
 
-  /** For how many seconds nothing was heard of a node. */
-  private silence(name: string): number {
+  private secondsSinceHeartbeat(name: string): number {
     const { lastHeartbeatAt } = this.kubelet(name);
     return (this.cluster.clock.now() - lastHeartbeatAt) / 1000;
   }
 
-  /** Whether the controllers have not yet drawn the conclusion from a node's silence. */
+  /**
+   * Checks whether a node is still marked Ready, which it stays for a while after its heartbeats
+   * stop.
+   */
   private isReady(name: string): boolean {
-    return readyOf(this.cluster.server.get('nodes', '', name)) === 'True';
+    return getReadyStatus(this.cluster.server.get('nodes', '', name)) === 'True';
   }
 
   private get readiness(): string {
-    return workloadNames.map((kind) => `${kind} ${this.workloads.readiness(kind)}`).join(', ');
+    return workloadNames
+      .map((kind) => `${kind} ${this.workloads.formatReadiness(kind)}`)
+      .join(', ');
   }
 
-  /** The zones as the part judges them. */
+  /** The health of each zone, as computed by the exercise's code. */
   private get zones(): ZoneView[] {
     const nodes = this.cluster.server.list('nodes').items;
     const rates = this.part.evictionRates(nodes);
     return ['a', 'b'].map((name) => ({
       name,
-      state: this.part.zoneState(nodes.filter((node) => zoneOf(node) === name).map(readyOf)),
+      state: this.part.zoneState(nodes.filter((node) => zoneOf(node) === name).map(getReadyStatus)),
       rate: rates[`/${name}`] ?? 0,
     }));
   }
@@ -120,7 +135,7 @@ export class NodeWorld implements SimulationRun {
   private get isTainted(): boolean {
     return Boolean(
       this.cluster.server
-        .get('nodes', '', repaired)
+        .get('nodes', '', repairNode)
         .spec?.taints?.some(({ key }) => key === 'repair'),
     );
   }
@@ -129,36 +144,44 @@ export class NodeWorld implements SimulationRun {
     return this.kubelets.find((each) => each.name === name)!;
   }
 
-  /** Ten seconds: kubelets work, then the controllers, then ReplicaSets and the scheduler. */
-  private pass(): string[] {
+  /**
+   * Advances ten seconds: the kubelets sync, then the controllers, then the ReplicaSets and the
+   * scheduler.
+   */
+  private tick(): string[] {
     this.cluster.clock.advance(stepMs);
-    const told = this.kubelets.flatMap((kubelet) => kubelet.sync());
-    told.push(...this.controllers.sync());
-    return [...told, ...this.waitingNews(), ...this.zoneNews(), ...this.workloads.fill()];
+    const messages = this.kubelets.flatMap((kubelet) => kubelet.sync());
+    messages.push(...this.controllers.sync());
+    return [
+      ...messages,
+      ...this.describeAwaitingTaint(),
+      ...this.describeZoneChanges(),
+      ...this.workloads.reconcile(),
+    ];
   }
 
-  /** Nodes that are lost and have no NoExecute taint yet. */
-  private waitingNews(): string[] {
-    const before = this.waiting;
-    this.waiting = this.cluster.server
+  /** Describes the nodes that have just started to wait for their NoExecute taint. */
+  private describeAwaitingTaint(): string[] {
+    const before = this.awaitingTaint;
+    this.awaitingTaint = this.cluster.server
       .list('nodes')
       .items.filter(
         (node) =>
-          readyOf(node) === 'Unknown' &&
-          !node.spec?.taints?.some((taint) => taintName(taint) === 'unreachable:NoExecute'),
+          getReadyStatus(node) === 'Unknown' &&
+          !node.spec?.taints?.some((taint) => formatTaint(taint) === 'unreachable:NoExecute'),
       )
       .map(({ metadata }) => metadata.name);
-    const names = this.waiting.filter((name) => !before.includes(name));
+    const names = this.awaitingTaint.filter((name) => !before.includes(name));
     const verb = names.length === 1 ? 'has' : 'have';
     return names.length === 0
       ? []
       : [`${listNames(names)} ${verb} to wait for the taint unreachable:NoExecute.`];
   }
 
-  private zoneNews(): string[] {
-    const before = this.judged;
-    this.judged = this.zones;
-    return this.judged
+  private describeZoneChanges(): string[] {
+    const before = this.lastZones;
+    this.lastZones = this.zones;
+    return this.lastZones
       .filter(({ state, rate }, i) => state !== before[i]!.state || rate !== before[i]!.rate)
       .map(
         ({ name, state, rate }) =>
@@ -166,29 +189,29 @@ export class NodeWorld implements SimulationRun {
       );
   }
 
-  private misfortune(): string[] {
-    const cut = this.kubelets.find((each) => each.isDisconnected);
-    if (cut) {
-      this.silentSteps -= 1;
-      return this.silentSteps > 0 ? [] : this.join([cut]);
+  private runRandomOutage(): string[] {
+    const disconnected = this.kubelets.find((each) => each.isDisconnected);
+    if (disconnected) {
+      this.outageStepsLeft -= 1;
+      return this.outageStepsLeft > 0 ? [] : this.reconnect([disconnected]);
     }
-    this.calm += 1;
-    if (this.calm < calmSteps) return [];
-    this.calm = 0;
-    this.silentSteps = 8 + this.random.intn(14);
-    return this.cut([this.kubelets[this.random.intn(this.kubelets.length)]!]);
+    this.quietSteps += 1;
+    if (this.quietSteps < quietStepsBeforeOutage) return [];
+    this.quietSteps = 0;
+    this.outageStepsLeft = 8 + this.random.intn(14);
+    return this.disconnect([this.kubelets[this.random.intn(this.kubelets.length)]!]);
   }
 
-  private interfere(id: string): string[] {
-    const [verb, which] = id.split('-') as [string, string?];
-    if (verb === 'taint' || verb === 'untaint') return [this.taint(verb === 'taint')];
-    const chosen = which === 'all' ? this.kubelets : [this.kubelet(which!)];
+  private applyChoice(id: string): string[] {
+    const [verb, target] = id.split('-') as [string, string?];
+    if (verb === 'taint' || verb === 'untaint') return [this.setRepairTaint(verb === 'taint')];
+    const chosen = target === 'all' ? this.kubelets : [this.kubelet(target!)];
     return verb === 'cut'
-      ? this.cut(chosen.filter(({ isDisconnected }) => !isDisconnected))
-      : this.join(chosen.filter(({ isDisconnected }) => isDisconnected));
+      ? this.disconnect(chosen.filter(({ isDisconnected }) => !isDisconnected))
+      : this.reconnect(chosen.filter(({ isDisconnected }) => isDisconnected));
   }
 
-  private cut(chosen: readonly FakeKubelet[]): string[] {
+  private disconnect(chosen: readonly FakeKubelet[]): string[] {
     for (const kubelet of chosen) kubelet.isDisconnected = true;
     const names = listNames(chosen.map(({ name }) => name));
     return chosen.length === 1
@@ -200,19 +223,19 @@ export class NodeWorld implements SimulationRun {
         ];
   }
 
-  private join(chosen: readonly FakeKubelet[]): string[] {
+  private reconnect(chosen: readonly FakeKubelet[]): string[] {
     for (const kubelet of chosen) kubelet.isDisconnected = false;
     const names = listNames(chosen.map(({ name }) => name));
     return [`${names} ${chosen.length === 1 ? 'is' : 'are'} connected again.`];
   }
 
-  private taint(on: boolean): string {
-    const node = this.cluster.server.get('nodes', '', repaired);
+  private setRepairTaint(isTainted: boolean): string {
+    const node = this.cluster.server.get('nodes', '', repairNode);
     const others = (node.spec?.taints ?? []).filter(({ key }) => key !== 'repair');
-    const taints = on ? [...others, { key: 'repair', effect: 'NoExecute' }] : others;
+    const taints = isTainted ? [...others, { key: 'repair', effect: 'NoExecute' }] : others;
     this.cluster.server.update('nodes', { ...node, spec: { ...node.spec, taints } });
-    return on
-      ? `You taint ${repaired} with repair:NoExecute.`
-      : `You remove the repair:NoExecute taint from ${repaired}.`;
+    return isTainted
+      ? `You taint ${repairNode} with repair:NoExecute.`
+      : `You remove the repair:NoExecute taint from ${repairNode}.`;
   }
 }

@@ -5,7 +5,7 @@ import type {
   ZoneState,
 } from '#exercise/controllers/node-lifecycle';
 
-/** What the simulation needs of this exercise's file. */
+/** The exports of the exercise's module that this simulation uses. */
 export interface NodePart {
   zoneState(statuses: readonly (string | undefined)[]): ZoneState;
   evictionRates(nodes: readonly Node[]): Record<string, number>;
@@ -16,36 +16,38 @@ export interface NodePart {
   readonly TaintEvictionController: new (parts: TaintEvictionParts) => Controller;
 }
 
-/** What it needs of scheduler/taints-tolerations. */
+/** The exports that it uses from scheduler/taints-tolerations. */
 export interface TaintsPart {
   toleratesTaint(toleration: Toleration, taint: Taint): boolean;
 }
 
-/** The status of a condition Ready, of a node or a Pod. */
-export function readyOf({ status }: Node | Pod): string | undefined {
+/** Returns the status of a node's or a Pod's Ready condition. */
+export function getReadyStatus({ status }: Node | Pod): string | undefined {
   return status?.conditions?.find(({ type }) => type === 'Ready')?.status;
 }
 
-/** The zone in its labels. */
+/** Returns the value of a node's zone label. */
 export function zoneOf({ metadata }: Node): string {
   return metadata?.labels?.['topology.kubernetes.io/zone'] ?? '';
 }
 
-/** `unreachable:NoExecute`: a taint without the domain in its key. */
-export function taintName({ key, effect }: Taint): string {
+/** Formats a taint without its key's prefix: `unreachable:NoExecute`. */
+export function formatTaint({ key, effect }: Taint): string {
   return `${key.replace('node.kubernetes.io/', '')}:${effect}`;
 }
 
-/** Whether a Pod is being ended. */
-export function isEnding({ metadata }: Stored<Pod>): boolean {
+export function isTerminating({ metadata }: Stored<Pod>): boolean {
   return metadata.deletionTimestamp !== undefined;
 }
 
-/** Who shares a text, in the order in which the texts first came: `[text, names]`. */
-export function byText(
-  told: readonly (readonly [text: string, name: string])[],
+/**
+ * Groups names that have the same text, in order of first appearance. Returns `[text, names]`
+ * pairs.
+ */
+export function groupByText(
+  pairs: readonly (readonly [text: string, name: string])[],
 ): [string, string[]][] {
   const names = new Map<string, string[]>();
-  for (const [text, name] of told) names.set(text, [...(names.get(text) ?? []), name]);
+  for (const [text, name] of pairs) names.set(text, [...(names.get(text) ?? []), name]);
   return [...names];
 }

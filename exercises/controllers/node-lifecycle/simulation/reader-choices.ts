@@ -1,11 +1,14 @@
 import type { Choice } from '#simulation';
 import type { FakeKubelet } from './fake-kubelet.ts';
 
-/** The node that can be tainted by hand. */
-export const repaired = 'n5';
+/** The node that the user can taint manually. */
+export const repairNode = 'n5';
 
-/** What the reader may do: to each node, to all, and what `kubectl taint` does. */
-export function readerChoices(kubelets: readonly FakeKubelet[], tainted: boolean): Choice[] {
+/**
+ * Returns the user's choices: disconnect or reconnect one node or all of them, or toggle a taint as
+ * with `kubectl taint`.
+ */
+export function listChoices(kubelets: readonly FakeKubelet[], tainted: boolean): Choice[] {
   return [
     ...kubelets.map(({ name, isDisconnected }) =>
       isDisconnected
@@ -16,7 +19,7 @@ export function readerChoices(kubelets: readonly FakeKubelet[], tainted: boolean
       ? { id: 'join-all', label: 'reconnect all nodes' }
       : { id: 'cut-all', label: 'cut off all nodes' },
     tainted
-      ? { id: 'untaint', label: `remove repair taint from ${repaired}` }
-      : { id: 'taint', label: `taint ${repaired} repair:NoExecute` },
+      ? { id: 'untaint', label: `remove repair taint from ${repairNode}` }
+      : { id: 'taint', label: `taint ${repairNode} repair:NoExecute` },
   ];
 }

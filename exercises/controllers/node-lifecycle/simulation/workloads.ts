@@ -1,13 +1,13 @@
 import type { Pod, Random, Stored, Toleration } from 'course/kit';
 import type { SmallCluster } from '#small-cluster';
-import { isEnding, type NodePart, readyOf } from './parts.ts';
+import { getReadyStatus, isTerminating, type NodePart } from './parts.ts';
 
-/** Whose Pods must run, and how many. */
-const wanted = { web: 4, db: 2 } as const;
-export type WorkloadName = keyof typeof wanted;
+/** The desired number of Pods for each workload. */
+const desiredReplicas = { web: 4, db: 2 } as const;
+export type WorkloadName = keyof typeof desiredReplicas;
 export const workloadNames = ['web', 'db'] as const satisfies readonly WorkloadName[];
 
-const lost = ['not-ready', 'unreachable'].map(
+const webTolerations = ['not-ready', 'unreachable'].map(
   (key): Toleration => ({
     key: `node.kubernetes.io/${key}`,
     operator: 'Exists',
@@ -16,9 +16,12 @@ const lost = ['not-ready', 'unreachable'].map(
   }),
 );
 
-/** ReplicaSets and the scheduler: Pods that are missing are created and get a node; and an agent on each node. */
+/**
+ * Stands in for the ReplicaSet controller and the scheduler: creates missing Pods and assigns them
+ * to nodes. It also places an agent Pod on each node.
+ */
 export class Workloads {
-  private created = 0;
+  private createdCount = 0;
 
   constructor(
     private readonly cluster: SmallCluster,
@@ -26,61 +29,67 @@ export class Workloads {
     private readonly random: Random,
   ) {}
 
-  /** One Pod of the DaemonSet, which puts up with everything. */
+  /** Creates a DaemonSet Pod, which tolerates every taint. */
   placeAgent(node: string): void {
     this.place(`agent-${node}`, node, [{ operator: 'Exists' }]);
   }
 
-  /** Creates what is missing. Says what was created and where it went. */
-  fill(): string[] {
+  /** Creates the missing Pods and describes where they were scheduled. */
+  reconcile(): string[] {
     return workloadNames.flatMap((kind) => {
-      const missing = Math.max(0, wanted[kind] - this.of(kind).length);
+      const missing = Math.max(0, desiredReplicas[kind] - this.listPods(kind).length);
       return Array.from({ length: missing }, () => this.create(kind));
     });
   }
 
-  /** How many are ready, of how many. */
-  readiness(kind: WorkloadName): string {
-    const ready = this.of(kind).filter((pod) => readyOf(pod) === 'True').length;
-    return `${ready} of ${wanted[kind]}`;
+  /** Formats a workload's ready and desired Pods as `3 of 4`. */
+  formatReadiness(kind: WorkloadName): string {
+    const ready = this.listPods(kind).filter((pod) => getReadyStatus(pod) === 'True').length;
+    return `${ready} of ${desiredReplicas[kind]}`;
   }
 
-  private of(kind: WorkloadName): Stored<Pod>[] {
+  private listPods(kind: WorkloadName): Stored<Pod>[] {
     return this.cluster.server
       .list('pods')
-      .items.filter((pod) => pod.metadata.name.startsWith(`${kind}-`) && !isEnding(pod));
+      .items.filter((pod) => pod.metadata.name.startsWith(`${kind}-`) && !isTerminating(pod));
   }
 
   private create(kind: WorkloadName): string {
-    const node = this.freest(kind);
+    const node = this.pickNode(kind);
     if (!node) return `No node can take another ${kind} Pod, because they all have taints.`;
-    this.created += 1;
-    const name = `${kind}-${this.created}`;
-    this.place(name, node, kind === 'web' ? lost : undefined);
+    this.createdCount += 1;
+    const name = `${kind}-${this.createdCount}`;
+    this.place(name, node, kind === 'web' ? webTolerations : undefined);
     return `${name} is created and scheduled on ${node}.`;
   }
 
-  /** The node with the fewest Pods of this kind, then of all; a taint of any kind keeps them away. */
-  private freest(kind: WorkloadName): string | undefined {
-    const pods = this.cluster.server.list('pods').items.filter((pod) => !isEnding(pod));
+  /**
+   * Picks the untainted node with the fewest Pods of this kind, breaking ties by the total number
+   * of Pods.
+   */
+  private pickNode(kind: WorkloadName): string | undefined {
+    const pods = this.cluster.server.list('pods').items.filter((pod) => !isTerminating(pod));
     const load = (node: string) => {
-      const on = pods.filter(({ spec }) => spec?.nodeName === node);
-      return on.filter(({ metadata }) => metadata.name.startsWith(kind)).length * 10 + on.length;
+      const nodePods = pods.filter(({ spec }) => spec?.nodeName === node);
+      return (
+        nodePods.filter(({ metadata }) => metadata.name.startsWith(kind)).length * 10 +
+        nodePods.length
+      );
     };
-    const open = this.cluster.server
+    const untainted = this.cluster.server
       .list('nodes')
       .items.filter(({ spec }) => !spec?.taints?.length);
-    const loads = open.map(({ metadata: { name } }) => ({ name, load: load(name) }));
-    const least = Math.min(...loads.map((each) => each.load));
-    const best = loads.filter((each) => each.load === least);
+    const loads = untainted.map(({ metadata: { name } }) => ({ name, load: load(name) }));
+    const minLoad = Math.min(...loads.map((each) => each.load));
+    const best = loads.filter((each) => each.load === minLoad);
     return best.length === 0 ? undefined : best[this.random.intn(best.length)]!.name;
   }
 
   private place(name: string, nodeName: string, tolerations: Toleration[] | undefined): void {
-    const all = this.part.defaultTolerations(tolerations);
+    const withDefaults = this.part.defaultTolerations(tolerations);
     this.cluster.server.place('pods', {
       metadata: { name },
-      spec: { nodeName, containers: [{ name: 'main' }], tolerations: all },
+      spec: { nodeName, containers: [{ name: 'main' }], tolerations: withDefaults },
       status: { phase: 'Pending', conditions: [{ type: 'Ready', status: 'False' }] },
     });
   }

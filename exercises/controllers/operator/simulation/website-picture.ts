@@ -5,7 +5,7 @@ import { blog } from './user-choices.ts';
 
 const missing = span('none', 'dim');
 
-/** The Website, its children, and its entry in the directory. */
+/** Draws the Website, its child objects and its entry in the directory of Websites. */
 export function drawWebsite(cluster: WebsiteCluster, isRunning: boolean): Line[] {
   const site = cluster.find(websites, blog);
   const [page] = cluster.children('configmaps', blog);
@@ -14,37 +14,47 @@ export function drawWebsite(cluster: WebsiteCluster, isRunning: boolean): Line[]
   const pods = `${deployment?.status?.availableReplicas ?? 0} of ${deployment?.spec?.replicas} Pods`;
   const entry = cluster.directory()?.data?.[entryKey(blog)];
   return [
-    row('operator', isRunning ? span('running', 'good') : span('down', 'bad')),
+    drawRow('operator', isRunning ? span('running', 'good') : span('down', 'bad')),
     line(),
     line(span('namespace shop', 'strong')),
     ...drawSite(site),
-    row('  ConfigMap', page ? cut(page.metadata.name) : missing),
-    row('  Deployment', deployment ? `${cut(deployment.metadata.name)}, ${pods}` : missing),
-    row('  Service', service ? cut(service.metadata.name) : missing),
+    drawRow('  ConfigMap', page ? truncate(page.metadata.name) : missing),
+    drawRow(
+      '  Deployment',
+      deployment ? `${truncate(deployment.metadata.name)}, ${pods}` : missing,
+    ),
+    drawRow('  Service', service ? truncate(service.metadata.name) : missing),
     line(),
     line(span('namespace kube-public', 'strong')),
-    row('  entry', entry ? cut(entry) : missing, span(entry && !site ? '  left over' : '', 'bad')),
+    drawRow(
+      '  entry',
+      entry ? truncate(entry) : missing,
+      span(entry && !site ? '  left over' : '', 'bad'),
+    ),
   ];
 }
 
 function drawSite(site: Stored<Website> | undefined): Line[] {
-  if (!site) return [row('  Website', missing), line(), line()];
+  if (!site) return [drawRow('  Website', missing), line(), line()];
   const { generation, finalizers = [], deletionTimestamp } = site.metadata;
   const ready = readyOf(site);
-  const told = `${ready?.status}, for generation ${ready?.observedGeneration}`;
-  const wishes = `blog, replicas ${site.spec.replicas}, generation ${generation}`;
+  const readyText = `${ready?.status}, for generation ${ready?.observedGeneration}`;
+  const specText = `blog, replicas ${site.spec.replicas}, generation ${generation}`;
   return [
-    row('  Website', wishes, span(deletionTimestamp ? '  being deleted' : '', 'warn')),
-    row('    finalizers', finalizers.length > 0 ? cut(finalizers.join(', ')) : missing),
-    row('    Ready', ready ? span(told, ready.status === 'True' ? 'good' : 'warn') : missing),
+    drawRow('  Website', specText, span(deletionTimestamp ? '  being deleted' : '', 'warn')),
+    drawRow('    finalizers', finalizers.length > 0 ? truncate(finalizers.join(', ')) : missing),
+    drawRow(
+      '    Ready',
+      ready ? span(readyText, ready.status === 'True' ? 'good' : 'warn') : missing,
+    ),
   ];
 }
 
-function row(title: string, ...pieces: (string | Span)[]): Line {
+function drawRow(title: string, ...pieces: (string | Span)[]): Line {
   return line(title.padEnd(17), ...pieces);
 }
 
-/** The learner chooses the names. */
-function cut(text: string): string {
+/** Truncates a name, which can be any length because the learner's code chooses it. */
+function truncate(text: string): string {
   return text.length > 40 ? `${text.slice(0, 37)}...` : text;
 }

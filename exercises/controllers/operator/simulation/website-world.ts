@@ -10,36 +10,39 @@ import {
 import { createBlog, userChoices } from './user-choices.ts';
 import { drawWebsite } from './website-picture.ts';
 
-/** What the simulation needs of the exercise's file. */
+/** The exports of the exercise's module that this simulation uses. */
 export interface OperatorPart {
   readonly WebsiteOperator: OperatorClass;
 }
 
-/** Of syncs that write nothing, in one step. */
-const mostSyncs = 10;
+/** Limits the syncs per step when they don't write anything. */
+const maxSyncsPerStep = 10;
 
-/** In each step, one program has its turn: the operator, else the garbage collector, else the deployment controller. */
+/**
+ * Simulates a Website and its operator. In each step, the first component that has work runs: the
+ * operator, the garbage collector or the Deployment controller.
+ */
 export class WebsiteWorld implements SimulationRun {
   readonly #cluster = new WebsiteCluster();
   readonly #part: OperatorPart;
   #process: OperatorProcess | undefined;
-  #mishap: Mishap | undefined;
-  #said: string[];
+  #plannedFault: Mishap | undefined;
+  #narration: string[];
 
   constructor(part: OperatorPart) {
     this.#part = part;
-    this.#said = [createBlog(this.#cluster)];
-    this.#start();
+    this.#narration = [createBlog(this.#cluster)];
+    this.#startOperator();
   }
 
   step(): void {
-    this.#said = [];
+    this.#narration = [];
     this.#cluster.clock.advance(10_000);
     this.#runOperator();
-    if (this.#said.length === 0) this.#collectGarbage();
-    if (this.#said.length === 0) this.#rollOut();
-    if (this.#said.length > 0) return;
-    this.#said = [
+    if (this.#narration.length === 0) this.#collectGarbage();
+    if (this.#narration.length === 0) this.#rollOut();
+    if (this.#narration.length > 0) return;
+    this.#narration = [
       this.#process
         ? 'The operator has nothing to write.'
         : 'The operator is down, so nothing happens.',
@@ -47,9 +50,13 @@ export class WebsiteWorld implements SimulationRun {
   }
 
   choices(): Choice[] {
-    const cannotCrash = this.#mishap ? 'A crash is already scheduled.' : undefined;
+    const cannotCrash = this.#plannedFault ? 'A crash is already scheduled.' : undefined;
     return [
-      ...userChoices.map(({ id, label, why }) => ({ id, label, why: why(this.#cluster) })),
+      ...userChoices.map(({ id, label, disabledReason }) => ({
+        id,
+        label,
+        why: disabledReason(this.#cluster),
+      })),
       { id: 'power', label: `${this.#process ? 'stop' : 'start'} the operator` },
       { id: 'crash', label: 'crash it after its next write', why: cannotCrash },
     ];
@@ -57,30 +64,30 @@ export class WebsiteWorld implements SimulationRun {
 
   choose(id: string): void {
     const choice = userChoices.find((each) => each.id === id);
-    if (choice) this.#said = [choice.act(this.#cluster)];
-    else if (id === 'power') this.#switchPower();
+    if (choice) this.#narration = [choice.apply(this.#cluster)];
+    else if (id === 'power') this.#toggleOperator();
     else {
-      this.#mishap = 'crash';
-      this.#said = ['The operator will crash after its next write.'];
+      this.#plannedFault = 'crash';
+      this.#narration = ['The operator will crash after its next write.'];
     }
   }
 
   frame(): Frame {
-    return { sentences: this.#said, picture: drawWebsite(this.#cluster, !!this.#process) };
+    return { sentences: this.#narration, picture: drawWebsite(this.#cluster, !!this.#process) };
   }
 
-  #switchPower(): void {
-    this.#said = [
+  #toggleOperator(): void {
+    this.#narration = [
       this.#process ? 'You stop the operator.' : 'A new operator starts. It remembers nothing.',
     ];
     if (this.#process) this.#process = undefined;
-    else this.#start();
+    else this.#startOperator();
   }
 
-  #start(): void {
+  #startOperator(): void {
     this.#process = new OperatorProcess(this.#part.WebsiteOperator, this.#cluster, {
-      plan: () => this.#mishap,
-      note: (attempt) => this.#said.push(tellAttempt(attempt)),
+      plan: () => this.#plannedFault,
+      note: (attempt) => this.#narration.push(tellAttempt(attempt)),
     });
   }
 
@@ -88,15 +95,16 @@ export class WebsiteWorld implements SimulationRun {
     const process = this.#process;
     if (!process) return;
     process.hear(new Set());
-    for (let syncs = 0; syncs < mostSyncs && this.#said.length === 0; syncs++) process.work();
+    for (let syncs = 0; syncs < maxSyncsPerStep && this.#narration.length === 0; syncs++)
+      process.work();
     if (!process.hasCrashed) return;
     this.#process = undefined;
-    this.#mishap = undefined;
+    this.#plannedFault = undefined;
   }
 
   #collectGarbage(): void {
     for (const object of this.#cluster.collectGarbage())
-      this.#said.push(
+      this.#narration.push(
         `The garbage collector deletes ${nameObject(object)}, because its owner is gone.`,
       );
   }
@@ -104,7 +112,7 @@ export class WebsiteWorld implements SimulationRun {
   #rollOut(): void {
     for (const deployment of this.#cluster.rollOut()) {
       const pods = countNoun(deployment.status?.availableReplicas ?? 0, 'available Pod');
-      this.#said.push(`${nameObject(deployment)} now has ${pods}.`);
+      this.#narration.push(`${nameObject(deployment)} now has ${pods}.`);
     }
   }
 }

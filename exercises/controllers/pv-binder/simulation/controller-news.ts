@@ -1,8 +1,11 @@
 import type { PersistentVolume, PersistentVolumeClaim } from 'course/kit';
 import type { Write } from '#small-cluster';
 
-/** What a write of the controller did, as the rest of a sentence; undefined for the phase of a volume. */
-export function tellWrite({ verb, resource, before, after }: Write): string | undefined {
+/**
+ * Describes one of the controller's writes as a phrase without a subject. Returns undefined for an
+ * update to a volume's phase.
+ */
+export function describeWrite({ verb, resource, before, after }: Write): string | undefined {
   const name = (after ?? before)?.metadata?.name;
   if (resource === 'persistentvolumeclaims') {
     if (verb === 'updateStatus') return `sets ${name} to Bound, so Pods can now use it`;

@@ -7,9 +7,9 @@ import type {
   Stored,
 } from 'course/kit';
 
-/** What the simulation needs of this exercise's file. */
+/** The exports of the exercise's module that this simulation uses. */
 export interface VolumePart {
-  readonly VolumeBinder: new (given: { client: Client; events: EventRecorder }) => Controller;
+  readonly VolumeBinder: new (options: { client: Client; events: EventRecorder }) => Controller;
 }
 
 export type Volume = Stored<PersistentVolume>;
@@ -17,8 +17,8 @@ export type Claim = Stored<PersistentVolumeClaim>;
 
 const accessModes = ['ReadWriteOnce'];
 
-/** A disk that keeps its data when its claim is deleted. */
-export function makeVolume(name: string, gigabytes: number): PersistentVolume {
+/** Creates a volume that retains its data when its claim is deleted. */
+export function createVolume(name: string, gigabytes: number): PersistentVolume {
   const capacity = { storage: `${gigabytes}Gi` };
   return {
     metadata: { name },
@@ -27,12 +27,12 @@ export function makeVolume(name: string, gigabytes: number): PersistentVolume {
   };
 }
 
-export function makeClaim(name: string, gigabytes: number): PersistentVolumeClaim {
+export function createClaim(name: string, gigabytes: number): PersistentVolumeClaim {
   const resources = { requests: { storage: `${gigabytes}Gi` } };
   return { metadata: { name }, spec: { accessModes, resources }, status: { phase: 'Pending' } };
 }
 
-/** Whether a volume says that it belongs to this claim. */
-export function namesClaim({ spec }: Volume, { metadata }: Claim): boolean {
+/** Checks whether a volume's `claimRef` points to the claim. */
+export function refersToClaim({ spec }: Volume, { metadata }: Claim): boolean {
   return spec?.claimRef?.uid === metadata.uid;
 }

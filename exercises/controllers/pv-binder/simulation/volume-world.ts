@@ -1,24 +1,24 @@
 import { type Random, seededRandom } from 'course/kit';
 import { type Choice, createChoice, type Frame, type SimulationRun } from '#simulation';
 import { type ClientRequest, RelayClient, SmallCluster, WriteLog } from '#small-cluster';
-import { tellWrite } from './controller-news.ts';
-import { type Claim, makeClaim, makeVolume, type Volume, type VolumePart } from './part.ts';
-import { volumePicture } from './volume-picture.ts';
+import { describeWrite } from './controller-news.ts';
+import { type Claim, createClaim, createVolume, type Volume, type VolumePart } from './part.ts';
+import { drawVolumes } from './volume-picture.ts';
 
-/** So many of each fit into the picture. */
-const most = { volumes: 6, claims: 6 } as const;
-const crash = 'the controller crashes';
+/** The number of each that fits in the picture. */
+const maxCounts = { volumes: 6, claims: 6 } as const;
+const crashMessage = 'the controller crashes';
 
-/** Volumes, claims, and one controller after the other. */
+/** Simulates volumes and claims, with a new controller instance in every step. */
 export class VolumeWorld implements SimulationRun {
   private readonly server = new SmallCluster().server;
   private readonly log = new WriteLog(this.server, () => this.server.revision);
   private readonly random: Random;
-  private controllers = 0;
-  private made = { volumes: 0, claims: 0 };
-  /** Once the reader interferes, nobody else does. */
-  private inHand = false;
-  private said: string[];
+  private controllerCount = 0;
+  private createdCounts = { volumes: 0, claims: 0 };
+  /** Set by the user's first choice. It turns off the colleague. */
+  private isManual = false;
+  private narration: string[];
 
   constructor(
     private readonly part: VolumePart,
@@ -27,38 +27,43 @@ export class VolumeWorld implements SimulationRun {
     this.random = seededRandom(seed);
     for (const size of [9, 2, 5]) this.addVolume(size);
     this.addClaim(3);
-    this.said = ['There are three free volumes, and claim-1 wants 3Gi.'];
+    this.narration = ['There are three free volumes, and claim-1 wants 3Gi.'];
   }
 
   step(): void {
-    const news = this.runController();
-    this.said = news.length > 0 ? news : this.inHand ? [this.rest] : [this.rest, this.colleague()];
+    const messages = this.runController();
+    this.narration =
+      messages.length > 0
+        ? messages
+        : this.isManual
+          ? [this.idleMessage]
+          : [this.idleMessage, this.runColleague()];
   }
 
   choices(): Choice[] {
     const [oldest] = this.claims;
-    const full = (what: keyof typeof most, label: string) =>
-      this[what].length < most[what] ? {} : { why: `There's no room for more ${label}.` };
+    const disableIfFull = (kind: keyof typeof maxCounts, label: string) =>
+      this[kind].length < maxCounts[kind] ? {} : { why: `There's no room for more ${label}.` };
     const released = this.volumes.some(isReleased);
     return [
-      { id: 'claim-3', label: 'create a claim for 3Gi', ...full('claims', 'claims') },
-      { id: 'claim-8', label: 'create a claim for 8Gi', ...full('claims', 'claims') },
+      { id: 'claim-3', label: 'create a claim for 3Gi', ...disableIfFull('claims', 'claims') },
+      { id: 'claim-8', label: 'create a claim for 8Gi', ...disableIfFull('claims', 'claims') },
       oldest
         ? { id: 'delete', label: `delete ${oldest.metadata.name}` }
         : { id: 'delete', label: 'delete a claim', why: 'There are no claims.' },
-      { id: 'volume', label: 'add a 3Gi volume', ...full('volumes', 'volumes') },
+      { id: 'volume', label: 'add a 3Gi volume', ...disableIfFull('volumes', 'volumes') },
       createChoice('clean', 'remove released volumes', !released && 'No volume is Released.'),
     ];
   }
 
   choose(id: string): void {
-    this.said = [`You ${this.interfere(id).join(' ')}.`];
-    if (!this.inHand) this.said.push('From now on, only you create and delete objects.');
-    this.inHand = true;
+    this.narration = [`You ${this.applyChoice(id).join(' ')}.`];
+    if (!this.isManual) this.narration.push('From now on, only you create and delete objects.');
+    this.isManual = true;
   }
 
   frame(): Frame {
-    return { sentences: this.said, picture: volumePicture(this.volumes, this.claims) };
+    return { sentences: this.narration, picture: drawVolumes(this.volumes, this.claims) };
   }
 
   private get volumes(): Volume[] {
@@ -69,81 +74,86 @@ export class VolumeWorld implements SimulationRun {
     return this.server.list('persistentvolumeclaims').items;
   }
 
-  private get rest(): string {
-    const waiting = this.claims.some(({ status }) => status?.phase !== 'Bound');
-    return waiting
+  private get idleMessage(): string {
+    const hasPendingClaims = this.claims.some(({ status }) => status?.phase !== 'Bound');
+    return hasPendingClaims
       ? 'The controller binds nothing, because no free volume is large enough for the pending claims.'
       : 'The controller has nothing to bind.';
   }
 
-  /** A new controller works until it has changed something. The phases of volumes do not count. */
+  /**
+   * Starts a new controller and crashes it after its first effective write. Updates to a volume's
+   * phase don't count.
+   */
   private runController(): string[] {
     let hasCrashed = false;
-    const client = new RelayClient(this.log.clientOf('controller'), (request, carryOut) => {
+    const client = new RelayClient(this.log.clientOf('controller'), (request, forward) => {
       const { revision } = this.server;
-      const answer = carryOut();
-      hasCrashed = this.server.revision > revision && !isPhaseOfVolume(request);
-      if (hasCrashed) throw new Error(crash);
-      return answer;
+      const response = forward();
+      hasCrashed = this.server.revision > revision && !isVolumePhaseUpdate(request);
+      if (hasCrashed) throw new Error(crashMessage);
+      return response;
     });
-    this.controllers += 1;
+    this.controllerCount += 1;
     try {
       new this.part.VolumeBinder({ client, events: { event: () => {} } }).sync('all');
     } catch (error) {
       if (!hasCrashed) throw error;
     }
-    const told = this.log.takeWrites().flatMap((write) => tellWrite(write) ?? []);
-    return told.map((what) => `Controller ${this.controllers} ${what}. Then it crashes.`);
+    const phrases = this.log.takeWrites().flatMap((write) => describeWrite(write) ?? []);
+    return phrases.map(
+      (phrase) => `Controller ${this.controllerCount} ${phrase}. Then it crashes.`,
+    );
   }
 
-  /** A colleague does something while the controller rests. */
-  private colleague(): string {
-    const [verb, what] = this.interfere(this.wishOfColleague());
-    return `A colleague ${verb}s ${what}.`;
+  /** Lets a colleague make a change while the controller is idle. */
+  private runColleague(): string {
+    const [verb, object] = this.applyChoice(this.pickColleagueChoice());
+    return `A colleague ${verb}s ${object}.`;
   }
 
-  private wishOfColleague(): string {
+  private pickColleagueChoice(): string {
     const { volumes, claims } = this;
-    const waits = claims.some(({ status }) => status?.phase !== 'Bound');
-    if (volumes.length >= most.volumes - 1 && volumes.some(isReleased)) return 'clean';
-    if (waits && volumes.length < most.volumes) return 'volume-9';
+    const hasPendingClaims = claims.some(({ status }) => status?.phase !== 'Bound');
+    if (volumes.length >= maxCounts.volumes - 1 && volumes.some(isReleased)) return 'clean';
+    if (hasPendingClaims && volumes.length < maxCounts.volumes) return 'volume-9';
     if (claims.length > 2) return 'delete';
     return `claim-${1 + this.random.intn(8)}`;
   }
 
-  /** Does it. Gives the verb, and the rest of the sentence. */
-  private interfere(id: string): [verb: string, what: string] {
-    const [what, size] = id.split('-');
-    if (what === 'claim') return ['create', this.addClaim(Number(size))];
-    if (what === 'volume') return ['add', this.addVolume(Number(size ?? 3))];
-    if (what === 'clean') return ['remove', this.clean()];
+  /** Applies a choice. Returns its narration as a verb and an object. */
+  private applyChoice(id: string): [verb: string, what: string] {
+    const [action, size] = id.split('-');
+    if (action === 'claim') return ['create', this.addClaim(Number(size))];
+    if (action === 'volume') return ['add', this.addVolume(Number(size ?? 3))];
+    if (action === 'clean') return ['remove', this.removeReleasedVolumes()];
     const { name } = this.claims[0]!.metadata;
     this.server.delete('persistentvolumeclaims', 'default', name);
     return ['delete', name];
   }
 
   private addVolume(gigabytes: number): string {
-    this.made.volumes += 1;
-    const name = `disk-${this.made.volumes}`;
-    this.server.place('persistentvolumes', makeVolume(name, gigabytes));
+    this.createdCounts.volumes += 1;
+    const name = `disk-${this.createdCounts.volumes}`;
+    this.server.place('persistentvolumes', createVolume(name, gigabytes));
     return `the ${gigabytes}Gi volume ${name}`;
   }
 
   private addClaim(gigabytes: number): string {
-    this.made.claims += 1;
-    const name = `claim-${this.made.claims}`;
-    this.server.place('persistentvolumeclaims', makeClaim(name, gigabytes));
+    this.createdCounts.claims += 1;
+    const name = `claim-${this.createdCounts.claims}`;
+    this.server.place('persistentvolumeclaims', createClaim(name, gigabytes));
     return `${name}, which wants ${gigabytes}Gi`;
   }
 
-  private clean(): string {
+  private removeReleasedVolumes(): string {
     for (const { metadata } of this.volumes.filter(isReleased))
       this.server.delete('persistentvolumes', '', metadata.name);
     return 'the Released volumes';
   }
 }
 
-function isPhaseOfVolume({ verb, resource }: ClientRequest): boolean {
+function isVolumePhaseUpdate({ verb, resource }: ClientRequest): boolean {
   return verb === 'updateStatus' && resource === 'persistentvolumes';
 }
 

@@ -1,44 +1,50 @@
 import { isPodReady, type Pod, type StatefulSet, type Stored } from 'course/kit';
 import { countNoun, type Line, line, type Span, span } from '#simulation';
-import { remote } from './nodes.ts';
+import { disconnectableOrdinal } from './nodes.ts';
 import { podName, versionOf } from './part.ts';
 
-/** What is to be seen. */
-interface Scene {
+/** The state shown in the picture. */
+interface DatabaseSnapshot {
   readonly set: StatefulSet;
   readonly pods: readonly Stored<Pod>[];
-  /** The rows on each disk, by its ordinal. */
+  /** The number of database rows on each disk, by ordinal. */
   readonly rows: ReadonlyMap<number, number>;
-  readonly isCut: boolean;
+  readonly isDisconnected: boolean;
 }
 
 const [ordinalWidth, diskWidth, podWidth] = [10, 22, 12];
 
-/** A line for each disk, with the Pod that uses it. */
-export function databasePicture({ set, pods, rows, isCut }: Scene): Line[] {
+/** Draws a line for each disk and the Pod that uses it. */
+export function drawDatabase({ set, pods, rows, isDisconnected }: DatabaseSnapshot): Line[] {
   const { replicas = 0, template } = set.spec!;
-  const head = `${'ordinal'.padEnd(ordinalWidth)}${'disk'.padEnd(diskWidth)}Pod`;
+  const heading = `${'ordinal'.padEnd(ordinalWidth)}${'disk'.padEnd(diskWidth)}Pod`;
   return [
     line(`db wants ${countNoun(replicas, 'Pod')} with image ${versionOf(template)}`),
     line(),
-    line(span(head, 'dim')),
+    line(span(heading, 'dim')),
     ...[...rows].map(([ordinal, count]) => {
       const pod = pods.find(({ metadata }) => metadata.name === podName(ordinal));
       const disk = `disk-db-${ordinal}: ${countNoun(count, 'row')}`;
       return line(
         String(ordinal).padEnd(ordinalWidth) + disk.padEnd(diskWidth),
-        ...(pod ? tellPod(pod, isCut && ordinal === remote) : [span('none', 'dim')]),
+        ...(pod
+          ? drawPod(pod, isDisconnected && ordinal === disconnectableOrdinal)
+          : [span('none', 'dim')]),
       );
     }),
   ];
 }
 
-function tellPod(pod: Stored<Pod>, isCut: boolean): Span[] {
+function drawPod(pod: Stored<Pod>, isDisconnected: boolean): Span[] {
   const name = `${pod.metadata.name} ${versionOf(pod)}`.padEnd(podWidth);
-  return [span(name, 'strong'), stateOf(pod), ...(isCut ? [span(', node offline', 'bad')] : [])];
+  return [
+    span(name, 'strong'),
+    drawState(pod),
+    ...(isDisconnected ? [span(', node offline', 'bad')] : []),
+  ];
 }
 
-function stateOf(pod: Stored<Pod>): Span {
+function drawState(pod: Stored<Pod>): Span {
   if (pod.metadata.deletionTimestamp) return span('being deleted', 'warn');
   if (pod.status?.phase === 'Failed') return span('failed', 'bad');
   return isPodReady(pod) ? span('ready', 'good') : span('not ready', 'warn');

@@ -3,65 +3,69 @@ import { countNoun } from '#simulation';
 import type { SmallCluster } from '#small-cluster';
 import { podName } from './part.ts';
 
-/** The ordinal whose node can be cut off. */
-export const remote = 1;
+/** The ordinal of the Pod whose node the user can disconnect. */
+export const disconnectableOrdinal = 1;
 
-/** A node for each ordinal, with its kubelet, and the disks, which are somewhere else. */
-export class Nodes {
-  /** How many rows the disk of each ordinal has. */
+/**
+ * Stands in for the kubelets, one node per ordinal, and tracks the disks, which outlive the Pods.
+ */
+export class FakeNodes {
+  /** The number of database rows on each disk, by ordinal. */
   readonly #rows = new Map<number, number>();
   readonly #cluster: SmallCluster;
-  isCut = false;
+  isDisconnected = false;
 
   constructor(cluster: SmallCluster) {
     this.#cluster = cluster;
   }
 
-  rows(ordinal: number): number {
+  countRows(ordinal: number): number {
     return this.#rows.get(ordinal) ?? 0;
   }
 
-  /** Each Pod goes on by one step. Says what has changed. */
-  work(): string[] {
+  /** Advances every Pod by one step and describes what changed. */
+  tick(): string[] {
     return this.#cluster.server.list('pods').items.flatMap((pod) => {
       const ordinal = Number(pod.metadata.name.replace('db-', ''));
-      const isCut = this.isCut && ordinal === remote;
-      if (pod.status?.phase === 'Running') this.#rows.set(ordinal, this.rows(ordinal) + 1);
-      if (isCut) return [];
-      if (pod.metadata.deletionTimestamp) return this.#end(pod, ordinal);
+      const isDisconnected = this.isDisconnected && ordinal === disconnectableOrdinal;
+      if (pod.status?.phase === 'Running') this.#rows.set(ordinal, this.countRows(ordinal) + 1);
+      if (isDisconnected) return [];
+      if (pod.metadata.deletionTimestamp) return this.#stop(pod, ordinal);
       return pod.status?.phase === 'Pending' || !pod.status?.phase ? this.#start(pod, ordinal) : [];
     });
   }
 
-  /** The container of a Pod ends with an error. */
+  /** Marks a Pod as Failed, as if its container had exited with an error. */
   fail(pod: Stored<Pod>): void {
-    this.#report(pod, 'Failed', false);
+    this.#setStatus(pod, 'Failed', false);
   }
 
-  /** A Pod on a silent node counts as not ready, until its kubelet is heard again. */
-  cutOff(isCut: boolean): void {
-    this.isCut = isCut;
+  /**
+   * Disconnects or reconnects the node. Its Pod counts as not ready while the kubelet can't report.
+   */
+  setDisconnected(isDisconnected: boolean): void {
+    this.isDisconnected = isDisconnected;
     const { items } = this.#cluster.server.list('pods');
-    const pod = items.find(({ metadata }) => metadata.name === podName(remote));
-    if (pod?.status?.phase === 'Running' && isPodReady(pod) === isCut)
-      this.#report(pod, 'Running', !isCut);
+    const pod = items.find(({ metadata }) => metadata.name === podName(disconnectableOrdinal));
+    if (pod?.status?.phase === 'Running' && isPodReady(pod) === isDisconnected)
+      this.#setStatus(pod, 'Running', !isDisconnected);
   }
 
   #start(pod: Stored<Pod>, ordinal: number): string[] {
     const { server } = this.#cluster;
     server.bind('default', pod.metadata.name, `node-${ordinal}`);
-    this.#report(server.get('pods', 'default', pod.metadata.name), 'Running', true);
-    const found = countNoun(this.rows(ordinal), 'row');
-    return [`${podName(ordinal)} is ready. It finds ${found} on its disk.`];
+    this.#setStatus(server.get('pods', 'default', pod.metadata.name), 'Running', true);
+    const rowCount = countNoun(this.countRows(ordinal), 'row');
+    return [`${podName(ordinal)} is ready. It finds ${rowCount} on its disk.`];
   }
 
-  #end({ metadata }: Stored<Pod>, ordinal: number): string[] {
+  #stop({ metadata }: Stored<Pod>, ordinal: number): string[] {
     this.#cluster.server.delete('pods', 'default', metadata.name, { gracePeriodSeconds: 0 });
-    const left = countNoun(this.rows(ordinal), 'row');
-    return [`${metadata.name} has stopped and is gone. Its disk remains, with ${left}.`];
+    const rowCount = countNoun(this.countRows(ordinal), 'row');
+    return [`${metadata.name} has stopped and is gone. Its disk remains, with ${rowCount}.`];
   }
 
-  #report(pod: Stored<Pod>, phase: string, ready: boolean): void {
+  #setStatus(pod: Stored<Pod>, phase: string, ready: boolean): void {
     const lastTransitionTime = formatTime(this.#cluster.clock.now());
     const condition = { type: 'Ready', status: ready ? 'True' : 'False', lastTransitionTime };
     const status = { ...pod.status, phase, conditions: [condition] };

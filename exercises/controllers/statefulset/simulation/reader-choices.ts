@@ -3,31 +3,31 @@ import { type Choice, createChoice } from '#simulation';
 import { podName } from './part.ts';
 
 const ordinals = [0, 1, 2];
-const mostPods = 4;
+const maxPods = 4;
 
-/** What the reader can do. */
-export function readerChoices(
+/** Returns the user's choices. */
+export function listChoices(
   pods: readonly Stored<Pod>[],
   { spec }: StatefulSet,
-  isCut: boolean,
+  isDisconnected: boolean,
 ): Choice[] {
   const { replicas = 0 } = spec!;
   return [
-    ...ordinals.map((ordinal) => deletion(ordinal, pods)),
-    isCut
+    ...ordinals.map((ordinal) => offerDelete(ordinal, pods)),
+    isDisconnected
       ? { id: 'join', label: 'reconnect the node of db-1' }
       : { id: 'cut', label: 'disconnect the node of db-1' },
     createChoice(
       'more',
       'scale up by one Pod',
-      replicas >= mostPods && `there are only ${mostPods} nodes`,
+      replicas >= maxPods && `there are only ${maxPods} nodes`,
     ),
     createChoice('fewer', 'scale down by one Pod', replicas === 0 && 'replicas is already 0'),
     { id: 'image', label: 'change the image' },
   ];
 }
 
-function deletion(ordinal: number, pods: readonly Stored<Pod>[]): Choice {
+function offerDelete(ordinal: number, pods: readonly Stored<Pod>[]): Choice {
   const name = podName(ordinal);
   const choice = { id: `delete-${ordinal}`, label: `delete ${name}` };
   const pod = pods.find(({ metadata }) => metadata.name === name);

@@ -1,9 +1,9 @@
 import { EtcdError } from 'course/kit';
 
-/** What the store answers, or the words with which it refuses. */
-export function askOrRefusal<T extends object>(ask: () => T): T | string {
+/** Calls the store and returns its response, or the message if it throws an EtcdError. */
+export function tryStoreCall<T extends object>(call: () => T): T | string {
   try {
-    return ask();
+    return call();
   } catch (error) {
     if (error instanceof EtcdError) return error.message;
     throw error;

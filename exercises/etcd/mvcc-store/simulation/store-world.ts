@@ -7,106 +7,115 @@ import {
   listNames,
   type SimulationRun,
 } from '#simulation';
-import { askOrRefusal } from './refusal.ts';
-import { type Reader, timeline } from './timeline.ts';
+import { tryStoreCall } from './refusal.ts';
+import { drawTimeline, type RevisionRead } from './timeline.ts';
 import { Watcher } from './watcher.ts';
 
 const keys = ['db', 'dns', 'mail', 'web'] as const;
 const clients = ['A', 'B', 'C'] as const;
-/** So many fit below the timeline. */
-const mostWatchers = 3;
+/** The number of watchers that fit below the timeline. */
+const maxWatchers = 3;
 
-/** The store, its clients, its watchers, and a reader who stands somewhere in time. */
+/** Simulates a store with its clients and watchers, and lets the user read it at any revision. */
 export class StoreWorld implements SimulationRun {
   private readonly watchers = [new Watcher(1, 2), new Watcher(2, 2)];
-  private reader: Reader | null = null;
-  /** Does the reader look at a revision? Then the picture shows that place, else the newest. */
-  private reading = false;
-  private written = 0;
-  private said: string[];
+  private lastRead: RevisionRead | null = null;
+  /**
+   * True right after the user reads a revision. The picture then scrolls to that revision instead
+   * of the latest.
+   */
+  private isReading = false;
+  private writeCount = 0;
+  private narration: string[];
 
   constructor(
     private readonly store: MultiVersionStore,
     private readonly random: Random,
   ) {
-    this.said = [
+    this.narration = [
       `An empty store is at revision ${store.revision}. Clients A, B and C will write to it.`,
       'Watchers 1 and 2 ask for every change, from revision 2 on.',
     ];
   }
 
   step(): void {
-    this.said = [];
-    this.reading = false;
-    this.blinkByChance();
-    if (this.random.intn(9) === 0) this.compactByChance();
-    else this.write();
-    this.listen();
+    this.narration = [];
+    this.isReading = false;
+    this.flapWatcher();
+    if (this.random.intn(9) === 0) this.compactRandomly();
+    else this.writeRandomly();
+    this.deliverChanges();
   }
 
-  /** What the lessons ask for comes first: in a small terminal, only the first few are seen at once. */
+  /**
+   * The choices that the lessons refer to come first, because a small terminal shows only the first
+   * few.
+   */
   choices(): Choice[] {
     return [
-      ...this.watchers.map(({ id, away }) =>
-        away
+      ...this.watchers.map(({ id, isOffline }) =>
+        isOffline
           ? { id: `connect-${id}`, label: `reconnect watcher ${id}` }
           : { id: `cut-${id}`, label: `disconnect watcher ${id}` },
       ),
-      ...this.compactions(),
-      ...this.watches(),
-      ...this.readings(),
+      ...this.compactChoices(),
+      ...this.watchChoices(),
+      ...this.readChoices(),
       ...keys.map((key) => ({ id: `put-${key}`, label: `put ${key}` })),
       ...keys.map((key) => ({ id: `delete-${key}`, label: `delete ${key}` })),
     ];
   }
 
   choose(id: string): void {
-    this.said = [];
-    this.reading = id.startsWith('read-');
-    const [verb, which] = [id.slice(0, id.indexOf('-')), id.slice(id.indexOf('-') + 1)];
-    if (verb === 'put') this.put('You', [which]);
-    else if (verb === 'delete') this.delete('You', which);
+    this.narration = [];
+    this.isReading = id.startsWith('read-');
+    const [verb, target] = [id.slice(0, id.indexOf('-')), id.slice(id.indexOf('-') + 1)];
+    if (verb === 'put') this.put('You', [target]);
+    else if (verb === 'delete') this.delete('You', target);
     else if (verb === 'compact')
-      this.compact('You compact the store', which === 'newest' ? this.store.revision : this.half);
-    else if (verb === 'watch') this.watch(which);
-    else if (verb === 'cut') this.cut(Number(which), true);
-    else if (verb === 'connect') this.connect(Number(which));
-    else this.read(which);
-    this.listen();
+      this.compact(
+        'You compact the store',
+        target === 'newest' ? this.store.revision : this.midRevision,
+      );
+    else if (verb === 'watch') this.watch(target);
+    else if (verb === 'cut') this.disconnect(Number(target), true);
+    else if (verb === 'connect') this.reconnect(Number(target));
+    else this.read(target);
+    this.deliverChanges();
   }
 
   frame(): Frame {
     return {
-      sentences: this.said,
-      picture: timeline(this.store, this.watchers, this.reader, {
+      sentences: this.narration,
+      picture: drawTimeline(this.store, this.watchers, this.lastRead, {
         keys,
-        inSight: this.reading ? this.reader!.revision : this.store.revision,
+        focusRevision: this.isReading ? this.lastRead!.revision : this.store.revision,
       }),
     };
   }
 
-  /** Halfway between what is compacted and the newest revision. */
-  private get half(): number {
+  /** The revision halfway between the compacted one and the latest. */
+  private get midRevision(): number {
     return Math.ceil((this.store.compactRevision + this.store.revision) / 2);
   }
 
-  private compactions(): Choice[] {
+  private compactChoices(): Choice[] {
     const { revision, compactRevision } = this.store;
     const why =
       compactRevision >= revision
         ? { why: `The latest revision, ${revision}, is already compacted. Write something first.` }
         : {};
     return [
-      { id: 'compact-half', label: `compact at ${this.half}, halfway`, ...why },
+      { id: 'compact-half', label: `compact at ${this.midRevision}, halfway`, ...why },
       { id: 'compact-newest', label: `compact at ${revision}, the latest`, ...why },
     ];
   }
 
-  private watches(): Choice[] {
+  private watchChoices(): Choice[] {
     const { revision, compactRevision } = this.store;
     const why =
-      this.watchers.length >= mostWatchers
-        ? { why: `The picture only has room for ${mostWatchers} watchers.` }
+      this.watchers.length >= maxWatchers
+        ? { why: `The picture only has room for ${maxWatchers} watchers.` }
         : {};
     return [
       { id: 'watch-next', label: `watch from ${revision + 1}, the next`, ...why },
@@ -126,26 +135,26 @@ export class StoreWorld implements SimulationRun {
     ];
   }
 
-  private readings(): Choice[] {
+  private readChoices(): Choice[] {
     const { revision } = this.store;
-    const at = this.reader?.revision ?? revision;
+    const current = this.lastRead?.revision ?? revision;
     return [
       { id: 'read-newest', label: `read at ${revision}, the latest` },
       createChoice(
         'read-back',
-        `read the previous revision, ${at - 1}`,
-        at <= 1 && 'Revision 1 is the first.',
+        `read the previous revision, ${current - 1}`,
+        current <= 1 && 'Revision 1 is the first.',
       ),
-      { id: 'read-on', label: `read the next revision, ${at + 1}` },
+      { id: 'read-on', label: `read the next revision, ${current + 1}` },
     ];
   }
 
-  private write(): void {
+  private writeRandomly(): void {
     const client = `Client ${clients[this.random.intn(clients.length)]}`;
     const key = keys[this.random.intn(keys.length)]!;
-    const dice = this.random.intn(10);
-    if (dice < 6) this.put(client, [key]);
-    else if (dice < 9) this.delete(client, key);
+    const roll = this.random.intn(10);
+    if (roll < 6) this.put(client, [key]);
+    else if (roll < 9) this.delete(client, key);
     else
       this.put(
         client,
@@ -153,68 +162,76 @@ export class StoreWorld implements SimulationRun {
       );
   }
 
-  private put(who: string, chosen: readonly string[]): void {
-    this.written += 1;
-    const value = `${who.at(-1) === 'u' ? 'y' : who.at(-1)!.toLowerCase()}${this.written}`;
+  private put(subject: string, targetKeys: readonly string[]): void {
+    this.writeCount += 1;
+    const value = `${subject.at(-1) === 'u' ? 'y' : subject.at(-1)!.toLowerCase()}${this.writeCount}`;
     const write = this.store.write();
-    for (const key of chosen) write.put(key, value);
+    for (const key of targetKeys) write.put(key, value);
     const revision = write.end();
-    const [first] = chosen;
-    const puts = `${who} put${who === 'You' ? '' : 's'}`;
+    const [first] = targetKeys;
+    const puts = `${subject} put${subject === 'You' ? '' : 's'}`;
     const version = this.store.range(first!).kvs[0]?.version;
-    this.said.push(
-      chosen.length === 1
+    this.narration.push(
+      targetKeys.length === 1
         ? `${puts} ${first}=${value}. That creates revision ${revision} and version ${version} of ${first}.`
-        : `${puts} ${listNames(chosen)} to ${value} in one write. They share revision ${revision}.`,
+        : `${puts} ${listNames(targetKeys)} to ${value} in one write. They share revision ${revision}.`,
     );
   }
 
-  private delete(who: string, key: string): void {
-    const verb = who === 'You' ? 'delete' : 'deletes';
+  private delete(subject: string, key: string): void {
+    const verb = subject === 'You' ? 'delete' : 'deletes';
     const { revision, deleted } = this.store.deleteRange(key);
-    this.said.push(
+    this.narration.push(
       deleted > 0
-        ? `${who} ${verb} ${key}. That creates revision ${revision}, with a tombstone for ${key}.`
-        : `${who} ${verb} ${key}, but there is no ${key}. Nothing changes, so the revision stays at ${revision}.`,
+        ? `${subject} ${verb} ${key}. That creates revision ${revision}, with a tombstone for ${key}.`
+        : `${subject} ${verb} ${key}, but there is no ${key}. Nothing changes, so the revision stays at ${revision}.`,
     );
   }
 
-  /** Never past what a watcher needs that the reader holds back: what it finds then is up to the reader. */
-  private compactByChance(): void {
+  /**
+   * Compacts at a random revision, but never past one that a watcher disconnected by the user still
+   * needs. The user decides what that watcher finds when it reconnects.
+   */
+  private compactRandomly(): void {
     const { revision, compactRevision } = this.store;
     const kept = revision - compactRevision;
-    const needed = this.watchers.filter(({ held }) => held).map(({ next }) => next - 1);
-    const at = kept < 6 ? 0 : compactRevision + 2 + this.random.intn(kept - 3);
-    const allowed = Math.min(at, ...needed);
-    if (allowed <= compactRevision) this.write();
+    const needed = this.watchers
+      .filter(({ isHeldOffline }) => isHeldOffline)
+      .map(({ next }) => next - 1);
+    const candidate = kept < 6 ? 0 : compactRevision + 2 + this.random.intn(kept - 3);
+    const allowed = Math.min(candidate, ...needed);
+    if (allowed <= compactRevision) this.writeRandomly();
     else this.compact('The store is compacted', allowed);
   }
 
-  private compact(what: string, revision: number): void {
+  private compact(intro: string, revision: number): void {
     const before = this.countKept();
-    const late = this.watchers.filter(
-      ({ away, next }) => away && next > this.store.compactRevision,
+    const offline = this.watchers.filter(
+      ({ isOffline, next }) => isOffline && next > this.store.compactRevision,
     );
     this.store.compact(revision);
     const kept = this.countKept();
-    this.said.push(
-      `${what} at revision ${revision}. It discards ${countNoun(before - kept, 'change')} and keeps ${kept}. Revisions before ${revision} can no longer be read.`,
+    this.narration.push(
+      `${intro} at revision ${revision}. It discards ${countNoun(before - kept, 'change')} and keeps ${kept}. Revisions before ${revision} can no longer be read.`,
     );
-    for (const { id, next } of late)
+    for (const { id, next } of offline)
       if (next <= revision)
-        this.said.push(
+        this.narration.push(
           `Watcher ${id} is disconnected and needs every change from revision ${next} on, but the store no longer has them all.`,
         );
   }
 
-  /** How many changes can still be seen: the keys at the compacted revision and all that came later. */
+  /**
+   * Counts the changes that are still readable: the keys at the compacted revision plus all later
+   * changes.
+   */
   private countKept(): number {
     const { compactRevision } = this.store;
-    const base = compactRevision === 0 ? 0 : this.present(compactRevision);
+    const base = compactRevision === 0 ? 0 : this.countKeysAt(compactRevision);
     return base + this.store.changes(compactRevision + 1).length;
   }
 
-  private present(revision: number): number {
+  private countKeysAt(revision: number): number {
     return this.store.range(fromKey, { rangeEnd: fromKey, revision, countOnly: true }).count;
   }
 
@@ -223,67 +240,77 @@ export class StoreWorld implements SimulationRun {
     const start = { next: revision + 1, kept: compactRevision + 1, first: 1 }[from]!;
     const watcher = new Watcher(this.watchers.length + 1, start);
     this.watchers.push(watcher);
-    this.ask(watcher, `You start watcher ${watcher.id}. It`);
+    this.requestChanges(watcher, `You start watcher ${watcher.id}. It`);
   }
 
-  /** The last watcher loses its connection now and then, and finds it again unless the reader has cut it. */
-  private blinkByChance(): void {
+  /**
+   * Occasionally disconnects or reconnects the last watcher, unless the user has disconnected it.
+   */
+  private flapWatcher(): void {
     const last = this.watchers.at(-1)!;
-    if (this.random.intn(9) !== 0 || last.held) return;
-    if (last.away) this.connect(last.id);
-    else this.cut(last.id, false);
+    if (this.random.intn(9) !== 0 || last.isHeldOffline) return;
+    if (last.isOffline) this.reconnect(last.id);
+    else this.disconnect(last.id, false);
   }
 
-  private cut(id: number, byReader: boolean): void {
+  private disconnect(id: number, byUser: boolean): void {
     const watcher = this.watchers[id - 1]!;
-    watcher.away = true;
-    watcher.held = byReader;
-    const what = byReader ? `You disconnect watcher ${id}` : `Watcher ${id} loses its connection`;
-    this.said.push(`${what}. It needs revision ${watcher.next} next.`);
+    watcher.isOffline = true;
+    watcher.isHeldOffline = byUser;
+    const intro = byUser ? `You disconnect watcher ${id}` : `Watcher ${id} loses its connection`;
+    this.narration.push(`${intro}. It needs revision ${watcher.next} next.`);
   }
 
-  private connect(id: number): void {
+  private reconnect(id: number): void {
     const watcher = this.watchers[id - 1]!;
-    watcher.away = false;
-    watcher.held = false;
-    this.ask(watcher, `Watcher ${id} reconnects. It`);
+    watcher.isOffline = false;
+    watcher.isHeldOffline = false;
+    this.requestChanges(watcher, `Watcher ${id} reconnects. It`);
   }
 
-  /** What it asks for, and the answer at once, before anything else happens. */
-  private ask(watcher: Watcher, who: string): void {
-    const none = watcher.next > this.store.revision ? ' There are none yet.' : '';
-    this.said.push(`${who} asks for all changes from revision ${watcher.next} on.${none}`);
-    this.listen();
+  /**
+   * Narrates a watcher's request and delivers the response right away, before anything else
+   * happens.
+   */
+  private requestChanges(watcher: Watcher, subject: string): void {
+    const suffix = watcher.next > this.store.revision ? ' There are none yet.' : '';
+    this.narration.push(
+      `${subject} asks for all changes from revision ${watcher.next} on.${suffix}`,
+    );
+    this.deliverChanges();
   }
 
-  /** From the oldest revision to the newest; watchers who are told the same share a sentence. */
-  private listen(): void {
-    const told = new Map<string, { readonly revision: number; readonly ids: number[] }>();
+  /**
+   * Delivers new changes to the watchers, oldest first. Watchers that receive the same thing share
+   * a sentence.
+   */
+  private deliverChanges(): void {
+    const watchersByText = new Map<string, { readonly revision: number; readonly ids: number[] }>();
     for (const watcher of this.watchers)
-      for (const { revision, what } of watcher.listen(this.store)) {
-        const same = told.get(what) ?? { revision, ids: [] };
-        same.ids.push(watcher.id);
-        told.set(what, same);
+      for (const { revision, text } of watcher.poll(this.store)) {
+        const group = watchersByText.get(text) ?? { revision, ids: [] };
+        group.ids.push(watcher.id);
+        watchersByText.set(text, group);
       }
-    const inOrder = [...told].sort(([, one], [, other]) => one.revision - other.revision);
+    const inOrder = [...watchersByText].sort(([, a], [, b]) => a.revision - b.revision);
     for (const [what, { ids }] of inOrder)
-      this.said.push(
+      this.narration.push(
         ids.length === 1
           ? `Watcher ${ids[0]} ${what}`
           : `Watchers ${listNames(ids.map(String))} ${what.replace('receives', 'receive')}`,
       );
   }
 
-  private read(where: string): void {
+  private read(direction: string): void {
     const now = this.store.revision;
-    const at = this.reader?.revision ?? now;
-    const revision = { newest: now, back: at - 1, on: at + 1 }[where]!;
-    const answer = askOrRefusal(() => this.store.range(fromKey, { rangeEnd: fromKey, revision }));
-    this.reader = { revision, answer: typeof answer === 'string' ? answer : answer.kvs };
-    this.said.push(
-      typeof answer === 'string'
-        ? `You ask for revision ${revision}. The store rejects the read: "${answer}".`
-        : `You read at revision ${revision}: ${answer.kvs.map(({ key, value }) => `${key}=${value}`).join(', ') || 'no keys'}.`,
+    const current = this.lastRead?.revision ?? now;
+    const revision = { newest: now, back: current - 1, on: current + 1 }[direction]!;
+    const response = tryStoreCall(() => this.store.range(fromKey, { rangeEnd: fromKey, revision }));
+    this.lastRead = { revision, result: typeof response === 'string' ? response : response.kvs };
+    this.narration.push(
+      typeof response === 'string'
+        ? `You ask for revision ${revision}. The store rejects the read: "${response}".`
+        : `You read at revision ${revision}: ${response.kvs.map(({ key, value }) => `${key}=${value}`).join(', ') || 'no keys'}.`,
     );
   }
 }

@@ -2,65 +2,71 @@ import { fromKey, type KeyValue, type MultiVersionStore } from 'course/kit';
 import { Canvas, type Line, pictureSize } from '#simulation';
 import type { Watcher } from './watcher.ts';
 
-/** Somebody who reads all keys at one revision: what the store answers, or how it refuses. */
-export interface Reader {
+/** The user's read of all keys at one revision, with the store's response or its error message. */
+export interface RevisionRead {
   readonly revision: number;
-  readonly answer: readonly KeyValue[] | string;
+  readonly result: readonly KeyValue[] | string;
 }
 
-/** Columns of the labels at the left, and of one revision. */
-const margin = 12;
-const cell = 4;
-const shown = 16;
+/** Widths in columns: of the labels on the left, and of one revision. */
+const labelWidth = 12;
+const cellWidth = 4;
+const visibleRevisions = 16;
 
-/** What is drawn of the store. */
+/** The part of the store to draw. */
 interface View {
   readonly keys: readonly string[];
-  /** A revision that must be seen. */
-  readonly inSight: number;
+  /** The revision that must be visible. */
+  readonly focusRevision: number;
 }
 
-/** Draws what the store itself tells: each key's lives from left to right, then the cursors. */
-export function timeline(
+/**
+ * Draws each key's history from left to right, as read from the store itself, followed by the
+ * cursors of the watchers and the user's read.
+ */
+export function drawTimeline(
   store: MultiVersionStore,
   watchers: readonly Watcher[],
-  reader: Reader | null,
-  { keys, inSight }: View,
+  lastRead: RevisionRead | null,
+  { keys, focusRevision }: View,
 ): Line[] {
-  const sheet = new Sheet(store, inSight);
-  sheet.revisions();
-  for (const [index, key] of keys.entries()) sheet.life(key, index + 1);
+  const timeline = new TimelineCanvas(store, focusRevision);
+  timeline.drawRevisions();
+  for (const [index, key] of keys.entries()) timeline.drawKey(key, index + 1);
   const below = keys.length + 1;
-  sheet.compaction(below);
-  for (const [index, watcher] of watchers.entries()) sheet.watcher(watcher, below + 1 + index);
-  if (reader) sheet.reader(reader, below + 2 + watchers.length);
-  return sheet.canvas.lines();
+  timeline.drawCompaction(below);
+  for (const [index, watcher] of watchers.entries())
+    timeline.drawWatcher(watcher, below + 1 + index);
+  if (lastRead) timeline.drawRead(lastRead, below + 2 + watchers.length);
+  return timeline.canvas.lines();
 }
 
-class Sheet {
+class TimelineCanvas {
   readonly canvas = new Canvas();
   private readonly newest: number;
   private readonly compacted: number;
-  /** The leftmost revision in sight. */
-  private readonly first: number;
-  private readonly present: ReadonlyMap<string, KeyValue>;
+  /** The leftmost visible revision. */
+  private readonly firstShown: number;
+  private readonly current: ReadonlyMap<string, KeyValue>;
   private readonly changes: readonly KeyValue[];
 
-  constructor(store: MultiVersionStore, inSight: number) {
+  constructor(store: MultiVersionStore, focusRevision: number) {
     this.newest = store.revision;
     this.compacted = store.compactRevision;
-    this.first = Math.max(1, Math.min(this.newest - shown + 2, inSight - 1));
-    const all = { rangeEnd: fromKey };
-    this.present = new Map(store.range(fromKey, all).kvs.map((kv) => [kv.key, kv]));
+    this.firstShown = Math.max(1, Math.min(this.newest - visibleRevisions + 2, focusRevision - 1));
+    const allKeys = { rangeEnd: fromKey };
+    this.current = new Map(store.range(fromKey, allKeys).kvs.map((kv) => [kv.key, kv]));
     const base =
-      this.compacted === 0 ? [] : store.range(fromKey, { ...all, revision: this.compacted }).kvs;
+      this.compacted === 0
+        ? []
+        : store.range(fromKey, { ...allKeys, revision: this.compacted }).kvs;
     const later = store.changes(this.compacted + 1).map(({ kv }) => kv);
     this.changes = [...base, ...later];
   }
 
-  revisions(): void {
+  drawRevisions(): void {
     this.canvas.put(1, 0, 'revision', 'dim');
-    for (let revision = this.first; revision <= this.lastShown; revision++)
+    for (let revision = this.firstShown; revision <= this.lastShown; revision++)
       this.canvas.put(
         this.column(revision),
         0,
@@ -69,9 +75,12 @@ class Sheet {
       );
   }
 
-  /** A key: the number of each version where it was put, `✗` where the key was deleted, a line while it lived. */
-  life(key: string, row: number): void {
-    const value = this.present.get(key)?.value;
+  /**
+   * Draws a key's history: the version number at each put, `✗` at each delete, and a line while the
+   * key exists.
+   */
+  drawKey(key: string, row: number): void {
+    const value = this.current.get(key)?.value;
     this.canvas.put(
       1,
       row,
@@ -81,59 +90,59 @@ class Sheet {
     const changes = this.changes.filter((change) => change.key === key);
     changes.forEach((change, index) => {
       const until = changes[index + 1]?.modRevision ?? this.newest + 1;
-      if (change.version === 0) this.mark(change.modRevision, row, '✗', 'bad');
-      else this.drawLife(change, until, row);
+      if (change.version === 0) this.drawMark(change.modRevision, row, '✗', 'bad');
+      else this.drawVersion(change, until, row);
     });
   }
 
-  compaction(row: number): void {
+  drawCompaction(row: number): void {
     if (this.compacted === 0) return;
     this.canvas.put(1, row, 'compacted', 'dim');
-    const edge = this.column(Math.max(this.compacted, this.first));
-    this.canvas.put(margin, row, '╌'.repeat(Math.max(0, edge - margin)), 'dim');
-    if (this.compacted >= this.first) this.canvas.put(edge, row, '┴', 'warn');
+    const edge = this.column(Math.max(this.compacted, this.firstShown));
+    this.canvas.put(labelWidth, row, '╌'.repeat(Math.max(0, edge - labelWidth)), 'dim');
+    if (this.compacted >= this.firstShown) this.canvas.put(edge, row, '┴', 'warn');
     const text = `nothing before ${this.compacted} can be read`;
     const fits = edge + 2 + text.length <= pictureSize.columns;
     this.canvas.put(fits ? edge + 2 : edge - 1 - text.length, row, text, 'warn');
   }
 
-  watcher({ id, next, away }: Watcher, row: number): void {
-    const tone = away ? 'dim' : 'accent';
+  drawWatcher({ id, next, isOffline }: Watcher, row: number): void {
+    const tone = isOffline ? 'dim' : 'accent';
     this.canvas.put(1, row, `watcher ${id}`, tone);
-    const lost = next <= this.compacted;
-    if (!away) this.cursor(next, row, `▲ next: ${next}`, tone);
-    else if (lost) this.cursor(next, row, `△ offline, ${next} is compacted`, 'bad');
-    else this.cursor(next, row, `△ offline, needs ${next}`, tone);
+    const isCompacted = next <= this.compacted;
+    if (!isOffline) this.drawCursor(next, row, `▲ next: ${next}`, tone);
+    else if (isCompacted) this.drawCursor(next, row, `△ offline, ${next} is compacted`, 'bad');
+    else this.drawCursor(next, row, `△ offline, needs ${next}`, tone);
   }
 
-  reader({ revision, answer }: Reader, row: number): void {
+  drawRead({ revision, result }: RevisionRead, row: number): void {
     this.canvas.put(1, row, 'reader', 'strong');
-    this.cursor(revision, row, `▲ at ${revision}`, 'strong');
-    const seen =
-      typeof answer === 'string'
-        ? `is rejected: ${answer}`
-        : `sees ${answer.map(({ key, value }) => `${key}=${value}`).join('  ') || 'no keys'}`;
-    this.canvas.put(1, row + 1, seen, typeof answer === 'string' ? 'bad' : 'strong');
+    this.drawCursor(revision, row, `▲ at ${revision}`, 'strong');
+    const resultText =
+      typeof result === 'string'
+        ? `is rejected: ${result}`
+        : `sees ${result.map(({ key, value }) => `${key}=${value}`).join('  ') || 'no keys'}`;
+    this.canvas.put(1, row + 1, resultText, typeof result === 'string' ? 'bad' : 'strong');
   }
 
   private get lastShown(): number {
-    return Math.min(this.newest, this.first + shown - 1);
+    return Math.min(this.newest, this.firstShown + visibleRevisions - 1);
   }
 
   private column(revision: number): number {
-    return margin + (revision - this.first) * cell;
+    return labelWidth + (revision - this.firstShown) * cellWidth;
   }
 
-  private mark(revision: number, row: number, text: string, tone: 'bad' | 'good'): void {
-    if (revision >= this.first && revision <= this.lastShown)
+  private drawMark(revision: number, row: number, text: string, tone: 'bad' | 'good'): void {
+    if (revision >= this.firstShown && revision <= this.lastShown)
       this.canvas.put(this.column(revision), row, text, tone);
   }
 
-  private drawLife({ modRevision, version }: KeyValue, until: number, row: number): void {
-    const from = Math.max(modRevision, this.first);
+  private drawVersion({ modRevision, version }: KeyValue, until: number, row: number): void {
+    const from = Math.max(modRevision, this.firstShown);
     const to = Math.min(until, this.lastShown + 1);
     if (from >= to) return;
-    const end = until > this.newest ? this.column(to) - cell + 2 : this.column(to);
+    const end = until > this.newest ? this.column(to) - cellWidth + 2 : this.column(to);
     this.canvas.put(
       this.column(from),
       row,
@@ -141,22 +150,25 @@ class Sheet {
       'dim',
     );
     if (until > this.newest && to > this.newest) this.canvas.put(end, row, '▸', 'good');
-    this.mark(modRevision, row, String(version), 'good');
+    this.drawMark(modRevision, row, String(version), 'good');
   }
 
-  /** A mark below a revision, its text behind it or, near the right edge, before it. An arrow where the revision is out of sight. */
-  private cursor(
+  /**
+   * Draws a marker below a revision, with its label to the right, or to the left near the right
+   * edge. The marker becomes an arrow if the revision is out of view.
+   */
+  private drawCursor(
     revision: number,
     row: number,
     text: string,
     tone: 'dim' | 'accent' | 'strong' | 'bad',
   ): void {
-    const last = this.first + shown - 1;
-    const column = this.column(Math.max(this.first, Math.min(revision, last)));
-    const said = text.slice(2);
-    const mark = revision < this.first ? '◂' : revision > last ? '▸' : text[0]!;
+    const last = this.firstShown + visibleRevisions - 1;
+    const column = this.column(Math.max(this.firstShown, Math.min(revision, last)));
+    const label = text.slice(2);
+    const mark = revision < this.firstShown ? '◂' : revision > last ? '▸' : text[0]!;
     const fits = column + text.length <= pictureSize.columns;
     this.canvas.put(column, row, mark, tone);
-    this.canvas.put(fits ? column + 2 : column - 1 - said.length, row, said, tone);
+    this.canvas.put(fits ? column + 2 : column - 1 - label.length, row, label, tone);
   }
 }

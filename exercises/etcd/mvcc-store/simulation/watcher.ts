@@ -1,49 +1,48 @@
 import type { KeyValueEvent, MultiVersionStore } from 'course/kit';
-import { askOrRefusal } from './refusal.ts';
+import { tryStoreCall } from './refusal.ts';
 
-/** What a watcher is told of one revision: a sentence without its subject. */
-interface Told {
+/** What a watcher receives for one revision, as a sentence without its subject. */
+interface Delivery {
   readonly revision: number;
-  readonly what: string;
+  readonly text: string;
 }
 
-/** A client that follows the store: a cursor over its changes. */
+/** A client that follows the store by keeping a cursor into its changes. */
 export class Watcher {
-  /** True while its connection is lost. */
-  away = false;
-  /** True while the reader keeps it away: it does not come back by itself. */
-  held = false;
+  isOffline = false;
+  /** True if the user disconnected it, in which case it doesn't reconnect on its own. */
+  isHeldOffline = false;
 
-  /** `next`: the first revision that it has not seen. */
+  /** `next` is the first revision that it hasn't seen. */
   constructor(
     readonly id: number,
     public next: number,
   ) {}
 
-  /** Takes what is new and tells it. */
-  listen(store: MultiVersionStore): Told[] {
-    if (this.away) return [];
-    const changes = askOrRefusal(() => store.changes(this.next));
-    if (typeof changes === 'string') return [this.startAnew(store, changes)];
-    const told = [...revisionsOf(changes)].map(([revision, events]) => ({
+  /** Fetches the new changes and describes them. */
+  poll(store: MultiVersionStore): Delivery[] {
+    if (this.isOffline) return [];
+    const changes = tryStoreCall(() => store.changes(this.next));
+    if (typeof changes === 'string') return [this.relist(store, changes)];
+    const deliveries = [...groupByRevision(changes)].map(([revision, events]) => ({
       revision,
-      what: `receives revision ${revision}: ${events.map(eventText).join(', ')}.`,
+      what: `receives revision ${revision}: ${events.map(formatEvent).join(', ')}.`,
     }));
     this.next = Math.max(this.next, store.revision + 1);
-    return told;
+    return deliveries;
   }
 
-  private startAnew(store: MultiVersionStore, refusal: string): Told {
-    const asked = this.next;
+  private relist(store: MultiVersionStore, errorMessage: string): Delivery {
+    const requested = this.next;
     this.next = store.revision + 1;
     return {
-      revision: asked,
-      what: `gets an error: "${refusal}". It can't find out what it missed, so it relists all keys at revision ${store.revision} and watches from revision ${this.next} on.`,
+      revision: requested,
+      text: `gets an error: "${errorMessage}". It can't find out what it missed, so it relists all keys at revision ${store.revision} and watches from revision ${this.next} on.`,
     };
   }
 }
 
-function revisionsOf(changes: readonly KeyValueEvent[]): Map<number, KeyValueEvent[]> {
+function groupByRevision(changes: readonly KeyValueEvent[]): Map<number, KeyValueEvent[]> {
   const revisions = new Map<number, KeyValueEvent[]>();
   for (const event of changes) {
     const { modRevision } = event.kv;
@@ -52,6 +51,6 @@ function revisionsOf(changes: readonly KeyValueEvent[]): Map<number, KeyValueEve
   return revisions;
 }
 
-function eventText({ type, kv }: KeyValueEvent): string {
+function formatEvent({ type, kv }: KeyValueEvent): string {
   return type === 'PUT' ? `${kv.key} is ${kv.value}` : `${kv.key} is deleted`;
 }

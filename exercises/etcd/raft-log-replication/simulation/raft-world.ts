@@ -1,6 +1,6 @@
 import { type Random, seededRandom } from 'course/kit';
 import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
-import { changes } from './changes.ts';
+import { describeChanges } from './changes.ts';
 import { clusterPicture } from './cluster-picture.ts';
 import { newsSince } from './news.ts';
 import { type Halves, type PeerView, timing } from './peer.ts';
@@ -129,8 +129,8 @@ export class RaftWorld implements SimulationRun {
     this.silence.hear(events, this.views);
     this.silence.pass(trace.tick);
     const broken = this.promises.findBroken(events, this.views, this.cluster.apply());
-    const { first, learned } = changes(was, this.views);
-    this.said = [...before, ...first, ...broken, ...after, ...learned];
+    const { beforeMessages, afterMessages } = describeChanges(was, this.views);
+    this.said = [...before, ...beforeMessages, ...broken, ...after, ...afterMessages];
     if (this.said.length === 0) this.said = [this.quiet()];
   }
 
