@@ -1,6 +1,7 @@
 import { type Random, seededRandom } from 'course/kit';
 import { type Choice, type Frame, listNames, type SimulationRun } from '#simulation';
 import { SmallCluster } from '#small-cluster';
+import { listChoices, repairNode } from './choices.ts';
 import { FakeKubelet } from './fake-kubelet.ts';
 import { NodeControllers } from './node-controllers.ts';
 import { drawNodes, formatRate, type ZoneView } from './node-picture.ts';
@@ -12,7 +13,6 @@ import {
   type TaintsPart,
   zoneOf,
 } from './parts.ts';
-import { listChoices, repairNode } from './reader-choices.ts';
 import { Workloads, workloadNames } from './workloads.ts';
 
 const stepMs = 10_000;

@@ -1,7 +1,7 @@
 import { type Random, seededRandom } from 'course/kit';
 import { type Choice, createChoice, type Frame, type SimulationRun } from '#simulation';
 import { type ClientRequest, RelayClient, SmallCluster, WriteLog } from '#small-cluster';
-import { describeWrite } from './controller-news.ts';
+import { describeWrite } from './describe-write.ts';
 import { type Claim, createClaim, createVolume, type Volume, type VolumePart } from './part.ts';
 import { drawVolumes } from './volume-picture.ts';
 

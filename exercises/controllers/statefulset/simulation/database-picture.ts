@@ -1,6 +1,6 @@
 import { isPodReady, type Pod, type StatefulSet, type Stored } from 'course/kit';
 import { countNoun, type Line, line, type Span, span } from '#simulation';
-import { disconnectableOrdinal } from './nodes.ts';
+import { disconnectableOrdinal } from './fake-nodes.ts';
 import { podName, versionOf } from './part.ts';
 
 /** The state shown in the picture. */

@@ -8,10 +8,10 @@ import {
 } from 'course/kit';
 import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
 import { SmallCluster, StatefulSetController, syncKey, type Write, WriteLog } from '#small-cluster';
+import { listChoices } from './choices.ts';
 import { drawDatabase } from './database-picture.ts';
-import { disconnectableOrdinal, FakeNodes } from './nodes.ts';
+import { disconnectableOrdinal, FakeNodes } from './fake-nodes.ts';
 import { podName, type StatefulSetPart, versionOf } from './part.ts';
-import { listChoices } from './reader-choices.ts';
 
 const stepMs = 10_000;
 /** A Pod fails after this many steps in which nothing happens. */

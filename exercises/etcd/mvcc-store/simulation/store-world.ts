@@ -7,8 +7,8 @@ import {
   listNames,
   type SimulationRun,
 } from '#simulation';
-import { tryStoreCall } from './refusal.ts';
 import { drawTimeline, type RevisionRead } from './timeline.ts';
+import { tryStoreCall } from './try-store-call.ts';
 import { Watcher } from './watcher.ts';
 
 const keys = ['db', 'dns', 'mail', 'web'] as const;

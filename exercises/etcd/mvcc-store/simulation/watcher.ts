@@ -1,5 +1,5 @@
 import type { KeyValueEvent, MultiVersionStore } from 'course/kit';
-import { tryStoreCall } from './refusal.ts';
+import { tryStoreCall } from './try-store-call.ts';
 
 /** What a watcher receives for one revision, as a sentence without its subject. */
 interface Delivery {

@@ -1,7 +1,7 @@
 import { type Random, seededRandom } from 'course/kit';
 import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
-import { describeChanges } from './changes.ts';
 import { clusterPicture } from './cluster-picture.ts';
+import { describeChanges } from './describe-changes.ts';
 import { newsSince } from './news.ts';
 import { type Halves, type PeerView, timing } from './peer.ts';
 import { Promises } from './promises.ts';
