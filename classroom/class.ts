@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
-import type { SandboxDemand } from '../grader/index.ts';
+import type { SandboxPolicy } from '../grader/index.ts';
 import { courseVersion } from '../grader/index.ts';
 import { type ChosenAttempt, chooseAttempt } from './adjustments/choose-attempt.ts';
 import { commentLine, type GivenComment } from './adjustments/comment-line.ts';
@@ -46,7 +46,7 @@ import type { ClassDemand } from './workers/refusal.ts';
 /** How a class is graded. */
 export interface GradeClassOptions {
   readonly lanes: number;
-  readonly sandbox: SandboxDemand;
+  readonly sandbox: SandboxPolicy;
   readonly progress?: (progress: ClassProgress) => void;
   readonly signal?: AbortSignal;
 }
@@ -269,7 +269,7 @@ export class CourseClass extends OpenedClass {
   }
 
   /** Other computers look at it before they take part. */
-  private async tellDemand(sandbox: SandboxDemand): Promise<void> {
+  private async tellDemand(sandbox: SandboxPolicy): Promise<void> {
     const demand: ClassDemand = { course: courseVersion, sandbox };
     await this.store.book.setFact('demand', JSON.stringify(demand));
   }

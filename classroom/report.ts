@@ -1,4 +1,4 @@
-import { isOnlyWaiting } from '../grader/index.ts';
+import { isInProgress } from '../grader/index.ts';
 import { addTo } from '../platform/index.ts';
 import { CommentedFiles } from './adjustments/commented-files.ts';
 import { type ExerciseSummary, exerciseSummary, TestTally } from './gradebook/class-summary.ts';
@@ -94,7 +94,7 @@ async function summaries(
       const learners = byId.get(job)?.learners.length ?? 0;
       if (learners === 0) continue;
       tally.add(record, learners);
-      if (isOnlyWaiting(record)) onlyWaiting.add(job);
+      if (isInProgress(record)) onlyWaiting.add(job);
     }
     const own = jobs.filter(({ exercise }) => exercise === column.id);
     const durations = own.map(({ durationMs }) => durationMs);

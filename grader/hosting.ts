@@ -17,14 +17,14 @@ export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';
 export { loadSuiteCode } from './engine/suite/suite-code.ts';
 export { requirePackage } from './require-package.ts';
-export type { Strength } from './sandbox/command.ts';
+export type { SandboxStrength } from './sandbox/command.ts';
 export {
   asOtherUser,
-  boxCommand,
-  boxEnvironment,
-  boxStreams,
+  buildSandboxCommand,
   channelFds,
-  doorFd,
+  createSandboxEnv,
+  createSandboxStdio,
+  debugFd,
 } from './sandbox/command.ts';
 export { boxUser, isRoot, lastingUser } from './sandbox/host.ts';
 export { killGroup } from './sandbox/kill-group.ts';

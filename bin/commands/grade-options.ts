@@ -1,4 +1,4 @@
-import type { Reporter, SandboxDemand } from '../../grader/index.ts';
+import type { Reporter, SandboxPolicy } from '../../grader/index.ts';
 
 /** What `course grade` was told. */
 export interface GradeCommandOptions {
@@ -11,6 +11,6 @@ export interface GradeCommandOptions {
   /** What is printed of a record: all of it, or what a class may see. */
   readonly view: 'practice' | 'class';
   readonly seed?: number;
-  readonly sandbox: SandboxDemand;
+  readonly sandbox: SandboxPolicy;
   readonly workspace?: string;
 }

@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import { type Grader, type ResultRecord, resultsJson } from '../../grader/index.ts';
+import { formatResultsJson, type Grader, type ResultRecord } from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import { learnerFile, watchGrading } from '../../learner/index.ts';
 import { type ExitCode, exitCode } from '../exit-code.ts';
@@ -30,7 +30,7 @@ export async function gradeOnSaves(
   };
   const showRecord = (record: ResultRecord) =>
     options.reporter === 'json'
-      ? show(resultsJson([applyView(record, exercise, options)]), printData)
+      ? show(formatResultsJson([applyView(record, exercise, options)]), printData)
       : show(
           recordText(record, exercise, options, session.progress.read()) +
             afterPassText(record, exercise, session, options) +

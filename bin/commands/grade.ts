@@ -1,11 +1,11 @@
 import type { Exercise } from '../../exercises/index.ts';
 import {
   findOwnProcessor,
-  type Graded,
+  formatTypeErrors,
+  type GradedExercise,
   type Grader,
   openGrader,
   type ResultRecord,
-  typeErrorText,
 } from '../../grader/index.ts';
 import { findCurrentExercise, type LearnerSession } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
@@ -79,7 +79,7 @@ async function gradeEach(
   exercises: readonly Exercise[],
   options: GradeCommandOptions,
 ): Promise<ResultRecord[]> {
-  const graded: Graded[] = [];
+  const graded: GradedExercise[] = [];
   const asText = options.reporter === 'text';
   const types = typeCheckBeside(session, exercises);
   const how = {
@@ -108,7 +108,7 @@ async function gradeEach(
 
 /** The verdict has been printed at once; what the type checker says follows. */
 function printTypeErrors(record: ResultRecord, { unfold }: GradeCommandOptions): void {
-  const remarks = typeErrorText(record, { paint: verdictPaint(), unfold });
+  const remarks = formatTypeErrors(record, { paint: verdictPaint(), unfold });
   if (remarks) printPainted(`\n${remarks}\n`);
 }
 

@@ -3,14 +3,14 @@ import { readTextFile } from '../../exercises/index.ts';
 import {
   ansiPaint,
   classView,
+  formatStepReport,
+  formatTextReport,
   type Paint,
   parseRules,
   plainPaint,
   type ResultRecord,
   type Rule,
-  stepReport,
   stepsOf,
-  textReport,
   translateRules,
 } from '../../grader/index.ts';
 import { type Progress, workedSteps } from '../../learner/index.ts';
@@ -62,12 +62,12 @@ export function recordText(
   progress: Progress,
 ): string {
   const steps = stepsOf(exercise);
-  const worked = workedSteps(progress, exercise.id, steps);
+  const passedBefore = workedSteps(progress, exercise.id, steps);
   const rules = listRules(exercise, chooseLanguage(progress.language).language);
   const how = { paint: verdictPaint(), unfold: options.unfold, rules };
   if (options.view === 'practice' && record.tests.length > 0)
-    return stepReport(record, { ...how, steps, worked });
-  return textReport(applyView(record, exercise, options), exercise, how);
+    return formatStepReport(record, { ...how, steps, passedBefore });
+  return formatTextReport(applyView(record, exercise, options), exercise, how);
 }
 
 /** What is left of 80 columns beside the indent and `Rule 10: `. */

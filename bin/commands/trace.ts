@@ -1,4 +1,4 @@
-import { openGrader, type ResultRecord, textReport } from '../../grader/index.ts';
+import { formatTextReport, openGrader, type ResultRecord } from '../../grader/index.ts';
 import { type Trace, traceTest } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { indentLines, type Line, line, numberLines, printLines } from '../../text/index.ts';
@@ -32,7 +32,7 @@ export async function trace(id: string, options: TraceOptions): Promise<ExitCode
       else printPainted(traceText(found));
       return exitCode.notPassed;
     }
-    return explainNoTrace(found, options, textReport(found, exercise));
+    return explainNoTrace(found, options, formatTextReport(found, exercise));
   } finally {
     await grader.close();
   }

@@ -1,4 +1,4 @@
-import { type JunitSection, junitXml } from '../../grader/index.ts';
+import { formatJunitXml, type JunitSection } from '../../grader/index.ts';
 import { findRow } from '../adjustments/find-named.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
@@ -127,7 +127,7 @@ async function junitExport(
     });
   }
   const ungraded = rows.filter((row) => outcomeOf(row, zeros) === 'ungraded');
-  return exportedWithout(junitXml(sections), ungraded);
+  return exportedWithout(formatJunitXml(sections), ungraded);
 }
 
 /** What the learner reads, as Markdown for a workflow's summary. */

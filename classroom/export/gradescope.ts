@@ -1,4 +1,4 @@
-import { gradescopeResults } from '../../grader/index.ts';
+import { toGradescopeResults } from '../../grader/index.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { generalNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
@@ -29,7 +29,7 @@ export function gradescopeExport(
     ...counted.flatMap(tellNotes),
     ...tellComments(notesOf(row, lineNotes)),
   ];
-  const { tests = [], ...form } = gradescopeResults(
+  const { tests = [], ...form } = toGradescopeResults(
     counted.flatMap(({ graded }) => graded ?? []),
   ) as { tests?: TestCase[]; output: string };
   const output = [...notes, form.output].join('\n');

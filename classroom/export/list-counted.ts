@@ -1,4 +1,4 @@
-import type { Graded } from '../../grader/index.ts';
+import type { GradedExercise } from '../../grader/index.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
@@ -8,7 +8,7 @@ import { chooseRecord, partNotes } from '../pages/feedback.ts';
 export interface CountedExercise {
   readonly cell: Cell;
   /** Null without a verdict: nothing was handed in, or it could not be graded. */
-  readonly graded: Graded | null;
+  readonly graded: GradedExercise | null;
   /** What the points do not say by themselves, a sentence each. */
   readonly notes: readonly string[];
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { listProcessors } from '../../grader/hosting.ts';
-import type { SandboxDemand } from '../../grader/index.ts';
+import type { SandboxPolicy } from '../../grader/index.ts';
 import type { Job, JobQueue, Settled } from '../store/job-queue.ts';
 import { Lane } from './lane.ts';
 import { ownOwner } from './owner.ts';
@@ -20,7 +20,7 @@ export interface JobWork {
   readonly trees: string;
   /** How many are graded at a time. */
   readonly lanes: number;
-  readonly sandbox: SandboxDemand;
+  readonly sandbox: SandboxPolicy;
   /** Makes the files of a submission ready below `trees`. Absent: they are there. */
   readonly fetchTree?: ((tree: string) => Promise<void>) | undefined;
   /** Throws when this computer must not grade a job, because its verdict could be another one. */

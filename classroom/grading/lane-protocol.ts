@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import type { SandboxDemand } from '../../grader/index.ts';
+import type { SandboxPolicy } from '../../grader/index.ts';
 
 /** Parent -> lane: one file to grade. The lane answers with a TryResult. */
 export interface LaneOrder {
@@ -14,5 +14,5 @@ export interface LaneOrder {
 
 /** What a lane is started with, as JSON in its only argument. */
 export interface LaneStart {
-  readonly sandbox: SandboxDemand;
+  readonly sandbox: SandboxPolicy;
 }

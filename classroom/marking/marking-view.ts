@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles } from '../../exercises/index.ts';
-import { formatFailure, groupRows, isFailure } from '../../grader/index.ts';
+import { formatFailure, getGroupRows, isFailure } from '../../grader/index.ts';
 import { nameUpload, needsMarking } from '../adjustments/add-marking.ts';
 import { listAttempts } from '../adjustments/choose-attempt.ts';
 import { CommentedFiles } from '../adjustments/commented-files.ts';
@@ -211,7 +211,7 @@ export async function viewWork(
     own: markTypedLines(linesOf(stub), code ?? []),
     comments: Object.fromEntries(comments.map(({ line, text }) => [line, text])),
     groups: record
-      ? groupRows({ ...part, record }).map(({ group, good, all, earned, worth }) => {
+      ? getGroupRows({ ...part, record }).map(({ group, good, all, earned, worth }) => {
           const given = cell.groups.find((each) => each.group === group);
           const override = given
             ? { points: scalePoints(given.points, cell.of), reason: given.reason, isFinal: false }

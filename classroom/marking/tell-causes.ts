@@ -1,5 +1,5 @@
 import type { ResultRecord } from '../../grader/index.ts';
-import { words as reportWords } from '../../grader/index.ts';
+import { wording as reportWords } from '../../grader/index.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 

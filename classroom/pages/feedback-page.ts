@@ -1,12 +1,12 @@
 import type { ResultRecord } from '../../grader/index.ts';
 import {
+  describeSkippedTests,
+  describeWaitingTests,
   formatFailure,
-  groupRows,
+  getGroupRows,
   isFailure,
-  isOnlyWaiting,
-  notRunText,
-  words as reportWords,
-  waitingText,
+  isInProgress,
+  wording as reportWords,
 } from '../../grader/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
 import type { PlacedComment } from '../adjustments/place-comments.ts';
@@ -43,7 +43,7 @@ ${listParts(feedback).map((part) => partMarkup(row, part))}`;
 function partMarkup(row: GradebookRow, part: FeedbackPart): Markup {
   const { exercise, cell, comments = [] } = part;
   const record = chooseRecord(part);
-  const { sign, text } = tellCell(cell.status, record !== null && isOnlyWaiting(record));
+  const { sign, text } = tellCell(cell.status, record !== null && isInProgress(record));
   const counted = tellCounted(row, part);
   return markup`<h2>${sign} ${exercise.title}</h2>
 <p class="quiet">${exercise.id}: ${text}${counted && `, score ${counted}`}</p>
@@ -66,10 +66,13 @@ const tones = { passed: 'good', waiting: 'quiet', wrong: 'bad' } as const;
 
 function recordMarkup({ exercise }: FeedbackPart, record: ResultRecord): Markup {
   const failed = record.tests.filter(isFailure);
-  const undecided = [waitingText(record.tests), record.problem ? '' : notRunText(record.tests)];
-  const groups = groupRows({ exercise, record }).map(
+  const undecided = [
+    describeWaitingTests(record.tests),
+    record.problem ? '' : describeSkippedTests(record.tests),
+  ];
+  const groups = getGroupRows({ exercise, record }).map(
     ({ group, standing, good, all, earned, worth }) =>
-      markup`<tr><td class="text"><span class="${tones[standing]}">${reportWords.sign[standing]}</span> ${group}</td><td class="number">${good} of ${all}</td><td class="number">${earned} of ${worth}</td></tr>`,
+      markup`<tr><td class="text"><span class="${tones[standing]}">${reportWords.symbols[standing]}</span> ${group}</td><td class="number">${good} of ${all}</td><td class="number">${earned} of ${worth}</td></tr>`,
   );
   return markup`${record.problem && markup`<pre>${reportWords.problem(record.problem)}</pre>`}
 ${record.tests.length > 0 && markup`<div class="scroll"><table><thead><tr><th>Group</th><th class="number">Tests</th><th class="number">Points</th></tr></thead><tbody>${groups}</tbody></table></div>`}

@@ -1,12 +1,12 @@
 import type { ExerciseMetadata } from '../../exercises/index.ts';
 import type { ReportedExercise, ResultRecord } from '../../grader/index.ts';
 import {
+  escapeMarkdown,
   findBlockingTests,
+  formatBlockQuote,
+  formatCodeBlock,
   formatExerciseMarkdown,
   isFailure,
-  markdownCode,
-  markdownQuote,
-  markdownText,
 } from '../../grader/index.ts';
 import type { PlacedComment } from '../adjustments/place-comments.ts';
 import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
@@ -37,13 +37,13 @@ export function feedbackMarkdown(feedback: Feedback): string {
   const { learner } = row;
   const total = tellTotal(feedback);
   const blocks = [
-    `# ${markdownText(`${title}: ${learner.name}`)}`,
+    `# ${escapeMarkdown(`${title}: ${learner.name}`)}`,
     total && `**${total}**`,
-    ...generalNotes(row).map(markdownText),
-    row.comment ? `${words.comments}:\n\n${markdownQuote(row.comment)}` : '',
-    learner.problem ? markdownCode(learner.problem) : '',
+    ...generalNotes(row).map(escapeMarkdown),
+    row.comment ? `${words.comments}:\n\n${formatBlockQuote(row.comment)}` : '',
+    learner.problem ? formatCodeBlock(learner.problem) : '',
     learner.remarks.length > 0
-      ? `${words.leftOut}\n\n${markdownCode(learner.remarks.join('\n'))}`
+      ? `${words.leftOut}\n\n${formatCodeBlock(learner.remarks.join('\n'))}`
       : '',
     ...listParts(feedback).map((part) => partMarkdown(row, part)),
   ];
@@ -142,14 +142,14 @@ function partMarkdown(row: GradebookRow, part: FeedbackPart): string {
   const notes = [...partNotes(row, part), counted && `Score: ${counted}.`];
   const body = record
     ? formatExerciseMarkdown({ exercise, record })
-    : `## ${markdownText(exercise.title)} (${markdownText(exercise.id)})`;
+    : `## ${escapeMarkdown(exercise.title)} (${escapeMarkdown(exercise.id)})`;
   const given = part.comments ?? [];
   const comments = given.length > 0 ? [`### ${words.comments}`] : [];
   for (const { line, text, code } of given) {
-    comments.push(markdownCode(code.map((one) => `${one.line}  ${one.text}`).join('\n')));
-    comments.push(markdownQuote(`Line ${line}: ${text}`));
+    comments.push(formatCodeBlock(code.map((one) => `${one.line}  ${one.text}`).join('\n')));
+    comments.push(formatBlockQuote(`Line ${line}: ${text}`));
   }
-  const told = notes.filter(Boolean).map(markdownText).join(' ');
+  const told = notes.filter(Boolean).map(escapeMarkdown).join(' ');
   return [body, told, ...comments].filter(Boolean).join('\n\n');
 }
 

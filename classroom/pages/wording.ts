@@ -1,4 +1,4 @@
-import { words as reportWords } from '../../grader/index.ts';
+import { wording as reportWords } from '../../grader/index.ts';
 import { type Cell, type CellStatus, type GroupOverride, takesPenalty } from '../gradebook/cell.ts';
 import type { HeldStep } from '../gradebook/counted.ts';
 import { scalePoints } from '../gradebook/points.ts';
@@ -81,6 +81,6 @@ function tellTime(hours: number): string {
 
 /** How a cell is told: a sign and a few words. `onlyWaits`: nothing that is written is wrong, but not all is written. */
 export function tellCell(status: CellStatus, onlyWaits: boolean): { sign: string; text: string } {
-  if (onlyWaits) return { sign: reportWords.sign.waiting, text: reportWords.notYet };
+  if (onlyWaits) return { sign: reportWords.symbols.waiting, text: reportWords.inProgress };
   return { sign: words.sign[status], text: words.status[status] };
 }

@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import type { Strength } from '../../grader/hosting.ts';
+import type { SandboxStrength } from '../../grader/hosting.ts';
 import { loadSuiteCode } from '../../grader/hosting.ts';
 import { courseVersion } from '../../grader/index.ts';
 import type { Job } from '../store/job-queue.ts';
@@ -17,7 +17,7 @@ export class ClassRefused extends Error {
 }
 
 /** Throws ClassRefused where this computer differs from what the class demands. */
-export function examineDemand({ course, sandbox }: ClassDemand, strength: Strength): void {
+export function examineDemand({ course, sandbox }: ClassDemand, strength: SandboxStrength): void {
   if (course !== courseVersion)
     throw new ClassRefused(
       `it uses version ${course} of the course, but this computer has ${courseVersion}. Install version ${course} here.`,

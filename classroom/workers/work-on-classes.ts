@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import type { Exercise } from '../../exercises/index.ts';
 import { sandboxReport } from '../../grader/hosting.ts';
-import type { SandboxDemand } from '../../grader/index.ts';
+import type { SandboxPolicy } from '../../grader/index.ts';
 import { fetchTree } from '../grading/fetch-tree.ts';
 import { followProgress } from '../grading/follow-progress.ts';
 import { gradeJobs } from '../grading/grade-jobs.ts';
@@ -18,7 +18,7 @@ export interface WorkOptions {
   readonly database: string;
   readonly exercises: readonly Exercise[];
   readonly lanes: number;
-  readonly sandbox: SandboxDemand;
+  readonly sandbox: SandboxPolicy;
   /** Stops after the gradings under way. */
   readonly signal: AbortSignal;
   /** Hears what people should know: a class begins, one is refused, the database is gone. */

@@ -74,7 +74,7 @@ async function readReference(exercise: Exercise): Promise<EntryFile> {
 function findPlace(stack: string, submissions: ReadonlySet<Submission>): Place | null {
   for (const line of stack.slice(0, stackChars).split('\n'))
     for (const submission of submissions) {
-      const place = submission.place(line);
+      const place = submission.locate(line);
       if (place) return place;
     }
   return null;

@@ -3,12 +3,12 @@ import { closeSync, openSync } from 'node:fs';
 import type { Duplex } from 'node:stream';
 import type { DebugPort, SandboxQuery, Wire } from '../../grader/hosting.ts';
 import {
-  boxCommand,
-  boxEnvironment,
-  boxStreams,
+  buildSandboxCommand,
   builtFile,
   channelFds,
-  doorFd,
+  createSandboxEnv,
+  createSandboxStdio,
+  debugFd,
   killGroup,
   sandboxReport,
   Tag,
@@ -82,7 +82,7 @@ export class CoreProcess {
     this.pid = this.#child.pid;
     this.gone = new Promise((resolve) => this.#child.once('close', () => resolve()));
     const streams = this.#child.stdio as unknown as Duplex[];
-    const [asked, answers] = [streams[channelFds.asked]!, streams[channelFds.answers]!];
+    const [asked, answers] = [streams[channelFds.requests]!, streams[channelFds.responses]!];
     for (const socket of [asked, answers]) socket.on('error', () => {});
     this.#frames = new FrameStream(asked, answers, (frame) => void this.#receive(frame));
     this.#child.once('error', () => this.#lose('ended'));
@@ -148,7 +148,7 @@ export class CoreProcess {
 
   /** From now on, debuggers talk to this one. */
   letIn(): void {
-    this.#door?.serve((this.#child.stdio as unknown as Duplex[])[doorFd]!);
+    this.#door?.serve((this.#child.stdio as unknown as Duplex[])[debugFd]!);
   }
 
   kill(): void {
@@ -240,14 +240,19 @@ function spawnCore(forDebuggers: boolean): ChildProcess {
   const file = builtFile(forDebuggers ? 'debug-box.cjs' : 'box.cjs');
   const { strength } = sandboxReport();
   const debuggers = forDebuggers ? 'welcome' : undefined;
-  const [command, ...args] = boxCommand({ strength, cpuSeconds: 'unlimited', heap, debuggers });
+  const [command, ...args] = buildSandboxCommand({
+    strength,
+    cpuSeconds: 'unlimited',
+    heapMb: heap,
+    debuggers,
+  });
   const program = openSync(file, 'r');
   try {
     return spawn(command!, args, {
-      stdio: boxStreams('ignore', program, forDebuggers),
+      stdio: createSandboxStdio('ignore', program, forDebuggers),
       detached: true,
       cwd: '/',
-      env: boxEnvironment(),
+      env: createSandboxEnv(),
     });
   } finally {
     closeSync(program);

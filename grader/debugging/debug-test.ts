@@ -8,7 +8,7 @@ import { loadSuiteCode } from '../engine/suite/suite-code.ts';
 import { SuiteThread } from '../engine/suite-thread.ts';
 import type { GradeCommand } from '../engine/thread/protocol.ts';
 import type { RawTest } from '../engine/thread/raw-run.ts';
-import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
+import { type SandboxPolicy, SandboxPool } from '../sandbox/box-supply.ts';
 import type { DebugPort } from './debug-port.ts';
 
 /** A test that is run again for a debugger. */
@@ -20,7 +20,7 @@ export interface DebugRequest {
   readonly test: string;
   /** That of the grading in which it failed. */
   readonly seed: number;
-  readonly sandbox: SandboxDemand;
+  readonly sandbox: SandboxPolicy;
   readonly door: DebugPort;
   /** Ends it, whoever stands still. */
   readonly signal: AbortSignal;
@@ -32,8 +32,8 @@ export interface DebugRequest {
  */
 export async function debugTest(request: DebugRequest): Promise<void> {
   const { exercise, root, door, sandbox } = request;
-  const plain = new BoxSupply(sandbox);
-  const open = new BoxSupply(
+  const plain = new SandboxPool(sandbox);
+  const open = new SandboxPool(
     sandbox,
     () => builtFile('debug-box.cjs'),
     (stream) => door.serve(stream),
@@ -59,7 +59,7 @@ export async function debugTest(request: DebugRequest): Promise<void> {
 async function runTest(
   { exercise, test: id, seed, signal }: DebugRequest,
   thread: SuiteThread,
-  supply: BoxSupply,
+  supply: SandboxPool,
   submission: Submission,
   { timeLimitMs, replay = null }: Pick<Exercise, 'timeLimitMs'> & Pick<RawTest, 'replay'>,
 ): Promise<RawTest | undefined> {
@@ -71,7 +71,7 @@ async function runTest(
     trace: false,
     untilFailed: undefined,
     only: { id, replay },
-    leaveBox: false,
+    reuseSandbox: false,
   };
   const run = new GradingRun(thread, supply, submission, {
     timeLimitMs,

@@ -1,8 +1,8 @@
 import { afterAll, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../course-root.ts';
-import { linesReport } from '../report/lines.ts';
-import { textReport } from '../report/text.ts';
+import { formatLinesReport } from '../report/lines.ts';
+import { formatTextReport } from '../report/text.ts';
 import { listAdvice } from '../verdict/advice.ts';
 import { Grader } from './grader.ts';
 
@@ -14,7 +14,7 @@ afterAll(() => grader.close());
 async function gradeFile(id: string, file: string) {
   const exercise = catalog.find((each) => each.id === id)!;
   const record = await grader.grade({ exercise, root: exercise.answerKey, file, owner: 'author' });
-  return { record, text: textReport(record, exercise) };
+  return { record, text: formatTextReport(record, exercise) };
 }
 
 it.each([
@@ -28,7 +28,7 @@ it.each([
     expect([record.status, record.points]).toEqual(['passed', 100]);
     expect(listAdvice(record)).toEqual([expect.stringMatching(advice)]);
     expect(text).toMatch(advice);
-    expect(linesReport(record)).toMatch(advice);
+    expect(formatLinesReport(record)).toMatch(advice);
   },
 );
 

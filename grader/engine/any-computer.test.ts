@@ -1,6 +1,6 @@
 // What a learner's file finds around it is the same on each computer, or the record says why not.
 import { afterAll, expect, it } from 'vitest';
-import { BoxSupply } from '../sandbox/box-supply.ts';
+import { SandboxPool } from '../sandbox/box-supply.ts';
 import { blameOldNode } from '../verdict/newer-node.ts';
 import { Grader } from './grader.ts';
 import { notebook, readReferenceSource } from './testing/exercises.ts';
@@ -86,7 +86,7 @@ it('the console calls no function that it would hand something of Node', async (
 });
 
 it('a box whose channel has no descriptors is not the fault of the file', async () => {
-  class Mute extends BoxSupply {
+  class Mute extends SandboxPool {
     override take() {
       return Object.assign(super.take(), { ends: { read: -1, write: -1 } });
     }

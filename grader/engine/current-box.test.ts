@@ -1,13 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { BoxSupply } from '../sandbox/box-supply.ts';
+import { SandboxPool } from '../sandbox/box-supply.ts';
 import { CurrentBox } from './current-box.ts';
 import type { Submission } from './submission/submission.ts';
 
 it.runIf(process.platform === 'linux')(
   'a box that gets no processor while it ends is told by its own end',
   async () => {
-    const supply = new BoxSupply('none');
+    const supply = new SandboxPool('none');
     onTestFinished(() => supply.close());
     const box = new CurrentBox(supply);
     const ends = box.next(false);

@@ -1,7 +1,7 @@
 import type { ChannelDescriptors } from '../boundary/frame.ts';
 import type { SandboxLoss } from '../boundary/sandbox-loss.ts';
-import type { BoxProcess } from '../sandbox/box-process.ts';
-import type { BoxSupply } from '../sandbox/box-supply.ts';
+import type { SandboxProcess } from '../sandbox/box-process.ts';
+import type { SandboxPool } from '../sandbox/box-supply.ts';
 import { afterOwnTime } from '../sandbox/own-time.ts';
 import { findStartFault } from '../sandbox/start-fault.ts';
 import { lossOf } from './loss.ts';
@@ -17,7 +17,7 @@ const lingerMs = 300;
 
 /** The box that one learner's code runs in at present, as the main thread has it: one after the other, from a supply. */
 export class CurrentBox {
-  private box: BoxProcess | undefined;
+  private box: SandboxProcess | undefined;
   private killedFor: SandboxLoss | Promise<SandboxLoss> | undefined;
   private failedStarts = 0;
   private startTimer: NodeJS.Timeout | undefined;
@@ -27,7 +27,7 @@ export class CurrentBox {
 
   /** `owner` is whose code it is, where a box may hold several files of theirs. */
   constructor(
-    private readonly supply: BoxSupply,
+    private readonly supply: SandboxPool,
     private readonly owner?: string,
   ) {}
 
@@ -41,7 +41,7 @@ export class CurrentBox {
     this.spoiled ||= this.hasServed;
   }
 
-  get process(): BoxProcess | null {
+  get process(): SandboxProcess | null {
     return this.box ?? null;
   }
 
@@ -54,7 +54,7 @@ export class CurrentBox {
     try {
       const box = this.supply.take(this.owner);
       this.box = box;
-      this.hasServed ||= this.supply.hasServed(box);
+      this.hasServed ||= this.supply.isReused(box);
       this.startTimer = setTimeout(() => box.kill(), startLimitMs);
       return box.ends;
     } catch (error) {
@@ -101,7 +101,7 @@ export class CurrentBox {
     if (this.killedFor) return this.killedFor;
     if (!box) return lossOf({ code: null, signal: null });
     const cancelKill = afterOwnTime(box.pid, lingerMs, () => box.kill());
-    const end = await box.gone;
+    const end = await box.exited;
     cancelKill();
     return lossOf(end);
   }
@@ -109,7 +109,7 @@ export class CurrentBox {
   /** Ends the box for good, or gives it back when it was left ready. Only when the thread no longer waits on it. */
   close(leftReady = false): void {
     clearTimeout(this.startTimer);
-    if (this.box && leftReady) this.supply.giveBack(this.box, this.owner);
+    if (this.box && leftReady) this.supply.release(this.box, this.owner);
     else if (this.box) this.supply.discard(this.box);
     this.box = undefined;
     this.killedFor = undefined;
@@ -123,7 +123,7 @@ export class CurrentBox {
   }
 }
 
-async function askPlace(box: BoxProcess, reason: SandboxLoss): Promise<SandboxLoss> {
+async function askPlace(box: SandboxProcess, reason: SandboxLoss): Promise<SandboxLoss> {
   const stack = await box.interrupt();
   box.kill();
   return { ...reason, stack };

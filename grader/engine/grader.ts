@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import type { BoxSupply, SandboxDemand } from '../sandbox/box-supply.ts';
+import type { SandboxPolicy, SandboxPool } from '../sandbox/box-supply.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { defaultSeed, type GradingOutcome, recordOf } from '../verdict/result.ts';
 import { explainFailure, type RunAgain } from './causes/explain-failure.ts';
@@ -73,7 +73,7 @@ export class Grader {
   private constructor(private readonly runner: SuiteRunner) {}
 
   /** Starts a grader. `sandbox` says which box is demanded; see SandboxDemand. */
-  static open(sandbox: SandboxDemand = 'auto', supply?: BoxSupply): Grader {
+  static open(sandbox: SandboxPolicy = 'auto', supply?: SandboxPool): Grader {
     return new Grader(new SuiteRunner(sandbox, supply));
   }
 
@@ -149,7 +149,7 @@ export class Grader {
       if (signal.aborted) return 'cancelled';
       const texts = readExerciseTexts(exercise);
       const extent = { untilFailed, pointsOnly, slow: exercise.slow };
-      const order = { suite, entry, texts, seed, trace, ...extent, leaveBox: true };
+      const order = { suite, entry, texts, seed, trace, ...extent, reuseSandbox: true };
       const options = {
         timeLimitMs: exercise.timeLimitMs,
         patience: request.patience,
@@ -186,7 +186,7 @@ export class Grader {
     return async (extent, other) => {
       const own = other && {
         entry: { ...order.entry, ...(await other.readEntry()) },
-        leaveBox: false,
+        reuseSandbox: false,
       };
       if (signal.aborted) return undefined;
       const how = { ...options, owner: other ? undefined : options.owner, nextBoxAtOnce: false };

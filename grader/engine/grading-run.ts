@@ -1,4 +1,4 @@
-import type { BoxSupply } from '../sandbox/box-supply.ts';
+import type { SandboxPool } from '../sandbox/box-supply.ts';
 import { descendantsOf } from '../sandbox/process-tree.ts';
 import { keepOnProcessor } from '../sandbox/processors.ts';
 import { CurrentBox } from './current-box.ts';
@@ -54,7 +54,7 @@ export class GradingRun implements ThreadHost {
 
   constructor(
     private readonly thread: SuiteThread,
-    private readonly supply: BoxSupply,
+    private readonly supply: SandboxPool,
     private readonly submission: Submission,
     private readonly options: RunOptions,
   ) {
@@ -121,7 +121,7 @@ export class GradingRun implements ThreadHost {
 
   private keepTogether(processor: number | undefined): void {
     const box = this.box.process;
-    if (processor === undefined || box?.pid === undefined || this.supply.hasServed(box)) return;
+    if (processor === undefined || box?.pid === undefined || this.supply.isReused(box)) return;
     keepOnProcessor(this.thread.pulse.threadId, processor);
     // The last process of a box is its program.
     keepOnProcessor(descendantsOf(box.pid).at(-1) ?? box.pid, processor);

@@ -1,9 +1,9 @@
 import { constants } from 'node:os';
 import type { SandboxLoss } from '../boundary/sandbox-loss.ts';
-import type { BoxEnd } from '../sandbox/box-ways.ts';
+import type { SandboxExit } from '../sandbox/box-ways.ts';
 
 /** What the end of a box's process says. Shells and bubblewrap report a signal as 128 and its number. */
-export function lossOf({ code, signal }: BoxEnd): SandboxLoss {
+export function lossOf({ code, signal }: SandboxExit): SandboxLoss {
   const name: string | undefined = signal ?? nameSignal(code);
   if (name === 'SIGXCPU') return { reason: 'timed-out', detail: 'CPU time limit exceeded' };
   if (name && crashes.has(name)) return { reason: 'memory', detail: '' };

@@ -1,4 +1,4 @@
-import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
+import { type SandboxPolicy, SandboxPool } from '../sandbox/box-supply.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { GradingRun, type RunOptions, type RunOutcome } from './grading-run.ts';
 import type { Submission } from './submission/submission.ts';
@@ -15,8 +15,8 @@ export class SuiteRunner {
   private soon: NodeJS.Timeout | undefined;
 
   constructor(
-    sandbox: SandboxDemand,
-    private readonly supply = new BoxSupply(sandbox),
+    sandbox: SandboxPolicy,
+    private readonly supply = new SandboxPool(sandbox),
   ) {}
 
   /** Where the learner's code runs, as a record says it. */
@@ -38,7 +38,7 @@ export class SuiteRunner {
 
   /** The next run gets a box in which nothing has run. */
   discardLeft(): void {
-    this.supply.discardLeft();
+    this.supply.discardIdle();
   }
 
   /** Only when no run is under way. */

@@ -2,16 +2,18 @@ import { makeVisible } from '../../text/index.ts';
 import type { TestResult } from '../verdict/record.ts';
 import { stepWaitedFor } from '../verdict/rules/judge-tests.ts';
 import { formatFailure } from './format-failure.ts';
-import { type Graded, isTrouble } from './graded.ts';
-import { words } from './wording.ts';
+import { type GradedExercise, isGraderFailure } from './graded.ts';
+import { wording } from './wording.ts';
 
 /** Exercism's limits, in characters. */
 const maxChars = { message: 65_535, output: 500 } as const;
 
 /** Builds one exercise's results.json for version 2 of Exercism's test runner interface. */
-export function toExercismResults({ record }: Graded): object {
-  if (isTrouble(record) || record.tests.length === 0) {
-    const message = record.problem ? words.problem(record.problem) : words.status[record.status];
+export function toExercismResults({ record }: GradedExercise): object {
+  if (isGraderFailure(record) || record.tests.length === 0) {
+    const message = record.problem
+      ? wording.problem(record.problem)
+      : wording.status[record.status];
     return {
       version: 2,
       status: 'error',
@@ -35,5 +37,5 @@ export function toExercismResults({ record }: Graded): object {
 
 function formatMessage(test: TestResult): string {
   const step = stepWaitedFor(test);
-  return step === null ? formatFailure(test) : words.notWritten(step);
+  return step === null ? formatFailure(test) : wording.notImplemented(step);
 }

@@ -2,11 +2,11 @@ import type { Difference, TestResult } from '../verdict/record.ts';
 import { formatRuleNumbers, type Rule } from './brief-rules.ts';
 import { chooseCalls } from './choose-calls.ts';
 import { type FailureParts, splitFailure } from './failure-parts.ts';
-import { joinAlike } from './join-alike.ts';
-import { namePlace } from './name-place.ts';
-import { numberCode } from './number-code.ts';
+import { mergeDifferences } from './join-alike.ts';
+import { withReadablePath } from './name-place.ts';
+import { addLineNumbers } from './number-code.ts';
 import { type Paint, plainPaint, type Tone } from './paint.ts';
-import { words } from './wording.ts';
+import { wording } from './wording.ts';
 import { wrapValueLines } from './wrap-value.ts';
 
 export interface FailureOptions {
@@ -36,7 +36,7 @@ export function formatFailure(
   test: TestResult,
   { paint = plainPaint, fold = false, rules = [] }: FailureOptions = {},
 ): string {
-  const differences = (test.differences ?? []).map(namePlace);
+  const differences = (test.differences ?? []).map(withReadablePath);
   const fullValues = fold && differences.length > 0 ? [] : getFullValues(test);
   const parts = splitFailure(test, rules);
   const isLong = fold && parts.note.length > maxLeadingNoteChars;
@@ -50,13 +50,13 @@ export function formatFailure(
       ...(parts.rules.length > 0 && note.length > 0 ? [''] : []),
       ...note,
     ],
-    differenceLines(fold ? joinAlike(differences) : differences, style),
+    differenceLines(fold ? mergeDifferences(differences) : differences, style),
     locationLines(test, paint),
     ...fullValues.map(([label, value, tone]) => valueLines(label, value, tone, style)),
     [...(isLong ? indent(parts.note) : []), ...indent(parts.input)],
     callLines(test.did, style),
-    test.output ? [`  ${words.output}`, ...indent(paint('quiet', test.output.trimEnd()), 4)] : [],
-    test.seed === null ? [] : [`  ${words.seed(test.seed)}`],
+    test.output ? [`  ${wording.output}`, ...indent(paint('quiet', test.output.trimEnd()), 4)] : [],
+    test.seed === null ? [] : [`  ${wording.seed(test.seed)}`],
   ];
   return blocks
     .filter((lines) => lines.length > 0)
@@ -69,9 +69,9 @@ type Style = Required<Pick<FailureOptions, 'paint' | 'fold'>>;
 function ruleLines({ rules, mostRelevant }: FailureParts): string[] {
   const quoted = rules.filter((rule) => mostRelevant.includes(rule));
   return [
-    ...(quoted.length < rules.length ? indent(words.readRules(formatRuleNumbers(rules))) : []),
+    ...(quoted.length < rules.length ? indent(wording.checksRules(formatRuleNumbers(rules))) : []),
     ...quoted.flatMap(({ number, text, translation }) =>
-      indent(wrapProse(words.rule(number, translation ?? text))),
+      indent(wrapProse(wording.rule(number, translation ?? text))),
     ),
   ];
 }
@@ -85,11 +85,11 @@ function differenceLines(all: readonly Difference[], style: Style): string[] {
   const omitted = all.length - shown.length;
   return [
     ...shown.flatMap(({ at, expected, received }) => [
-      ...(at ? valueLines(words.differs, at, 'strong', style) : []),
-      ...valueLines(words.expected, expected ?? words.mustBeMissing, 'good', style),
-      ...valueLines(words.received, received ?? words.isMissing, 'bad', style),
+      ...(at ? valueLines(wording.differs, at, 'strong', style) : []),
+      ...valueLines(wording.expected, expected ?? wording.mustBeMissing, 'good', style),
+      ...valueLines(wording.received, received ?? wording.isMissing, 'bad', style),
     ]),
-    ...(omitted > 0 ? [`  ${words.moreDiffers(omitted)}`] : []),
+    ...(omitted > 0 ? [`  ${wording.moreDifferences(omitted)}`] : []),
   ];
 }
 
@@ -97,14 +97,14 @@ function differenceLines(all: readonly Difference[], style: Style): string[] {
 function locationLines({ at, code, calledFrom }: TestResult, paint: Paint): string[] {
   if (!at) return [];
   return [
-    `  ${words.at.padEnd(labelWidth)}${paint('link', `${at.file}:${at.line}:${at.column}`)}${formatCallers(calledFrom)}`,
-    ...(code ? indent(numberCode(code, at.line), 4) : []),
+    `  ${wording.at.padEnd(labelWidth)}${paint('link', `${at.file}:${at.line}:${at.column}`)}${formatCallers(calledFrom)}`,
+    ...(code ? indent(addLineNumbers(code, at.line), 4) : []),
   ];
 }
 
 /** Formats the suffix of a location: `, called from lines 90, 102`. */
 export function formatCallers(lines: readonly number[] = []): string {
-  return lines.length > 0 ? words.calledFrom(lines) : '';
+  return lines.length > 0 ? wording.calledFrom(lines) : '';
 }
 
 type LabeledValue = readonly [label: string, value: string, tone: 'good' | 'bad'];
@@ -122,12 +122,12 @@ function getFullValues(test: TestResult): LabeledValue[] {
   const { expected, received, differences = [] } = test;
   const [first] = differences;
   if (first?.at === '' && first.expected === expected && first.received === received) return [];
-  const fullLabel = (label: string) => (first ? `${label}${words.inFull}` : label);
+  const fullLabel = (label: string) => (first ? `${label}${wording.inFull}` : label);
   return [
-    ...(expected === null ? [] : [[fullLabel(words.expected), expected, 'good'] as const]),
+    ...(expected === null ? [] : [[fullLabel(wording.expected), expected, 'good'] as const]),
     ...(received === null || isReceivedInMessage(test)
       ? []
-      : [[fullLabel(words.received), received, 'bad'] as const]),
+      : [[fullLabel(wording.received), received, 'bad'] as const]),
   ];
 }
 
@@ -142,10 +142,10 @@ const labelWidth = 10;
 function callLines(calls: readonly string[], { paint, fold }: Style): string[] {
   if (calls.length === 0) return [];
   const lines = (fold ? chooseCalls(calls) : calls).flatMap((call) => {
-    if (typeof call === 'number') return words.callsLeft(call);
+    if (typeof call === 'number') return wording.moreCalls(call);
     return fold ? wrapValueLines(call, columns - 4) : call;
   });
-  return [`  ${words.did}`, ...lines.flatMap((call) => indent(paint('quiet', call), 4))];
+  return [`  ${wording.callsHeading}`, ...lines.flatMap((call) => indent(paint('quiet', call), 4))];
 }
 
 function indent(text: string, by = 2): string[] {

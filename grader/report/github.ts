@@ -2,52 +2,61 @@ import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
 import { formatFailure } from './format-failure.ts';
-import type { Graded } from './graded.ts';
-import { markdownText } from './markdown-text.ts';
-import { signOf, verdictWords } from './verdict-words.ts';
-import { words } from './wording.ts';
+import type { GradedExercise } from './graded.ts';
+import { escapeMarkdown } from './markdown-text.ts';
+import { getVerdictLabel, getVerdictSymbol } from './verdict-words.ts';
+import { wording } from './wording.ts';
 
-/** Markdown for a workflow's step summary: a table of exercises, then each exercise's groups and first failure. */
-export function githubSummary(graded: readonly Graded[]): string {
+/**
+ * Formats a GitHub Actions step summary in Markdown: a table of exercises, then each exercise's
+ * groups and failures.
+ */
+export function formatGithubSummary(graded: readonly GradedExercise[]): string {
   const rows = graded.map(
     ({ exercise, record }) =>
-      `| ${markdownText(exercise.id)} | ${signOf(record)} ${verdictWords(record)} | ${record.points} of ${record.maxPoints} |`,
+      `| ${escapeMarkdown(exercise.id)} | ${getVerdictSymbol(record)} ${getVerdictLabel(record)} | ${record.points} of ${record.maxPoints} |`,
   );
   const table = ['| Exercise | Verdict | Points |', '|---|---|---:|', ...rows].join('\n');
   return `${[table, ...graded.map(formatExerciseMarkdown)].join('\n\n')}\n`;
 }
 
-/** GitHub shows that many annotations of a level for each step of a workflow, and drops the others. */
-const mostShown = 10;
+/** GitHub shows only this many annotations per level and workflow step, and drops the rest. */
+const maxAnnotationsPerLevel = 10;
 
 /**
- * Workflow commands: an error beside each failure's line, a notice beside the next step of each exercise. Each exercise comes to
- * word before the second failure of another; what GitHub would not show is counted. `root` is the workspace's path within
- * the repository, with `/` at its end.
+ * Formats workflow commands: an error at each failure's line, and a notice at each exercise's next
+ * step. Exercises are interleaved, so each gets one annotation before any gets a second. Those over
+ * GitHub's limit are only counted. `root` is the workspace's path in the repository, with a
+ * trailing `/`.
  */
-export function githubAnnotations(graded: readonly Graded[], root = ''): string {
-  const errors = takeTurns(
-    graded.map(({ record }) => [...problemsOf(record), ...failuresOf(record)]),
+export function formatGithubAnnotations(graded: readonly GradedExercise[], root = ''): string {
+  const errors = interleave(
+    graded.map(({ record }) => [
+      ...getProblemAnnotations(record),
+      ...getFailureAnnotations(record),
+    ]),
   );
-  const notices = takeTurns(graded.map(({ record }) => stepsOf(record).slice(0, 1)));
-  const shown = [errors, notices].flatMap((each) => each.slice(0, mostShown));
-  const left = errors.length + notices.length - shown.length;
+  const notices = interleave(graded.map(({ record }) => getStepAnnotations(record).slice(0, 1)));
+  const shown = [errors, notices].flatMap((annotations) =>
+    annotations.slice(0, maxAnnotationsPerLevel),
+  );
+  const omitted = errors.length + notices.length - shown.length;
   return [
-    ...shown.map((annotation) => command(annotation, root)),
-    ...(left > 0 ? [`See this step's summary for ${left} more.\n`] : []),
+    ...shown.map((annotation) => formatCommand(annotation, root)),
+    ...(omitted > 0 ? [`See this step's summary for ${omitted} more.\n`] : []),
   ].join('');
 }
 
-function command({ level, file, line, title, message }: Annotation, root: string): string {
-  const place = `file=${property(root + file)},line=${line},title=${property(title)}`;
-  return `::${level} ${place}::${data(message)}\n`;
+function formatCommand({ level, file, line, title, message }: Annotation, root: string): string {
+  const properties = `file=${escapeProperty(root + file)},line=${line},title=${escapeProperty(title)}`;
+  return `::${level} ${properties}::${escapeData(message)}\n`;
 }
 
-/** The first of each, then the second of each, and so on. */
-function takeTurns<T>(lists: readonly (readonly T[])[]): T[] {
+/** Returns the first item of each list, then the second of each, and so on. */
+function interleave<T>(lists: readonly (readonly T[])[]): T[] {
   const longest = Math.max(0, ...lists.map(({ length }) => length));
-  return Array.from({ length: longest }, (_, turn) =>
-    lists.flatMap((list) => list.slice(turn, turn + 1)),
+  return Array.from({ length: longest }, (_, index) =>
+    lists.flatMap((list) => list.slice(index, index + 1)),
   ).flat();
 }
 
@@ -59,13 +68,13 @@ interface Annotation {
   readonly message: string;
 }
 
-function problemsOf({ problem, exercise, submission }: ResultRecord): Annotation[] {
+function getProblemAnnotations({ problem, exercise, submission }: ResultRecord): Annotation[] {
   if (!problem) return [];
   const { file, line } = problem.at ?? { file: submission.file, line: 1 };
-  return [{ level: 'error', file, line, title: exercise, message: words.problem(problem) }];
+  return [{ level: 'error', file, line, title: exercise, message: wording.problem(problem) }];
 }
 
-function failuresOf(record: ResultRecord): Annotation[] {
+function getFailureAnnotations(record: ResultRecord): Annotation[] {
   const { submission } = record;
   return record.tests.filter(isFailure).map((test) => ({
     level: 'error',
@@ -76,8 +85,8 @@ function failuresOf(record: ResultRecord): Annotation[] {
   }));
 }
 
-/** A step is told once, however many tests wait for it. */
-function stepsOf({ tests, submission, exercise }: ResultRecord): Annotation[] {
+/** Returns one notice per unimplemented step, however many tests need it. */
+function getStepAnnotations({ tests, submission, exercise }: ResultRecord): Annotation[] {
   const steps = new Map<string, TestResult>();
   for (const test of tests) {
     const step = stepWaitedFor(test);
@@ -88,15 +97,15 @@ function stepsOf({ tests, submission, exercise }: ResultRecord): Annotation[] {
     file: at?.file ?? submission.file,
     line: at?.line ?? 1,
     title: exercise,
-    message: words.notWritten(step),
+    message: wording.notImplemented(step),
   }));
 }
 
-/** As the runner decodes it: a message is one line. */
-function data(text: string): string {
+/** Escapes a message the way the Actions runner decodes it, so that it fits on one line. */
+function escapeData(text: string): string {
   return text.replace(/%/g, '%25').replace(/\r/g, '%0D').replace(/\n/g, '%0A');
 }
 
-function property(text: string): string {
-  return data(text).replace(/:/g, '%3A').replace(/,/g, '%2C');
+function escapeProperty(text: string): string {
+  return escapeData(text).replace(/:/g, '%3A').replace(/,/g, '%2C');
 }

@@ -2,42 +2,47 @@ import type { ResultRecord } from '../verdict/record.ts';
 import { type GroupPoints, listGroupPoints } from '../verdict/rules/group-points.ts';
 import { judgeTests, type TestsState } from '../verdict/rules/judge-tests.ts';
 
-/** What a report needs of a record's exercise. */
+/** The exercise metadata that a report needs. */
 export interface ReportedExercise {
   readonly id: string;
   readonly title: string;
-  /** Group title -> points, in the order of the suite. */
+  /** Group title -> points, in suite order. */
   readonly points: Readonly<Record<string, number>>;
 }
 
-/** One graded exercise. */
-export interface Graded {
+/** An exercise together with its result record. */
+export interface GradedExercise {
   readonly exercise: ReportedExercise;
   readonly record: ResultRecord;
 }
 
-/** True when the record says nothing of the learner's work: our trouble, or the machine's. */
-export function isTrouble({ status }: ResultRecord): boolean {
+/**
+ * Returns true if the grader or the machine failed, so the record says nothing about the learner's
+ * work.
+ */
+export function isGraderFailure({ status }: ResultRecord): boolean {
   return status === 'error' || status === 'not-gradable';
 }
 
-/** True when nothing that is written is wrong, but something is not written yet. */
-export function isOnlyWaiting({ status, tests }: ResultRecord): boolean {
+/**
+ * Returns true if everything implemented so far is correct, but some steps aren't implemented yet.
+ */
+export function isInProgress({ status, tests }: ResultRecord): boolean {
   return status === 'failed' && judgeTests(tests) === 'waiting';
 }
 
-/** How a group of tests went, and what that earns. */
+/** A test group's results and points. */
 export interface GroupRow extends GroupPoints {
   readonly standing: TestsState;
   readonly good: number;
   readonly all: number;
 }
 
-/** A row for each group, in the order of the suite. */
-export function groupRows({ exercise, record }: Graded): GroupRow[] {
+/** Returns one row per group, in suite order. */
+export function getGroupRows({ exercise, record }: GradedExercise): GroupRow[] {
   return listGroupPoints(record, exercise.points).map((points) => {
-    const own = record.tests.filter(({ group }) => group === points.group);
-    const good = own.filter(({ status }) => status === 'passed').length;
-    return { ...points, standing: judgeTests(own), good, all: own.length };
+    const tests = record.tests.filter(({ group }) => group === points.group);
+    const good = tests.filter(({ status }) => status === 'passed').length;
+    return { ...points, standing: judgeTests(tests), good, all: tests.length };
   });
 }

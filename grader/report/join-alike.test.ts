@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { joinAlike } from './join-alike.ts';
+import { mergeDifferences } from './join-alike.ts';
 
-it('the same difference at several places is told once', () => {
-  const wrong = { expected: 'true', received: 'false' };
+it('merges the same difference at several paths into one', () => {
+  const mismatch = { expected: 'true', received: 'false' };
   const missing = { at: 'b', expected: 'true', received: null };
-  expect(joinAlike([{ at: 'a', ...wrong }, missing, { at: 'c', ...wrong }])).toEqual([
-    { at: 'a, c', ...wrong },
+  expect(mergeDifferences([{ at: 'a', ...mismatch }, missing, { at: 'c', ...mismatch }])).toEqual([
+    { at: 'a, c', ...mismatch },
     missing,
   ]);
 });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { madeRecord, madeTest } from '../verdict/testing/made-record.ts';
-import { linesReport } from './lines.ts';
+import { formatLinesReport } from './lines.ts';
 
-it('each remark is one line with its place, as compilers write it', () => {
+it('prints each diagnostic on one line with its location, like a compiler', () => {
   const failed = madeTest('Live', 'b', {
     status: 'failed',
     message: 'It threw\n  an error.',
@@ -11,7 +11,7 @@ it('each remark is one line with its place, as compilers write it', () => {
   });
   const typeErrors = [{ at: { file: 'etcd/watch.ts', line: 3, column: 9 }, message: 'TS2322: no' }];
   const record = madeRecord({ tests: [madeTest('Replay', 'a'), failed], typeErrors });
-  expect(linesReport(record)).toBe(
+  expect(formatLinesReport(record)).toBe(
     'etcd/watch.ts:12:5: error: Live: b. It threw an error.\netcd/watch.ts:3:9: warning: TS2322: no\n',
   );
 });

@@ -2,38 +2,48 @@ import { listAdvice } from '../verdict/advice.ts';
 import type { Place, ResultRecord, TestResult } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
 import { findFailures, judgeSteps, type Step } from '../verdict/rules/steps.ts';
-import { words } from './wording.ts';
+import { wording } from './wording.ts';
 
 /**
- * A record as compilers tell theirs, a line each: `etcd/watch.ts:12:5: error: ...`. Editors put them at their lines. Without
- * steps all failures are told.
+ * Formats a record like compiler diagnostics, one per line, so that editors can show them in place:
+ * `etcd/watch.ts:12:5: error: ...`. Without `steps`, all failures are included.
  */
-export function linesReport(record: ResultRecord, steps?: readonly Step[]): string {
+export function formatLinesReport(record: ResultRecord, steps?: readonly Step[]): string {
   const { problem, tests, typeErrors, submission } = record;
   const failures = steps
     ? findFailures(judgeSteps(steps, tests), tests)
     : tests.filter((test) => isFailure(test));
-  const start: Place = { file: submission.file, line: 1, column: 1 };
-  const remarks = [
-    ...(problem ? [line(problem.at ?? start, 'error', words.problem(problem))] : []),
+  const fileStart: Place = { file: submission.file, line: 1, column: 1 };
+  const diagnostics = [
+    ...(problem
+      ? [formatDiagnostic(problem.at ?? fileStart, 'error', wording.problem(problem))]
+      : []),
     ...failures.map((test) =>
-      line(test.at ?? start, 'error', `${test.group}: ${test.name}. ${tellValues(test)}`),
+      formatDiagnostic(
+        test.at ?? fileStart,
+        'error',
+        `${test.group}: ${test.name}. ${describeMismatch(test)}`,
+      ),
     ),
-    ...listAdvice(record).map((text) => line(start, 'warning', text)),
-    ...(typeErrors ?? []).map(({ at, message }) => line(at, 'warning', message)),
+    ...listAdvice(record).map((text) => formatDiagnostic(fileStart, 'warning', text)),
+    ...(typeErrors ?? []).map(({ at, message }) => formatDiagnostic(at, 'warning', message)),
   ];
-  return remarks.join('');
+  return diagnostics.join('');
 }
 
-/** The first place that differs: a line has no room for more. */
-function tellValues({ expected, received, differences, message }: TestResult): string {
+/** Describes only the first difference, because it has to fit on one line. */
+function describeMismatch({ expected, received, differences, message }: TestResult): string {
   const [first] = differences ?? [];
   if (!first) return expected === null ? message : `expected ${expected}, received ${received}`;
-  const wanted = first.expected ?? words.mustBeMissing;
-  const values = `expected ${wanted}, received ${first.received ?? words.isMissing}`;
+  const expectedText = first.expected ?? wording.mustBeMissing;
+  const values = `expected ${expectedText}, received ${first.received ?? wording.isMissing}`;
   return first.at ? `${first.at}: ${values}` : values;
 }
 
-function line({ file, line, column }: Place, level: 'error' | 'warning', text: string): string {
+function formatDiagnostic(
+  { file, line, column }: Place,
+  level: 'error' | 'warning',
+  text: string,
+): string {
   return `${file}:${line}:${column}: ${level}: ${text.replace(/\s+/g, ' ').trim()}\n`;
 }

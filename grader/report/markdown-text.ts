@@ -1,43 +1,53 @@
 import { makeVisible } from '../../text/index.ts';
 
-const longest = 20_000;
+const maxChars = 20_000;
 
-/** What GitHub turns into a link, a mention or a picture even behind a backslash. Only a code span keeps it text. */
-const linked = /:\/\/|www\.|(?:mailto|xmpp):|@.|#\d|:[\w+-]+:/i;
-/** Signs where they would mean something; others stay bare, so that the source reads well. */
-const meaningful =
+/**
+ * Text that GitHub turns into a link, mention or emoji even after a backslash. Only a code span
+ * prevents that.
+ */
+const autolinkPattern = /:\/\/|www\.|(?:mailto|xmpp):|@.|#\d|:[\w+-]+:/i;
+/**
+ * Characters in positions where Markdown would interpret them. Others stay unescaped to keep the
+ * source readable.
+ */
+const specialCharPattern =
   /[\\`[|~$]|(?<! )\*|\*(?! )|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|(?<=\])\(|&(?=#?\w+;)|#(?=#*$)/gu;
-/** What begins a heading, a quote, a list or a rule: the last sign of it. */
-const opening = /^(\d+(?=[.)](?: |$))|(?=[#>+=-]))/;
+/** Matches up to the character that would start a heading, quote, list or horizontal rule. */
+const blockStartPattern = /^(\d+(?=[.)](?: |$))|(?=[#>+=-]))/;
 
-/** A text inside a line of Markdown that stays the text it is: no link, no HTML, no mention, no table cell ends in it. */
-export function markdownText(text: string): string {
-  const parts = makeVisible(text, longest)
+/**
+ * Escapes text for inline Markdown, so that it can't create a link, HTML or a mention, or end a
+ * table cell.
+ */
+export function escapeMarkdown(text: string): string {
+  const parts = makeVisible(text, maxChars)
     .replace(/\s+/g, ' ')
     .trim()
     .split(/([^ `|]+)/);
-  let [done, plain] = ['', ''];
+  let [output, pending] = ['', ''];
   for (const part of parts)
-    if (linked.test(part)) [done, plain] = [`${done}${escapeSigns(plain)}\`${part}\``, ''];
-    else plain += part;
-  return (done + escapeSigns(plain)).replace(opening, '$1\\');
+    if (autolinkPattern.test(part))
+      [output, pending] = [`${output}${escapeSpecialChars(pending)}\`${part}\``, ''];
+    else pending += part;
+  return (output + escapeSpecialChars(pending)).replace(blockStartPattern, '$1\\');
 }
 
-/** Older kinds of Markdown know no `\<`, so what could begin a tag is an entity. */
-function escapeSigns(text: string): string {
-  return text.replace(meaningful, '\\$&').replace(/<(?![ =])/g, '&lt;');
+/** `<` becomes an entity, because older Markdown dialects don't support `\<`. */
+function escapeSpecialChars(text: string): string {
+  return text.replace(specialCharPattern, '\\$&').replace(/<(?![ =])/g, '&lt;');
 }
 
-/** A text of several lines as a quote; its lines stay lines. */
-export function markdownQuote(text: string): string {
-  const lines = text.trim().split(/\r?\n/).map(markdownText);
-  return lines.map((line, at) => (line ? `> ${line}${lines[at + 1] ? '  ' : ''}` : '>')).join('\n');
+/** Formats text as a block quote and preserves its line breaks. */
+export function formatBlockQuote(text: string): string {
+  const lines = text.trim().split(/\r?\n/).map(escapeMarkdown);
+  return lines.map((line, i) => (line ? `> ${line}${lines[i + 1] ? '  ' : ''}` : '>')).join('\n');
 }
 
-/** Lines of text as a code block; whatever they hold, they do not end it. */
-export function markdownCode(text: string): string {
-  const shown = makeVisible(text, longest);
-  const longestRun = Math.max(2, ...[...shown.matchAll(/`+/g)].map(([run]) => run.length));
+/** Formats text as a code block, with a fence that the text can't close. */
+export function formatCodeBlock(text: string): string {
+  const sanitized = makeVisible(text, maxChars);
+  const longestRun = Math.max(2, ...[...sanitized.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longestRun + 1);
-  return `${fence}text\n${shown.replace(/\n$/, '')}\n${fence}`;
+  return `${fence}text\n${sanitized.replace(/\n$/, '')}\n${fence}`;
 }

@@ -1,11 +1,11 @@
 import type { Difference } from '../verdict/record.ts';
 
-/** The same difference, with a place that has a subject: `[2].name` is `name in item 3 of the list`. */
-export function namePlace(difference: Difference): Difference {
-  return { ...difference, at: tellPlace(difference.at) };
+/** Rewrites a difference's path in words: `[2].name` becomes `name in item 3 of the array`. */
+export function withReadablePath(difference: Difference): Difference {
+  return { ...difference, at: describePath(difference.at) };
 }
 
-function tellPlace(at: string): string {
+function describePath(at: string): string {
   const [, index, rest] = /^\[(\d+)\](?:\.(.+))?$/.exec(at) ?? [];
   if (index) return `${rest ? `${rest} in ` : ''}item ${Number(index) + 1} of the array`;
   if (/^\["[^"]*"\]$/.test(at)) return `the entry ${at.slice(1, -1)}`;

@@ -1,10 +1,10 @@
-/** What a piece of text means; the color follows from it. */
+/** The semantic role of a piece of text, which determines its color. */
 export type Tone = 'good' | 'bad' | 'strong' | 'quiet' | 'link' | 'warning';
 
-/** Colors a text by its meaning. */
+/** Colors text according to its tone. */
 export type Paint = (tone: Tone, text: string) => string;
 
-/** No colors at all. */
+/** Leaves text uncolored. */
 export const plainPaint: Paint = (_, text) => text;
 
 const codes: Record<Tone, readonly [open: number, close: number]> = {
@@ -16,7 +16,7 @@ const codes: Record<Tone, readonly [open: number, close: number]> = {
   warning: [33, 39],
 };
 
-/** Colors with the terminal's own sixteen, so that they follow its theme. */
+/** Uses the 16 standard ANSI colors, so that the output follows the terminal's theme. */
 export const ansiPaint: Paint = (tone, text) => {
   const [open, close] = codes[tone];
   return `\u001B[${open}m${text}\u001B[${close}m`;

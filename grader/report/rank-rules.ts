@@ -1,30 +1,39 @@
 import type { TestResult } from '../verdict/record.ts';
 import { getGroupRules, type Rule } from './brief-rules.ts';
 
-/** No more rules than these are quoted. */
-const mostQuoted = 3;
+const maxQuotedRules = 3;
 
 /**
- * The rules that are worth quoting, the nearest to the failure first: those that name the field that differs, then those that share
- * most words with it. Another rule of the group goes before the `named` ones if it says what that field is.
+ * Picks the rules to quote for a failure, most relevant first: those that mention the differing
+ * field, then those that share the most words with the failure. Another rule of the group goes
+ * ahead of the `mentioned` ones if it defines that field.
  */
-export function rankRules(test: TestResult, named: readonly Rule[], all: readonly Rule[]): Rule[] {
+export function rankRules(
+  test: TestResult,
+  mentioned: readonly Rule[],
+  allRules: readonly Rule[],
+): Rule[] {
   const fields = listFields(test);
-  const namesField = ({ text }: Rule) => listCodeWords(text).some((word) => fields.includes(word));
-  const others = getGroupRules(test.group, all).filter((rule) => !named.includes(rule));
-  const joining = named.some(namesField)
+  const mentionsField = ({ text }: Rule) =>
+    listCodeWords(text).some((word) => fields.includes(word));
+  const others = getGroupRules(test.group, allRules).filter((rule) => !mentioned.includes(rule));
+  const additional = mentioned.some(mentionsField)
     ? others.filter(({ text }) => fields.some((field) => text.startsWith(`\`${field}\``)))
-    : others.filter(namesField).slice(0, 1);
+    : others.filter(mentionsField).slice(0, 1);
   const callee = /^[\w.]+/.exec(test.did.findLast((call) => /^\w/.test(call)) ?? '');
-  const said = listWords(`${test.name} ${test.message} ${callee ?? ''}`);
-  const countShared = ({ text }: Rule) => listWords(text).filter((w) => said.includes(w)).length;
-  const ranked = (named.length > mostQuoted ? named.filter(namesField) : named).toSorted(
-    (a, b) => +namesField(b) - +namesField(a) || countShared(b) - countShared(a),
-  );
-  return [...joining, ...ranked].slice(0, mostQuoted);
+  const failureStems = listStems(`${test.name} ${test.message} ${callee ?? ''}`);
+  const countShared = ({ text }: Rule) =>
+    listStems(text).filter((w) => failureStems.includes(w)).length;
+  const ranked = (
+    mentioned.length > maxQuotedRules ? mentioned.filter(mentionsField) : mentioned
+  ).toSorted((a, b) => +mentionsField(b) - +mentionsField(a) || countShared(b) - countShared(a));
+  return [...additional, ...ranked].slice(0, maxQuotedRules);
 }
 
-/** The field that differs first; of an item that only one side has, its own fields. */
+/**
+ * Returns the first differing field. For an item that only one side has, returns that item's
+ * fields.
+ */
 function listFields({ differences: [first] = [] }: TestResult): string[] {
   if (!first) return [];
   const field = /([A-Za-z]\w*)(?:\[\d+\])*$/.exec(first.at)?.[1];
@@ -33,14 +42,14 @@ function listFields({ differences: [first] = [] }: TestResult): string[] {
   return (first.expected ?? first.received)?.match(/\w+(?=: )/g) ?? [];
 }
 
-/** Names in backticks, and those that their capital letter shows to be code. */
+/** Returns the identifiers in a rule: words in backticks, and camelCase words. */
 function listCodeWords(text: string): string[] {
   return (text.match(/`[^`]*`|\b[a-z]+[A-Z]\w*/g) ?? []).flatMap(
     (code) => code.match(/\w+/g) ?? [],
   );
 }
 
-/** By their first letters, so that `request` and `requests` are one word. */
-function listWords(text: string): string[] {
+/** Returns each word's first five letters, so that `request` and `requests` match. */
+function listStems(text: string): string[] {
   return [...new Set(text.toLowerCase().match(/\b[a-z]{5}/g))];
 }

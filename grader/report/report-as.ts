@@ -1,36 +1,43 @@
 import { toExercismResults } from './exercism.ts';
-import { githubAnnotations } from './github.ts';
-import type { Graded } from './graded.ts';
-import { gradescopeResults } from './gradescope.ts';
-import { junitXml } from './junit.ts';
-import { linesReport } from './lines.ts';
+import { formatGithubAnnotations } from './github.ts';
+import type { GradedExercise } from './graded.ts';
+import { toGradescopeResults } from './gradescope.ts';
+import { formatJunitXml } from './junit.ts';
+import { formatLinesReport } from './lines.ts';
 import type { Reporter } from './reporters.ts';
-import { resultsJson } from './results-json.ts';
-import { textReport } from './text.ts';
+import { formatResultsJson } from './results-json.ts';
+import { formatTextReport } from './text.ts';
 
-/** Graded exercises in the form that some other system reads. Exercism's form holds one exercise: the first. `root` is where the workspace lies in the repository. */
-export function reportAs(reporter: Reporter, graded: readonly Graded[], root = ''): string {
+/**
+ * Formats graded exercises with the chosen reporter. Exercism's format only holds the first
+ * exercise. `root` is the workspace's path in the repository.
+ */
+export function formatReport(
+  reporter: Reporter,
+  graded: readonly GradedExercise[],
+  root = '',
+): string {
   switch (reporter) {
     case 'text':
-      return graded.map(({ exercise, record }) => textReport(record, exercise)).join('\n');
+      return graded.map(({ exercise, record }) => formatTextReport(record, exercise)).join('\n');
     case 'json':
-      return resultsJson(
+      return formatResultsJson(
         graded.map(({ record }) => record),
         2,
       );
     case 'lines':
-      return graded.map(({ record }) => linesReport(record)).join('');
+      return graded.map(({ record }) => formatLinesReport(record)).join('');
     case 'junit':
-      return junitXml([{ name: '', graded }]);
+      return formatJunitXml([{ name: '', graded }]);
     case 'gradescope':
-      return pretty(gradescopeResults(graded));
+      return toPrettyJson(toGradescopeResults(graded));
     case 'exercism':
-      return pretty(toExercismResults(graded[0]!));
+      return toPrettyJson(toExercismResults(graded[0]!));
     case 'github':
-      return githubAnnotations(graded, root);
+      return formatGithubAnnotations(graded, root);
   }
 }
 
-function pretty(value: object): string {
+function toPrettyJson(value: object): string {
   return `${JSON.stringify(value, null, 2)}\n`;
 }

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { madeExercise as exercise, madeRecord } from '../verdict/testing/made-record.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
 import { toExercismResults } from './exercism.ts';
-import { githubAnnotations, githubSummary } from './github.ts';
-import { gradescopeResults } from './gradescope.ts';
-import { junitXml } from './junit.ts';
+import { formatGithubAnnotations, formatGithubSummary } from './github.ts';
+import { toGradescopeResults } from './gradescope.ts';
+import { formatJunitXml } from './junit.ts';
 
 const hostile =
   '<script>alert(1)</script>"]]>\n::error::x\n| `````\n[a](http://x) @all &amp; \u001b[2J\u0000';
@@ -13,7 +13,7 @@ const record = madeRecord({
   tests: [good!, { ...bad!, message: hostile, output: hostile, received: hostile, did: [hostile] }],
 });
 const graded = { exercise, record };
-const trouble = {
+const graderFailure = {
   exercise,
   record: madeRecord({
     status: 'error' as const,
@@ -24,8 +24,8 @@ const trouble = {
 };
 
 describe('Gradescope', () => {
-  it('gets a test case with its points for each group', () => {
-    expect(gradescopeResults([graded])).toMatchObject({
+  it('reports one test case per group, with its points', () => {
+    expect(toGradescopeResults([graded])).toMatchObject({
       tests: [
         { name: 'A', score: 60, max_score: 60, status: 'passed' },
         {
@@ -41,8 +41,8 @@ describe('Gradescope', () => {
     });
   });
 
-  it('gets no score when the trouble is ours', () => {
-    const results = gradescopeResults([graded, trouble]);
+  it('reports no score if the grader failed', () => {
+    const results = toGradescopeResults([graded, graderFailure]);
     expect(results).not.toHaveProperty('tests');
     expect(results).not.toHaveProperty('score');
     expect(results).toMatchObject({ output: expect.stringContaining('it broke') });
@@ -51,18 +51,18 @@ describe('Gradescope', () => {
 
 describe('JUnit', () => {
   it('counts tests, failures and errors', () => {
-    const xml = junitXml([{ name: 'ada', graded: [graded, trouble] }]);
+    const xml = formatJunitXml([{ name: 'ada', graded: [graded, graderFailure] }]);
     expect(xml).toContain(
       '<testsuite name="ada: etcd/watch" tests="2" failures="1" errors="0" skipped="0"',
     );
     expect(xml).toContain('tests="1" failures="0" errors="1"');
   });
 
-  it('holds nothing that a learner wrote as markup, and no character that XML forbids', () => {
-    const xml = junitXml([{ name: '<ada>', graded: [graded] }]);
+  it("escapes the learner's text and contains no characters that XML forbids", () => {
+    const xml = formatJunitXml([{ name: '<ada>', graded: [graded] }]);
     expect(xml).not.toContain('<script>');
     expect(xml).not.toContain('<ada>');
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what we're checking for
     expect(xml).not.toMatch(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/);
     const names = [...xml.matchAll(/<\/?([a-zA-Z]+)/g)].map(([, name]) => name);
     expect(new Set(names)).toEqual(
@@ -72,30 +72,33 @@ describe('JUnit', () => {
 });
 
 describe('GitHub', () => {
-  it('annotates the line with the failure, as one command on one line', () => {
-    const lines = githubAnnotations([graded]).trimEnd().split('\n');
+  it('annotates a failure with a single one-line command', () => {
+    const lines = formatGithubAnnotations([graded]).trimEnd().split('\n');
     expect(lines).toHaveLength(1);
     expect(lines[0]).toMatch(/^::error file=etcd\/watch\.ts,line=1,title=B%3A two::/);
   });
 
-  it('shows no more than GitHub does, and something of each exercise', () => {
+  it("stays within GitHub's annotation limit and covers every exercise", () => {
     const failure = graded.record.tests.at(-1)!;
-    const many = (exercise: string) => ({
+    const withManyFailures = (exercise: string) => ({
       ...graded,
       record: { ...graded.record, exercise, tests: Array.from({ length: 8 }, () => failure) },
     });
-    const text = githubAnnotations([many('etcd/watch'), graded, many('etcd/lease')], 'week 1/');
+    const text = formatGithubAnnotations(
+      [withManyFailures('etcd/watch'), graded, withManyFailures('etcd/lease')],
+      'week 1/',
+    );
     expect(text.match(/^::error file=week 1\/etcd/gm)).toHaveLength(10);
     expect(text).toMatch(/\nSee this step's summary for 7 more\.\n$/);
   });
 
-  it('summarises verdict, points and groups', () => {
-    const text = githubSummary([graded]);
+  it('summarizes the verdict, points and groups', () => {
+    const text = formatGithubSummary([graded]);
     expect(text).toContain('| etcd/watch | ✗ not passing yet | 60 of 100 |');
     expect(text).toContain('| ✓ A | 1 of 1 | 60 of 60 |');
   });
 
-  it('keeps what a learner wrote inside its code block', () => {
+  it("keeps the learner's text inside its code block", () => {
     const text = formatExerciseMarkdown(graded);
     const fences = text.split('\n').filter((line) => /^`{3,}/.test(line));
     expect(fences).toEqual(['``````text', '``````']);
@@ -104,7 +107,7 @@ describe('GitHub', () => {
 });
 
 describe('Exercism', () => {
-  it('gets each test', () => {
+  it('reports every test', () => {
     expect(toExercismResults(graded)).toMatchObject({
       version: 2,
       status: 'fail',
@@ -115,8 +118,8 @@ describe('Exercism', () => {
     });
   });
 
-  it('gets an error when nothing ran', () => {
-    expect(toExercismResults(trouble)).toMatchObject({
+  it('reports an error if no test ran', () => {
+    expect(toExercismResults(graderFailure)).toMatchObject({
       status: 'error',
       message: expect.stringContaining('it broke'),
     });

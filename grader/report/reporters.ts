@@ -1,4 +1,4 @@
-/** The forms in which `course grade` gives its verdicts. */
+/** The output formats of `course grade`. */
 export const reporters = [
   'text',
   'json',

@@ -1,39 +1,39 @@
 import { describe, expect, it } from 'vitest';
 import { stepsOf } from '../verdict/rules/steps.ts';
 import { madeRecord, madeTest } from '../verdict/testing/made-record.ts';
-import { stepReport } from './step-report.ts';
+import { formatStepReport } from './step-report.ts';
 
 const steps = stepsOf({
   points: { Replay: 60, Live: 30, Stories: 10 },
   steps: { 'Tell the past': ['Replay'], 'Go on live': ['Live', 'Stories'] },
 });
-const wrong = { status: 'failed', message: 'The event of the put.', received: '[]' } as const;
-const notWritten = {
+const failing = { status: 'failed', message: 'The event of the put.', received: '[]' } as const;
+const notImplemented = {
   status: 'failed',
   received: 'NotImplemented: not implemented yet: step 2: drain',
   at: { file: 'etcd/watch.ts', line: 12, column: 5 },
 } as const;
 
-const report = (tests: ReturnType<typeof madeTest>[], worked: string[] = []) =>
-  stepReport(madeRecord({ tests }), { steps, worked });
+const report = (tests: ReturnType<typeof madeTest>[], passedBefore: string[] = []) =>
+  formatStepReport(madeRecord({ tests }), { steps, passedBefore });
 
-describe('a report by steps', () => {
-  it('says first what works, then where to go on', () => {
+describe('formatStepReport', () => {
+  it('shows what passes, then where to continue', () => {
     const text = report([
       madeTest('Replay', 'a'),
-      madeTest('Live', 'b', notWritten),
-      madeTest('Stories', 'c', notWritten),
+      madeTest('Live', 'b', notImplemented),
+      madeTest('Stories', 'c', notImplemented),
     ]);
     expect(text).toContain('✓ Step 1 of 2 passes: Tell the past.');
     expect(text).toContain('Next: step 2, Go on live (etcd/watch.ts:12).');
     expect(text).not.toContain('✗');
   });
 
-  it('tells the first failure of the step at hand, and none of later ones', () => {
+  it("shows the current step's first failure and none from later steps", () => {
     const text = report([
-      madeTest('Replay', 'a', wrong),
-      madeTest('Replay', 'b', wrong),
-      madeTest('Live', 'c', wrong),
+      madeTest('Replay', 'a', failing),
+      madeTest('Replay', 'b', failing),
+      madeTest('Live', 'c', failing),
     ]);
     expect(text).toContain('Step 1 of 2: Tell the past.');
     expect(text).toContain('✗ Replay: a');
@@ -41,23 +41,23 @@ describe('a report by steps', () => {
     expect(text).not.toContain('Live: c');
   });
 
-  it('tells what worked before and is broken now in the first place', () => {
-    const tests = [madeTest('Replay', 'a', wrong), madeTest('Live', 'b', wrong)];
+  it('leads with a step that used to pass and now fails', () => {
+    const tests = [madeTest('Replay', 'a', failing), madeTest('Live', 'b', failing)];
     const text = report(tests, ['Go on live']);
     expect(text).toContain('✗ Step 2 used to pass but now fails: Go on live.');
     expect(text).toContain('✗ Live: b');
   });
 
-  it('says what kept the tests from running', () => {
+  it('explains what prevented the tests from running', () => {
     const problem = { kind: 'timed-out', message: 'an endless loop', at: null } as const;
     const tests = [madeTest('Replay', 'a', { status: 'not-run' })];
-    const text = stepReport(madeRecord({ tests, problem }), { steps });
+    const text = formatStepReport(madeRecord({ tests, problem }), { steps });
     expect(text).toContain(
       'Your file timed out while loading, so no tests ran.\n  an endless loop',
     );
   });
 
-  it('says that all is done', () => {
+  it('reports that all steps pass', () => {
     const text = report([madeTest('Replay', 'a'), madeTest('Live', 'b')]);
     expect(text).toContain('All 2 steps pass');
   });

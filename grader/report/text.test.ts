@@ -7,7 +7,7 @@ import type { ResultRecord } from '../verdict/record.ts';
 import { madeRecord, madeTest } from '../verdict/testing/made-record.ts';
 import { formatFailure } from './format-failure.ts';
 import { ansiPaint } from './paint.ts';
-import { textReport } from './text.ts';
+import { formatTextReport } from './text.ts';
 
 const exercise = { id: 'etcd/watch', points: { Replay: 60, Live: 40 } } as unknown as Exercise;
 
@@ -22,14 +22,14 @@ const failed = madeTest('Live', 'a watcher misses nothing', {
   seed: 7,
 });
 
-const record = (change: Partial<ResultRecord>): ResultRecord =>
+const createRecord = (overrides: Partial<ResultRecord>): ResultRecord =>
   madeRecord({
     tests: [
       madeTest('Replay', 'the past comes first'),
       failed,
       ...['b', 'c'].map((name) => ({ ...failed, name, id: `Live > ${name}` })),
     ],
-    ...change,
+    ...overrides,
   });
 
 const waiting = ['b', 'c'].map((name) => ({
@@ -46,23 +46,23 @@ const typeErrors = [
     message: "TS2322: Type 'string' is not assignable to type 'number'.",
   },
 ];
-const nothing = { tests: [], points: 0 };
+const noTests = { tests: [], points: 0 };
 
-describe('what a learner reads', () => {
-  it('shows what came, also when it stands in the message by chance; what was thrown is told once', () => {
-    const tellsReceived = (message: string, received: string) =>
+describe('the text report', () => {
+  it('shows the received value even if the message happens to contain it, but a thrown error only once', () => {
+    const showsReceived = (message: string, received: string) =>
       formatFailure({ ...failed, message, received }).includes('received');
-    expect(tellsReceived('Revision after 3 puts.', '3')).toBe(true);
-    expect(tellsReceived('Your code threw RangeError: no.', 'RangeError: no')).toBe(false);
+    expect(showsReceived('Revision after 3 puts.', '3')).toBe(true);
+    expect(showsReceived('Your code threw RangeError: no.', 'RangeError: no')).toBe(false);
   });
 
-  it('a long label does not run into its value', () => {
+  it('keeps a space between a long label and its value', () => {
     const differences = [{ at: '[0]', expected: '"b"', received: '"a"' }];
     const text = formatFailure({ ...failed, expected: '["b"]', received: '["a"]', differences });
     expect(text).toContain('  expected, in full ["b"]\n');
   });
 
-  it('a call may have several lines', () => {
+  it('indents every line of a multi-line call', () => {
     const did = ['drain(1) gives\n  a\n  b'];
     expect(formatFailure({ ...failed, did })).toContain('\n    drain(1) gives\n      a\n      b\n');
   });
@@ -70,67 +70,73 @@ describe('what a learner reads', () => {
   it.each([
     [
       'passed',
-      record({
+      createRecord({
         status: 'passed',
         points: 100,
         tests: [madeTest('Replay', 'a'), madeTest('Live', 'b')],
       }),
     ],
-    ['failed', record({ typeErrors })],
-    ['begun', record({ tests: [madeTest('Replay', 'the past comes first'), ...waiting] })],
-    ['half-written', record({ tests: [failed, ...waiting] })],
+    ['failed', createRecord({ typeErrors })],
+    ['begun', createRecord({ tests: [madeTest('Replay', 'the past comes first'), ...waiting] })],
+    ['half-written', createRecord({ tests: [failed, ...waiting] })],
     [
       'syntax-error',
-      record({
-        ...nothing,
+      createRecord({
+        ...noTests,
         problem: { kind: 'syntax', message: 'etcd/watch.ts:3:1: Expected ";"', at: null },
       }),
     ],
     [
       'missing-file',
-      record({
-        ...nothing,
+      createRecord({
+        ...noTests,
         problem: { kind: 'missing', message: 'etcd/watch.ts is not there', at: null },
       }),
     ],
     [
       'our-fault',
-      record({
-        ...nothing,
+      createRecord({
+        ...noTests,
         status: 'error',
         problem: { kind: 'engine', message: 'it broke', at: null },
       }),
     ],
-  ])('%s is as recorded (RECORD=1 writes it)', (name, given) => {
+  ])('%s matches its golden file (RECORD=1 updates it)', (name, result) => {
     const path = join(import.meta.dirname, 'golden', `${name}.txt`);
-    const text = textReport(given, exercise);
+    const text = formatTextReport(result, exercise);
     if (process.env.RECORD) writeFileSync(path, text);
     expect(text).toBe(readFileSync(path, 'utf8'));
   });
 
-  it('only the first failure is unfolded, unless asked for all', () => {
-    expect(textReport(record({}), exercise)).toContain('2 more tests failed:');
-    expect(textReport(record({}), exercise, { unfold: true })).not.toContain('more tests fail');
+  it('unfolds only the first failure unless unfold is set', () => {
+    expect(formatTextReport(createRecord({}), exercise)).toContain('2 more tests failed:');
+    expect(formatTextReport(createRecord({}), exercise, { unfold: true })).not.toContain(
+      'more tests fail',
+    );
   });
 
-  it('tests that were not run are counted', () => {
+  it("counts tests that didn't run", () => {
     const tests = [failed, madeTest('Live', 'b', { status: 'not-run' })];
-    expect(textReport(record({ tests }), exercise)).toContain('1 test was skipped because');
+    expect(formatTextReport(createRecord({ tests }), exercise)).toContain(
+      '1 test was skipped because',
+    );
   });
 
-  it('many failures are counted, not all named', () => {
+  it('names only some of many failures and counts the rest', () => {
     const many = Array.from({ length: 20 }, (_, index) => ({
       ...failed,
       name: `test ${index}`,
       id: `Live > ${index}`,
     }));
-    expect(textReport(record({ tests: many }), exercise)).toContain(
+    expect(formatTextReport(createRecord({ tests: many }), exercise)).toContain(
       '... and 11 more (use --unfold to see all)',
     );
   });
 
-  it('colors change nothing but colors', () => {
-    const bare = stripVTControlCharacters(textReport(record({}), exercise, { paint: ansiPaint }));
-    expect(bare).toBe(textReport(record({}), exercise));
+  it('prints the same text with and without colors', () => {
+    const uncolored = stripVTControlCharacters(
+      formatTextReport(createRecord({}), exercise, { paint: ansiPaint }),
+    );
+    expect(uncolored).toBe(formatTextReport(createRecord({}), exercise));
   });
 });

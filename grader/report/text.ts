@@ -4,27 +4,29 @@ import { findBlockingTests } from '../verdict/rules/group-points.ts';
 import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
 import type { Rule } from './brief-rules.ts';
 import { formatFailure } from './format-failure.ts';
-import { groupRows, isOnlyWaiting, type ReportedExercise } from './graded.ts';
-import { notRunText, waitingText } from './not-decided.ts';
+import { getGroupRows, isInProgress, type ReportedExercise } from './graded.ts';
+import { describeSkippedTests, describeWaitingTests } from './not-decided.ts';
 import { type Paint, plainPaint } from './paint.ts';
-import { likelyTypeError, tellTypeError } from './type-remarks.ts';
-import { signOf, verdictWords } from './verdict-words.ts';
-import { words } from './wording.ts';
+import { findLikelyTypeError, formatTypeError } from './type-remarks.ts';
+import { getVerdictLabel, getVerdictSymbol } from './verdict-words.ts';
+import { wording } from './wording.ts';
 
-/** How a record is shown as text. */
 export interface TextOptions {
   readonly paint?: Paint;
-  /** Unfold every failure, not only the first. */
+  /** Show every failure in full, not just the first. */
   readonly unfold?: boolean;
-  /** The rules of the brief, to quote those that a failure is about. */
+  /** The brief's rules, so that the relevant ones can be quoted. */
   readonly rules?: readonly Rule[];
 }
 
-/** So many failures are named below the first one; the groups above count them all. */
-const foldedNames = 8;
+/** How many failures are listed by name after the first. The group table counts all of them. */
+const maxNamedFailures = 8;
 
-/** A record as text for a terminal: the verdict, the groups, the first failure in full, the others by name. */
-export function textReport(
+/**
+ * Formats a record for the terminal: the verdict, the groups, the first failure in detail, and the
+ * rest by name.
+ */
+export function formatTextReport(
   record: ResultRecord,
   exercise: ReportedExercise,
   { paint = plainPaint, unfold = false, rules = [] }: TextOptions = {},
@@ -32,84 +34,95 @@ export function textReport(
   const failed = record.tests.filter(isFailure);
   const unfolded = unfold ? failed : failed.slice(0, 1);
   const blocks = [
-    headline(record, paint),
-    record.tests.length > 0 ? groups(record, exercise, paint) : '',
-    record.problem ? problemText(record, paint) : '',
+    formatHeadline(record, paint),
+    record.tests.length > 0 ? formatGroupTable(record, exercise, paint) : '',
+    record.problem ? formatProblem(record, paint) : '',
     ...unfolded.map((test) => formatFailure(test, { paint, fold: !unfold, rules })),
-    foldedText(failed.slice(unfolded.length), paint),
-    waitingText(record.tests),
-    record.problem ? '' : notRunText(record.tests),
-    ...listAdvice(record).map(words.advice),
-    whatNext(record, failed[0] ?? record.tests.find(stepWaitedFor), paint),
-    typeErrorText(record, { paint, unfold }),
+    formatFailureNames(failed.slice(unfolded.length), paint),
+    describeWaitingTests(record.tests),
+    record.problem ? '' : describeSkippedTests(record.tests),
+    ...listAdvice(record).map(wording.advice),
+    formatNextAction(record, failed[0] ?? record.tests.find(stepWaitedFor), paint),
+    formatTypeErrors(record, { paint, unfold }),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
 
-function headline(record: ResultRecord, paint: Paint): string {
+function formatHeadline(record: ResultRecord, paint: Paint): string {
   const passed = record.tests.filter(({ status }) => status === 'passed').length;
   const counts =
     record.tests.length > 0 ? `${passed} of ${record.tests.length} tests` : 'no tests ran';
-  const verdict = verdictText(record, paint);
+  const verdict = formatVerdict(record, paint);
   return `${paint('strong', record.exercise)}  ${verdict}  ${record.points} of ${record.maxPoints} points  ${paint('quiet', `${counts}, ${record.durationMs} ms`)}`;
 }
 
-function verdictText(record: ResultRecord, paint: Paint): string {
-  const text = `${signOf(record)} ${verdictWords(record)}`;
-  if (isOnlyWaiting(record)) return text;
+function formatVerdict(record: ResultRecord, paint: Paint): string {
+  const text = `${getVerdictSymbol(record)} ${getVerdictLabel(record)}`;
+  if (isInProgress(record)) return text;
   return paint(record.status === 'passed' ? 'good' : 'bad', text);
 }
 
-function groups(record: ResultRecord, exercise: ReportedExercise, paint: Paint): string {
+function formatGroupTable(record: ResultRecord, exercise: ReportedExercise, paint: Paint): string {
   const width = Math.max(...Object.keys(exercise.points).map((group) => group.length));
-  const rows = groupRows({ exercise, record }).map(
+  const rows = getGroupRows({ exercise, record }).map(
     ({ group, standing, good, all, earned, worth }) => {
-      const sign = words.sign[standing];
-      const told = { passed: paint('good', sign), waiting: sign, wrong: paint('bad', sign) };
-      return `  ${told[standing]} ${group.padEnd(width)}  ${String(earned).padStart(3)} of ${String(worth).padStart(3)}  ${paint('quiet', `${good} of ${all} tests`)}`;
+      const symbol = wording.symbols[standing];
+      const painted = {
+        passed: paint('good', symbol),
+        waiting: symbol,
+        wrong: paint('bad', symbol),
+      };
+      return `  ${painted[standing]} ${group.padEnd(width)}  ${String(earned).padStart(3)} of ${String(worth).padStart(3)}  ${paint('quiet', `${good} of ${all} tests`)}`;
     },
   );
-  const notes = findBlockingTests(record.tests).slice(0, 1).map(words.firstTestCounts);
+  const notes = findBlockingTests(record.tests).slice(0, 1).map(wording.blockingTest);
   return [...rows, ...notes.map((note) => `  ${paint('quiet', note)}`)].join('\n');
 }
 
-function problemText({ problem }: ResultRecord, paint: Paint): string {
-  return paint('bad', words.problem(problem!));
+function formatProblem({ problem }: ResultRecord, paint: Paint): string {
+  return paint('bad', wording.problem(problem!));
 }
 
-function foldedText(failed: readonly TestResult[], paint: Paint): string {
+function formatFailureNames(failed: readonly TestResult[], paint: Paint): string {
   if (failed.length === 0) return '';
   const named = failed
-    .slice(0, foldedNames)
+    .slice(0, maxNamedFailures)
     .map(({ group, name }) => `  ${paint('bad', '✗')} ${group}: ${name}`);
   const rest = failed.length - named.length;
   return [
-    words.folded(failed.length),
+    wording.moreFailuresHeading(failed.length),
     ...named,
-    ...(rest > 0 ? [`  ${words.unnamed(rest)}`] : []),
+    ...(rest > 0 ? [`  ${wording.andMore(rest)}`] : []),
   ].join('\n');
 }
 
-/** What the type checker said: beside a failure only its most likely cause, unless all is unfolded. Empty when there is nothing. */
-export function typeErrorText(
+/**
+ * Formats the type errors, or returns '' if there are none. Next to a failure, only the most likely
+ * cause is shown unless `unfold` is set.
+ */
+export function formatTypeErrors(
   { typeErrors, status, tests }: ResultRecord,
   { paint = plainPaint, unfold = false }: TextOptions = {},
   failure: TestResult | undefined = tests.find(isFailure),
 ): string {
   if (!typeErrors?.length) return '';
   if (failure && !unfold) {
-    const likely = likelyTypeError(failure, typeErrors);
+    const likely = findLikelyTypeError(failure, typeErrors);
     const { length } = typeErrors;
-    const text = likely && words.typeError(tellTypeError(likely), length - 1);
-    return paint('quiet', text ?? words.otherTypeErrors(length));
+    const text = likely && wording.typeError(formatTypeError(likely), length - 1);
+    return paint('quiet', text ?? wording.otherTypeErrors(length));
   }
   const lines = (unfold ? typeErrors : typeErrors.slice(0, 5)).map(
     ({ at, message }) => `  ${paint('link', `${at.file}:${at.line}:${at.column}`)} ${message}`,
   );
-  return [words.typeErrors(typeErrors.length, status === 'passed'), ...lines].join('\n');
+  return [wording.typeErrors(typeErrors.length, status === 'passed'), ...lines].join('\n');
 }
 
-function whatNext(record: ResultRecord, first: TestResult | undefined, paint: Paint): string {
-  if (record.status === 'passed') return words.afterPass(record.exercise);
-  return first ? paint('quiet', words.toRead(record.exercise)) : '';
+function formatNextAction(
+  record: ResultRecord,
+  first: TestResult | undefined,
+  paint: Paint,
+): string {
+  if (record.status === 'passed') return wording.afterPass(record.exercise);
+  return first ? paint('quiet', wording.briefAndHint(record.exercise)) : '';
 }

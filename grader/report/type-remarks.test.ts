@@ -1,38 +1,41 @@
 import { expect, it } from 'vitest';
-import { likelyTypeError } from './type-remarks.ts';
+import { findLikelyTypeError } from './type-remarks.ts';
 
 const at = (line: number) => ({ file: 'a.ts', line, column: 1 });
-const unknown = "TS2339: Property 'x' does not exist on type 'Pod'.";
-const maybe = "TS18048: 'pod.spec' is possibly 'undefined'.";
-const mayBeArgument =
+const unknownProperty = "TS2339: Property 'x' does not exist on type 'Pod'.";
+const possiblyUndefined = "TS18048: 'pod.spec' is possibly 'undefined'.";
+const undefinedArgument =
   "TS2345: Argument of type 'string | undefined' is not assignable to parameter of type 'string'.";
-const implicit = "TS7006: Parameter 'p' implicitly has an 'any' type.";
+const implicitAny = "TS7006: Parameter 'p' implicitly has an 'any' type.";
 const wrongValue = { at: null, did: ['store.put("a") -> 1'], message: '' };
 const thrown = { ...wrongValue, at: at(9), message: 'Cannot read properties of undefined.' };
 
-it('harmless errors are no cause, and do not hide one of the same line', () => {
-  const harmless = [maybe, mayBeArgument, implicit].map((message) => ({ at: at(9), message }));
-  expect(likelyTypeError(wrongValue, harmless)).toBeUndefined();
+it('ignores harmless errors and still finds a serious one on the same line', () => {
+  const harmless = [possiblyUndefined, undefinedArgument, implicitAny].map((message) => ({
+    at: at(9),
+    message,
+  }));
+  expect(findLikelyTypeError(wrongValue, harmless)).toBeUndefined();
   for (const test of [wrongValue, thrown])
-    expect(likelyTypeError(test, [...harmless, { at: at(9), message: unknown }])?.message).toBe(
-      unknown,
-    );
+    expect(
+      findLikelyTypeError(test, [...harmless, { at: at(9), message: unknownProperty }])?.message,
+    ).toBe(unknownProperty);
 });
 
-it('the line of the throw comes first, then the function that was called', () => {
+it('prefers the line that threw, then the function that was called', () => {
   const errors = [
-    { at: at(1), message: unknown, within: 'get' },
-    { at: at(5), message: unknown, within: 'put' },
-    { at: at(9), message: unknown, within: 'find' },
+    { at: at(1), message: unknownProperty, within: 'get' },
+    { at: at(5), message: unknownProperty, within: 'put' },
+    { at: at(9), message: unknownProperty, within: 'find' },
   ];
-  expect(likelyTypeError(thrown, errors)).toBe(errors[2]);
-  expect(likelyTypeError(wrongValue, errors)).toBe(errors[1]);
+  expect(findLikelyTypeError(thrown, errors)).toBe(errors[2]);
+  expect(findLikelyTypeError(wrongValue, errors)).toBe(errors[1]);
 });
 
-it('a value that can be missing is the cause where it was missing', () => {
+it('blames a possibly undefined value on the line that threw because of it', () => {
   const errors = [
-    { at: at(1), message: unknown },
-    { at: at(9), message: maybe },
+    { at: at(1), message: unknownProperty },
+    { at: at(9), message: possiblyUndefined },
   ];
-  expect(likelyTypeError(thrown, errors)).toBe(errors[1]);
+  expect(findLikelyTypeError(thrown, errors)).toBe(errors[1]);
 });

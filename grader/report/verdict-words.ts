@@ -1,14 +1,14 @@
 import type { ResultRecord } from '../verdict/record.ts';
-import { isOnlyWaiting } from './graded.ts';
-import { words } from './wording.ts';
+import { isInProgress } from './graded.ts';
+import { wording } from './wording.ts';
 
-/** A sign for the verdict that needs no color. */
-export function signOf(record: ResultRecord): string {
-  if (isOnlyWaiting(record)) return words.sign.waiting;
-  return record.status === 'passed' ? words.sign.passed : words.sign.wrong;
+/** Returns a symbol for the verdict that works without color. */
+export function getVerdictSymbol(record: ResultRecord): string {
+  if (isInProgress(record)) return wording.symbols.waiting;
+  return record.status === 'passed' ? wording.symbols.passed : wording.symbols.wrong;
 }
 
-/** The verdict in a few words. */
-export function verdictWords(record: ResultRecord): string {
-  return isOnlyWaiting(record) ? words.notYet : words.status[record.status];
+/** Returns a short label for the verdict. */
+export function getVerdictLabel(record: ResultRecord): string {
+  return isInProgress(record) ? wording.inProgress : wording.status[record.status];
 }

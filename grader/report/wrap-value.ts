@@ -17,7 +17,7 @@ interface BreakPoint {
  * Wraps a printed value or call between its fields, outermost first, and indents nested fields. A
  * field with no break point stays on one row, even if it exceeds `width`.
  */
-export function breakValue(text: string, width: number): WrappedRow[] {
+export function wrapValueLine(text: string, width: number): WrappedRow[] {
   const margin = text.length - text.trimStart().length;
   const starts = [{ from: margin, indent: margin }];
   const fits = (to: number, { from, indent } = starts.at(-1)!) =>
@@ -77,12 +77,12 @@ function findBreakPoints(text: string): BreakPoint[] {
   return breakPoints.filter(({ at, opens }) => !(opens && text.startsWith(' (', at - 2)));
 }
 
-/** Wraps each line of `text` with `wrapValue` and returns the rows as strings. */
+/** Wraps each line of `text` with `wrapValueLine` and returns the rows as strings. */
 export function wrapValueLines(text: string, width: number): string[] {
   return text
     .split('\n')
     .flatMap((line) =>
-      breakValue(line, width).map(
+      wrapValueLine(line, width).map(
         ({ from, to, indent }) => ' '.repeat(indent) + line.slice(from, to),
       ),
     );

@@ -4,89 +4,106 @@ import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { isWindows } from '../../platform/index.ts';
 import type { ChannelDescriptors } from '../boundary/frame.ts';
-import type { BoxEnd, BoxOptions, BoxWays, Channel } from './box-ways.ts';
-import { channelSocket } from './channel-socket.ts';
+import type { Channel, SandboxExit, SandboxOptions, SandboxPlatform } from './box-ways.ts';
+import { takeChannelSocket } from './channel-socket.ts';
 import {
-  boxCommand,
-  boxEnvironment,
-  boxStreams,
+  buildSandboxCommand,
   channelFds,
-  doorFd,
-  type Strength,
+  createSandboxEnv,
+  createSandboxStdio,
+  debugFd,
+  type SandboxStrength,
 } from './command.ts';
 import { interruptNode } from './interrupt-node.ts';
 import { killGroup } from './kill-group.ts';
 import { windowsWays } from './windows-box.ts';
 
-/** One started box: a child that waits for a learner's file. It serves one grading of a learner's file; an author's files may share one. */
-export interface BoxProcess {
-  /** Its process; undefined when it could not even be started. */
+/**
+ * A running sandbox: a child process that waits for a learner's file. It serves a single grading,
+ * although an author's files may share one.
+ */
+export interface SandboxProcess {
+  /** Undefined if the process couldn't be spawned. */
   readonly pid: number | undefined;
   readonly ends: ChannelDescriptors;
-  readonly strength: Strength;
-  /** Resolves when the child is gone. */
-  readonly gone: Promise<BoxEnd>;
-  /** Ends the program where it stands, and gives the stack of this place; it is empty if the program cannot say it. */
+  readonly strength: SandboxStrength;
+  /** Resolves when the child has exited. */
+  readonly exited: Promise<SandboxExit>;
+  /** Stops the program and returns its current stack trace, or '' if it can't report one. */
   interrupt(): Promise<string>;
-  /** Ends the child and all that it started; a thread that waits for it sees the end of its pipe. */
+  /** Kills the child and all its descendants. A thread that is blocked on it reads EOF. */
   kill(): void;
-  /** Kills and closes our ends. Only when no thread waits on them: a closed descriptor's number is given away again. */
+  /**
+   * Kills the child and closes our descriptors. Only call it when no thread is blocked on them,
+   * because descriptor numbers are reused.
+   */
   close(): void;
 }
 
-const ways: BoxWays = isWindows
+const platform: SandboxPlatform = isWindows
   ? windowsWays
-  : { spawn: spawnBox, connect: takeSockets, kill: killGroup, readEnd: (end) => end };
+  : {
+      spawn: spawnSandbox,
+      connect: connectSockets,
+      kill: killGroup,
+      normalizeExit: (exit) => exit,
+    };
 
-/** Starts a box; it says on the channel when it is ready. Throws when this machine can start no process at all. */
-export function startBox(options: BoxOptions): BoxProcess {
-  const child = ways.spawn(options);
+/**
+ * Starts a sandbox, which signals on the channel once it is ready. Throws if this machine can't
+ * spawn any process.
+ */
+export function startSandbox(options: SandboxOptions): SandboxProcess {
+  const child = platform.spawn(options);
   child.unref();
   (child.stderr as Socket | null)?.unref();
-  const channel = ways.connect(child);
-  options.door?.((child.stdio as unknown as Duplex[])[doorFd]!);
-  const gone = endOf(child);
-  const kill = once(() => ways.kill(child));
+  const channel = platform.connect(child);
+  options.onDebugStream?.((child.stdio as unknown as Duplex[])[debugFd]!);
+  const exited = waitForExit(child);
+  const kill = once(() => platform.kill(child));
   const close = once(() => {
-    // Whoever closes a box may wait for its end, and nothing else may keep the program alive.
+    // The caller may await the exit, and there may be nothing else to keep the event loop alive.
     child.ref();
     kill();
     channel.close();
   });
   const { ends } = channel;
   const interrupt = () => interruptNode(child);
-  return { pid: child.pid, ends, strength: options.strength, gone, interrupt, kill, close };
+  return { pid: child.pid, ends, strength: options.strength, exited, interrupt, kill, close };
 }
 
-function spawnBox(options: BoxOptions): ChildProcess {
-  const { door } = options;
-  const [command, ...args] = boxCommand({ ...options, debuggers: door && 'awaited' });
+function spawnSandbox(options: SandboxOptions): ChildProcess {
+  const { onDebugStream } = options;
+  const [command, ...args] = buildSandboxCommand({
+    ...options,
+    debuggers: onDebugStream && 'awaited',
+  });
   const program = openSync(options.program, 'r');
   try {
     return spawn(command!, args, {
-      stdio: boxStreams('pipe', program, door !== undefined),
+      stdio: createSandboxStdio('pipe', program, onDebugStream !== undefined),
       detached: true,
       cwd: '/',
-      env: boxEnvironment(),
+      env: createSandboxEnv(),
     });
   } finally {
     closeSync(program);
   }
 }
 
-function takeSockets(child: ChildProcess): Channel {
-  const asked = channelSocket(child, channelFds.asked);
-  const answers = channelSocket(child, channelFds.answers);
+function connectSockets(child: ChildProcess): Channel {
+  const requests = takeChannelSocket(child, channelFds.requests);
+  const responses = takeChannelSocket(child, channelFds.responses);
   const close = () => {
-    asked.close();
-    answers.close();
+    requests.close();
+    responses.close();
   };
-  return { ends: { read: answers.fd, write: asked.fd }, close };
+  return { ends: { read: responses.fd, write: requests.fd }, close };
 }
 
-function endOf(child: ChildProcess): Promise<BoxEnd> {
+function waitForExit(child: ChildProcess): Promise<SandboxExit> {
   return new Promise((resolve) => {
-    child.once('exit', (code, signal) => resolve(ways.readEnd({ code, signal })));
+    child.once('exit', (code, signal) => resolve(platform.normalizeExit({ code, signal })));
     child.once('error', () => resolve({ code: null, signal: null }));
   });
 }

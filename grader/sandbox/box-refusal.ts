@@ -1,15 +1,18 @@
 import { closeSync, openSync } from 'node:fs';
-import { boxProgram } from './box-program.ts';
-import { boxCommand, boxStreams, type Strength } from './command.ts';
+import { getSandboxProgram } from './box-program.ts';
+import { buildSandboxCommand, createSandboxStdio, type SandboxStrength } from './command.ts';
 import { refusalOf } from './start-fault.ts';
 
-/** What a box says that does not start; null when it does. It is started as for a grading, but nobody speaks to it, so it ends. */
-export function boxRefusal(strength: Strength): string | null {
-  const [channel, program] = [openSync('/dev/null', 'r+'), openSync(boxProgram(), 'r')];
+/**
+ * Tries to start a sandbox and returns its error message, or null if it starts. It is launched as
+ * for a grading, but gets no input, so it exits right away.
+ */
+export function probeSandbox(strength: SandboxStrength): string | null {
+  const [channel, program] = [openSync('/dev/null', 'r+'), openSync(getSandboxProgram(), 'r')];
   try {
-    const streams = boxStreams('pipe', program, false, channel);
-    return refusalOf(boxCommand({ strength, cpuSeconds: 60 }), streams);
+    const streams = createSandboxStdio('pipe', program, false, channel);
+    return refusalOf(buildSandboxCommand({ strength, cpuSeconds: 60 }), streams);
   } finally {
-    for (const each of [channel, program]) closeSync(each);
+    for (const fd of [channel, program]) closeSync(fd);
   }
 }

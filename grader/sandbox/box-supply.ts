@@ -1,137 +1,159 @@
 import type { Duplex } from 'node:stream';
-import { type BoxProcess, startBox } from './box-process.ts';
-import { boxProgram } from './box-program.ts';
-import type { Strength } from './command.ts';
+import { type SandboxProcess, startSandbox } from './box-process.ts';
+import { getSandboxProgram } from './box-program.ts';
+import type { SandboxStrength } from './command.ts';
 import { likelyStrength, sandboxReport, wasTried } from './strength.ts';
 
-/** `required`: a bubblewrap box or nothing. `auto`: the strongest to be had. `none`: a plain child process. */
-export type SandboxDemand = 'auto' | 'required' | 'none';
+/**
+ * `required`: bubblewrap or fail. `auto`: the strongest sandbox available. `none`: a plain child
+ * process.
+ */
+export type SandboxPolicy = 'auto' | 'required' | 'none';
 
-/** A real box was demanded and this machine has none. */
-export class NoBox extends Error {
+/**
+ * Thrown when the pool is closed, or when bubblewrap is required and this machine doesn't have it.
+ */
+export class SandboxUnavailableError extends Error {
   override readonly name = 'NoBox';
 }
 
 const cpuSeconds = 60;
-/** So many files of one owner a box may hold: its CPU time is counted from its start. */
-const mostFiles = 100;
+/**
+ * Limits how often one owner can reuse a sandbox, because its CPU limit counts from the start of
+ * the process.
+ */
+const maxFilesPerSandbox = 100;
 
-/** Starts boxes, one ahead of need. */
-export class BoxSupply {
-  private ahead: BoxProcess | undefined;
-  /** One that has held a file and waits for the next of the same owner. */
-  private left: { readonly box: BoxProcess; readonly owner: string | undefined } | undefined;
-  private readonly living = new Set<BoxProcess>();
-  private known: Strength | undefined;
+/** Hands out sandboxes and keeps one prestarted. */
+export class SandboxPool {
+  private prestarted: SandboxProcess | undefined;
+  /** A used sandbox that is waiting for the same owner's next file. */
+  private idle:
+    | { readonly sandbox: SandboxProcess; readonly owner: string | undefined }
+    | undefined;
+  private readonly running = new Set<SandboxProcess>();
+  private knownStrength: SandboxStrength | undefined;
   private closed = false;
-  private readonly files = new WeakMap<BoxProcess, number>();
+  private readonly fileCounts = new WeakMap<SandboxProcess, number>();
 
-  /** `program` is what runs in the boxes; tests put hostile ones there. */
+  /** `program` returns the script to run in the sandboxes. Tests substitute hostile ones. */
   constructor(
-    private readonly demand: SandboxDemand,
-    private readonly program: () => string = boxProgram,
-    /** Takes the stream by which debuggers reach each box. */
-    private readonly door?: (stream: Duplex) => void,
+    private readonly policy: SandboxPolicy,
+    private readonly program: () => string = getSandboxProgram,
+    /** Receives each sandbox's debugger stream. */
+    private readonly onDebugStream?: (stream: Duplex) => void,
   ) {}
 
-  /** The strength of the boxes that are handed out. */
-  get strength(): Strength {
-    this.known ??= this.demand === 'none' ? 'process' : likelyStrength();
-    return this.known;
+  /** The strength of the sandboxes that this pool hands out. */
+  get strength(): SandboxStrength {
+    this.knownStrength ??= this.policy === 'none' ? 'process' : likelyStrength();
+    return this.knownStrength;
   }
 
-  /** Starts the next box, if none waits. Never throws: who takes a box learns why there is none. */
+  /** Prestarts a sandbox unless one is waiting. Never throws, because `take` reports any error. */
   prepare(): void {
     try {
-      if (this.allowed() && !this.closed && !this.left) this.ahead ??= this.start();
+      if (this.satisfiesPolicy() && !this.closed && !this.idle) this.prestarted ??= this.start();
     } catch {
-      // take() tries again.
+      // take() will retry.
     }
   }
 
-  /** Hands out a box: a fresh one, or one that has held nothing but files of this owner. Throws NoBox where a real one is demanded and cannot be had. */
-  take(owner?: string): BoxProcess {
-    if (this.closed) throw new NoBox('the grader is closed');
-    if (!this.allowed())
-      throw new NoBox(
+  /**
+   * Returns a fresh sandbox, or one that has only run this owner's files. Throws
+   * SandboxUnavailableError if bubblewrap is required but unavailable.
+   */
+  take(owner?: string): SandboxProcess {
+    if (this.closed) throw new SandboxUnavailableError('the grader is closed');
+    if (!this.satisfiesPolicy())
+      throw new SandboxUnavailableError(
         `a sandbox is required, but ${lowerFirst(sandboxReport().meaning)} ${sandboxReport().advice ?? ''}`.trim(),
       );
-    const box = this.takeLeft(owner) ?? this.takeFresh();
-    this.files.set(box, (this.files.get(box) ?? 0) + 1);
-    return box;
+    const sandbox = this.takeIdle(owner) ?? this.takeFresh();
+    this.fileCounts.set(sandbox, (this.fileCounts.get(sandbox) ?? 0) + 1);
+    return sandbox;
   }
 
-  /** Has a box held another file than the present one? */
-  hasServed(box: BoxProcess): boolean {
-    return this.files.get(box)! > 1;
+  /** Returns whether the sandbox ran another file before the current one. */
+  isReused(sandbox: SandboxProcess): boolean {
+    return this.fileCounts.get(sandbox)! > 1;
   }
 
-  /** The box that this owner has left; another owner's is ended. */
-  private takeLeft(owner: string | undefined): BoxProcess | undefined {
-    const { left } = this;
-    this.left = undefined;
-    if (left && (owner === undefined || left.owner !== owner)) this.discard(left.box);
-    else return left?.box;
+  /** Returns the idle sandbox if it belongs to this owner, and discards it otherwise. */
+  private takeIdle(owner: string | undefined): SandboxProcess | undefined {
+    const { idle } = this;
+    this.idle = undefined;
+    if (idle && (owner === undefined || idle.owner !== owner)) this.discard(idle.sandbox);
+    else return idle?.sandbox;
   }
 
-  private takeFresh(): BoxProcess {
-    const box = this.ahead ?? this.start();
-    this.ahead = undefined;
-    return box;
+  private takeFresh(): SandboxProcess {
+    const sandbox = this.prestarted ?? this.start();
+    this.prestarted = undefined;
+    return sandbox;
   }
 
-  /** A box did not start: tries what this machine really can and falls back. False when there is nothing weaker to try. */
+  /**
+   * Call after a sandbox fails to start. Probes what this machine really supports and falls back to
+   * that. Returns false if there is nothing else to try.
+   */
   fallBack(): boolean {
-    this.discardAhead();
-    // The first try can also find another way to start the same box.
-    const isNews = this.demand !== 'none' && !wasTried();
-    const real = this.demand === 'none' ? 'process' : sandboxReport().strength;
-    if (real === this.strength && !isNews) return false;
-    this.known = real;
+    this.discardPrestarted();
+    // The first probe may also find another way to start a sandbox of the same strength.
+    const isFirstProbe = this.policy !== 'none' && !wasTried();
+    const probed = this.policy === 'none' ? 'process' : sandboxReport().strength;
+    if (probed === this.strength && !isFirstProbe) return false;
+    this.knownStrength = probed;
     return true;
   }
 
-  /** Takes back a box that is ready for another file of the same owner. */
-  giveBack(box: BoxProcess, owner: string | undefined): void {
-    if (this.closed || this.left || this.files.get(box)! >= mostFiles) this.discard(box);
-    else this.left = { box, owner };
+  /** Returns a sandbox to the pool, to be reused for the same owner's next file. */
+  release(sandbox: SandboxProcess, owner: string | undefined): void {
+    if (this.closed || this.idle || this.fileCounts.get(sandbox)! >= maxFilesPerSandbox)
+      this.discard(sandbox);
+    else this.idle = { sandbox, owner };
   }
 
-  /** Ends the box that was given back: its owner has no more files. */
-  discardLeft(): void {
-    this.takeLeft(undefined);
+  /** Discards the released sandbox once its owner has no more files. */
+  discardIdle(): void {
+    this.takeIdle(undefined);
   }
 
-  /** Ends a box for good. */
-  discard(box: BoxProcess): void {
-    box.close();
-    this.living.delete(box);
+  /** Kills a sandbox and forgets it. */
+  discard(sandbox: SandboxProcess): void {
+    sandbox.close();
+    this.running.delete(sandbox);
   }
 
-  /** Ends every box; resolves when their processes are gone. */
+  /** Kills every sandbox and resolves once they have all exited. */
   async close(): Promise<void> {
     this.closed = true;
-    this.discardAhead();
-    const gone = Array.from(this.living, (box) => box.gone);
-    for (const box of this.living) this.discard(box);
+    this.discardPrestarted();
+    const gone = Array.from(this.running, (sandbox) => sandbox.exited);
+    for (const sandbox of this.running) this.discard(sandbox);
     await Promise.all(gone);
   }
 
-  private allowed(): boolean {
-    return this.demand !== 'required' || this.strength === 'bubblewrap';
+  private satisfiesPolicy(): boolean {
+    return this.policy !== 'required' || this.strength === 'bubblewrap';
   }
 
-  private discardAhead(): void {
-    if (this.ahead) this.discard(this.ahead);
-    this.ahead = undefined;
+  private discardPrestarted(): void {
+    if (this.prestarted) this.discard(this.prestarted);
+    this.prestarted = undefined;
   }
 
-  private start(): BoxProcess {
-    const { strength, door } = this;
-    const seconds = door ? 'unlimited' : cpuSeconds;
-    const box = startBox({ strength, program: this.program(), cpuSeconds: seconds, door });
-    this.living.add(box);
-    return box;
+  private start(): SandboxProcess {
+    const { strength, onDebugStream } = this;
+    const seconds = onDebugStream ? 'unlimited' : cpuSeconds;
+    const sandbox = startSandbox({
+      strength,
+      program: this.program(),
+      cpuSeconds: seconds,
+      onDebugStream,
+    });
+    this.running.add(sandbox);
+    return sandbox;
   }
 }
 

@@ -1,36 +1,35 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Duplex } from 'node:stream';
 import type { ChannelDescriptors } from '../boundary/frame.ts';
-import type { BoxCommand, Strength } from './command.ts';
+import type { SandboxCommandOptions, SandboxStrength } from './command.ts';
 
-/** How a box's process ended. */
-export interface BoxEnd {
+/** How a sandbox's process exited. */
+export interface SandboxExit {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
 }
 
-/** What a box is started with. */
-export interface BoxOptions {
-  readonly strength: Strength;
-  /** The box's program, a single file. */
+export interface SandboxOptions {
+  readonly strength: SandboxStrength;
+  /** The path of the single-file script to run in the sandbox. */
   readonly program: string;
-  /** CPU seconds after which the kernel ends it. */
-  readonly cpuSeconds: BoxCommand['cpuSeconds'];
-  /** Takes the stream by which debuggers reach the program, which must be made for them. */
-  readonly door?: ((stream: Duplex) => void) | undefined;
+  /** The CPU time after which the kernel kills the sandbox. */
+  readonly cpuSeconds: SandboxCommandOptions['cpuSeconds'];
+  /** Receives the stream that debuggers use to reach the program, which must be the debug build. */
+  readonly onDebugStream?: ((stream: Duplex) => void) | undefined;
 }
 
-/** Our side of the channel to a box. */
+/** Our side of the channel to a sandbox. */
 export interface Channel {
   readonly ends: ChannelDescriptors;
   close(): void;
 }
 
-/** What each kind of system does in its own way. */
-export interface BoxWays {
-  spawn(options: BoxOptions): ChildProcess;
+/** The sandbox operations that differ between Unix and Windows. */
+export interface SandboxPlatform {
+  spawn(options: SandboxOptions): ChildProcess;
   connect(child: ChildProcess): Channel;
   kill(child: ChildProcess): void;
-  /** How the box has ended, in the terms of Unix. */
-  readEnd(end: BoxEnd): BoxEnd;
+  /** Translates an exit status into Unix terms. */
+  normalizeExit(exit: SandboxExit): SandboxExit;
 }

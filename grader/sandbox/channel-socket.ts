@@ -1,13 +1,13 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
 
-/** Our end of the channel to a box, as a descriptor that any thread can wait on. */
+/** Our end of the channel to a sandbox, as a file descriptor that any thread can block on. */
 export interface ChannelSocket {
   readonly fd: number;
   close(): void;
 }
 
-/** What node keeps behind a socket; libuv's own names. */
+/** Node's internal libuv handle behind a socket. */
 interface StreamHandle {
   readonly fd: number;
   readStop(): void;
@@ -17,16 +17,18 @@ interface StreamHandle {
 }
 
 /**
- * Takes a child's extra stdio pipe (a socket pair on POSIX systems) away from node and makes it blocking.
- * Nothing of it has a name in the file system, so nothing can be left there or guessed. Throws when there is none.
+ * Detaches one of a child's extra stdio pipes (a socket pair on POSIX) from Node and makes it
+ * blocking. The pipe has no name in the file system, so there is nothing to leave behind or guess.
+ * Throws if the pipe doesn't exist.
  */
-export function channelSocket(child: ChildProcess, index: number): ChannelSocket {
+export function takeChannelSocket(child: ChildProcess, index: number): ChannelSocket {
   const stdio = child.stdio as unknown as ((Socket & { _handle: StreamHandle | null }) | null)[];
   const socket = stdio?.[index];
   const handle = socket?._handle;
   if (!socket || !handle) throw new Error('the channel to a child process could not be opened');
   handle.readStop();
-  // When a child ends, node reads its pipes to the end and closes them: a thread may be waiting on this one just then.
+  // Hide the socket from Node, which would drain and close it when the child exits, possibly while
+  // a thread is blocked on it.
   stdio[index] = null;
   socket._handle = null;
   handle.unref();

@@ -4,109 +4,145 @@ import { boxUser, hasSetpriv, isRoot, mostThreads, onPath } from './host.ts';
 import { systemLibraryFolders } from './libraries.ts';
 import { codeRangeMb, nodeFlags, permissionFlags } from './node-flags.ts';
 
-/** How well the learner's code is locked in, strongest first. */
-export type Strength = 'bubblewrap' | 'user' | 'process';
+/** How well the learner's code is isolated, strongest first. */
+export type SandboxStrength = 'bubblewrap' | 'user' | 'process';
 
 /**
- * The descriptors of the channel in the box: from one it reads what it is asked, to the other it writes its answers.
- * On a single one, the kernel wakes the writer each time that the reader takes something.
+ * The channel's descriptors inside the sandbox: it reads requests from one and writes responses to
+ * the other. With a single socket, the kernel would wake the writer on every read.
  */
-export const channelFds = { asked: 3, answers: 5 } as const;
-/** The descriptor by which debuggers reach a box that lets them in. */
-export const doorFd = 6;
-/** The descriptor on which the box's program is handed over: it may lie where the box's user cannot look. */
+export const channelFds = { requests: 3, responses: 5 } as const;
+/** The descriptor that debuggers use to reach a debuggable sandbox. */
+export const debugFd = 6;
+/**
+ * The program is passed as a descriptor, because the sandbox's user may not have access to its
+ * path.
+ */
 const programFd = 4;
 
-/** What a box's process is spawned with, in the order of its descriptors. What a learner's code prints goes through the channel. */
-export function boxStreams(
-  errors: 'pipe' | 'ignore',
+/**
+ * Returns the `stdio` option for spawning a sandbox. The learner's console output goes through the
+ * channel.
+ */
+export function createSandboxStdio(
+  stderr: 'pipe' | 'ignore',
   program: number,
-  hasDoor: boolean,
+  isDebuggable: boolean,
   channel: 'pipe' | number = 'pipe',
 ): StdioOptions {
   return [
     'ignore',
     'ignore',
-    errors,
+    stderr,
     channel,
     program,
     channel,
-    ...(hasDoor ? ['pipe' as const] : []),
+    ...(isDebuggable ? ['pipe' as const] : []),
   ];
 }
 
 /**
- * A clean environment: nothing to read in it, and certificates named there would slow node's start.
- * Bubblewrap hides the computer's time zone; without it, the zone must be named to be the same.
+ * Returns a minimal environment, so nothing leaks and no extra certificates slow down Node's
+ * startup. Bubblewrap hides the host's time zone, and TZ gives the same result without it.
  */
-export function boxEnvironment(): NodeJS.ProcessEnv {
+export function createSandboxEnv(): NodeJS.ProcessEnv {
   return { PATH: process.env.PATH, TZ: 'UTC' };
 }
 
-/** Megabytes of one box. Node reserves address space generously, so memory is limited by data size, not by address space. */
-const dataMb = 1024;
-/** Its other limits. */
-const limits = ['--fsize=1048576', '--nofile=64', '--core=0', '--msgqueue=0', '--memlock=0'];
 /**
- * Threads of one user, of which a node process has about 11. A box with a user of its own needs few;
- * where it is ours, all that we run counts too, and a small number would keep boxes from starting.
+ * A sandbox's memory limit. It applies to the data size rather than the address space, which Node
+ * reserves generously.
  */
-const threads = { own: 128, ours: 4096 };
-/** Where the box's own program lies inside bubblewrap. */
-const programInside = '/box.cjs';
+const dataMb = 1024;
+const otherLimits = ['--fsize=1048576', '--nofile=64', '--core=0', '--msgqueue=0', '--memlock=0'];
+/**
+ * The per-user thread limit. A Node process has about 11 threads, so a sandbox with a dedicated
+ * user needs few. If it shares our user, all our other processes count too, and a low limit would
+ * prevent it from starting.
+ */
+const maxThreads = { dedicatedUser: 128, sharedUser: 4096 };
+/** The program's path inside bubblewrap. */
+const innerProgramPath = '/box.cjs';
 
-/** How a box is started. */
-export interface BoxCommand {
-  readonly strength: Strength;
-  /** CPU seconds after which the kernel ends it, a last resort behind the watchdog. */
+export interface SandboxCommandOptions {
+  readonly strength: SandboxStrength;
+  /**
+   * The CPU time after which the kernel kills the sandbox, as a last resort if the watchdog fails.
+   */
   readonly cpuSeconds: number | 'unlimited';
-  /** How many megabytes its program may remember, where the usual ones are too few. */
-  readonly heap?: number;
-  /** Lets debuggers in: `awaited` are those without whom a learner's file does not run. Node's own permission model allows none. */
+  /** The heap limit in megabytes, if the default is too small. */
+  readonly heapMb?: number;
+  /**
+   * Lets debuggers attach: `awaited` holds the learner's file until one does, and `welcome` doesn't
+   * wait. Turns off Node's permission model, which forbids debuggers.
+   */
   readonly debuggers?: 'awaited' | 'welcome' | undefined;
 }
 
-/** The command line that starts a box; its program is read from `programFd`. */
-export function boxCommand({ strength, cpuSeconds, heap, debuggers }: BoxCommand): string[] {
+/** Builds the command line that starts a sandbox. The program is read from `programFd`. */
+export function buildSandboxCommand({
+  strength,
+  cpuSeconds,
+  heapMb,
+  debuggers,
+}: SandboxCommandOptions): string[] {
   const node = realpathSync(process.execPath);
-  // Debuggers are served by a second thread.
-  const limited = limitCommand(cpuSeconds, debuggers ? 2 : 1);
+  // A second thread serves the debuggers.
+  const limited = buildLimitCommand(cpuSeconds, debuggers ? 2 : 1);
   const flags = (file: string) => [
     ...(debuggers ? [] : permissionFlags(file, process.versions.node)),
-    ...nodeFlags(heap),
+    ...nodeFlags(heapMb),
   ];
-  const words = debuggers ? [debuggers] : [];
+  const programArgs = debuggers ? [debuggers] : [];
   if (strength === 'bubblewrap') {
-    const inside = [node, ...flags(programInside), programInside, ...words];
-    const program = ['--ro-bind-data', String(programFd), programInside];
-    return asOtherUser([...limited, ...bubblewrapCommand(inside, program)]);
+    const innerCommand = [node, ...flags(innerProgramPath), innerProgramPath, ...programArgs];
+    const program = ['--ro-bind-data', String(programFd), innerProgramPath];
+    return asOtherUser([...limited, ...buildBubblewrapCommand(innerCommand, program)]);
   }
   const program =
     process.platform === 'linux' ? `/proc/self/fd/${programFd}` : `/dev/fd/${programFd}`;
-  const outside = [node, '--preserve-symlinks-main', ...flags(program), program, ...words];
-  return asOtherUser([...limited, ...outside]);
+  const plainCommand = [
+    node,
+    '--preserve-symlinks-main',
+    ...flags(program),
+    program,
+    ...programArgs,
+  ];
+  return asOtherUser([...limited, ...plainCommand]);
 }
 
-/** What limits the command that follows it, where that can be done. `isolates` is how many threads of it run JavaScript. */
-export function limitCommand(cpuSeconds: BoxCommand['cpuSeconds'], isolates = 1): string[] {
+/**
+ * Builds the `prlimit` prefix that sets resource limits, or [] if prlimit isn't installed.
+ * `isolates` is the number of threads that run JavaScript.
+ */
+export function buildLimitCommand(
+  cpuSeconds: SandboxCommandOptions['cpuSeconds'],
+  isolates = 1,
+): string[] {
   if (!onPath('prlimit')) return [];
   const data = (dataMb + isolates * codeRangeMb()) * 2 ** 20;
-  // Shared hosts allow fewer, and nobody but root can ask for more than that.
-  const nproc = Math.min(isRoot() ? threads.own : threads.ours, mostThreads());
-  return ['prlimit', `--data=${data}`, ...limits, `--nproc=${nproc}`, `--cpu=${cpuSeconds}`];
+  // Shared hosts have a lower hard limit, which only root can raise.
+  const nproc = Math.min(
+    isRoot() ? maxThreads.dedicatedUser : maxThreads.sharedUser,
+    mostThreads(),
+  );
+  return ['prlimit', `--data=${data}`, ...otherLimits, `--nproc=${nproc}`, `--cpu=${cpuSeconds}`];
 }
 
-/** Before 0.8, as on Ubuntu 22.04, bubblewrap could not forbid that a box makes further ones in itself. */
+/** Before 0.8, as on Ubuntu 22.04, bubblewrap has no option to forbid nested user namespaces. */
 let isOldBubblewrap = false;
 
-/** From now on, boxes are started as an older bubblewrap can. */
-export function expectOldBubblewrap(): void {
+/** Omits the flags that an older bubblewrap lacks from now on. */
+export function useOldBubblewrapFlags(): void {
   isOldBubblewrap = true;
 }
 
-/** Bubblewrap around a command: own namespaces, no network, nothing to read but node and its libraries, nothing to write. */
-export function bubblewrapCommand(
-  inside: readonly string[],
+/**
+ * Wraps a command in bubblewrap: separate namespaces, no network, nothing writable, and nothing
+ * readable except Node and its libraries.
+ */
+export function buildBubblewrapCommand(
+  command: readonly string[],
   extra: readonly string[] = [],
 ): string[] {
   const node = realpathSync(process.execPath);
@@ -122,7 +158,7 @@ export function bubblewrapCommand(
     '--clearenv',
     '--hostname',
     'box',
-    ...systemLibraryFolders().flatMap(folderArguments),
+    ...systemLibraryFolders().flatMap(toMountArgs),
     '--ro-bind',
     node,
     node,
@@ -140,22 +176,23 @@ export function bubblewrapCommand(
     '--chdir',
     '/tmp',
     '--',
-    ...inside,
+    ...command,
   ];
 }
 
-function folderArguments(folder: ReturnType<typeof systemLibraryFolders>[number]): string[] {
+function toMountArgs(folder: ReturnType<typeof systemLibraryFolders>[number]): string[] {
   if ('bind' in folder) return ['--ro-bind', folder.bind, folder.bind];
   if ('link' in folder) return ['--symlink', folder.to, folder.link];
   return ['--tmpfs', folder.empty, '--remount-ro', folder.empty];
 }
 
 /**
- * The command under the box's own user when we are root, without new privileges,
- * and ended by the kernel when we end: even killed, we leave nobody behind.
+ * Wraps a command in `setpriv`, if available. The command runs as the sandbox's user if we are
+ * root, can't gain privileges, and is killed by the kernel when we exit, even if we are killed
+ * ourselves.
  */
 export function asOtherUser(command: readonly string[], user = boxUser()): string[] {
   if (!hasSetpriv()) return [...command];
-  const become = user === null ? [] : [`--reuid=${user}`, `--regid=${user}`, '--clear-groups'];
-  return ['setpriv', ...become, '--no-new-privs', '--pdeathsig', 'KILL', ...command];
+  const switchUser = user === null ? [] : [`--reuid=${user}`, `--regid=${user}`, '--clear-groups'];
+  return ['setpriv', ...switchUser, '--no-new-privs', '--pdeathsig', 'KILL', ...command];
 }

@@ -1,14 +1,14 @@
 import { type StdioOptions, spawnSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { MachineFault } from '../machine-fault.ts';
-import { asOtherUser, limitCommand } from './command.ts';
+import { asOtherUser, buildLimitCommand } from './command.ts';
 
 /** What keeps even the weakest box from starting here; null where nothing does. Takes 0.1 s. */
 export function findStartFault(): MachineFault | null {
   const node = [realpathSync(process.execPath), '-e', '0'];
   const alone = refusalOf(node);
   if (alone !== null) return new MachineFault(`Can't start another process: ${alone}`, fewer);
-  const limited = refusalOf([...limitCommand(60), ...node]);
+  const limited = refusalOf([...buildLimitCommand(60), ...node]);
   if (limited !== null) return blameProgram('prlimit', limited);
   const other = refusalOf(asOtherUser(node));
   return other === null ? null : blameProgram('setpriv', other);

@@ -1,13 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { isWindows } from '../../platform/index.ts';
-import { boxRefusal } from './box-refusal.ts';
-import { expectOldBubblewrap, type Strength } from './command.ts';
+import { probeSandbox } from './box-refusal.ts';
+import { type SandboxStrength, useOldBubblewrapFlags } from './command.ts';
 import { hasSetpriv, isNodeOpenToAll, isRoot, onPath } from './host.ts';
 import { findStartFault } from './start-fault.ts';
 
 /** What this machine can do, and why not more. */
 export interface SandboxReport {
-  readonly strength: Strength;
+  readonly strength: SandboxStrength;
   /** What was found and what it means, one sentence. */
   readonly meaning: string;
   /** What to do for a stronger box; null when there is nothing to gain. */
@@ -28,7 +28,7 @@ export function wasTried(): boolean {
 }
 
 /** The strongest box that should start here, by what is installed; costs nothing. A start that fails calls for the report. */
-export function likelyStrength(): Strength {
+export function likelyStrength(): SandboxStrength {
   if (found) return found.strength;
   if (process.platform !== 'linux' || (isRoot() && !canDropUser())) return 'process';
   if (onPath('bwrap')) return 'bubblewrap';
@@ -53,9 +53,9 @@ function probe(): SandboxReport {
 }
 
 function bubblewrapRefusal(): string | null {
-  if (boxRefusal('bubblewrap') === null) return null;
-  expectOldBubblewrap();
-  return boxRefusal('bubblewrap');
+  if (probeSandbox('bubblewrap') === null) return null;
+  useOldBubblewrapFlags();
+  return probeSandbox('bubblewrap');
 }
 
 /** Why bubblewrap made no box, and what to do, by what it said. */

@@ -3,31 +3,32 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { closeSync, openSync, realpathSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
-import type { BoxEnd, BoxOptions, BoxWays, Channel } from './box-ways.ts';
-import { boxEnvironment, channelFds } from './command.ts';
+import type { Channel, SandboxExit, SandboxOptions, SandboxPlatform } from './box-ways.ts';
+import { channelFds, createSandboxEnv } from './command.ts';
 import { nodeFlags, permissionFlags } from './node-flags.ts';
 
 /** The exit codes with which node and V8 give up, where they would use a signal elsewhere. */
 const aborts = new Set([134, 0x8000_0003]);
 
-export const windowsWays: BoxWays = {
+export const windowsWays: SandboxPlatform = {
   spawn: spawnBox,
   connect: relayChannel,
   kill: (child) => void child.kill('SIGKILL'),
-  readEnd: (end: BoxEnd) => (aborts.has(end.code ?? 0) ? { code: null, signal: 'SIGABRT' } : end),
+  normalizeExit: (end: SandboxExit) =>
+    aborts.has(end.code ?? 0) ? { code: null, signal: 'SIGABRT' } : end,
 };
 
 /** Not detached: Windows then ends the box with this process. Hidden, it has its own console, and Ctrl+C does not reach it. */
-function spawnBox({ program, door }: BoxOptions): ChildProcess {
+function spawnBox({ program, onDebugStream }: SandboxOptions): ChildProcess {
   const file = realpathSync(program);
-  const flags = [...(door ? [] : permissionFlags(file)), ...nodeFlags()];
-  const args = ['--preserve-symlinks-main', ...flags, file, ...(door ? ['awaited'] : [])];
+  const flags = [...(onDebugStream ? [] : permissionFlags(file)), ...nodeFlags()];
+  const args = ['--preserve-symlinks-main', ...flags, file, ...(onDebugStream ? ['awaited'] : [])];
   // On a plain pipe, a read that waits would hold up each write.
-  const doorStream = door ? (['overlapped'] as const) : [];
+  const doorStream = onDebugStream ? (['overlapped'] as const) : [];
   return spawn(process.execPath, args, {
     stdio: ['ignore', 'ignore', 'pipe', 'pipe', 'ignore', 'pipe', ...doorStream],
     windowsHide: true,
-    env: boxEnvironment(),
+    env: createSandboxEnv(),
   });
 }
 
@@ -37,7 +38,7 @@ function spawnBox({ program, door }: BoxOptions): ChildProcess {
  */
 function relayChannel(child: ChildProcess): Channel {
   const pipes = child.stdio as unknown as Socket[] | undefined;
-  const [asked, answers] = [pipes?.[channelFds.asked], pipes?.[channelFds.answers]];
+  const [asked, answers] = [pipes?.[channelFds.requests], pipes?.[channelFds.responses]];
   if (!asked || !answers) throw new Error('the channel to a child process could not be opened');
   for (const pipe of [asked, answers]) pipe.on('error', () => {}).unref();
   const server = createServer((ours) => {

@@ -2,7 +2,7 @@ import type { EntryFile } from '../boundary/session.ts';
 import type { Submission } from '../engine/submission/submission.ts';
 
 /** What a learner's box asks for while a simulation is played in it. */
-export type BoxFiles = Pick<Submission, 'importModule' | 'place'>;
+export type BoxFiles = Pick<Submission, 'importModule' | 'locate'>;
 
 /** A simulation with all of its parts, as files of one box. */
 export interface OneBox {
@@ -46,7 +46,7 @@ export function packOneBox({ simulation, own, references, submission }: OneBoxCo
         ? own.get(specifier)!
         : { file: `reference/${specifier}.js`, code: reference };
     },
-    place: (stack) => submission.place(stack),
+    locate: (stack) => submission.locate(stack),
   };
   return { entry: { file: stage, code }, files };
 }

@@ -4,7 +4,7 @@ import type { ThreadRequest, ThreadResponses } from '../engine/thread/protocol.t
 import { ThreadStatus } from '../engine/thread/thread-status.ts';
 import type { TimeoutKind } from '../engine/time/time-budget.ts';
 import { Watchdog } from '../engine/time/watchdog.ts';
-import type { BoxSupply } from '../sandbox/box-supply.ts';
+import type { SandboxPool } from '../sandbox/box-supply.ts';
 import type { BoxFiles } from './one-box.ts';
 
 /** A learner's part as the main thread sees it: gives its boxes, watches its time, kills what runs over it. */
@@ -17,7 +17,7 @@ export class OwnPart {
     readonly id: string,
     readonly entry: EntryFile,
     private readonly files: BoxFiles,
-    private readonly supply: BoxSupply,
+    private readonly supply: SandboxPool,
     private readonly timeLimitMs: number,
   ) {
     this.box = new CurrentBox(supply);
@@ -52,7 +52,7 @@ export class OwnPart {
 
   /** Where in the learner's own lines a stack leads: `etcd/mvcc-store.ts, line 12`; null when nowhere. */
   place(stack: string): string | null {
-    const at = this.files.place(stack);
+    const at = this.files.locate(stack);
     return at && `${at.file}, line ${at.line}`;
   }
 

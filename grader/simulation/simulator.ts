@@ -1,5 +1,5 @@
 import type { Exercise, SimulationOwner } from '../../exercises/index.ts';
-import { BoxSupply, type SandboxDemand } from '../sandbox/box-supply.ts';
+import { type SandboxPolicy, SandboxPool } from '../sandbox/box-supply.ts';
 import type { SimulationCode } from './built-simulation.ts';
 import { type Cast, type Own, partsOf, placeParts } from './cast.ts';
 import { addPlace, endOf, type Input, type Moment } from './moment.ts';
@@ -17,7 +17,7 @@ export interface SimulationRequest {
   readonly catalog: readonly Exercise[];
   /** The exercises whose parts are the learner's files below `root`; all others are references. */
   readonly own?: Own;
-  readonly sandbox?: SandboxDemand;
+  readonly sandbox?: SandboxPolicy;
 }
 
 /** A run may be this long without a word before it counts as stuck, where nothing of the learner's is watched. */
@@ -36,7 +36,7 @@ export class Simulator {
     private readonly cast: Cast<OwnPart>,
     /** Ids of the exercises whose parts it is played with, its own first. */
     readonly parts: readonly string[],
-    private readonly supply: BoxSupply,
+    private readonly supply: SandboxPool,
   ) {}
 
   /** Makes everything ready. Throws PartMissing. */
@@ -44,7 +44,7 @@ export class Simulator {
     const { home, catalog, own } = request;
     const code = await simulationCode(home);
     const exercises = partsOf(home, code.uses, catalog);
-    const supply = new BoxSupply(request.sandbox ?? 'auto');
+    const supply = new SandboxPool(request.sandbox ?? 'auto');
     const placed = await placeParts(code, exercises, own);
     const boxed = placed.own.map(
       ({ id, entry, files, timeLimitMs }) => new OwnPart(id, entry, files, supply, timeLimitMs),

@@ -14,7 +14,7 @@ const facts = {
 
 const submission = {
   hash: 'h',
-  place: () => ({ file: 'a\u001b.ts', line: 1, column: 2 }),
+  locate: () => ({ file: 'a\u001b.ts', line: 1, column: 2 }),
   quote: () => 'throw it;',
   listCode: () => [],
 };

@@ -36,7 +36,7 @@ export type GradingOutcome =
 interface PlacedSubmission {
   listCallers?(stack: string | null): number[];
   readonly hash: string;
-  place(stack: string | null): Place | null;
+  locate(stack: string | null): Place | null;
   quote(place: Place): string;
   listCode(): readonly string[];
 }
@@ -69,7 +69,7 @@ export function recordOf(facts: GradingFacts, outcome: GradingOutcome): ResultRe
     testOf(test, submission, facts.seed),
   );
   const status = statusOf(tests, run.problem);
-  const at = submission.place(run.problem?.stack ?? null);
+  const at = submission.locate(run.problem?.stack ?? null);
   const groups = earnPoints(facts.exercise.points, isOurs(status) ? [] : tests);
   const record = {
     ...base,
@@ -124,7 +124,7 @@ function placeOf(place: Place): Place {
 }
 
 function testOf(test: RawTest, submission: PlacedSubmission, seed: number): TestResult {
-  const at = submission.place(test.stack);
+  const at = submission.locate(test.stack);
   return {
     id: test.id,
     group: test.group,

@@ -102,7 +102,7 @@ export class Simulator implements Pick<InThread, keyof InThread> {
       throw new SimulationBroke(result.say === 'broke' ? result.message : 'unexpected response');
     const { stack } = result;
     const moments = [...result.moments];
-    const at = stack && this.cast.own.find(({ id }) => id === stack.part)?.files.place(stack.text);
+    const at = stack && this.cast.own.find(({ id }) => id === stack.part)?.files.locate(stack.text);
     if (at) moments.push(addPlace(moments.pop()!, `${at.file}, line ${at.line}`));
     this.last = moments.at(-1) ?? this.last;
     return moments;

@@ -4,13 +4,13 @@ import { dirname, join } from 'node:path';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../course-root.ts';
 import { Grader } from '../../engine/grader.ts';
-import type { SandboxDemand } from '../../sandbox/box-supply.ts';
+import type { SandboxPolicy } from '../../sandbox/box-supply.ts';
 import type { Threat } from './threat.ts';
 
 const [, , jobFile, demand, timeLimitMs] = process.argv;
 const threats = JSON.parse(readFileSync(jobFile!, 'utf8')) as Threat[];
 const exercise = { ...readCatalog(courseRoot)[0]!, timeLimitMs: Number(timeLimitMs) };
-const grader = Grader.open(demand as SandboxDemand);
+const grader = Grader.open(demand as SandboxPolicy);
 
 for (const threat of threats) {
   const root = workspaceOf(threat);

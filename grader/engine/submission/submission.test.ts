@@ -251,7 +251,7 @@ describe("an error's location in the learner's file", () => {
     try {
       new Function('m', script)(module.exports);
     } catch (error) {
-      return submission.place((error as Error).stack!);
+      return submission.locate((error as Error).stack!);
     }
     throw new Error('nothing was thrown');
   }
@@ -283,6 +283,6 @@ describe("an error's location in the learner's file", () => {
   ])('is null for a stack with %s', async (_, stack) => {
     const submission = new Submission(root, 'etcd/store.ts');
     await submission.readEntry();
-    expect(submission.place(stack)).toBeNull();
+    expect(submission.locate(stack)).toBeNull();
   });
 });

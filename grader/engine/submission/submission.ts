@@ -80,7 +80,7 @@ export class Submission {
    * Maps a stack trace from the sandbox to its first location in the learner's source files,
    * preferring lines that the learner wrote over provided ones.
    */
-  place(stack: string | null): Place | null {
+  locate(stack: string | null): Place | null {
     const locations = this.listLocations(stack);
     return locations.find((location) => !this.isProvidedLine(location)) ?? locations[0] ?? null;
   }
@@ -90,7 +90,7 @@ export class Submission {
    * nearest first.
    */
   listCallers(stack: string | null): number[] {
-    const errorLocation = this.place(stack);
+    const errorLocation = this.locate(stack);
     const callers = this.listLocations(stack).filter(
       (location) =>
         location.file === errorLocation?.file &&

@@ -40,7 +40,7 @@ export interface GradeCommand {
   /** What the sandbox should watch during that test. */
   readonly watching?: WatchMode;
   /** Leave the sandbox ready to be reused for another file. */
-  readonly leaveBox: boolean;
+  readonly reuseSandbox: boolean;
 }
 
 /** Main thread -> suite thread: list a suite's tests without running them. */

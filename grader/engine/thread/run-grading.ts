@@ -55,7 +55,7 @@ export async function runGrading(
   const run = watched
     ? { ...suiteRun, tests: suiteRun.tests.map((test) => ({ ...test, watched })) }
     : suiteRun;
-  return { run, sandboxReusable: command.leaveBox && session.releaseSandbox() };
+  return { run, sandboxReusable: command.reuseSandbox && session.releaseSandbox() };
 }
 
 /** Exposes what the current test has recorded: its calls and the suite's attachments. */

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { BoxProcess } from '../../sandbox/box-process.ts';
+import type { SandboxProcess } from '../../sandbox/box-process.ts';
 import { ThreadStatus } from '../thread/thread-status.ts';
 import type { TimeoutKind } from './time-budget.ts';
 import { Watchdog } from './watchdog.ts';
@@ -11,7 +11,7 @@ afterEach(() => {
 });
 
 /** The kernel knows nothing about this pid, like any pid on a system without /proc. */
-const sandbox = { pid: 2 ** 30 } as BoxProcess;
+const sandbox = { pid: 2 ** 30 } as SandboxProcess;
 
 /**
  * Watches an endless call on a machine where a process gets `share` of a core. Returns the seconds

@@ -1,4 +1,4 @@
-import type { BoxProcess } from '../../sandbox/box-process.ts';
+import type { SandboxProcess } from '../../sandbox/box-process.ts';
 import { Pacer } from '../../sandbox/pacer.ts';
 import { isThreadAsleep, ProcessTree } from '../../sandbox/process-tree.ts';
 import type { ThreadStatus } from '../thread/thread-status.ts';
@@ -26,7 +26,7 @@ export class Watchdog {
   }
 
   /** Sets the sandbox whose time is charged from now on. Pass null while no sandbox is ready. */
-  track(sandbox: BoxProcess | null): void {
+  track(sandbox: SandboxProcess | null): void {
     this.tree = sandbox?.pid === undefined ? null : new ProcessTree(sandbox.pid);
   }
 

@@ -15,7 +15,7 @@ import {
   readReferenceSource,
 } from '../../../grader/engine/testing/exercises.ts';
 import { type ResultRecord, sandboxReport } from '../../../grader/index.ts';
-import { groupRows } from '../../../grader/report/graded.ts';
+import { getGroupRows } from '../../../grader/report/graded.ts';
 
 const program = builtFile('course.js');
 const boxed = (await sandboxReport()).strength === 'bubblewrap';
@@ -97,7 +97,7 @@ describe.skipIf(!boxed)('at home and in a class', () => {
 function pickVerdict({ durationMs, typeErrors, ...record }: ResultRecord, exercise: Exercise) {
   return {
     ...record,
-    groups: groupRows({ exercise, record: { durationMs, typeErrors, ...record } }),
+    groups: getGroupRows({ exercise, record: { durationMs, typeErrors, ...record } }),
   };
 }
 

@@ -1,4 +1,4 @@
-import { type FailureParts, formatCallers, numberCode } from '../../../../../grader/index.ts';
+import { addLineNumbers, type FailureParts, formatCallers } from '../../../../../grader/index.ts';
 import {
   indentLines,
   type Line,
@@ -124,7 +124,7 @@ function placeRows(
   most: number,
 ): Line[] {
   if (!at) return [];
-  const quoted = wrapRecordText(code ? numberCode(code, at.line) : '', width);
+  const quoted = wrapRecordText(code ? addLineNumbers(code, at.line) : '', width);
   const place = [placeSpan(at, setting), { text: formatCallers(calledFrom) }];
   return [
     ...(calledFrom ? wrapLine(place, width) : [place.slice(0, 1)]),

@@ -1,4 +1,4 @@
-import { breakValue } from '../../../../../grader/index.ts';
+import { wrapValueLine } from '../../../../../grader/index.ts';
 import type { Meaning } from '../../../../../text/index.ts';
 import {
   cutAtWord,
@@ -35,7 +35,7 @@ export function wrapValueText(text: string, width: number): Line[] {
 
 /** The same for one line that has looks. A field that is wider than a row is wrapped as prose. */
 export function wrapValue(spans: Line, width: number): Line[] {
-  return breakValue(plainText(spans), width).flatMap(({ from, to, indent }) =>
+  return wrapValueLine(plainText(spans), width).flatMap(({ from, to, indent }) =>
     indentLines(wrapLine(sliceLine(spans, from, to), width - indent), ' '.repeat(indent)),
   );
 }

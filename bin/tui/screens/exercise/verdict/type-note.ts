@@ -1,4 +1,4 @@
-import { likelyTypeError, tellTypeError } from '../../../../../grader/index.ts';
+import { findLikelyTypeError, formatTypeError } from '../../../../../grader/index.ts';
 import { type Line, line, wrapLine } from '../../../../../text/index.ts';
 import type { ResultRecord } from '../../../ports.ts';
 import { words } from '../wording.ts';
@@ -12,8 +12,8 @@ export const typeNoteRows = 2;
 /** The type error that is most likely the cause of the selected failure, or else of the first one. */
 export function typeNote(record: ResultRecord, folds: Folds, width: number): Line[] {
   const test = record.tests.find((each) => isSelected(each, folds)) ?? firstFailure(record);
-  const error = test && likelyTypeError(test, record.typeErrors);
+  const error = test && findLikelyTypeError(test, record.typeErrors);
   if (!error || folds.unfolded.includes(typeErrorsId)) return [];
-  const text = words.typeError(tellTypeError(error), record.typeErrors!.length - 1);
+  const text = words.typeError(formatTypeError(error), record.typeErrors!.length - 1);
   return cutRows(wrapLine(line(text, 'muted'), width), typeNoteRows, width);
 }

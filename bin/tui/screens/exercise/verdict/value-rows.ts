@@ -1,4 +1,8 @@
-import { isReceivedInMessage, joinAlike, namePlace } from '../../../../../grader/index.ts';
+import {
+  isReceivedInMessage,
+  mergeDifferences,
+  withReadablePath,
+} from '../../../../../grader/index.ts';
 import { type Line, plainText, span, wrapLine } from '../../../../../text/index.ts';
 import type { Difference, TestResult } from '../../../ports.ts';
 import { words } from '../wording.ts';
@@ -23,7 +27,7 @@ type Fit = (most: number, mostTold?: number) => Line[];
 
 /** Where what came is not what was expected; both as a whole where that says it best. */
 export function fitValues(test: TestResult, width: number): Fit {
-  const differences = joinAlike((test.differences ?? []).map(namePlace));
+  const differences = mergeDifferences((test.differences ?? []).map(withReadablePath));
   if (differences.length === 0) return fitWhole(test, width);
   const places = differences.slice(0, mostPlaces).map((each) => fitPlace(each, width));
   return (most, mostTold = mostPlaces) => {

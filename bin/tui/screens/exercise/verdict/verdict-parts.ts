@@ -1,9 +1,9 @@
 import {
+  addLineNumbers,
   type JudgedStep,
   judgeTests,
   listAdvice,
   nextStep,
-  numberCode,
   stepInFront,
 } from '../../../../../grader/index.ts';
 import {
@@ -128,7 +128,7 @@ function titleLines(record: ResultRecord, steps: readonly JudgedStep[]): Line[] 
 function problemPart({ problem }: ResultRecord, setting: VerdictSetting): Fold[] {
   if (!problem) return [];
   const { code } = problem;
-  const quoted = code && problem.at ? numberCode(code, problem.at.line).split('\n') : [];
+  const quoted = code && problem.at ? addLineNumbers(code, problem.at.line).split('\n') : [];
   const at = problem.at ? [[span('at  ', 'muted'), placeSpan(problem.at, setting)]] : [];
   const lines = [
     ...wrapLine([span(problemAdvice(problem.kind), 'strong')], setting.width - 2),
