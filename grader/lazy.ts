@@ -67,4 +67,4 @@ export const mutateAccepted = lazy(
  * Formats graded exercises for an external system. `root` is the workspace's path in the
  * repository, with a trailing `/`.
  */
-export const reportAs = lazy(async () => (await import('./report/report-as.ts')).formatReport);
+export const reportAs = lazy(async () => (await import('./report/format-report.ts')).formatReport);

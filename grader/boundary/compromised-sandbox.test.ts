@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { Grader } from '../engine/grader.ts';
 import { hiddenMarkers } from '../engine/testing/markers.ts';
 import { Workspace } from '../engine/testing/workspace.ts';
-import { SandboxPool } from '../sandbox/box-supply.ts';
+import { SandboxPool } from '../sandbox/sandbox-pool.ts';
 
 // These tests assume that learner code has taken over its whole process. Each one replaces the
 // sandbox with a script that sends whatever it likes over the channel. Such a script must never be

@@ -8,7 +8,7 @@ import { loadSuiteCode } from '../engine/suite/suite-code.ts';
 import { SuiteThread } from '../engine/suite-thread.ts';
 import type { GradeCommand } from '../engine/thread/protocol.ts';
 import type { RawTest } from '../engine/thread/raw-run.ts';
-import { type SandboxPolicy, SandboxPool } from '../sandbox/box-supply.ts';
+import { type SandboxPolicy, SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { DebugPort } from './debug-port.ts';
 
 /** A test that is run again for a debugger. */

@@ -1,6 +1,6 @@
 // What a learner's file finds around it is the same on each computer, or the record says why not.
 import { afterAll, expect, it } from 'vitest';
-import { SandboxPool } from '../sandbox/box-supply.ts';
+import { SandboxPool } from '../sandbox/sandbox-pool.ts';
 import { blameOldNode } from '../verdict/newer-node.ts';
 import { Grader } from './grader.ts';
 import { notebook, readReferenceSource } from './testing/exercises.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { SandboxPool } from '../sandbox/box-supply.ts';
+import { SandboxPool } from '../sandbox/sandbox-pool.ts';
 import { CurrentBox } from './current-box.ts';
 import type { Submission } from './submission/submission.ts';
 

@@ -1,8 +1,8 @@
 import type { ChannelDescriptors } from '../boundary/frame.ts';
 import type { SandboxLoss } from '../boundary/sandbox-loss.ts';
-import type { SandboxProcess } from '../sandbox/box-process.ts';
-import type { SandboxPool } from '../sandbox/box-supply.ts';
 import { afterOwnTime } from '../sandbox/own-time.ts';
+import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
+import type { SandboxProcess } from '../sandbox/sandbox-process.ts';
 import { findStartFault } from '../sandbox/start-fault.ts';
 import { lossOf } from './loss.ts';
 import type { Submission } from './submission/submission.ts';

@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import type { SandboxPolicy, SandboxPool } from '../sandbox/box-supply.ts';
+import type { SandboxPolicy, SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { defaultSeed, type GradingOutcome, recordOf } from '../verdict/result.ts';
 import { explainFailure, type RunAgain } from './causes/explain-failure.ts';

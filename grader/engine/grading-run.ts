@@ -1,6 +1,6 @@
-import type { SandboxPool } from '../sandbox/box-supply.ts';
 import { descendantsOf } from '../sandbox/process-tree.ts';
 import { keepOnProcessor } from '../sandbox/processors.ts';
+import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
 import { CurrentBox } from './current-box.ts';
 import type { Submission } from './submission/submission.ts';
 import type { SuiteThread, ThreadHost } from './suite-thread.ts';

@@ -1,4 +1,4 @@
-import { type SandboxPolicy, SandboxPool } from '../sandbox/box-supply.ts';
+import { type SandboxPolicy, SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { GradingRun, type RunOptions, type RunOutcome } from './grading-run.ts';
 import type { Submission } from './submission/submission.ts';

@@ -1,10 +1,10 @@
 import type { ResultRecord } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
+import { escapeMarkdown, formatCodeBlock } from './escape-markdown.ts';
 import { formatFailure } from './format-failure.ts';
-import { type GradedExercise, getGroupRows } from './graded.ts';
-import { escapeMarkdown, formatCodeBlock } from './markdown-text.ts';
-import { describeSkippedTests, describeWaitingTests } from './not-decided.ts';
-import { getVerdictLabel, getVerdictSymbol } from './verdict-words.ts';
+import { type GradedExercise, getGroupRows } from './graded-exercise.ts';
+import { describeSkippedTests, describeWaitingTests } from './pending-tests.ts';
+import { getVerdictLabel, getVerdictSymbol } from './verdict-label.ts';
 import { wording } from './wording.ts';
 
 const maxDetailedFailures = 5;

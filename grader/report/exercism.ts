@@ -2,7 +2,7 @@ import { makeVisible } from '../../text/index.ts';
 import type { TestResult } from '../verdict/record.ts';
 import { stepWaitedFor } from '../verdict/rules/judge-tests.ts';
 import { formatFailure } from './format-failure.ts';
-import { type GradedExercise, isGraderFailure } from './graded.ts';
+import { type GradedExercise, isGraderFailure } from './graded-exercise.ts';
 import { wording } from './wording.ts';
 
 /** Exercism's limits, in characters. */

@@ -2,10 +2,10 @@ import type { Difference, TestResult } from '../verdict/record.ts';
 import { formatRuleNumbers, type Rule } from './brief-rules.ts';
 import { chooseCalls } from './choose-calls.ts';
 import { type FailureParts, splitFailure } from './failure-parts.ts';
-import { mergeDifferences } from './join-alike.ts';
-import { withReadablePath } from './name-place.ts';
-import { addLineNumbers } from './number-code.ts';
+import { addLineNumbers } from './line-numbers.ts';
+import { mergeDifferences } from './merge-differences.ts';
 import { type Paint, plainPaint, type Tone } from './paint.ts';
+import { withReadablePath } from './readable-path.ts';
 import { wording } from './wording.ts';
 import { wrapValueLines } from './wrap-value.ts';
 

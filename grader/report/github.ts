@@ -1,10 +1,10 @@
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
+import { escapeMarkdown } from './escape-markdown.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
 import { formatFailure } from './format-failure.ts';
-import type { GradedExercise } from './graded.ts';
-import { escapeMarkdown } from './markdown-text.ts';
-import { getVerdictLabel, getVerdictSymbol } from './verdict-words.ts';
+import type { GradedExercise } from './graded-exercise.ts';
+import { getVerdictLabel, getVerdictSymbol } from './verdict-label.ts';
 import { wording } from './wording.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { makeVisible } from '../../text/index.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
 import { formatFailure } from './format-failure.ts';
-import { type GradedExercise, getGroupRows, isGraderFailure } from './graded.ts';
-import { describeSkippedTests, describeWaitingTests } from './not-decided.ts';
+import { type GradedExercise, getGroupRows, isGraderFailure } from './graded-exercise.ts';
+import { describeSkippedTests, describeWaitingTests } from './pending-tests.ts';
 import { wording } from './wording.ts';
 
 const maxOutputChars = 10_000;

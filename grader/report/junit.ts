@@ -2,7 +2,7 @@ import { type Markup, markup } from '../../text/index.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { stepWaitedFor } from '../verdict/rules/judge-tests.ts';
 import { formatFailure } from './format-failure.ts';
-import { type GradedExercise, isGraderFailure } from './graded.ts';
+import { type GradedExercise, isGraderFailure } from './graded-exercise.ts';
 import { wording } from './wording.ts';
 
 /** One learner's exercises. `name`, unless empty, prefixes each suite's name. */

@@ -4,11 +4,11 @@ import { findBlockingTests } from '../verdict/rules/group-points.ts';
 import { isFailure, stepWaitedFor } from '../verdict/rules/judge-tests.ts';
 import type { Rule } from './brief-rules.ts';
 import { formatFailure } from './format-failure.ts';
-import { getGroupRows, isInProgress, type ReportedExercise } from './graded.ts';
-import { describeSkippedTests, describeWaitingTests } from './not-decided.ts';
+import { getGroupRows, isInProgress, type ReportedExercise } from './graded-exercise.ts';
 import { type Paint, plainPaint } from './paint.ts';
-import { findLikelyTypeError, formatTypeError } from './type-remarks.ts';
-import { getVerdictLabel, getVerdictSymbol } from './verdict-words.ts';
+import { describeSkippedTests, describeWaitingTests } from './pending-tests.ts';
+import { findLikelyTypeError, formatTypeError } from './type-errors.ts';
+import { getVerdictLabel, getVerdictSymbol } from './verdict-label.ts';
 import { wording } from './wording.ts';
 
 export interface TextOptions {

@@ -2,7 +2,7 @@ import { countNoun } from '../../text/words.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import type { TestsState } from '../verdict/rules/judge-tests.ts';
 import type { Step } from '../verdict/rules/steps.ts';
-import { addLineNumbers } from './number-code.ts';
+import { addLineNumbers } from './line-numbers.ts';
 
 /** All the text that reports use to describe a verdict. */
 export const wording = {

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { isWindows } from '../../platform/index.ts';
-import { probeSandbox } from './box-refusal.ts';
 import { type SandboxStrength, useOldBubblewrapFlags } from './command.ts';
 import { hasSetpriv, isNodeOpenToAll, isRoot, onPath } from './host.ts';
+import { probeSandbox } from './probe-sandbox.ts';
 import { findStartFault } from './start-fault.ts';
 
 /** What this machine can do, and why not more. */

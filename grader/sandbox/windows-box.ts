@@ -3,9 +3,9 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { closeSync, openSync, realpathSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
-import type { Channel, SandboxExit, SandboxOptions, SandboxPlatform } from './box-ways.ts';
 import { channelFds, createSandboxEnv } from './command.ts';
 import { nodeFlags, permissionFlags } from './node-flags.ts';
+import type { Channel, SandboxExit, SandboxOptions, SandboxPlatform } from './sandbox-platform.ts';
 
 /** The exit codes with which node and V8 give up, where they would use a signal elsewhere. */
 const aborts = new Set([134, 0x8000_0003]);

@@ -4,7 +4,7 @@ import type { ThreadRequest, ThreadResponses } from '../engine/thread/protocol.t
 import { ThreadStatus } from '../engine/thread/thread-status.ts';
 import type { TimeoutKind } from '../engine/time/time-budget.ts';
 import { Watchdog } from '../engine/time/watchdog.ts';
-import type { SandboxPool } from '../sandbox/box-supply.ts';
+import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { BoxFiles } from './one-box.ts';
 
 /** A learner's part as the main thread sees it: gives its boxes, watches its time, kills what runs over it. */

@@ -1,5 +1,5 @@
 import type { Exercise, SimulationOwner } from '../../exercises/index.ts';
-import { type SandboxPolicy, SandboxPool } from '../sandbox/box-supply.ts';
+import { type SandboxPolicy, SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { SimulationCode } from './built-simulation.ts';
 import { type Cast, type Own, partsOf, placeParts } from './cast.ts';
 import { addPlace, endOf, type Input, type Moment } from './moment.ts';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../course-root.ts';
 import { Grader } from '../../engine/grader.ts';
-import type { SandboxPolicy } from '../../sandbox/box-supply.ts';
+import type { SandboxPolicy } from '../../sandbox/sandbox-pool.ts';
 import type { Threat } from './threat.ts';
 
 const [, , jobFile, demand, timeLimitMs] = process.argv;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { SandboxProcess } from '../../sandbox/box-process.ts';
+import type { SandboxProcess } from '../../sandbox/sandbox-process.ts';
 import { ThreadStatus } from '../thread/thread-status.ts';
 import type { TimeoutKind } from './time-budget.ts';
 import { Watchdog } from './watchdog.ts';

@@ -1,6 +1,6 @@
-import type { SandboxProcess } from '../../sandbox/box-process.ts';
 import { Pacer } from '../../sandbox/pacer.ts';
 import { isThreadAsleep, ProcessTree } from '../../sandbox/process-tree.ts';
+import type { SandboxProcess } from '../../sandbox/sandbox-process.ts';
 import type { ThreadStatus } from '../thread/thread-status.ts';
 import { sampleIntervalMs, TimeBudget, type TimeLimits, type TimeoutKind } from './time-budget.ts';
 

@@ -15,7 +15,7 @@ import {
   readReferenceSource,
 } from '../../../grader/engine/testing/exercises.ts';
 import { type ResultRecord, sandboxReport } from '../../../grader/index.ts';
-import { getGroupRows } from '../../../grader/report/graded.ts';
+import { getGroupRows } from '../../../grader/report/graded-exercise.ts';
 
 const program = builtFile('course.js');
 const boxed = (await sandboxReport()).strength === 'bubblewrap';

@@ -4,7 +4,7 @@ import { madeExercise as exercise, madeRecord } from '../verdict/testing/made-re
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
 import { toExercismResults } from './exercism.ts';
 import { formatGithubAnnotations, formatGithubSummary } from './github.ts';
-import type { GradedExercise } from './graded.ts';
+import type { GradedExercise } from './graded-exercise.ts';
 import { toGradescopeResults } from './gradescope.ts';
 import { formatJunitXml } from './junit.ts';
 

@@ -1,6 +1,6 @@
 import { toExercismResults } from './exercism.ts';
 import { formatGithubAnnotations } from './github.ts';
-import type { GradedExercise } from './graded.ts';
+import type { GradedExercise } from './graded-exercise.ts';
 import { toGradescopeResults } from './gradescope.ts';
 import { formatJunitXml } from './junit.ts';
 import { formatLinesReport } from './lines.ts';

@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
-import { type SandboxProcess, startSandbox } from './box-process.ts';
-import { getSandboxProgram } from './box-program.ts';
 import type { SandboxStrength } from './command.ts';
+import { type SandboxProcess, startSandbox } from './sandbox-process.ts';
+import { getSandboxProgram } from './sandbox-program.ts';
 import { likelyStrength, sandboxReport, wasTried } from './strength.ts';
 
 /**

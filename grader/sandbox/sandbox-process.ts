@@ -4,7 +4,6 @@ import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { isWindows } from '../../platform/index.ts';
 import type { ChannelDescriptors } from '../boundary/frame.ts';
-import type { Channel, SandboxExit, SandboxOptions, SandboxPlatform } from './box-ways.ts';
 import { takeChannelSocket } from './channel-socket.ts';
 import {
   buildSandboxCommand,
@@ -16,6 +15,7 @@ import {
 } from './command.ts';
 import { interruptNode } from './interrupt-node.ts';
 import { killGroup } from './kill-group.ts';
+import type { Channel, SandboxExit, SandboxOptions, SandboxPlatform } from './sandbox-platform.ts';
 import { windowsWays } from './windows-box.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { closeSync, openSync } from 'node:fs';
-import { getSandboxProgram } from './box-program.ts';
 import { buildSandboxCommand, createSandboxStdio, type SandboxStrength } from './command.ts';
+import { getSandboxProgram } from './sandbox-program.ts';
 import { refusalOf } from './start-fault.ts';
 
 /**

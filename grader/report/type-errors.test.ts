@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findLikelyTypeError } from './type-remarks.ts';
+import { findLikelyTypeError } from './type-errors.ts';
 
 const at = (line: number) => ({ file: 'a.ts', line, column: 1 });
 const unknownProperty = "TS2339: Property 'x' does not exist on type 'Pod'.";

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mergeDifferences } from './join-alike.ts';
+import { mergeDifferences } from './merge-differences.ts';
 
 it('merges the same difference at several paths into one', () => {
   const mismatch = { expected: 'true', received: 'false' };

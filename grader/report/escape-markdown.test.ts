@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { marked } from 'marked';
 import { expect, it } from 'vitest';
-import { escapeMarkdown, formatBlockQuote } from './markdown-text.ts';
+import { escapeMarkdown, formatBlockQuote } from './escape-markdown.ts';
 
 it.each([
   'Week 1: Anne-Marie (etcd/mvcc-store)',

@@ -1,5 +1,5 @@
 import type { ResultRecord } from '../verdict/record.ts';
-import { isInProgress } from './graded.ts';
+import { isInProgress } from './graded-exercise.ts';
 import { wording } from './wording.ts';
 
 /** Returns a symbol for the verdict that works without color. */
