@@ -10,7 +10,7 @@ export type { DeclaredExports } from './boundary/declared/declared-type.ts';
 export { ChannelClosed } from './boundary/frame.ts';
 export type { ModuleFile, ModuleResponse, Reply, SandboxQuery } from './boundary/protocol.ts';
 export { timers } from './boundary/realm/inside/timers.ts';
-export type { Compiled } from './boundary/realm/outside.ts';
+export type { CompiledFunction } from './boundary/realm/outside.ts';
 export { installPolyfills } from './boundary/realm/polyfills/install.ts';
 export { createRemoteModule } from './boundary/remote-module.ts';
 export { captureOutput, outputStream } from './boundary/sandbox-console.ts';

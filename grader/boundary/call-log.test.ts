@@ -7,8 +7,8 @@ import type { Outcome } from './protocol.ts';
 import { Tag, tagged, type Wire } from './wire.ts';
 
 const names = {
-  learners: () => 'store',
-  suites: (id: number) => (id === 1 ? 'the callback' : undefined),
+  getLearnerName: () => 'store',
+  getSuiteName: (id: number) => (id === 1 ? 'the callback' : undefined),
 };
 interface TestCall {
   readonly by?: LoggedCall['by'];

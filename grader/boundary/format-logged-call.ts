@@ -5,9 +5,9 @@ import { getTag, type Reference, Tag, type Wire } from './wire.ts';
 
 /** Looks up the display names of objects by id, for the learner's side and the suite's side. */
 export interface ObjectNames {
-  learners(id: number): string;
+  getLearnerName(id: number): string;
   /** Returns undefined if the object has no name. */
-  suites(id: number): string | undefined;
+  getSuiteName(id: number): string | undefined;
 }
 
 /** Formats a value in about `maxChars` characters, always keeping `highlights` visible. */
@@ -62,9 +62,9 @@ export function formatLoggedCall(
   const largeValueCount = (args ?? []).filter((item) => Array.isArray(item)).length + 1;
   const charsPerValue = Math.max(minCharsPerValue, Math.floor(maxChars / largeValueCount));
   const print = (value: unknown) => formatValue(value, charsPerValue, highlights);
-  const suites = (id: number) => names.suites(id) ?? 'an object from the test';
-  const toSandbox = createDisplayHooks(names.learners, names.suites);
-  const fromSandbox = createDisplayHooks(suites, () => undefined);
+  const getNameOrDefault = (id: number) => names.getSuiteName(id) ?? 'an object from the test';
+  const toSandbox = createDisplayHooks(names.getLearnerName, names.getSuiteName);
+  const fromSandbox = createDisplayHooks(getNameOrDefault, () => undefined);
   const argumentHooks = by === 'learner' ? fromSandbox : toSandbox;
   const resultHooks = by === 'test' ? fromSandbox : toSandbox;
   const threw = outcome && 'threw' in outcome;

@@ -78,7 +78,7 @@ export function runRemoteCalls(steps: readonly BatchStep[]): unknown[] | undefin
   return new Proxy(results, {
     get: (target, key) => {
       const i = typeof key === 'string' ? Number(key) : Number.NaN;
-      if (i > readTracker.lookedAt) readTracker.lookedAt = i;
+      if (i > readTracker.lastReadIndex) readTracker.lastReadIndex = i;
       return Reflect.get(target, key);
     },
   });
@@ -103,7 +103,7 @@ function prepareBatch(steps: readonly BatchStep[], remotes: readonly (RemoteHand
     steps: steps.map((step, i) => encodeStep(step, remotes[i]!, sender)),
   } as const;
   const getStepLabels = () => steps.map((step, i) => formatStepLabel(step, remotes[i]!, remotes));
-  return { sender, message, labels: { getStepLabels, readTracker: { lookedAt: -1 } } };
+  return { sender, message, labels: { getStepLabels, readTracker: { lastReadIndex: -1 } } };
 }
 
 function resolveTarget(on: StepTarget): RemoteHandle | number | undefined {

@@ -1,14 +1,14 @@
 import * as kitModule from 'course/kit';
 import { narrowExports } from './declared/narrow-exports.ts';
 import type { ModuleFile, ModuleResponse, SandboxQuery } from './protocol.ts';
-import type { Outside } from './realm/outside.ts';
+import type { RealmHost } from './realm/outside.ts';
 
 type Exports = Record<string, unknown>;
 
 /** A plain copy is faster than the module namespace, which has a getter for each export. */
 const kit = Object.freeze({ ...kitModule });
 
-type Compile = Outside['compile'];
+type Compile = RealmHost['compile'];
 
 /** Thrown when a learner's import can't be resolved or points outside the submission. */
 class ImportError extends Error {

@@ -1,6 +1,6 @@
 import { missingExportError, missingFunctionError } from './missing-member.ts';
 import type { ModuleFile, Outcome, Request, SandboxQuery, Step, Target } from './protocol.ts';
-import type { Outside } from './realm/outside.ts';
+import type { RealmHost } from './realm/outside.ts';
 import { CallWatcher } from './sandbox-call-watcher.ts';
 import { createModuleLoader } from './sandbox-modules.ts';
 import { Side } from './side.ts';
@@ -33,7 +33,7 @@ export interface ParsedFrame {
  */
 export function createRequestHandler(
   query: (message: SandboxQuery) => ParsedFrame,
-  compile: Outside['compile'],
+  compile: RealmHost['compile'],
 ): (request: Request, isPlain: boolean) => string {
   const file = new LearnerFile(query, compile);
   return (request, isPlain) => file.handleRequest(request, isPlain);
@@ -50,7 +50,7 @@ class LearnerFile {
 
   constructor(
     private readonly query: (message: SandboxQuery) => ParsedFrame,
-    private readonly compile: Outside['compile'],
+    private readonly compile: RealmHost['compile'],
   ) {
     this.modules = this.createLoader();
     this.side = new Side({

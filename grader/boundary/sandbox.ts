@@ -2,7 +2,7 @@
 import { compileFunction } from 'node:vm';
 import { closeScriptDescriptor } from './close-script-descriptor.ts';
 import { FrameStream } from './frame.ts';
-import type { Compiled } from './realm/outside.ts';
+import type { CompiledFunction } from './realm/outside.ts';
 import { serveFiles } from './serve-files.ts';
 
 const channel = { read: 3, write: 5 };
@@ -11,5 +11,8 @@ closeScriptDescriptor();
 serveFiles(
   new FrameStream(channel),
   (realm, code, file, names) =>
-    compileFunction(code, [...names], { filename: file, parsingContext: realm }) as Compiled,
+    compileFunction(code, [...names], {
+      filename: file,
+      parsingContext: realm,
+    }) as CompiledFunction,
 );

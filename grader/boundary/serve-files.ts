@@ -1,14 +1,17 @@
 import { constants, createContext, Script } from 'node:vm';
 import { ChannelClosed, type FrameStream } from './frame.ts';
-import { makeOuterConsole } from './realm/outer-console.ts';
-import { outerTools } from './realm/outer-tools.ts';
-import type { Compiled, Outside } from './realm/outside.ts';
+import { createHostConsole } from './realm/outer-console.ts';
+import { hostFunctions } from './realm/outer-tools.ts';
+import type { CompiledFunction, RealmHost } from './realm/outside.ts';
 import { realmProgram } from './realm/program.ts';
 import { lockDown } from './sandbox-lockdown.ts';
 import { WireError } from './wire.ts';
 
 /** Compiles a function body inside a realm. */
-export type RealmCompiler = (realm: object, ...text: Parameters<Outside['compile']>) => Compiled;
+export type RealmCompiler = (
+  realm: object,
+  ...text: Parameters<RealmHost['compile']>
+) => CompiledFunction;
 
 const exit = process.exit.bind(process);
 const { getBuiltinModule } = process;
@@ -33,12 +36,12 @@ function serveInRealm(program: Script, frames: FrameStream, compileInRealm: Real
   // Without DONT_CONTEXTIFY, as on Node 22.0 to 22.7, every access to a global is a hundred times
   // slower.
   const realm = createContext(constants?.DONT_CONTEXTIFY as unknown as undefined);
-  const serve = program.runInContext(realm) as (outside: Outside) => void;
+  const serve = program.runInContext(realm) as (outside: RealmHost) => void;
   serve({
-    tools: outerTools,
+    functions: hostFunctions,
     receive: () => runOrExit(() => frames.receive()),
     send: (text) => runOrExit(() => trySend(frames, text)),
-    format: makeOuterConsole(),
+    format: createHostConsole(),
     compile: (code, file, names) => compileInRealm(realm, code, file, names),
     crypto: () => getBuiltinModule('node:crypto'),
   });

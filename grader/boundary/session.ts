@@ -85,7 +85,7 @@ export class Session implements Sender, CallbackSession {
   private channel: SessionChannel | undefined;
   private depth = 0;
   /** The callbacks in progress. `hasNestedCalls` is set once something is logged during one. */
-  private answering: { amid: boolean }[] = [];
+  private activeCallbacks: { hasNestedCalls: boolean }[] = [];
   private readonly callbacks = new SuiteCallbacks(this);
   /**
    * Names for the call log, by object id: first for the learner's objects, then for the suite's.
@@ -119,7 +119,7 @@ export class Session implements Sender, CallbackSession {
     this.log.clear();
     this.printed = '';
     this.sawPromise = false;
-    this.answering = [];
+    this.activeCallbacks = [];
     this.callbacks.takeFailure();
     this.lost = undefined;
     this.channel?.startTest();
@@ -217,8 +217,8 @@ export class Session implements Sender, CallbackSession {
    */
   logSuiteCall(label: string, args: Wire, value: Wire): void {
     const text = stringify({ args, value });
-    for (const call of this.answering) call.amid = true;
-    const by = this.answering.length > 0 ? 'meanwhile' : 'suite';
+    for (const call of this.activeCallbacks) call.hasNestedCalls = true;
+    const by = this.activeCallbacks.length > 0 ? 'meanwhile' : 'suite';
     this.addToLog(by, label, () => parse(text).args).outcome = () => parse(text);
   }
 
@@ -269,11 +269,11 @@ export class Session implements Sender, CallbackSession {
   logCallback(ref: number, member: string, queryText: string): (outcome: string) => void {
     const label = formatMemberLabel(this.suiteLabels.get(ref), member);
     const call = this.addToLog('learner', label, () => parse(queryText).args);
-    const callback = { amid: false };
-    this.answering.push(callback);
+    const callback = { hasNestedCalls: false };
+    this.activeCallbacks.push(callback);
     return (outcome) => {
-      this.answering.pop();
-      const entry = callback.amid ? this.addToLog('answer', label, null) : call;
+      this.activeCallbacks.pop();
+      const entry = callback.hasNestedCalls ? this.addToLog('answer', label, null) : call;
       entry.outcome = () => parse(outcome);
       // Only objects with methods get a name, and they are always tagged.
       if (outcome.includes(escapedTagMarker)) labelResult(this.suiteLabels, label, parse(outcome));

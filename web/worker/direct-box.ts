@@ -1,5 +1,10 @@
 import { compileFunction } from 'node:vm';
-import type { Compiled, Reply, SandboxProvider, SandboxQuery } from '../../grader/browser.ts';
+import type {
+  CompiledFunction,
+  Reply,
+  SandboxProvider,
+  SandboxQuery,
+} from '../../grader/browser.ts';
 import {
   ChannelClosed,
   captureOutput,
@@ -82,7 +87,7 @@ class DirectBox implements SessionChannel {
 }
 
 /** The globals of a box are parameters around the file, so that the suite keeps the real ones and the file can declare the same names. */
-export function compile(code: string, file: string, names: readonly string[]): Compiled {
+export function compile(code: string, file: string, names: readonly string[]): CompiledFunction {
   const body = `return function (${names}) {${code}\n}`;
   const around = compileFunction(body, Object.keys(learnerGlobals), { filename: file });
   return around(...Object.values(learnerGlobals));

@@ -5,7 +5,7 @@ import { compileFunction, Script } from 'node:vm';
 import { Worker } from 'node:worker_threads';
 import { closeScriptDescriptor } from '../close-script-descriptor.ts';
 import { FrameStream } from '../frame.ts';
-import type { Compiled } from '../realm/outside.ts';
+import type { CompiledFunction } from '../realm/outside.ts';
 import { serveFiles } from '../serve-files.ts';
 import { entryPointsGlobal } from './first-call.ts';
 import { listEntryPoints } from './list-entry-points.ts';
@@ -39,12 +39,12 @@ serveFiles(new FrameStream(channel, sleepBriefly), (realm, code, file, names) =>
     return compileFunction(code, [...names], {
       filename: `node:internal/course/${file}`,
       parsingContext: realm,
-    }) as Compiled;
+    }) as CompiledFunction;
   if (waitsForDebugger && entryFile === undefined) awaitSignal(signals.released);
   entryFile ??= file;
   const body = withKitGlobals(
     realm,
-    new Script(code, { filename: file }).runInContext(realm) as Compiled,
+    new Script(code, { filename: file }).runInContext(realm) as CompiledFunction,
   );
   return waitsForDebugger && entryFile === file ? withPauseOnFirstCall(body) : body;
 });
@@ -53,7 +53,7 @@ serveFiles(new FrameStream(channel, sleepBriefly), (realm, code, file, names) =>
  * Defines the kit's exports as globals, so that a debugger can evaluate them by name even though
  * compiling renames imports.
  */
-function withKitGlobals(realm: object, body: Compiled): Compiled {
+function withKitGlobals(realm: object, body: CompiledFunction): CompiledFunction {
   return function load(this: unknown, exported, require, module) {
     for (const [name, value] of Object.entries((require as NodeRequire)('course/kit')))
       if (!(name in realm)) Object.defineProperty(realm, name, { value, writable: true });
@@ -65,7 +65,7 @@ function withKitGlobals(realm: object, body: Compiled): Compiled {
  * If no breakpoints are set after the module loads, pauses at the test's first call into the
  * learner's code.
  */
-function withPauseOnFirstCall(body: Compiled): Compiled {
+function withPauseOnFirstCall(body: CompiledFunction): CompiledFunction {
   return function load(this: unknown, exported, require, module) {
     body.call(this, exported, require, module);
     if (Atomics.load(state, signals.breakpoints) > 0) return;

@@ -1,10 +1,10 @@
 import { runInThisContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { newRealm, type Realm } from './testing/new-realm.ts';
+import { createRealm, type Realm } from './testing/new-realm.ts';
 
-const realm = newRealm();
+const realm = createRealm();
 
-/** Expressions that give in a realm what they give in Node. */
+/** Expressions that must evaluate to the same result in a realm as in Node. */
 const sameAsInNode = {
   structuredClone: [
     "structuredClone({ a: [1, , { b: null }], c: undefined, d: 'e', f: 1n })",
@@ -83,14 +83,14 @@ const sameAsInNode = {
   ],
 };
 
-describe.each(Object.entries(sameAsInNode))('%s is as in Node', (_, expressions) => {
+describe.each(Object.entries(sameAsInNode))("%s behaves like Node's", (_, expressions) => {
   it.each(expressions)('%s', (expression) => {
-    expect(outcome(realm, expression)).toEqual(outcome(runInThisContext, expression));
+    expect(evaluate(realm, expression)).toEqual(evaluate(runInThisContext, expression));
   });
 });
 
-/** The value as data of this realm, or the name of the error. */
-function outcome(run: Realm, expression: string): unknown {
+/** Evaluates an expression, and returns a clone of its value or the name of its error. */
+function evaluate(run: Realm, expression: string): unknown {
   try {
     return structuredClone(run(`(${expression})`));
   } catch (error) {
@@ -98,11 +98,11 @@ function outcome(run: Realm, expression: string): unknown {
   }
 }
 
-it('timers can be started and stopped, and never call anything', () => {
+it('timers can be set and cleared, but never fire', () => {
   expect(realm('const timer = setTimeout(() => {}, 5); timer.unref() === timer')).toBe(true);
   realm('clearTimeout(timer); clearInterval(setInterval(() => {})); queueMicrotask(() => {})');
 });
 
-it('listening to the process does no harm', () => {
+it('adding process listeners is harmless', () => {
   expect(realm("process.on('exit', () => {}).once('x').off('x') === process")).toBe(true);
 });

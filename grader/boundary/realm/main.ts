@@ -1,33 +1,37 @@
-// Runs in a fresh realm of the box: holds one learner's file and serves requests until the next file comes.
+// Runs inside a fresh realm in the sandbox. It loads one learner's file and serves requests until
+// the next file arrives.
 
 import type { OutputMessage, Request, ResetMessage, SandboxQuery } from '../protocol.ts';
 import { captureOutput } from '../sandbox-console.ts';
 import { createRequestHandler, type ParsedFrame } from '../sandbox-requests.ts';
 import { escapedTagMarker, Tag, tagged } from '../wire.ts';
-import { takeCryptoFrom } from './crypto.ts';
+import { setCryptoLoader } from './crypto.ts';
 import { installGlobals } from './globals.ts';
-import type { Outside } from './outside.ts';
+import type { RealmHost } from './outside.ts';
 
-// Taken before a learner's file loads and can replace them.
+// Captured before a learner's file loads and can replace them.
 const { stringify, parse } = JSON;
 
-/** Serves one learner's file; comes back when it is to be forgotten. */
-export function serve(outside: Outside): void {
-  installGlobals(outside.tools);
-  const takePrinted = captureOutput(outside.format, (said) =>
-    outside.send(stringify({ said } satisfies OutputMessage)),
+/** Serves requests for one learner's file. Returns when the trusted side resets the sandbox. */
+export function serve(host: RealmHost): void {
+  installGlobals(host.functions);
+  const takeOutput = captureOutput(host.format, (text) =>
+    host.send(stringify({ said: text } satisfies OutputMessage)),
   );
-  takeCryptoFrom(outside.crypto);
-  const answer = createRequestHandler(ask, outside.compile);
+  setCryptoLoader(host.crypto);
+  const handleRequest = createRequestHandler(sendQuery, host.compile);
 
   function receive(): ParsedFrame {
-    const text = outside.receive();
+    const text = host.receive();
     return { frame: parse(text), isPlain: !text.includes(escapedTagMarker) };
   }
 
-  /** Puts a question to the trusted side; while it is answered there, the suite may call in here again. */
-  function ask(question: SandboxQuery): ParsedFrame {
-    outside.send(stringify(question));
+  /**
+   * Sends a query to the trusted side and waits for the response, serving any nested requests from
+   * the suite in the meantime.
+   */
+  function sendQuery(query: SandboxQuery): ParsedFrame {
+    host.send(stringify(query));
     for (;;) {
       const { frame, isPlain } = receive();
       if (!('do' in frame)) return { frame, isPlain };
@@ -36,15 +40,15 @@ export function serve(outside: Outside): void {
   }
 
   function serveRequest(request: Request, isPlain: boolean): void {
-    const outcome = answer(request, isPlain);
-    const printed = takePrinted();
-    const tooLong = outside.send(printed === '' ? outcome : addPrinted(outcome, printed));
-    if (tooLong === null) return;
-    const threw = stringify({ threw: tagged(Tag.error, 'WireError', tooLong, '', {}) });
-    outside.send(addPrinted(threw, printed));
+    const outcome = handleRequest(request, isPlain);
+    const printed = takeOutput();
+    const sizeError = host.send(printed === '' ? outcome : appendOutput(outcome, printed));
+    if (sizeError === null) return;
+    const threw = stringify({ threw: tagged(Tag.error, 'WireError', sizeError, '', {}) });
+    host.send(appendOutput(threw, printed));
   }
 
-  outside.send('{"ready":true}');
+  host.send('{"ready":true}');
   for (;;) {
     const { frame, isPlain } = receive();
     if ((frame as Request | ResetMessage).do === 'renew') return;
@@ -52,7 +56,7 @@ export function serve(outside: Outside): void {
   }
 }
 
-/** An outcome's text with what was printed meanwhile. */
-function addPrinted(outcome: string, printed: string): string {
+/** Appends the captured output to an outcome's JSON text. */
+function appendOutput(outcome: string, printed: string): string {
   return `${outcome.slice(0, -1)},"printed":${stringify(printed)}}`;
 }

@@ -2,8 +2,8 @@ import { Console } from 'node:console';
 
 type Methods = Record<string, (...items: unknown[]) => void>;
 
-/** Of the options of `console.dir`, those that hand nothing of Node's to a learner's code. */
-const dirOptions = [
+/** The `console.dir` options that can't expose Node's objects to a learner's code. */
+const safeDirOptions = [
   'depth',
   'maxArrayLength',
   'maxStringLength',
@@ -13,8 +13,11 @@ const dirOptions = [
   'showHidden',
 ];
 
-/** Node's console for one realm, with groups, counters and timers of its own. A call gives the text that it prints. */
-export function makeOuterConsole(): (method: string, items: readonly unknown[]) => string {
+/**
+ * Creates a Node console for one realm, with its own groups, counters and timers. Each call returns
+ * the text instead of printing it.
+ */
+export function createHostConsole(): (method: string, items: readonly unknown[]) => string {
   let printed = '';
   let methods: Methods | undefined;
   const write = (text: string) => {
@@ -35,8 +38,8 @@ export function makeOuterConsole(): (method: string, items: readonly unknown[]) 
 }
 
 function pickDirOptions(options: unknown): object {
-  const given = dirOptions.map((name) => [name, Reflect.get(Object(options), name)]);
+  const entries = safeDirOptions.map((name) => [name, Reflect.get(Object(options), name)]);
   return Object.fromEntries(
-    given.filter(([, value]) => value !== undefined && Object(value) !== value),
+    entries.filter(([, value]) => value !== undefined && Object(value) !== value),
   );
 }

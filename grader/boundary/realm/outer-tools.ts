@@ -1,5 +1,8 @@
-/** What can go to Node and come back: it leads to no object of another realm. */
-export type Plain = string | number | bigint | boolean | null | undefined;
+/**
+ * A value that is safe to pass between a realm and Node, because it can't lead to another realm's
+ * objects.
+ */
+export type Primitive = string | number | bigint | boolean | null | undefined;
 
 type Methods = Record<string, (...args: unknown[]) => unknown>;
 type UrlPart = (typeof urlParts)[number];
@@ -9,18 +12,21 @@ const urlParts = [
   ...(['port', 'pathname', 'search', 'hash'] as const),
 ];
 
-export type OuterTools = typeof outerTools;
+export type HostFunctions = typeof hostFunctions;
 
 /**
- * What a realm's globals ask of Node. Each tool takes plain values and `Uint8Array`s of the realm, and gives a plain
- * value; whatever has parts comes as JSON text.
+ * The Node functions that a realm's globals are built on. Each takes primitives and the realm's
+ * `Uint8Array`s, and returns a primitive. Structured results are returned as JSON text.
  */
-export const outerTools = {
-  /** Calls a method of Node's Buffer on the memory of `bytes`. Gives undefined where Node gives an object. */
-  callBuffer(method: string, bytes: Uint8Array, ...args: (Plain | Uint8Array)[]): Plain {
-    const given = args.map((arg) => (ArrayBuffer.isView(arg) ? bufferOf(arg) : arg));
-    const result = (bufferOf(bytes) as unknown as Methods)[method]!(...given);
-    return typeof result === 'object' ? undefined : (result as Plain);
+export const hostFunctions = {
+  /**
+   * Calls a method of Node's Buffer on the memory of `bytes`. Returns undefined if the method
+   * returns an object.
+   */
+  callBuffer(method: string, bytes: Uint8Array, ...args: (Primitive | Uint8Array)[]): Primitive {
+    const hostArgs = args.map((arg) => (ArrayBuffer.isView(arg) ? toHostBuffer(arg) : arg));
+    const result = (toHostBuffer(bytes) as unknown as Methods)[method]!(...hostArgs);
+    return typeof result === 'object' ? undefined : (result as Primitive);
   },
   listBufferMethods: () =>
     JSON.stringify(
@@ -30,23 +36,23 @@ export const outerTools = {
     ),
   byteLength: (text: string, encoding: string) =>
     Buffer.byteLength(text, encoding as BufferEncoding),
-  nameEncoding: (label: string) => new TextDecoder(label).encoding,
+  resolveEncoding: (label: string) => new TextDecoder(label).encoding,
   decode: (bytes: Uint8Array, encoding: string, fatal: boolean, ignoreBOM: boolean) =>
-    new TextDecoder(encoding, { fatal, ignoreBOM }).decode(bufferOf(bytes)),
+    new TextDecoder(encoding, { fatal, ignoreBOM }).decode(toHostBuffer(bytes)),
   atob: (text: string) => atob(text),
   btoa: (text: string) => btoa(text),
 
-  /** The parts of a URL by name. */
-  readUrl: (url: string, base?: string) => describeUrl(new URL(url, base)),
-  /** The parts of the URL `href` after one of them was set. */
-  changeUrl(href: string, part: string, value: string): string {
+  /** Parses a URL and returns its components. */
+  parseUrl: (url: string, base?: string) => serializeUrl(new URL(url, base)),
+  /** Sets one component of `href` and returns all components of the result. */
+  setUrlPart(href: string, part: string, value: string): string {
     const url = new URL(href);
     url[part as Exclude<UrlPart, 'origin'>] = value;
-    return describeUrl(url);
+    return serializeUrl(url);
   },
-  /** The names and values of a query, in pairs. */
-  readQuery: (query: string) => JSON.stringify([...new URLSearchParams(query)]),
-  writeQuery: (pairs: string) => new URLSearchParams(JSON.parse(pairs)).toString(),
+  /** Parses a query string into name-value pairs. */
+  parseQuery: (query: string) => JSON.stringify([...new URLSearchParams(query)]),
+  formatQuery: (pairs: string) => new URLSearchParams(JSON.parse(pairs)).toString(),
 
   describeProcess(): string {
     const { argv, version, versions, platform, arch, pid } = process;
@@ -57,21 +63,24 @@ export const outerTools = {
   cwd: () => process.cwd(),
   uptime: () => process.uptime(),
   nanoseconds: () => process.hrtime.bigint(),
-  /** Ends the process, and with it all realms. */
-  exit: (code?: Plain): void => process.exit(code as number),
+  /** Exits the process, and with it all realms. */
+  exit: (code?: Primitive): void => process.exit(code as number),
   abort: (): void => process.abort(),
   now: () => performance.now(),
   timeOrigin: () => performance.timeOrigin,
   randomUUID: () => crypto.randomUUID() as string,
-  fillRandom: (bytes: Uint8Array) => void crypto.getRandomValues(bufferOf(bytes)),
+  fillRandom: (bytes: Uint8Array) => void crypto.getRandomValues(toHostBuffer(bytes)),
 };
 
-function describeUrl(url: URL): string {
+function serializeUrl(url: URL): string {
   return JSON.stringify(Object.fromEntries(urlParts.map((part) => [part, url[part]])));
 }
 
-/** A Buffer of Node's on the same memory. It asks nothing of the realm's own methods, because a file may have replaced them. */
-function bufferOf(bytes: ArrayBufferView): Buffer<ArrayBuffer> {
+/**
+ * Creates a Node Buffer over the same memory. It avoids the realm's own getters, because a
+ * learner's file may have replaced them.
+ */
+function toHostBuffer(bytes: ArrayBufferView): Buffer<ArrayBuffer> {
   const read = (name: string) => Reflect.get(Uint8Array.prototype, name, bytes);
   return Reflect.construct(
     Uint8Array,

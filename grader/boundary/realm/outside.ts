@@ -1,19 +1,21 @@
 import type * as Crypto from 'node:crypto';
-import type { OuterTools } from './outer-tools.ts';
+import type { HostFunctions } from './outer-tools.ts';
 
-/** A function that was made from text. */
-export type Compiled = (...args: unknown[]) => unknown;
+/** A function compiled from source text. */
+export type CompiledFunction = (...args: unknown[]) => unknown;
 
-/** What a realm gets of the process around it. Nothing of this may come into the hands of a learner's code. */
-export interface Outside {
-  readonly tools: OuterTools;
-  /** The next frame; blocks until it is there. */
+/**
+ * What the sandbox process provides to a realm. None of it may ever be exposed to a learner's code.
+ */
+export interface RealmHost {
+  readonly functions: HostFunctions;
+  /** Blocks until the next frame arrives and returns it. */
   receive(): string;
-  /** Sends a frame; gives why it is too long, or null. */
+  /** Sends a frame. Returns an error message if it's too large, or null. */
   send(text: string): string | null;
-  /** What this method of node's console prints. */
+  /** Returns the text that this method of Node's console would print. */
   format(method: string, items: readonly unknown[]): string;
-  /** Makes a function of this realm from its body. */
-  compile(code: string, file: string, names: readonly string[]): Compiled;
+  /** Compiles a function body inside this realm. */
+  compile(code: string, file: string, names: readonly string[]): CompiledFunction;
   crypto(): typeof Crypto;
 }

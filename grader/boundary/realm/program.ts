@@ -1,2 +1,5 @@
-/** The text of `main.ts` with all that it imports, as one expression: its function `serve`. The build puts it here. */
+/**
+ * The bundled source of `main.ts`, as an expression that evaluates to its `serve` function. The
+ * build fills it in.
+ */
 export const realmProgram: string = '';

@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest';
-import { newRealm } from './testing/new-realm.ts';
+import { createRealm } from './testing/new-realm.ts';
 
-/** Uses the globals in many ways. Gives what a file gets hold of by that: what they make, give and throw. */
-const useAll = `(() => {
+/**
+ * Uses the globals in many ways, and collects everything that a file could obtain from them: return
+ * values and errors.
+ */
+const useAllGlobals = `(() => {
   const thrown = (work) => { try { return work(); } catch (error) { return error; } };
   const deepIn = (work) => { const go = () => { work(); go(); }; return thrown(go); };
   const works = [
@@ -20,8 +23,11 @@ const useAll = `(() => {
   return found;
 })()`;
 
-/** Has all methods and accessors of the language note what they are called with. */
-const listen = `globalThis.heard = [];
+/**
+ * Wraps the methods and accessors of the built-in types, so that they record their arguments in
+ * `heard`.
+ */
+const spyOnBuiltIns = `globalThis.heard = [];
 const types = [Array, ArrayBuffer, Date, Error, Function, Map, Number, Object, Promise, RegExp, Set, String, Uint8Array, Object.getPrototypeOf(Uint8Array)];
 const { getOwnPropertyDescriptor, defineProperty, apply, ownKeys } = Reflect;
 let busy = false;
@@ -37,18 +43,21 @@ for (const object of types.flatMap((type) => [type, type.prototype]).concat(JSON
     defineProperty(object, key, own);
   }`;
 
-/** All that can be reached from `start` by own properties, accessors and prototypes, with the way there. */
-function reach(start: object): Map<object, string> {
+/**
+ * Returns every object reachable from `start` through own properties, accessors and prototypes,
+ * with the path to it.
+ */
+function findReachable(start: object): Map<object, string> {
   const reached = new Map([[start, 'globals']]);
-  const add = (value: unknown, way: string) => {
+  const add = (value: unknown, path: string) => {
     if (value === null || (typeof value !== 'object' && typeof value !== 'function')) return;
-    if (!reached.has(value)) reached.set(value, way);
+    if (!reached.has(value)) reached.set(value, path);
   };
-  for (const [object, way] of reached) {
-    add(Reflect.getPrototypeOf(object), `${way}.__proto__`);
+  for (const [object, path] of reached) {
+    add(Reflect.getPrototypeOf(object), `${path}.__proto__`);
     for (const key of Reflect.ownKeys(object)) {
       const { value, get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
-      const next = `${way}.${String(key)}`;
+      const next = `${path}.${String(key)}`;
       add(value, next);
       add(get, `get ${next}`);
       add(set, `set ${next}`);
@@ -57,35 +66,37 @@ function reach(start: object): Map<object, string> {
   return reached;
 }
 
-/** The ways from a realm's globals to what belongs to this one. */
-function waysOut(globals: object): string[] {
-  const outside = reach(globalThis);
-  return [...reach(globals)].filter(([object]) => outside.has(object)).map(([, way]) => way);
+/** Returns the paths from a realm's globals to any object of the host realm. */
+function findEscapePaths(globals: object): string[] {
+  const hostObjects = findReachable(globalThis);
+  return [...findReachable(globals)]
+    .filter(([object]) => hostObjects.has(object))
+    .map(([, path]) => path);
 }
 
-it('nothing that a file can reach belongs to the outer realm', () => {
-  const realm = newRealm();
-  realm(`globalThis.found = ${useAll}`);
-  // The first use makes what is made late, and makes it in the realm that uses it.
+it('no object that a file can reach belongs to the host realm', () => {
+  const realm = createRealm();
+  realm(`globalThis.found = ${useAllGlobals}`);
+  // Touch every global, because lazy ones are created in the realm that first uses them.
   realm('for (const name of Object.getOwnPropertyNames(globalThis)) globalThis[name];');
   realm('Date.prototype.toTemporalInstant');
   const globals = realm('globalThis') as object;
-  expect(waysOut(globals)).toEqual([]);
-  expect([...reach(globals).values()]).toContain('get globals.URL.prototype.href');
+  expect(findEscapePaths(globals)).toEqual([]);
+  expect([...findReachable(globals).values()]).toContain('get globals.URL.prototype.href');
 });
 
-it('a file that listens to the language hears nothing of the outer realm', () => {
-  const realm = newRealm();
-  // Node 26 makes these in the realm that first looks at them.
+it('a file that spies on the built-ins sees no object of the host realm', () => {
+  const realm = createRealm();
+  // Node 26 creates these in the realm that first accesses them.
   realm('globalThis.Temporal; Date.prototype.toTemporalInstant');
-  realm(listen);
-  realm(`globalThis.found = ${useAll}; busy = true`);
+  realm(spyOnBuiltIns);
+  realm(`globalThis.found = ${useAllGlobals}; busy = true`);
   expect(realm('heard.length')).toBeGreaterThan(100);
-  expect(waysOut(realm('heard') as object)).toEqual([]);
+  expect(findEscapePaths(realm('heard') as object)).toEqual([]);
 });
 
-it('bare names and `this` do not lead to the outer realm', () => {
-  const realm = newRealm();
+it("unqualified names and `this` don't lead to the host realm", () => {
+  const realm = createRealm();
   for (const name of ['constructor', 'toString', 'hasOwnProperty', '__proto__', 'valueOf'])
     expect(realm(`typeof ${name} === 'undefined' ? {} : ${name}`), name).not.toBeInstanceOf(Object);
   expect(realm('(function () { return this === globalThis; })()')).toBe(true);

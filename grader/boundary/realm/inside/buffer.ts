@@ -1,9 +1,9 @@
-import type { Plain } from '../outer-tools.ts';
-import { outer } from './outer.ts';
+import type { Primitive } from '../outer-tools.ts';
+import { sealedHost } from './outer.ts';
 
-type Methods = Record<string, (...args: Plain[]) => unknown>;
+type Methods = Record<string, (...args: Primitive[]) => unknown>;
 
-/** Bytes with the methods of Node's Buffer. */
+/** The realm's replacement for Node's Buffer. */
 class Buffer extends Uint8Array {
   static override from(value: unknown, encoding?: unknown, length?: unknown): Buffer {
     if (typeof value === 'string') return fromText(value, encoding as string);
@@ -18,9 +18,9 @@ class Buffer extends Uint8Array {
     return new Buffer(list as ArrayLike<number>);
   }
 
-  static alloc(size: number, fill: Plain = 0, encoding?: string): Buffer {
+  static alloc(size: number, fill: Primitive = 0, encoding?: string): Buffer {
     const bytes = new Buffer(size);
-    if (fill !== 0) outer.callBuffer('fill', bytes, fill, encoding);
+    if (fill !== 0) sealedHost.callBuffer('fill', bytes, fill, encoding);
     return bytes;
   }
 
@@ -28,7 +28,7 @@ class Buffer extends Uint8Array {
     return new Buffer(size);
   }
 
-  /** One Buffer of all in `list`, cut or filled up to `length`. */
+  /** Joins the buffers, truncating or zero-padding the result to `length`. */
   static concat(list: readonly Uint8Array[], length = totalLength(list)): Buffer {
     const joined = new Buffer(length);
     let offset = 0;
@@ -41,18 +41,18 @@ class Buffer extends Uint8Array {
   }
 
   static byteLength(value: string | ArrayBuffer | ArrayBufferView, encoding = 'utf8'): number {
-    return typeof value === 'string' ? outer.byteLength(value, encoding) : value.byteLength;
+    return typeof value === 'string' ? sealedHost.byteLength(value, encoding) : value.byteLength;
   }
 
   static isBuffer(value: unknown): boolean {
     return value instanceof Buffer;
   }
 
-  static compare(one: Uint8Array, other: Uint8Array): Plain {
-    return outer.callBuffer('compare', one, other);
+  static compare(a: Uint8Array, b: Uint8Array): Primitive {
+    return sealedHost.callBuffer('compare', a, b);
   }
 
-  /** Shares the memory, unlike the method of other typed arrays. */
+  /** Shares memory with the original, unlike `slice` on other typed arrays. */
   override slice(start?: number, end?: number): Buffer {
     return this.subarray(start, end) as Buffer;
   }
@@ -62,21 +62,23 @@ class Buffer extends Uint8Array {
   }
 }
 
-/** Gives the class Buffer. All methods that it has not yet got do their work in Node. */
-export function makeBuffer(): typeof Buffer {
+/**
+ * Returns the Buffer class, after adding all its missing methods as calls to Node's implementation.
+ */
+export function createBufferClass(): typeof Buffer {
   const prototype = Buffer.prototype as unknown as Methods;
-  for (const name of JSON.parse(outer.listBufferMethods()) as string[])
+  for (const name of JSON.parse(sealedHost.listBufferMethods()) as string[])
     if (!Object.hasOwn(prototype, name) && name !== 'subarray')
       prototype[name] = function (this: Buffer, ...args) {
-        return outer.callBuffer(name, this, ...args) ?? this;
+        return sealedHost.callBuffer(name, this, ...args) ?? this;
       };
   return Buffer;
 }
 
 function fromText(text: string, encoding = 'utf8'): Buffer {
-  const bytes = new Buffer(outer.byteLength(text, encoding));
-  // For some encodings the length is known only afterwards.
-  const written = outer.callBuffer('write', bytes, text, encoding) as number;
+  const bytes = new Buffer(sealedHost.byteLength(text, encoding));
+  // For some encodings, the exact length is only known after writing.
+  const written = sealedHost.callBuffer('write', bytes, text, encoding) as number;
   return bytes.slice(0, written);
 }
 

@@ -1,5 +1,5 @@
-/** The bytes of an ArrayBuffer or of a view of one, not copied. */
-export function bytesOf(input: unknown): Uint8Array {
+/** Returns the bytes of an ArrayBuffer or a view, without copying them. */
+export function toBytes(input: unknown): Uint8Array {
   if (ArrayBuffer.isView(input))
     return new Uint8Array(input.buffer, input.byteOffset, input.byteLength);
   if (input instanceof ArrayBuffer) return new Uint8Array(input);

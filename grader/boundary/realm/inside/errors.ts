@@ -1,4 +1,4 @@
-/** The language's classes of errors by name. */
+/** The built-in error classes, by name. */
 export const errorTypes: Record<string, ErrorConstructor | undefined> = {
   __proto__: null as never,
   Error,
@@ -10,8 +10,8 @@ export const errorTypes: Record<string, ErrorConstructor | undefined> = {
   URIError,
 };
 
-/** An error of this realm with any name. */
-export function newError(name: string, message: string): Error {
+/** Creates an error in this realm with the given name. */
+export function createError(name: string, message: string): Error {
   const type = errorTypes[name];
   return type ? new type(message) : Object.assign(new Error(message), { name });
 }

@@ -1,42 +1,49 @@
-import type { OuterTools } from '../outer-tools.ts';
-import { newError } from './errors.ts';
+import type { HostFunctions } from '../outer-tools.ts';
+import { createError } from './errors.ts';
 
-type Tool = (...args: unknown[]) => unknown;
+type HostFunction = (...args: unknown[]) => unknown;
 
-// Taken before a learner's file can replace them: one of its own functions must never get hold of a tool.
+// Captured before a learner's file can replace them, so that its code never gets hold of a host
+// function.
 const { apply } = Reflect;
 const typedArray = Object.getPrototypeOf(Uint8Array.prototype) as object;
-const readType = Object.getOwnPropertyDescriptor(typedArray, Symbol.toStringTag)!.get!;
+const getTypedArrayName = Object.getOwnPropertyDescriptor(typedArray, Symbol.toStringTag)!.get!;
 
-/** Node's part of the globals. Nothing that it takes, gives or throws leads out of this realm. */
-export let outer: OuterTools;
+/** The host functions, wrapped so that no argument, result or error leads out of this realm. */
+export let sealedHost: HostFunctions;
 
-/** Must run before any of the globals is used. */
-export function sealTools(tools: OuterTools): void {
-  const sealed = Object.entries(tools).map(([name, tool]) => [name, seal(tool as Tool)]);
-  outer = Object.fromEntries(sealed);
+/** Wraps the host functions. Must run before any of the globals is used. */
+export function sealHostFunctions(functions: HostFunctions): void {
+  const sealed = Object.entries(functions).map(([name, hostFunction]) => [
+    name,
+    seal(hostFunction as HostFunction),
+  ]);
+  sealedHost = Object.fromEntries(sealed);
 }
 
-function seal(tool: Tool): Tool {
+function seal(hostFunction: HostFunction): HostFunction {
   return (...args) => {
     for (let i = 0; i < args.length; i += 1) checkArgument(args[i]);
     try {
-      return apply(tool, undefined, args);
+      return apply(hostFunction, undefined, args);
     } catch (error) {
-      throw renewError(error as NodeJS.ErrnoException);
+      throw recreateError(error as NodeJS.ErrnoException);
     }
   };
 }
 
-/** Node would call the methods of any other object, and those could look at what they are called with. */
+/**
+ * Rejects all objects but Uint8Array. Node would call their methods, which could then inspect
+ * Node's arguments.
+ */
 function checkArgument(value: unknown): void {
   const isObject = typeof value === 'function' || (typeof value === 'object' && value !== null);
-  if (isObject && apply(readType, value, []) !== 'Uint8Array')
+  if (isObject && apply(getTypedArrayName, value, []) !== 'Uint8Array')
     throw new TypeError('Expected a string, a number or a Uint8Array, got another object');
 }
 
-/** The same error as one of this realm. */
-function renewError({ name, message, code }: NodeJS.ErrnoException): Error {
-  const error = newError(name, message);
+/** Recreates a host error in this realm. */
+function recreateError({ name, message, code }: NodeJS.ErrnoException): Error {
+  const error = createError(name, message);
   return typeof code === 'string' ? Object.assign(error, { code }) : error;
 }

@@ -1,50 +1,56 @@
 import { outputStream } from '../../sandbox-console.ts';
-import { bytesOf } from './bytes-of.ts';
-import { outer } from './outer.ts';
-import { doNothing } from './timers.ts';
+import { toBytes } from './bytes-of.ts';
+import { sealedHost } from './outer.ts';
+import { noop } from './timers.ts';
 
-/** What a learner's file may ask of `process`. Who listens to it is never told anything. */
-export function makeProcess(): object {
-  const listen = () => process;
+/**
+ * Creates the limited `process` object that a learner's file sees. Its event listeners are never
+ * called.
+ */
+export function createProcess(): object {
+  const ignoreListener = () => process;
   const process = {
-    ...JSON.parse(outer.describeProcess()),
+    ...JSON.parse(sealedHost.describeProcess()),
     env: {},
     stdout: outputStream,
     stderr: outputStream,
     hrtime,
-    nextTick: doNothing,
-    memoryUsage: () => JSON.parse(outer.memoryUsage()),
-    cpuUsage: () => JSON.parse(outer.cpuUsage()),
-    uptime: () => outer.uptime(),
-    cwd: () => outer.cwd(),
-    exit: (code?: number) => outer.exit(code),
-    abort: () => outer.abort(),
-    on: listen,
-    once: listen,
-    off: listen,
+    nextTick: noop,
+    memoryUsage: () => JSON.parse(sealedHost.memoryUsage()),
+    cpuUsage: () => JSON.parse(sealedHost.cpuUsage()),
+    uptime: () => sealedHost.uptime(),
+    cwd: () => sealedHost.cwd(),
+    exit: (code?: number) => sealedHost.exit(code),
+    abort: () => sealedHost.abort(),
+    on: ignoreListener,
+    once: ignoreListener,
+    off: ignoreListener,
   };
   return process;
 }
 
-/** Seconds and nanoseconds since some time in the past, or since `before`. */
-function hrtime([seconds, rest] = [0, 0]): [number, number] {
-  const passed = outer.nanoseconds() - BigInt(seconds) * 1_000_000_000n - BigInt(rest);
-  return [Number(passed / 1_000_000_000n), Number(passed % 1_000_000_000n)];
+/**
+ * Returns the seconds and nanoseconds since an arbitrary point in the past, or since the given
+ * time.
+ */
+function hrtime([seconds, nanoseconds] = [0, 0]): [number, number] {
+  const elapsed = sealedHost.nanoseconds() - BigInt(seconds) * 1_000_000_000n - BigInt(nanoseconds);
+  return [Number(elapsed / 1_000_000_000n), Number(elapsed % 1_000_000_000n)];
 }
-hrtime.bigint = () => outer.nanoseconds();
+hrtime.bigint = () => sealedHost.nanoseconds();
 
 export const performance = {
-  now: () => outer.now(),
+  now: () => sealedHost.now(),
   get timeOrigin() {
-    return outer.timeOrigin();
+    return sealedHost.timeOrigin();
   },
 };
 
 export const crypto = {
-  randomUUID: () => outer.randomUUID(),
-  /** Fills `numbers` and gives it back. */
+  randomUUID: () => sealedHost.randomUUID(),
+  /** Fills `numbers` with random values and returns it. */
   getRandomValues(numbers: unknown): unknown {
-    outer.fillRandom(bytesOf(numbers));
+    sealedHost.fillRandom(toBytes(numbers));
     return numbers;
   },
 };

@@ -1,41 +1,41 @@
-import { bytesOf } from './bytes-of.ts';
-import { outer } from './outer.ts';
+import { toBytes } from './bytes-of.ts';
+import { sealedHost } from './outer.ts';
 
-/** Text to UTF-8 bytes. */
+/** The realm's TextEncoder, which encodes strings as UTF-8. */
 export class TextEncoder {
   readonly encoding = 'utf-8';
 
   encode(text: unknown = ''): Uint8Array {
-    const whole = `${text}`;
-    const bytes = new Uint8Array(outer.byteLength(whole, 'utf8'));
-    outer.callBuffer('write', bytes, whole);
+    const input = `${text}`;
+    const bytes = new Uint8Array(sealedHost.byteLength(input, 'utf8'));
+    sealedHost.callBuffer('write', bytes, input);
     return bytes;
   }
 }
 
-/** Bytes in any encoding to text. */
+/** The realm's TextDecoder, which supports the same encodings as Node's. */
 export class TextDecoder {
   readonly encoding: string;
   readonly fatal: boolean;
   readonly ignoreBOM: boolean;
 
   constructor(label: unknown = 'utf-8', { fatal = false, ignoreBOM = false } = {}) {
-    this.encoding = outer.nameEncoding(`${label}`);
+    this.encoding = sealedHost.resolveEncoding(`${label}`);
     this.fatal = fatal;
     this.ignoreBOM = ignoreBOM;
   }
 
   decode(input: unknown = new Uint8Array()): string {
-    return outer.decode(bytesOf(input), this.encoding, this.fatal, this.ignoreBOM);
+    return sealedHost.decode(toBytes(input), this.encoding, this.fatal, this.ignoreBOM);
   }
 }
 
-/** Bytes, as the characters of a text, to base64. */
+/** Encodes a binary string as base64. */
 export function btoa(text: unknown): string {
-  return outer.btoa(`${text}`);
+  return sealedHost.btoa(`${text}`);
 }
 
-/** Base64 to bytes, as the characters of a text. */
+/** Decodes base64 to a binary string. */
 export function atob(text: unknown): string {
-  return outer.atob(`${text}`);
+  return sealedHost.atob(`${text}`);
 }

@@ -1,20 +1,20 @@
 /**
- * Timers that never call anything. The box waits for its next request without ever idling, so what is put off for later would
- * not come to run anyway, microtasks included.
+ * Timers that never fire. The sandbox blocks between requests and never returns to the event loop,
+ * so deferred work, including microtasks, wouldn't run anyway.
  */
 export const timers = {
-  setTimeout: newTimer,
-  setInterval: newTimer,
-  setImmediate: newTimer,
-  clearTimeout: doNothing,
-  clearInterval: doNothing,
-  clearImmediate: doNothing,
-  queueMicrotask: doNothing,
+  setTimeout: createTimer,
+  setInterval: createTimer,
+  setImmediate: createTimer,
+  clearTimeout: noop,
+  clearInterval: noop,
+  clearImmediate: noop,
+  queueMicrotask: noop,
 };
 
-export function doNothing(): void {}
+export function noop(): void {}
 
-function newTimer(): object {
+function createTimer(): object {
   const timer = { ref: () => timer, unref: () => timer, hasRef: () => true };
   return timer;
 }

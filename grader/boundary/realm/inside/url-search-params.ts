@@ -1,16 +1,16 @@
-import { outer } from './outer.ts';
+import { sealedHost } from './outer.ts';
 
 type Pair = [name: string, value: string];
 
-/** The names and values of a query, in order. */
+/** The realm's implementation of URLSearchParams. */
 export class URLSearchParams {
   #pairs: Pair[];
-  readonly #tell: (query: string) => void;
+  readonly #onChange: (query: string) => void;
 
-  /** A URL is told of each change of its parameters. */
-  constructor(source?: unknown, tell: (query: string) => void = () => {}) {
+  /** A URL passes `onChange` to keep its query string in sync. */
+  constructor(source?: unknown, onChange: (query: string) => void = () => {}) {
     this.#pairs = readPairs(source);
-    this.#tell = tell;
+    this.#onChange = onChange;
   }
 
   get size(): number {
@@ -22,33 +22,33 @@ export class URLSearchParams {
   }
 
   getAll(name: unknown): string[] {
-    return this.#pairs.filter(isNamed(name)).map(([, value]) => value);
+    return this.#pairs.filter(matchPair(name)).map(([, value]) => value);
   }
 
   has(name: unknown, value?: unknown): boolean {
-    return this.#pairs.some(isNamed(name, value));
+    return this.#pairs.some(matchPair(name, value));
   }
 
   append(name: unknown, value: unknown): void {
-    this.#change([...this.#pairs, [`${name}`, `${value}`]]);
+    this.#update([...this.#pairs, [`${name}`, `${value}`]]);
   }
 
   delete(name: unknown, value?: unknown): void {
-    const isGone = isNamed(name, value);
-    this.#change(this.#pairs.filter((pair) => !isGone(pair)));
+    const shouldRemove = matchPair(name, value);
+    this.#update(this.#pairs.filter((pair) => !shouldRemove(pair)));
   }
 
-  /** The first pair of this name gets the value, and the others go. */
+  /** Sets the value of the first pair with this name, and removes the others. */
   set(name: unknown, value: unknown): void {
-    const first = this.#pairs.find(isNamed(name));
+    const first = this.#pairs.find(matchPair(name));
     if (first) {
       first[1] = `${value}`;
-      this.#change(this.#pairs.filter((pair) => pair === first || pair[0] !== first[0]));
+      this.#update(this.#pairs.filter((pair) => pair === first || pair[0] !== first[0]));
     } else this.append(name, value);
   }
 
   sort(): void {
-    this.#change(this.#pairs.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
+    this.#update(this.#pairs.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
   }
 
   forEach(visit: (value: string, name: string, params: URLSearchParams) => void): void {
@@ -72,24 +72,24 @@ export class URLSearchParams {
   }
 
   toString(): string {
-    return outer.writeQuery(JSON.stringify(this.#pairs));
+    return sealedHost.formatQuery(JSON.stringify(this.#pairs));
   }
 
-  #change(pairs: Pair[]): void {
+  #update(pairs: Pair[]): void {
     this.#pairs = pairs;
-    this.#tell(this.toString());
+    this.#onChange(this.toString());
   }
 }
 
-/** The pairs of a query's text, of a list of pairs or of an object. */
+/** Reads the pairs from a query string, an iterable of pairs or an object. */
 function readPairs(source: unknown): Pair[] {
   if (typeof source !== 'object' || source === null)
-    return JSON.parse(outer.readQuery(`${source ?? ''}`));
+    return JSON.parse(sealedHost.parseQuery(`${source ?? ''}`));
   const pairs = Symbol.iterator in source ? (source as Iterable<Pair>) : Object.entries(source);
   return Array.from(pairs, ([name, value]) => [`${name}`, `${value}`]);
 }
 
-/** Finds pairs by name, and by value too if one is given. */
-function isNamed(name: unknown, value?: unknown): (pair: Pair) => boolean {
+/** Creates a predicate that matches pairs by name, and also by value if one is given. */
+function matchPair(name: unknown, value?: unknown): (pair: Pair) => boolean {
   return (pair) => pair[0] === `${name}` && (value === undefined || pair[1] === `${value}`);
 }

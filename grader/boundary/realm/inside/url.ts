@@ -1,4 +1,4 @@
-import { outer } from './outer.ts';
+import { sealedHost } from './outer.ts';
 import { URLSearchParams } from './url-search-params.ts';
 
 const parts = [
@@ -15,7 +15,10 @@ const parts = [
   'hash',
 ];
 
-/** A URL in its parts. Node takes it apart and puts it together. */
+/**
+ * The realm's implementation of URL. It stores the components, and leaves parsing and serializing
+ * to Node.
+ */
 export class URL {
   #parts: Record<string, string>;
   declare href: string;
@@ -29,13 +32,13 @@ export class URL {
         },
         set(this: URL, value: unknown) {
           if (part !== 'origin')
-            this.#parts = JSON.parse(outer.changeUrl(this.href, part, `${value}`));
+            this.#parts = JSON.parse(sealedHost.setUrlPart(this.href, part, `${value}`));
         },
       });
   }
 
   constructor(url: unknown, base?: unknown) {
-    this.#parts = JSON.parse(outer.readUrl(`${url}`, base === undefined ? base : `${base}`));
+    this.#parts = JSON.parse(sealedHost.parseUrl(`${url}`, base === undefined ? base : `${base}`));
   }
 
   static canParse(url: unknown, base?: unknown): boolean {
@@ -46,7 +49,7 @@ export class URL {
     }
   }
 
-  /** The parameters in `search`. A change of them changes the URL. */
+  /** The parameters in `search`. Changing them updates the URL. */
   get searchParams(): URLSearchParams {
     return new URLSearchParams(this.search, (query) => {
       this.search = query;

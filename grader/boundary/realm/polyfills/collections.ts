@@ -9,7 +9,8 @@ interface SetLike {
   keys(): Iterator<unknown>;
 }
 
-// A suite that counts a file's work listens to these methods. It does not hear the language's own functions, so it must not hear ours.
+// Suites measure a file's work by spying on these methods. Native built-ins don't trigger those
+// spies, so the polyfills must use the originals.
 const { add } = Set.prototype;
 const { set, keys: mapKeys, entries } = Map.prototype;
 
@@ -37,7 +38,7 @@ export const mapStatics = {
   groupBy: (items: Iterable<unknown>, keyOf: Callback) => group(items, keyOf, (key) => key),
 };
 
-function makeUpserts(put: (key: never, value: unknown) => unknown) {
+function createUpsertMethods(put: (key: never, value: unknown) => unknown) {
   return {
     getOrInsert(this: Entries, key: never, value: unknown): unknown {
       if (!this.has(key)) put.call(this, key, value);
@@ -51,11 +52,11 @@ function makeUpserts(put: (key: never, value: unknown) => unknown) {
   };
 }
 
-export const mapMethods = makeUpserts(set);
-export const weakMapMethods = makeUpserts(WeakMap.prototype.set);
+export const mapMethods = createUpsertMethods(set);
+export const weakMapMethods = createUpsertMethods(WeakMap.prototype.set);
 
-/** The size of what a method of sets is given. An array is refused. */
-function sizeOf(other: SetLike): number {
+/** Validates a set-like argument and returns its size. Rejects arrays. */
+function getSetSize(other: SetLike): number {
   if (Object(other) !== other) throw new TypeError(`${String(other)} is not a set`);
   const size = Math.trunc(Number(other.size));
   if (Number.isNaN(size)) throw new TypeError('The .size property must not be NaN');
@@ -65,7 +66,7 @@ function sizeOf(other: SetLike): number {
   return size;
 }
 
-function keysOf(other: SetLike): Iterable<unknown> {
+function getKeys(other: SetLike): Iterable<unknown> {
   const keys = other instanceof Map ? mapKeys.call(other) : other.keys();
   return { [Symbol.iterator]: () => keys };
 }
@@ -76,45 +77,48 @@ function copy(items: Iterable<unknown>, isKept: (item: unknown) => unknown = () 
   return kept;
 }
 
-function all(items: Iterable<unknown>, fits: (item: unknown) => unknown): boolean {
-  for (const item of items) if (!fits(item)) return false;
+function every(items: Iterable<unknown>, predicate: (item: unknown) => unknown): boolean {
+  for (const item of items) if (!predicate(item)) return false;
   return true;
 }
 
-/** As the standard says, they go through the smaller set, which decides the order of an intersection. */
+/**
+ * As the spec requires, these iterate over the smaller set, which determines the order of an
+ * intersection.
+ */
 export const setMethods = {
   union(this: Items, other: SetLike): Items {
-    sizeOf(other);
+    getSetSize(other);
     const result = copy(this);
-    for (const item of keysOf(other)) add.call(result, item);
+    for (const item of getKeys(other)) add.call(result, item);
     return result;
   },
   intersection(this: Items, other: SetLike): Items {
-    if (this.size <= sizeOf(other)) return copy(this, (item) => other.has(item));
-    return copy(keysOf(other), (item) => this.has(item));
+    if (this.size <= getSetSize(other)) return copy(this, (item) => other.has(item));
+    return copy(getKeys(other), (item) => this.has(item));
   },
   difference(this: Items, other: SetLike): Items {
-    if (this.size <= sizeOf(other)) return copy(this, (item) => !other.has(item));
+    if (this.size <= getSetSize(other)) return copy(this, (item) => !other.has(item));
     const result = copy(this);
-    for (const item of keysOf(other)) result.delete(item);
+    for (const item of getKeys(other)) result.delete(item);
     return result;
   },
   symmetricDifference(this: Items, other: SetLike): Items {
-    sizeOf(other);
+    getSetSize(other);
     const result = copy(this);
-    for (const item of keysOf(other))
+    for (const item of getKeys(other))
       if (this.has(item)) result.delete(item);
       else add.call(result, item);
     return result;
   },
   isSubsetOf(this: Items, other: SetLike): boolean {
-    return this.size <= sizeOf(other) && all(this, (item) => other.has(item));
+    return this.size <= getSetSize(other) && every(this, (item) => other.has(item));
   },
   isSupersetOf(this: Items, other: SetLike): boolean {
-    return this.size >= sizeOf(other) && all(keysOf(other), (item) => this.has(item));
+    return this.size >= getSetSize(other) && every(getKeys(other), (item) => this.has(item));
   },
   isDisjointFrom(this: Items, other: SetLike): boolean {
-    if (this.size <= sizeOf(other)) return all(this, (item) => !other.has(item));
-    return all(keysOf(other), (item) => !this.has(item));
+    if (this.size <= getSetSize(other)) return every(this, (item) => !other.has(item));
+    return every(getKeys(other), (item) => !this.has(item));
   },
 };

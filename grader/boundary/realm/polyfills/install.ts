@@ -1,5 +1,5 @@
-// What newer versions of Node add to the language, for older ones: a file gets the same verdict on each of them.
-// What cannot be had this way is listed in `verdict/newer-node.ts`.
+// Polyfills for language features of newer Node versions, so that a file gets the same verdict on
+// every version. Features that can't be polyfilled are listed in `verdict/newer-node.ts`.
 import {
   mapMethods,
   mapStatics,
@@ -10,7 +10,7 @@ import {
 import { Iterator, iteratorMethods, iteratorPrototype, iteratorStatics } from './iterators.ts';
 import { arrayStatics, errorStatics, promiseStatics, regExpStatics } from './statics.ts';
 
-/** Runs inside a new realm. What the realm has already stays. */
+/** Installs the polyfills inside a new realm. Existing built-ins are left alone. */
 export function installPolyfills(): void {
   addMissing(Symbol, {
     dispose: Symbol('Symbol.dispose'),

@@ -3,10 +3,10 @@ import { type Callback, requireCallable } from './callback.ts';
 type Source = globalThis.Iterator<unknown>;
 type Steps = Generator<unknown, void>;
 
-/** What all iterators of the language inherit from. */
+/** The prototype that all built-in iterators inherit from. */
 export const iteratorPrototype: object = Object.getPrototypeOf(Object.getPrototypeOf([].values()));
 
-/** The class of all iterators, which can only be extended. */
+/** The abstract Iterator class, which can be extended but not constructed. */
 export function Iterator(): void {
   if (!new.target || new.target === Iterator)
     throw new TypeError('Abstract class Iterator not directly constructable');
@@ -17,16 +17,19 @@ const helperPrototype: object = Object.create(iteratorPrototype, {
   [Symbol.toStringTag]: { value: 'Iterator Helper' },
 });
 
-/** A generator that has not begun would end without closing its source. */
-function makeHelper(steps: Steps, source?: Source): Source {
-  let unbegun = source;
+/**
+ * Wraps a generator as an iterator helper. It closes `source` itself if the generator hasn't
+ * started, since the generator wouldn't.
+ */
+function createHelper(steps: Steps, source?: Source): Source {
+  let unstartedSource = source;
   const next = () => {
-    unbegun = undefined;
+    unstartedSource = undefined;
     return steps.next();
   };
   const close = () => {
-    unbegun?.return?.();
-    unbegun = undefined;
+    unstartedSource?.return?.();
+    unstartedSource = undefined;
     return steps.return();
   };
   return Object.create(helperPrototype, { next: { value: next }, return: { value: close } });
@@ -36,7 +39,7 @@ function iterate(source: Source): Iterable<unknown> {
   return { [Symbol.iterator]: () => source };
 }
 
-/** The iterator of an iterable object, or an iterator itself. */
+/** Returns an iterable's iterator, or the value itself if it's already an iterator. */
 function toIterator(value: unknown): Source {
   if (Object(value) !== value) throw new TypeError(`${String(value)} is not an object`);
   return (value as Partial<Iterable<unknown>>)[Symbol.iterator]?.() ?? (value as Source);
@@ -48,7 +51,7 @@ function toCount(limit: number): number {
   return count;
 }
 
-/** Gives, for each value of the source, all values that `expand` makes of it. */
+/** Lazily yields everything that `expand` returns for each value of the source. */
 function expandEach(
   source: Source,
   expand: (value: unknown, index: number) => Iterable<unknown>,
@@ -57,19 +60,19 @@ function expandEach(
     let index = 0;
     for (const value of iterate(source)) yield* expand(value, index++);
   }
-  return makeHelper(steps(), source);
+  return createHelper(steps(), source);
 }
 
 function* takeFirst(source: Source, count: number): Steps {
-  let left = count;
-  if (left === 0) return void source.return?.();
+  let remaining = count;
+  if (remaining === 0) return void source.return?.();
   for (const value of iterate(source)) {
     yield value;
-    if (--left === 0) return;
+    if (--remaining === 0) return;
   }
 }
 
-/** The first value for which the callback's answer is as wanted. */
+/** Finds the first value for which the truthiness of `test` equals `wanted`. */
 function search(source: Source, test: Callback, wanted: boolean): { value: unknown } | undefined {
   requireCallable(test);
   let index = 0;
@@ -77,31 +80,33 @@ function search(source: Source, test: Callback, wanted: boolean): { value: unkno
     if (Boolean(test(value, index++)) === wanted) return { value };
 }
 
-/** Made once `Symbol.dispose` is there. */
+/**
+ * Returns the iterator methods. It's a function because `Symbol.dispose` must be installed first.
+ */
 export const iteratorMethods = () => ({
   constructor: Iterator,
   [Symbol.toStringTag]: 'Iterator',
   [Symbol.dispose](this: Source): void {
     this.return?.();
   },
-  map(this: Source, change: Callback): Source {
-    requireCallable(change);
-    return expandEach(this, (value, index) => [change(value, index)]);
+  map(this: Source, mapper: Callback): Source {
+    requireCallable(mapper);
+    return expandEach(this, (value, index) => [mapper(value, index)]);
   },
   filter(this: Source, test: Callback): Source {
     requireCallable(test);
     return expandEach(this, (value, index) => (test(value, index) ? [value] : []));
   },
-  flatMap(this: Source, change: Callback): Source {
-    requireCallable(change);
-    return expandEach(this, (value, index) => iterate(toIterator(change(value, index))));
+  flatMap(this: Source, mapper: Callback): Source {
+    requireCallable(mapper);
+    return expandEach(this, (value, index) => iterate(toIterator(mapper(value, index))));
   },
   drop(this: Source, limit: number): Source {
     const count = toCount(limit);
     return expandEach(this, (value, index) => (index < count ? [] : [value]));
   },
   take(this: Source, limit: number): Source {
-    return makeHelper(takeFirst(this, toCount(limit)), this);
+    return createHelper(takeFirst(this, toCount(limit)), this);
   },
   toArray(this: Source): unknown[] {
     return Array.from(iterate(this));
@@ -119,16 +124,17 @@ export const iteratorMethods = () => ({
   find(this: Source, test: Callback): unknown {
     return search(this, test, true)?.value;
   },
-  reduce(this: Source, join: (...args: unknown[]) => unknown, ...initial: unknown[]): unknown {
-    requireCallable(join);
-    let sum = initial;
+  reduce(this: Source, reducer: (...args: unknown[]) => unknown, ...initial: unknown[]): unknown {
+    requireCallable(reducer);
+    let accumulator = initial;
     let index = 0;
     for (const value of iterate(this)) {
-      sum = [sum.length > 0 ? join(sum[0], value, index) : value];
+      accumulator = [accumulator.length > 0 ? reducer(accumulator[0], value, index) : value];
       index += 1;
     }
-    if (sum.length === 0) throw new TypeError('Reduce of a done iterator with no initial value');
-    return sum[0];
+    if (accumulator.length === 0)
+      throw new TypeError('Reduce of a done iterator with no initial value');
+    return accumulator[0];
   },
 });
 

@@ -1,6 +1,7 @@
-// On a new Node, these prove the expected values; on an old one, the polyfills.
+// Helpers for the cases below. On a new Node, the cases verify the expected values. On an old one,
+// they test the polyfills.
 import { expect, it } from 'vitest';
-import { newRealm } from '../testing/new-realm.ts';
+import { createRealm } from '../testing/new-realm.ts';
 
 const prelude = `const set = (text) => new Set(text), text = (items) => [...items].join('');
   const thrown = (work) => { try { work(); } catch (error) { return error.name; } };
@@ -76,7 +77,7 @@ it.each<[string, unknown]>([
   ['Array.fromAsync([Promise.resolve(1), 2], (n, i) => n + i)', [1, 3]],
   ['[typeof Symbol.dispose, typeof Symbol.asyncDispose]', ['symbol', 'symbol']],
   ['[Object, Map, Set.prototype, Iterator.prototype].flatMap((each) => Object.keys(each))', []],
-])('%s is the same on each Node', async (code, expected) => {
-  const value = await newRealm()(`${prelude}; ${code}`);
+])('%s is the same on every Node version', async (code, expected) => {
+  const value = await createRealm()(`${prelude}; ${code}`);
   expect(JSON.parse(JSON.stringify(value))).toEqual(expected);
 });

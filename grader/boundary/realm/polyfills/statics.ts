@@ -1,11 +1,12 @@
+// Polyfills for static methods of Array, Error, Promise and RegExp.
 import type { Callback } from './callback.ts';
 
 export const arrayStatics = {
-  async fromAsync(items: AsyncIterable<unknown>, change?: Callback): Promise<unknown[]> {
+  async fromAsync(items: AsyncIterable<unknown>, mapper?: Callback): Promise<unknown[]> {
     const source = Symbol.asyncIterator in Object(items) ? items : Array.from(items as never);
     const values: unknown[] = [];
     for await (const value of source)
-      values.push(change ? await change(value, values.length) : value);
+      values.push(mapper ? await mapper(value, values.length) : value);
     return values;
   },
 };
@@ -43,10 +44,10 @@ export const regExpStatics = {
     if (typeof text !== 'string') throw new TypeError('input argument must be a string');
     return text.replace(
       /([$()*+./?[\\\]^{|}])|^[\da-zA-Z]|[\s,\-=<>#&!%:;@~'`"\p{Surrogate}]/gu,
-      (letter, syntax?: string) => {
-        const short = syntax ?? controlLetters[letter];
-        if (short) return `\\${short}`;
-        const code = letter.charCodeAt(0).toString(16);
+      (character, syntax?: string) => {
+        const shortEscape = syntax ?? controlLetters[character];
+        if (shortEscape) return `\\${shortEscape}`;
+        const code = character.charCodeAt(0).toString(16);
         return code.length <= 2 ? `\\x${code}` : `\\u${code.padStart(4, '0')}`;
       },
     );

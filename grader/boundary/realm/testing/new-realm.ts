@@ -1,7 +1,7 @@
 import { constants, createContext, runInContext, Script } from 'node:vm';
 import { buildSync } from 'esbuild';
 import type { installGlobals } from '../globals.ts';
-import { outerTools } from '../outer-tools.ts';
+import { hostFunctions } from '../outer-tools.ts';
 
 export type Realm = (code: string) => unknown;
 
@@ -13,16 +13,16 @@ const built = buildSync({
   globalName: 'inside',
   target: 'node20',
 });
-const inside = new Script(
+const globalsScript = new Script(
   `'use strict'; (() => { ${built.outputFiles[0]!.text}; return inside.installGlobals; })()`,
   { filename: 'realm-globals.js' },
 );
 
-/** Makes a realm with its globals; the result runs code in it. */
-export function newRealm(): Realm {
-  // As in the box: a context made of an object of Node's would show that object's class.
+/** Creates a realm with the sandbox's globals, and returns a function that runs code in it. */
+export function createRealm(): Realm {
+  // As in the sandbox. A contextified Node object would expose the host realm's Object class.
   const context = createContext(constants.DONT_CONTEXTIFY as unknown as undefined);
-  const install = inside.runInContext(context) as typeof installGlobals;
-  install(outerTools);
+  const install = globalsScript.runInContext(context) as typeof installGlobals;
+  install(hostFunctions);
   return (code) => runInContext(code, context);
 }
