@@ -8,17 +8,17 @@ export {
 } from './boundary/channel.ts';
 export type { DeclaredExports } from './boundary/declared/declared-type.ts';
 export { ChannelClosed } from './boundary/frame.ts';
-export type { ModuleFile, ModuleResponse, Reply, SandboxQuery } from './boundary/protocol.ts';
-export { timers } from './boundary/realm/inside/timers.ts';
-export type { CompiledFunction } from './boundary/realm/outside.ts';
-export { installPolyfills } from './boundary/realm/polyfills/install.ts';
-export { createRemoteModule } from './boundary/remote-module.ts';
-export { captureOutput, outputStream } from './boundary/sandbox-console.ts';
 export {
   type SandboxLoss,
   SandboxLostError,
   SandboxUnavailableError,
-} from './boundary/sandbox-loss.ts';
+} from './boundary/loss-errors.ts';
+export type { ModuleFile, ModuleResponse, Reply, SandboxQuery } from './boundary/protocol.ts';
+export { timers } from './boundary/realm/inside/timers.ts';
+export { installPolyfills } from './boundary/realm/polyfills/install.ts';
+export type { CompiledFunction } from './boundary/realm/realm-host.ts';
+export { createRemoteModule } from './boundary/remote-module.ts';
+export { captureOutput, outputStream } from './boundary/sandbox-console.ts';
 export { createModuleLoader } from './boundary/sandbox-modules.ts';
 export { createRequestHandler, type ParsedFrame } from './boundary/sandbox-requests.ts';
 export { type EntryFile, type SandboxProvider, Session } from './boundary/session.ts';

@@ -1,7 +1,7 @@
+import { SandboxLostError } from './loss-errors.ts';
 import type { Outcome, Step, Target } from './protocol.ts';
 import { getRemoteHandle, type RemoteHandle, type Sender } from './remote.ts';
 import { formatInstanceLabel } from './remote-instance.ts';
-import { SandboxLostError } from './sandbox-loss.ts';
 
 /**
  * The target of a batch step: one of the learner's functions or objects, or the index of an earlier

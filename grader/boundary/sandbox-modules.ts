@@ -1,7 +1,7 @@
 import * as kitModule from 'course/kit';
 import { narrowExports } from './declared/narrow-exports.ts';
 import type { ModuleFile, ModuleResponse, SandboxQuery } from './protocol.ts';
-import type { RealmHost } from './realm/outside.ts';
+import type { RealmHost } from './realm/realm-host.ts';
 
 type Exports = Record<string, unknown>;
 

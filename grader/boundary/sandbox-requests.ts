@@ -1,6 +1,6 @@
 import { missingExportError, missingFunctionError } from './missing-member.ts';
 import type { ModuleFile, Outcome, Request, SandboxQuery, Step, Target } from './protocol.ts';
-import type { RealmHost } from './realm/outside.ts';
+import type { RealmHost } from './realm/realm-host.ts';
 import { CallWatcher } from './sandbox-call-watcher.ts';
 import { createModuleLoader } from './sandbox-modules.ts';
 import { Side } from './side.ts';

@@ -2,7 +2,7 @@
 import { compileFunction } from 'node:vm';
 import { closeScriptDescriptor } from './close-script-descriptor.ts';
 import { FrameStream } from './frame.ts';
-import type { CompiledFunction } from './realm/outside.ts';
+import type { CompiledFunction } from './realm/realm-host.ts';
 import { serveFiles } from './serve-files.ts';
 
 const channel = { read: 3, write: 5 };

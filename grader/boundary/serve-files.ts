@@ -1,9 +1,9 @@
 import { constants, createContext, Script } from 'node:vm';
 import { ChannelClosed, type FrameStream } from './frame.ts';
-import { createHostConsole } from './realm/outer-console.ts';
-import { hostFunctions } from './realm/outer-tools.ts';
-import type { CompiledFunction, RealmHost } from './realm/outside.ts';
+import { createHostConsole } from './realm/host-console.ts';
+import { hostFunctions } from './realm/host-functions.ts';
 import { realmProgram } from './realm/program.ts';
+import type { CompiledFunction, RealmHost } from './realm/realm-host.ts';
 import { lockDown } from './sandbox-lockdown.ts';
 import { WireError } from './wire.ts';
 

@@ -11,6 +11,7 @@ import { Opaque } from './decode.ts';
 import { type CallLayout, formatLoggedCall } from './format-logged-call.ts';
 import type { ChannelDescriptors } from './frame.ts';
 import type { LoggedCall } from './logged-call.ts';
+import { type SandboxLoss, SandboxLostError } from './loss-errors.ts';
 import { mayBeCallable } from './may-be-callable.ts';
 import type {
   Batch,
@@ -24,7 +25,6 @@ import type {
 } from './protocol.ts';
 import type { BatchLabels, Sender } from './remote.ts';
 import { createInstanceProxy, formatInstanceLabel } from './remote-instance.ts';
-import { type SandboxLoss, SandboxLostError } from './sandbox-loss.ts';
 import { Side } from './side.ts';
 import { countExecutedSteps, createStepCalls, getLazyArguments } from './step-calls.ts';
 import { type CallbackSession, SuiteCallbacks } from './suite-callbacks.ts';

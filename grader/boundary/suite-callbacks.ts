@@ -1,7 +1,7 @@
 import type { QueryHost } from './channel.ts';
+import { SandboxLostError } from './loss-errors.ts';
 import type { ModuleResponse, Outcome } from './protocol.ts';
 import { isQuiet } from './quiet.ts';
-import { SandboxLostError } from './sandbox-loss.ts';
 import type { Side } from './side.ts';
 import { getTag, Tag, tagged, type Wire, WireError } from './wire.ts';
 

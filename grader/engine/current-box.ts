@@ -1,5 +1,5 @@
 import type { ChannelDescriptors } from '../boundary/frame.ts';
-import type { SandboxLoss } from '../boundary/sandbox-loss.ts';
+import type { SandboxLoss } from '../boundary/loss-errors.ts';
 import { afterOwnTime } from '../sandbox/own-time.ts';
 import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { SandboxProcess } from '../sandbox/sandbox-process.ts';

@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import type { SandboxLoss } from '../boundary/sandbox-loss.ts';
+import type { SandboxLoss } from '../boundary/loss-errors.ts';
 import type { SandboxExit } from '../sandbox/sandbox-platform.ts';
 
 /** What the end of a box's process says. Shells and bubblewrap report a signal as 128 and its number. */

@@ -1,4 +1,4 @@
-import { SandboxLostError, SandboxUnavailableError } from '../boundary/sandbox-loss.ts';
+import { SandboxLostError, SandboxUnavailableError } from '../boundary/loss-errors.ts';
 import type { Part } from './part.ts';
 
 /** Why a simulation with the learner's code cannot go on, as it is told. */

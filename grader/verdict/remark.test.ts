@@ -1,8 +1,8 @@
 import { EtcdError } from 'course/kit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { SandboxLostError } from '../boundary/loss-errors.ts';
 import { missingExportError, missingFunctionError } from '../boundary/missing-member.ts';
-import { SandboxLostError } from '../boundary/sandbox-loss.ts';
 import { PropertyFailure, remarkOn } from './remark.ts';
 
 const byTest = { fromLearner: false, sawPromise: false };

@@ -1,5 +1,5 @@
+import { formatAsSentence, SandboxLostError } from '../boundary/loss-errors.ts';
 import { isMissingMemberError } from '../boundary/missing-member.ts';
-import { formatAsSentence, SandboxLostError } from '../boundary/sandbox-loss.ts';
 import { type ToldDifference, tellDifferences } from './difference/tell-differences.ts';
 import { printBriefly } from './print-briefly.ts';
 import { printValue } from './print-value.ts';

@@ -5,7 +5,7 @@ import { compileFunction, Script } from 'node:vm';
 import { Worker } from 'node:worker_threads';
 import { closeScriptDescriptor } from '../close-script-descriptor.ts';
 import { FrameStream } from '../frame.ts';
-import type { CompiledFunction } from '../realm/outside.ts';
+import type { CompiledFunction } from '../realm/realm-host.ts';
 import { serveFiles } from '../serve-files.ts';
 import { entryPointsGlobal } from './first-call.ts';
 import { listEntryPoints } from './list-entry-points.ts';

@@ -1,6 +1,6 @@
 import { runInThisContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { createRealm, type Realm } from './testing/new-realm.ts';
+import { createRealm, type Realm } from './testing/create-realm.ts';
 
 const realm = createRealm();
 

@@ -1,12 +1,12 @@
+import type { HostFunctions } from './host-functions.ts';
 import { createBufferClass } from './inside/buffer.ts';
-import { sealHostFunctions } from './inside/outer.ts';
 import { createProcess, crypto, performance } from './inside/process.ts';
+import { sealHostFunctions } from './inside/sealed-host.ts';
 import { structuredClone } from './inside/structured-clone.ts';
 import { atob, btoa, TextDecoder, TextEncoder } from './inside/text.ts';
 import { timers } from './inside/timers.ts';
 import { URL } from './inside/url.ts';
 import { URLSearchParams } from './inside/url-search-params.ts';
-import type { HostFunctions } from './outer-tools.ts';
 import { installPolyfills } from './polyfills/install.ts';
 
 const globals = {

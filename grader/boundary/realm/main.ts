@@ -7,7 +7,7 @@ import { createRequestHandler, type ParsedFrame } from '../sandbox-requests.ts';
 import { escapedTagMarker, Tag, tagged } from '../wire.ts';
 import { setCryptoLoader } from './crypto.ts';
 import { installGlobals } from './globals.ts';
-import type { RealmHost } from './outside.ts';
+import type { RealmHost } from './realm-host.ts';
 
 // Captured before a learner's file loads and can replace them.
 const { stringify, parse } = JSON;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createRealm } from './testing/new-realm.ts';
+import { createRealm } from './testing/create-realm.ts';
 
 const useGlobals = `JSON.stringify([
   [...new TextEncoder().encode('aé')], new TextDecoder().decode(new Uint8Array([65])), new URL('/a?b=%20c', 'http://d'),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createRealm } from './testing/new-realm.ts';
+import { createRealm } from './testing/create-realm.ts';
 
 /**
  * Uses the globals in many ways, and collects everything that a file could obtain from them: return

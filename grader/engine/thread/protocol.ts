@@ -1,6 +1,6 @@
 import type { ChannelDescriptors } from '../../boundary/frame.ts';
+import type { SandboxLoss } from '../../boundary/loss-errors.ts';
 import type { ModuleResponse, WatchMode } from '../../boundary/protocol.ts';
-import type { SandboxLoss } from '../../boundary/sandbox-loss.ts';
 import type { EntryFile } from '../../boundary/session.ts';
 import type { Bundle } from '../../bundle/bundle-source.ts';
 import type { ExerciseTexts } from '../../verdict/short-form/glossary.ts';

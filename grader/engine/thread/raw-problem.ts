@@ -2,7 +2,7 @@ import {
   formatAsSentence,
   SandboxLostError,
   SandboxUnavailableError,
-} from '../../boundary/sandbox-loss.ts';
+} from '../../boundary/loss-errors.ts';
 import { PropertyFailure } from '../../verdict/remark.ts';
 import type { RawProblem } from './raw-run.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SandboxUnavailableError } from '../../boundary/sandbox-loss.ts';
+import { SandboxUnavailableError } from '../../boundary/loss-errors.ts';
 import type { Session } from '../../boundary/session.ts';
 import { hashText } from '../../bundle/hash.ts';
 import { runSuite } from './run-suite.ts';

@@ -1,5 +1,5 @@
 import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
-import { SandboxUnavailableError } from '../../boundary/sandbox-loss.ts';
+import { SandboxUnavailableError } from '../../boundary/loss-errors.ts';
 import type { SandboxProvider } from '../../boundary/session.ts';
 import type { ThreadRequest, ThreadResponses } from './protocol.ts';
 import type { ThreadStatus } from './thread-status.ts';

@@ -1,5 +1,5 @@
-import type { Primitive } from '../outer-tools.ts';
-import { sealedHost } from './outer.ts';
+import type { Primitive } from '../host-functions.ts';
+import { sealedHost } from './sealed-host.ts';
 
 type Methods = Record<string, (...args: Primitive[]) => unknown>;
 

@@ -1,7 +1,7 @@
 import { outputStream } from '../../sandbox-console.ts';
-import { toBytes } from './bytes-of.ts';
-import { sealedHost } from './outer.ts';
+import { sealedHost } from './sealed-host.ts';
 import { noop } from './timers.ts';
+import { toBytes } from './to-bytes.ts';
 
 /**
  * Creates the limited `process` object that a learner's file sees. Its event listeners are never

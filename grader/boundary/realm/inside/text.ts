@@ -1,5 +1,5 @@
-import { toBytes } from './bytes-of.ts';
-import { sealedHost } from './outer.ts';
+import { sealedHost } from './sealed-host.ts';
+import { toBytes } from './to-bytes.ts';
 
 /** The realm's TextEncoder, which encodes strings as UTF-8. */
 export class TextEncoder {

@@ -1,4 +1,4 @@
-import { sealedHost } from './outer.ts';
+import { sealedHost } from './sealed-host.ts';
 
 type Pair = [name: string, value: string];
 

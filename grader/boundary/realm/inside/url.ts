@@ -1,4 +1,4 @@
-import { sealedHost } from './outer.ts';
+import { sealedHost } from './sealed-host.ts';
 import { URLSearchParams } from './url-search-params.ts';
 
 const parts = [

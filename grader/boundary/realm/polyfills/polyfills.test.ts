@@ -1,7 +1,7 @@
 // Helpers for the cases below. On a new Node, the cases verify the expected values. On an old one,
 // they test the polyfills.
 import { expect, it } from 'vitest';
-import { createRealm } from '../testing/new-realm.ts';
+import { createRealm } from '../testing/create-realm.ts';
 
 const prelude = `const set = (text) => new Set(text), text = (items) => [...items].join('');
   const thrown = (work) => { try { work(); } catch (error) { return error.name; } };

@@ -1,7 +1,7 @@
 import { constants, createContext, runInContext, Script } from 'node:vm';
 import { buildSync } from 'esbuild';
 import type { installGlobals } from '../globals.ts';
-import { hostFunctions } from '../outer-tools.ts';
+import { hostFunctions } from '../host-functions.ts';
 
 export type Realm = (code: string) => unknown;
 

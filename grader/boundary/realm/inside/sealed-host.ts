@@ -1,4 +1,4 @@
-import type { HostFunctions } from '../outer-tools.ts';
+import type { HostFunctions } from '../host-functions.ts';
 import { createError } from './errors.ts';
 
 type HostFunction = (...args: unknown[]) => unknown;

@@ -1,5 +1,5 @@
 import type * as Crypto from 'node:crypto';
-import type { HostFunctions } from './outer-tools.ts';
+import type { HostFunctions } from './host-functions.ts';
 
 /** A function compiled from source text. */
 export type CompiledFunction = (...args: unknown[]) => unknown;
