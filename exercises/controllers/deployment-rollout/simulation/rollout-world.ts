@@ -89,7 +89,7 @@ export class RolloutWorld implements SimulationRun {
     const snapshot = {
       deployment,
       sets,
-      podSimulator: podSimulator,
+      podSimulator,
       now: this.cluster.clock.now(),
       ...this.limits,
     };

@@ -26,7 +26,7 @@ export class Watcher {
     if (typeof changes === 'string') return [this.relist(store, changes)];
     const deliveries = [...groupByRevision(changes)].map(([revision, events]) => ({
       revision,
-      what: `receives revision ${revision}: ${events.map(formatEvent).join(', ')}.`,
+      text: `receives revision ${revision}: ${events.map(formatEvent).join(', ')}.`,
     }));
     this.next = Math.max(this.next, store.revision + 1);
     return deliveries;
