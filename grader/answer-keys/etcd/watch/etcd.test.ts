@@ -6,7 +6,7 @@ import { EtcdWatcher, type RealWatchResult } from '../../../author/etcd-watcher.
 import { isEtcdInstalled, type RealEtcd, startRealEtcd } from '../../../author/real-etcd.ts';
 import { type Call, leases, randomCalls } from '../mvcc-store/random-calls.ts';
 import { MvccStore } from '../mvcc-store/reference.ts';
-import { RandomWatches, type Step } from './random-watches.ts';
+import { RandomWatches, type WatchStep } from './random-watches.ts';
 import { WatchHub } from './reference.ts';
 
 // Compares the reference solution with a real etcd 3.4: after the same random calls, each watcher
@@ -47,7 +47,7 @@ describe.skipIf(!isEtcdInstalled())('the reference solution compared with a real
 interface WatcherPair {
   readonly id: number;
   readonly real: EtcdWatcher;
-  readonly about: string;
+  readonly label: string;
 }
 
 /**
@@ -85,7 +85,7 @@ class WatchComparison {
     );
   }
 
-  async applyStep(step: Step): Promise<void> {
+  async applyStep(step: WatchStep): Promise<void> {
     if (step.step === 'drain') return this.drainAll();
     if (step.step === 'watch') return this.watch(step);
     await this.drainAll();
@@ -94,7 +94,7 @@ class WatchComparison {
     this.hub.cancel(canceled.id);
     await canceled.real.close();
     await this.putMarker();
-    expect(this.hub.drain(canceled.id), `${canceled.about}, cancelled`).toEqual([]);
+    expect(this.hub.drain(canceled.id), `${canceled.label}, cancelled`).toEqual([]);
   }
 
   /** Compares what each watcher has received on both sides since the last drain. */
@@ -106,7 +106,7 @@ class WatchComparison {
         revision,
         'events' in fromReference ? fromReference.events.length : 0,
       );
-      expect(fromReference, `${pair.about}, drained at revision ${revision}`).toEqual(real);
+      expect(fromReference, `${pair.label}, drained at revision ${revision}`).toEqual(real);
       if ('events' in fromReference) this.compared.events += fromReference.events.length;
       else await this.handleCompacted(pair);
     }
@@ -116,7 +116,7 @@ class WatchComparison {
     for (const { real } of this.pairs) await real.close();
   }
 
-  private async watch({ key, options }: Step & { step: 'watch' }): Promise<void> {
+  private async watch({ key, options }: WatchStep & { step: 'watch' }): Promise<void> {
     // If the watch starts in the past, so does its marker watch, which needs a put of the marker to
     // find.
     const revision = await this.putMarker();
@@ -128,12 +128,12 @@ class WatchComparison {
       key: markerKey,
       startRevision: markerStart,
     });
-    this.pairs.push({ id, real, about: label });
+    this.pairs.push({ id, real, label });
   }
 
   private async handleCompacted(pair: WatcherPair): Promise<void> {
     this.compared.compacted += 1;
-    expect(this.hub.drain(pair.id), `${pair.about}, ended`).toEqual([]);
+    expect(this.hub.drain(pair.id), `${pair.label}, ended`).toEqual([]);
     this.pairs = this.pairs.filter((each) => each !== pair);
     await pair.real.close();
   }

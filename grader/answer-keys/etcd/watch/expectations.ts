@@ -1,35 +1,44 @@
 import type { KeyValueEvent, WatchResponse } from 'course/kit';
 import { expect } from 'vitest';
-import type { Told } from './model.ts';
+import type { DrainResult } from './model.ts';
 
-/** What the responses of one drain must say of themselves. */
-interface Sender {
+/** The header fields that every response from one drain must have. */
+interface ResponseHeader {
   readonly watchId: number;
   readonly revision: number;
 }
 
-/** Compares what was told, event by event, each as one line; of previous values only if the lines are to have them. */
-export function expectTold(
+/**
+ * Compares the received events, formatted one per line. Previous values are compared only if
+ * `format` includes them.
+ */
+export function expectEvents(
   responses: readonly WatchResponse[],
   lines: readonly string[],
-  what = 'Events received, in order',
-  asLine = line,
+  description = 'Events received, in order',
+  format = formatEvent,
 ): void {
   const events = allEvents(responses);
-  const ended = responses.some(({ canceled }) => canceled);
+  const isCanceled = responses.some(({ canceled }) => canceled);
   expect(
-    ended,
+    isCanceled,
     "Did drain cancel the watcher? It shouldn't, because the watcher hasn't missed a revision",
   ).toBe(false);
-  expect(events.map(asLine), what).toEqual(lines);
+  expect(events.map(format), description).toEqual(lines);
 }
 
-/** Each response names its watcher and the store's revision at the drain, and has something to tell. */
-export function expectComplete(responses: readonly WatchResponse[], sender: Sender): void {
+/**
+ * Expects every response to have the watcher's id, the store's revision at the time of the drain,
+ * and at least one event.
+ */
+export function expectValidResponses(
+  responses: readonly WatchResponse[],
+  header: ResponseHeader,
+): void {
   for (const { watchId, revision, events } of responses) {
-    const what =
+    const description =
       "A response's watchId and revision (the store's revision at the time of the drain)";
-    expect({ watchId, revision }, what).toEqual({ ...sender });
+    expect({ watchId, revision }, description).toEqual({ ...header });
     expect(
       events.length > 0,
       'Every response must have events (omit a response that has none)',
@@ -37,77 +46,76 @@ export function expectComplete(responses: readonly WatchResponse[], sender: Send
   }
 }
 
-/** No revision is spread over several responses. */
-export function expectWhole(responses: readonly WatchResponse[]): void {
-  const told = responses.map(({ events }) => events.map(line));
-  const whole = withWholeRevisions(responses).map((events) => events.map(line));
-  expect(told, 'Events in each response. A revision must not be split across responses').toEqual(
-    whole,
+/** Expects that no revision is split across responses. */
+export function expectWholeRevisions(responses: readonly WatchResponse[]): void {
+  const actual = responses.map(({ events }) => events.map(formatEvent));
+  const merged = mergeByRevision(responses).map((events) => events.map(formatEvent));
+  expect(actual, 'Events in each response. A revision must not be split across responses').toEqual(
+    merged,
   );
 }
 
-/** Expects no event and no end. */
-export function expectNoNews(responses: readonly WatchResponse[], what: string): void {
-  expectTold(responses, [], what);
+/** Expects no events and no cancellation. */
+export function expectNoEvents(responses: readonly WatchResponse[], description: string): void {
+  expectEvents(responses, [], description);
 }
 
-/** Expects an empty list. */
-export function expectSilence(responses: readonly WatchResponse[], what: string): void {
-  expect(responses, what).toEqual([]);
+export function expectNoResponses(responses: readonly WatchResponse[], description: string): void {
+  expect(responses, description).toEqual([]);
 }
 
-/** Expects the one response that ends a watcher which came too late. */
-export function expectTooLate(
+/** Expects the single response that cancels a watcher whose next revision has been compacted. */
+export function expectCompacted(
   responses: readonly WatchResponse[],
-  sender: Sender & { readonly compactRevision: number },
-  what: string,
+  header: ResponseHeader & { readonly compactRevision: number },
+  description: string,
 ): void {
-  expect(responses, what).toEqual([{ ...sender, events: [], canceled: true }]);
+  expect(responses, description).toEqual([{ ...header, events: [], canceled: true }]);
 }
 
-/** The responses of one drain, whichever way they are grouped, in the form of the model. */
-export function outline(responses: readonly WatchResponse[]): Told {
+/** Converts one drain's responses to the model's form, regardless of how the events are grouped. */
+export function toDrainResult(responses: readonly WatchResponse[]): DrainResult {
   const events = allEvents(responses);
-  const [first, ...more] = responses;
-  if (!first?.canceled || events.length + more.length > 0) return { events };
+  const [first, ...rest] = responses;
+  if (!first?.canceled || events.length + rest.length > 0) return { events };
   const { revision, compactRevision = Number.NaN } = first;
   return { tooLate: { revision, compactRevision } };
 }
 
-/** What a drain told, as a person would note it. */
-export function linesOf(told: Told): string[] {
-  if ('events' in told) return told.events.map(lineWithPrevious);
-  const { revision, compactRevision } = told.tooLate;
+/** Formats a drain's result for a failure message. */
+export function formatDrainResult(result: DrainResult): string[] {
+  if ('events' in result) return result.events.map(formatEventWithPrevKv);
+  const { revision, compactRevision } = result.tooLate;
   return [`canceled, at revision ${revision}, compactRevision ${compactRevision}`];
 }
 
-/** All events of some responses in a row. */
+/** Returns the events of all the responses, in order. */
 export function allEvents(responses: readonly WatchResponse[]): KeyValueEvent[] {
   expect(Array.isArray(responses), 'drain must return an array of responses').toBe(true);
   return responses.flatMap(({ events }) => events ?? []);
 }
 
-/** The events of each response, with neighbours that share a revision put together. */
-function withWholeRevisions(responses: readonly WatchResponse[]): KeyValueEvent[][] {
-  const whole: KeyValueEvent[][] = [];
+/** Returns each response's events, merging adjacent responses that share a revision. */
+function mergeByRevision(responses: readonly WatchResponse[]): KeyValueEvent[][] {
+  const merged: KeyValueEvent[][] = [];
   for (const { events } of responses) {
-    const last = whole.at(-1);
+    const last = merged.at(-1);
     if (last && last.at(-1)?.kv.modRevision === events[0]?.kv.modRevision) last.push(...events);
-    else whole.push([...events]);
+    else merged.push([...events]);
   }
-  return whole;
+  return merged;
 }
 
-/** An event as a person would note it: `PUT a=y at 3`. */
-export function line({ type, kv }: KeyValueEvent): string {
-  const what = type === 'DELETE' ? kv.key : `${kv.key}=${kv.value}`;
-  return `${type} ${what} at ${kv.modRevision}`;
+/** Formats an event, for example `PUT a=y at 3`. */
+export function formatEvent({ type, kv }: KeyValueEvent): string {
+  const subject = type === 'DELETE' ? kv.key : `${kv.key}=${kv.value}`;
+  return `${type} ${subject} at ${kv.modRevision}`;
 }
 
-/** The same with what was there before: `PUT a=y at 3, with prevKv a=x at 2`. */
-export function lineWithPrevious(event: KeyValueEvent): string {
+/** Formats an event with its previous value, for example `PUT a=y at 3, with prevKv a=x at 2`. */
+export function formatEventWithPrevKv(event: KeyValueEvent): string {
   const { prevKv } = event;
   return prevKv
-    ? `${line(event)}, with prevKv ${prevKv.key}=${prevKv.value} at ${prevKv.modRevision}`
-    : line(event);
+    ? `${formatEvent(event)}, with prevKv ${prevKv.key}=${prevKv.value} at ${prevKv.modRevision}`
+    : formatEvent(event);
 }

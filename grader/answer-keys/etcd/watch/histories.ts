@@ -1,15 +1,18 @@
 import fc from 'fast-check';
 import { anyRounds, type Round } from './rounds.ts';
 
-/** A few days of a hub. What a learner reads of them is not the draft but what came of it. */
+/**
+ * A random history, in which `days` holds the rounds. When it fails, the learner sees a log of what
+ * happened rather than the generated data.
+ */
 class History {
   private done: readonly string[] = [];
 
   constructor(readonly days: readonly Round[]) {}
 
-  /** Takes `done` for the account of what happens in it from now on. */
-  begin(done: readonly string[]): void {
-    this.done = done;
+  /** Sets the log to print for this history. The caller keeps appending to it. */
+  setLog(log: readonly string[]): void {
+    this.done = log;
   }
 
   [fc.toStringMethod](): string {
@@ -17,11 +20,14 @@ class History {
   }
 }
 
-/** So many shorter ones are tried when one has failed: each costs some thirty calls, and most gain little. */
-const mostShrinks = 40;
+/**
+ * Limits shrinking after a failure, because each attempt costs about thirty calls and most gain
+ * little.
+ */
+const maxShrinks = 40;
 
-/** Random histories, which tell what happened in them in the words of the exercise. */
+/** Random histories that print as the calls and writes they caused. */
 export const histories = fc.limitShrink(
-  anyRounds.map((list) => new History(list)),
-  mostShrinks,
+  anyRounds.map((rounds) => new History(rounds)),
+  maxShrinks,
 );

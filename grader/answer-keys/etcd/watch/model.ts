@@ -4,49 +4,55 @@ interface Watcher {
   readonly key: string;
   readonly options: WatchOptions;
   readonly start: number;
-  /** The revision that it needs next. */
+  /** The next revision that the watcher needs. */
   next: number;
   readonly inbox: KeyValueEvent[];
 }
 
-/** What a drain must tell: all events in a row, or that the watcher came too late. */
-export type Told =
+/**
+ * The result of a drain: all its events in order, or `tooLate` if a compaction canceled the
+ * watcher.
+ */
+export type DrainResult =
   | { readonly events: readonly KeyValueEvent[] }
   | { readonly tooLate: { readonly revision: number; readonly compactRevision: number } };
 
-/** Watching the other way round: no history is read, each write is put into the inbox of everyone it concerns. */
-export class Model {
+/**
+ * The test oracle. Unlike a hub, which reads the store's history, it pushes each write into the
+ * inbox of every matching watcher.
+ */
+export class WatchModel {
   revision = 1;
   compactRevision = 0;
-  private readonly past: KeyValueEvent[] = [];
-  private readonly held = new Map<string, KeyValue>();
+  private readonly history: KeyValueEvent[] = [];
+  private readonly currentKvs = new Map<string, KeyValue>();
   private readonly watchers = new Map<number, Watcher>();
 
   watch(id: number, key: string, options: WatchOptions): void {
     const start = options.startRevision || this.revision + 1;
     const watcher = { key, options, start, next: start, inbox: [] };
     this.watchers.set(id, watcher);
-    for (const event of this.past) deliver(event, watcher);
+    for (const event of this.history) deliver(event, watcher);
   }
 
   cancel(id: number): void {
     this.watchers.delete(id);
   }
 
-  /** All changes of one finished write; there is at least one. */
-  wrote(revision: number, changes: readonly KeyValueEvent[]): void {
+  /** Records a completed write, which must have at least one change. */
+  recordWrite(revision: number, changes: readonly KeyValueEvent[]): void {
     this.revision = revision;
-    const before = new Map(this.held);
+    const before = new Map(this.currentKvs);
     for (const { type, kv } of changes) {
       const event = { type, kv, prevKv: before.get(kv.key) };
-      this.past.push(event);
+      this.history.push(event);
       for (const watcher of this.watchers.values()) deliver(event, watcher);
-      if (type === 'PUT') this.held.set(kv.key, kv);
-      else this.held.delete(kv.key);
+      if (type === 'PUT') this.currentKvs.set(kv.key, kv);
+      else this.currentKvs.delete(kv.key);
     }
   }
 
-  drain(id: number): Told {
+  drain(id: number): DrainResult {
     const watcher = this.watchers.get(id);
     if (!watcher) return { events: [] };
     const { revision, compactRevision } = this;
@@ -61,16 +67,16 @@ export class Model {
 
 function deliver({ type, kv, prevKv }: KeyValueEvent, { key, options, start, inbox }: Watcher) {
   if (kv.modRevision < start) return;
-  if (!within(kv.key, key, options.rangeEnd)) return;
+  if (!isInRange(kv.key, key, options.rangeEnd)) return;
   if (options.filters?.includes(type === 'PUT' ? 'noput' : 'nodelete')) return;
   inbox.push(options.prevKv && prevKv ? { type, kv, prevKv } : { type, kv });
 }
 
-function within(key: string, first: string, end: string | undefined): boolean {
+function isInRange(key: string, first: string, end: string | undefined): boolean {
   if (end === undefined) return key === first;
-  return bytes(key, first) >= 0 && (end === fromKey || bytes(key, end) < 0);
+  return compareBytes(key, first) >= 0 && (end === fromKey || compareBytes(key, end) < 0);
 }
 
-function bytes(a: string, b: string): number {
+function compareBytes(a: string, b: string): number {
   return Buffer.compare(Buffer.from(a), Buffer.from(b));
 }

@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make when they write a hub, each as one change to the reference. */
+/** Common mistakes in the watch exercise, each a single change to the reference solution. */
 export const mutants: Mutant[] = [
   {
     name: 'begins-at-the-first-drain',

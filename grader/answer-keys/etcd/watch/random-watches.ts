@@ -1,22 +1,26 @@
 import { compareBytes, fromKey, seededRandom, type WatchOptions } from 'course/kit';
 import type { MvccStore } from '#reference/etcd/mvcc-store';
 
-/** What happens to watchers between two calls of a store. */
-export type Step =
+/** A watcher action that happens between two store calls. */
+export type WatchStep =
   | { readonly step: 'watch'; readonly key: string; readonly options: WatchOptions }
-  /** The watcher that began as the `which`-th of those that live. */
+  /** `which` indexes the open watchers, in the order they were opened. */
   | { readonly step: 'cancel'; readonly which: number }
   | { readonly step: 'drain' };
 
-/** Each one holds a connection of the few that there are. */
-const mostLiving = 5;
+/** Each watcher holds one of the few available connections. */
+const maxOpenWatchers = 5;
 const keys = ['\0', 'B', 'a', 'a/', 'a/b', 'a0', 'aa', 'b', 'z', 'é', 'Ａ', '😀'];
 
 /**
- * Seeded dice for watchers. Left out, as they are etcd's quirks or left open by the exercise: a start at exactly the
- * compacted revision (3.4.23 may lose a deletion there), a range whose end is not after its start (etcd refuses the
- * watcher), an empty key (the least key for etcd), drains that a compaction overtakes (when etcd's own are
- * behind is a matter of its timers, so everyone drains before each compaction).
+ * Generates seeded random watcher actions.
+ *
+ * Not covered, because etcd has a quirk or the exercise leaves the behavior unspecified:
+ * - Starting at exactly the compacted revision, where 3.4.23 may lose a deletion.
+ * - A range whose end isn't after its start, which etcd rejects.
+ * - An empty key, which etcd treats as the lowest key.
+ * - A compaction that overtakes a watcher. Whether etcd's watchers lag depends on its timers, so
+ *   all watchers drain before each compaction.
  */
 export class RandomWatches {
   private readonly random;
@@ -28,16 +32,16 @@ export class RandomWatches {
     this.random = seededRandom(seed);
   }
 
-  /** Nothing, most of the time. */
-  next(living: number): Step | undefined {
-    const dice = this.random.intn(100);
-    if (dice < 4) return { step: 'drain' };
-    if (dice < 6 && living > 0) return { step: 'cancel', which: this.random.intn(living) };
-    if (dice < 14 && living < mostLiving) return this.watch();
+  /** Returns the next action, or most of the time undefined. */
+  next(openCount: number): WatchStep | undefined {
+    const roll = this.random.intn(100);
+    if (roll < 4) return { step: 'drain' };
+    if (roll < 6 && openCount > 0) return { step: 'cancel', which: this.random.intn(openCount) };
+    if (roll < 14 && openCount < maxOpenWatchers) return this.watch();
     return undefined;
   }
 
-  private watch(): Step {
+  private watch(): WatchStep {
     const key = this.pick(keys);
     const ends = [fromKey, ...keys.filter((end) => end !== fromKey && compareBytes(end, key) > 0)];
     return {
@@ -45,7 +49,7 @@ export class RandomWatches {
       key,
       options: {
         ...(this.random.intn(3) > 0 && { rangeEnd: this.pick(ends) }),
-        ...(this.random.intn(3) > 0 && { startRevision: this.start() }),
+        ...(this.random.intn(3) > 0 && { startRevision: this.pickStartRevision() }),
         ...(this.random.intn(2) > 0 && { prevKv: true }),
         ...(this.random.intn(3) === 0 && {
           filters: this.pick([['noput'], ['nodelete'], ['noput', 'nodelete'], []] as const),
@@ -54,8 +58,8 @@ export class RandomWatches {
     };
   }
 
-  /** Gone, past, about now, or to come. */
-  private start(): number {
+  /** Picks a start revision that's compacted, in the past, around the present or in the future. */
+  private pickStartRevision(): number {
     const { revision, compactRevision } = this.store;
     const start = this.pick([
       Math.max(1, compactRevision - this.random.intn(5)),

@@ -1,12 +1,13 @@
 import type { ChangeHistory, KeyValueEvent, RangeOptions, RangeResponse } from 'course/kit';
 
 /**
- * A store as a hub may see it: what does not belong to the contract stays on this side of the boundary.
+ * Exposes only the `ChangeHistory` part of a store to the hub. Everything else stays outside the
+ * sandbox.
  *
- * Whether a hub changes events that it was handed cannot be seen from here: they cross as copies, a new one for each
- * call, so that neither the store nor another watcher ever meets a changed one. groups/run-beside-hub.ts looks for that.
+ * This can't detect a hub that modifies the events it receives, because each call gets its own
+ * copies, which neither the store nor another watcher sees. groups/in-sandbox.ts tests for that.
  */
-export class StoreWindow implements ChangeHistory {
+export class StoreView implements ChangeHistory {
   readonly #store: ChangeHistory;
 
   constructor(store: ChangeHistory) {

@@ -1,37 +1,41 @@
-// The groups of the suite, in the order of the brief.
+// The groups run in the order of the brief.
 // @seed 1799361162
 import { describe } from 'vitest';
-import { checkCancel, checkInTime, checkTooLate } from './groups/end-watchers.ts';
-import { checkAnyHistory } from './groups/follow-any-history.ts';
-import { checkLargeStores } from './groups/follow-large-stores.ts';
-import { checkReplay } from './groups/replay-past.ts';
 import {
-  checkLongSilence,
-  checkSharedEvents,
-  checkSharedOptions,
+  testCancel,
+  testCanceledByCompaction,
+  testSurvivingCompaction,
+} from './groups/end-watchers.ts';
+import { testRandomHistories } from './groups/follow-any-history.ts';
+import { testLargeStores } from './groups/follow-large-stores.ts';
+import { testReplay } from './groups/replay-past.ts';
+import {
+  testManyEmptyDrains,
+  testSharedEvents,
+  testSharedOptions,
 } from './groups/run-beside-hub.ts';
-import { checkStories } from './groups/tell-stories.ts';
-import { checkFilters, checkPreviousValues } from './groups/use-options.ts';
-import { checkManyWatchers, checkNews, checkWholeRevisions } from './groups/watch-changes.ts';
+import { testScenarios } from './groups/tell-stories.ts';
+import { testFilters, testPreviousValues } from './groups/use-options.ts';
+import { testManyWatchers, testNewChanges, testWholeRevisions } from './groups/watch-changes.ts';
 
 describe('Watching new changes', () => {
-  checkNews();
-  checkWholeRevisions();
-  checkManyWatchers();
-  checkSharedOptions();
+  testNewChanges();
+  testWholeRevisions();
+  testManyWatchers();
+  testSharedOptions();
 });
-describe('Replaying the past', checkReplay);
+describe('Replaying the past', testReplay);
 describe('Filters and previous values', () => {
-  checkFilters();
-  checkPreviousValues();
-  checkSharedEvents();
+  testFilters();
+  testPreviousValues();
+  testSharedEvents();
 });
 describe('Canceling and compaction', () => {
-  checkTooLate();
-  checkInTime();
-  checkLongSilence();
-  checkCancel();
-  checkLargeStores();
-  checkAnyHistory();
-  checkStories();
+  testCanceledByCompaction();
+  testSurvivingCompaction();
+  testManyEmptyDrains();
+  testCancel();
+  testLargeStores();
+  testRandomHistories();
+  testScenarios();
 });

@@ -1,28 +1,31 @@
 import type { WatchOptions, WatchResponse } from 'course/kit';
 import { MvccStore } from '#reference/etcd/mvcc-store';
-import { line } from './expectations.ts';
-import { Model, type Told } from './model.ts';
+import { formatEvent } from './expectations.ts';
+import { type DrainResult, WatchModel } from './model.ts';
 import type { Change, Round, WatchSpec } from './rounds.ts';
 
 type WatchArguments = [key: string, options: WatchOptions];
 
-/** A store with the model beside it, and an account of all that was done. A call that threw is its last line. */
+/**
+ * A store and the model, kept in sync, with a log of everything that was done. If a call throws,
+ * it's the log's last line.
+ */
 export class World {
   readonly store = new MvccStore();
-  readonly done: string[] = [];
-  private readonly model = new Model();
+  readonly log: string[] = [];
+  private readonly model = new WatchModel();
   private readonly ids: number[] = [];
 
-  /** The arguments of `watch` for each watcher that begins today. */
-  wanted({ watches }: Round): WatchArguments[] {
-    return watches.map((draft) => [draft.key, this.options(draft)]);
+  /** Returns the `watch` arguments for each watcher that opens in this round. */
+  getWatchArgs({ watches }: Round): WatchArguments[] {
+    return watches.map((spec) => [spec.key, this.resolveOptions(spec)]);
   }
 
-  watch([key, options]: WatchArguments, answer: () => number): void {
-    const line = `watch(${told(key)}, ${toldOptions(options)})`;
-    this.done.push(line);
-    const id = answer();
-    this.done.splice(-1, 1, `${line} -> ${id}`);
+  watch([key, options]: WatchArguments, getResult: () => number): void {
+    const line = `watch(${formatValue(key)}, ${formatOptions(options)})`;
+    this.log.push(line);
+    const id = getResult();
+    this.log.splice(-1, 1, `${line} -> ${id}`);
     this.ids.push(id);
     this.model.watch(id, key, options);
   }
@@ -35,9 +38,9 @@ export class World {
     const before = this.store.revision;
     const revision = txn.end();
     if (revision === before) return;
-    const made = this.store.changes(revision);
-    this.model.wrote(revision, made);
-    this.done.push(`the store writes revision ${revision}: ${made.map(line).join(', ')}`);
+    const events = this.store.changes(revision);
+    this.model.recordWrite(revision, events);
+    this.log.push(`the store writes revision ${revision}: ${events.map(formatEvent).join(', ')}`);
   }
 
   compact({ compact }: Round): void {
@@ -45,44 +48,47 @@ export class World {
     if (revision <= this.store.compactRevision) return;
     this.store.compact(revision);
     this.model.compactRevision = revision;
-    this.done.push(`the store is compacted at ${revision}`);
+    this.log.push(`the store is compacted at ${revision}`);
   }
 
-  /** The watchers that end today: one at most. */
-  ending({ cancel }: Round): number[] {
+  /** Returns the ids of the watchers to cancel in this round (at most one). */
+  getIdsToCancel({ cancel }: Round): number[] {
     if (cancel === undefined || this.ids.length === 0) return [];
     return [this.ids[cancel % this.ids.length] as number];
   }
 
-  cancel(id: number, answer: () => unknown): void {
-    this.done.push(`cancel(${id})`);
-    answer();
+  cancel(id: number, getResult: () => unknown): void {
+    this.log.push(`cancel(${id})`);
+    getResult();
     this.model.cancel(id);
   }
 
-  /** The watchers that drain today. */
-  awake({ asleep }: Round): number[] {
+  /** Returns the ids of the watchers that drain in this round. */
+  getIdsToDrain({ asleep }: Round): number[] {
     return this.ids.filter((_, i) => ((asleep >> (i % 3)) & 1) === 0);
   }
 
-  /** What the drain of a watcher told, and what it must tell. */
-  drain(id: number, answer: () => WatchResponse[]): { told: WatchResponse[]; expected: Told } {
-    this.done.push(`drain(${id})`);
-    return { told: answer(), expected: this.model.drain(id) };
+  /** Returns a drain's actual responses and the result that the model expects. */
+  drain(
+    id: number,
+    getResult: () => WatchResponse[],
+  ): { responses: WatchResponse[]; expected: DrainResult } {
+    this.log.push(`drain(${id})`);
+    return { responses: getResult(), expected: this.model.drain(id) };
   }
 
-  private options({ options, start }: WatchSpec): WatchOptions {
+  private resolveOptions({ options, start }: WatchSpec): WatchOptions {
     if (!start) return options;
     const startRevision = Math.max(0, this.store[start.from] + start.step);
     return { ...options, startRevision: Math.min(startRevision, this.store.revision + 6) };
   }
 }
 
-function toldOptions(options: WatchOptions): string {
-  const entries = Object.entries(options).map(([name, value]) => `${name}: ${told(value)}`);
+function formatOptions(options: WatchOptions): string {
+  const entries = Object.entries(options).map(([name, value]) => `${name}: ${formatValue(value)}`);
   return entries.length > 0 ? `{ ${entries.join(', ')} }` : '{}';
 }
 
-function told(value: unknown): string {
+function formatValue(value: unknown): string {
   return JSON.stringify(value).replaceAll('\\u0000', '\\0');
 }

@@ -1,11 +1,15 @@
-import { comparable, type Expected } from './actions.ts';
+import { type ExpectedActions, normalizeActions } from './actions.ts';
 import type { Runs, Scene } from './pods.ts';
 
 /**
- * The rules that a wrong result breaks, since the cases of one test can cover several. Empty if the result doesn't reveal them;
- * the rules in the test's name apply then.
+ * Returns the rules that a wrong result breaks, since one test's cases can cover several. If the
+ * result doesn't reveal them, returns an empty array, and the rules in the test's title apply.
  */
-export function findBrokenRules(scene: Scene, actions: Expected, expected: Expected): number[] {
+export function findBrokenRules(
+  scene: Scene,
+  actions: ExpectedActions,
+  expected: ExpectedActions,
+): number[] {
   if (!hasUsableSandbox(scene)) return [findSandboxRule(actions, expected)];
   const { init = {}, main = {} } = scene;
   const hasInit = Object.keys(init).length > 0;
@@ -13,16 +17,18 @@ export function findBrokenRules(scene: Scene, actions: Expected, expected: Expec
   // Rule 13 says to wait for an init container that is still running.
   const mustWait =
     !lastInit.startsWith('side') &&
-    newestOf(init[lastInit] ?? null).startsWith('running') &&
+    getNewestRun(init[lastInit] ?? null).startsWith('running') &&
     !Object.values(main).some(Boolean);
   if (!actions.killPod !== !expected.killPod) {
     if (hasInit) return mustWait ? [13] : [];
-    // A Pod ends too early or too late if rule 4 is wrong, or if one container's change is.
+    // The Pod is killed too early or too late if either rule 4 or the decision for one container is
+    // wrong.
     const [started] = (expected.killPod ? actions : expected).start ?? [];
     if (started) return [findContainerRule(main[started] ?? null, actions), 4];
     return expected.killPod ? [4] : [3, 4];
   }
-  const differs = (name: string) => changeOf(name, actions) !== changeOf(name, expected);
+  const differs = (name: string) =>
+    formatContainerActions(name, actions) !== formatContainerActions(name, expected);
   if (hasInit) return mustWait && differs(lastInit) ? [13] : [];
   const name = expected.killPod ? undefined : Object.keys(main).find(differs);
   return name ? [findContainerRule(main[name]!, actions)] : [];
@@ -34,16 +40,16 @@ function hasUsableSandbox({ sandboxes = ['ready'], hostNetwork }: Scene): boolea
   return newest === 'ready' || (newest === 'ready, no ip' && hostNetwork === true);
 }
 
-function findSandboxRule(actions: Expected, expected: Expected): number {
-  const isOver = ({ killPod, createSandbox, start }: Expected) =>
+function findSandboxRule(actions: ExpectedActions, expected: ExpectedActions): number {
+  const isFinished = ({ killPod, createSandbox, start }: ExpectedActions) =>
     Boolean(killPod && !createSandbox && !start?.length);
-  if (isOver(actions) !== isOver(expected)) return 10;
+  if (isFinished(actions) !== isFinished(expected)) return 10;
   return actions.attempt === (expected.attempt ?? 0) ? 9 : 8;
 }
 
-/** The rule that decides about a container with these runs. */
-function findContainerRule(runs: Runs, { kill }: Expected): number {
-  const run = newestOf(runs);
+/** Returns the rule that applies to a container with these runs. */
+function findContainerRule(runs: Runs, { kill }: ExpectedActions): number {
+  const run = getNewestRun(runs);
   if (run.startsWith('exited')) return 2;
   if (run.startsWith('unknown')) return 5;
   if (!run.startsWith('running')) return 1;
@@ -53,13 +59,13 @@ function findContainerRule(runs: Runs, { kill }: Expected): number {
   return kill[0]!.reason === 'SpecChanged' ? 6 : 7;
 }
 
-function newestOf(runs: Runs): string {
+function getNewestRun(runs: Runs): string {
   return [runs].flat()[0] ?? '';
 }
 
-/** What the actions do to one container, as a string to compare. */
-function changeOf(name: string, actions: Expected): string {
-  const { kill = [], start = [] } = comparable(actions);
+/** Formats what the actions do to one container, for comparison. */
+function formatContainerActions(name: string, actions: ExpectedActions): string {
+  const { kill = [], start = [] } = normalizeActions(actions);
   const kills = kill.filter(({ id }) => String(id).replace(/-\w+$/, '') === name);
   return `${kills.map(({ id, reason }) => [id, reason])} ${start.includes(name)}`;
 }

@@ -2,44 +2,49 @@ import type { PodActions } from 'course/kit';
 import { expect } from 'vitest';
 import { computePodActions } from '#exercise/kubelet/compute-pod-actions';
 import { attachCalls, batch, quiet } from '#suite';
-import { comparable, type Expected } from './actions.ts';
+import { type ExpectedActions, normalizeActions } from './actions.ts';
 import { findBrokenRules } from './broken-rules.ts';
-import { argumentsOf, isProbed, type Scene, told } from './pods.ts';
+import { buildArguments, describeScene, hasProbes, type Scene } from './pods.ts';
 
 const policies = ['Always', 'OnFailure', 'Never'] as const;
 
 const call = 'computePodActions(pod, status, results)';
 
-export type Case = readonly [scene: Scene, expected: Expected];
+export type Case = readonly [scene: Scene, expected: ExpectedActions];
 
-/** The same is expected of these containers under each policy. */
-export function underAll(main: Scene['main'], expected: Expected): Case[] {
+/** Returns one case per restart policy, all with the same containers and expected result. */
+export function forEveryPolicy(main: Scene['main'], expected: ExpectedActions): Case[] {
   return policies.map((policy) => [{ policy, main: main! }, expected]);
 }
 
-/** Asks about many scenes in one crossing and compares the answers one by one. */
+/**
+ * Calls `computePodActions` for all the cases in one round trip to the sandbox, then checks each
+ * result.
+ */
 export function expectActions(cases: readonly Case[]): void {
-  const found = batch(
+  const outcomes = batch(
     computePodActions,
     cases.map(([scene]) => {
-      const [pod, status, results] = argumentsOf(scene);
+      const [pod, status, results] = buildArguments(scene);
       return [pod, status, quiet(results)];
     }),
   );
   for (const [i, [scene, expected]] of cases.entries()) {
-    const one = found[i]!;
-    if ('error' in one) {
-      attachCalls(() => [[call, ...told(scene).split('\n')].join('\n  ')]);
-      throw one.error;
+    const outcome = outcomes[i]!;
+    if ('error' in outcome) {
+      attachCalls(() => [[call, ...describeScene(scene).split('\n')].join('\n  ')]);
+      throw outcome.error;
     }
     try {
-      const actions = one.value as PodActions;
+      const actions = outcome.value as PodActions;
       const rules = findBrokenRules(scene, actions, expected);
       const label = `${rules.length > 1 ? 'Rules' : 'Rule'} ${rules.toSorted().join(' and ')}`;
-      const remark = rules.length > 0 ? `${label}: ${told(scene)}` : told(scene);
-      expect(comparable(actions, expected), remark).toEqual(comparable(expected, actions));
+      const message = rules.length > 0 ? `${label}: ${describeScene(scene)}` : describeScene(scene);
+      expect(normalizeActions(actions, expected), message).toEqual(
+        normalizeActions(expected, actions),
+      );
     } catch (failure) {
-      if (isProbed(scene)) computePodActions(...argumentsOf(scene));
+      if (hasProbes(scene)) computePodActions(...buildArguments(scene));
       else attachCalls(() => [call]);
       throw failure;
     }

@@ -1,6 +1,8 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with a Pod's containers, each as one change to the reference. */
+/**
+ * Common mistakes in managing a Pod's containers, each a single change to the reference solution.
+ */
 export const mutants: Mutant[] = [
   {
     name: 'does-not-start-what-was-only-made',

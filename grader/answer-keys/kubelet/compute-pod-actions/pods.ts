@@ -8,10 +8,10 @@ import {
   type RuntimeSandbox,
 } from 'course/kit';
 
-/** What the runtime and the probes tell of one run of a container, by a word. */
-export type Run = keyof typeof runs;
+/** A label for the runtime state and probe results of one run (instance) of a container. */
+export type Run = keyof typeof runStates;
 
-const runs = {
+const runStates = {
   created: { state: 'Created' },
   running: { state: 'Running' },
   'exited 0': { state: 'Exited', exitCode: 0 },
@@ -37,9 +37,9 @@ const runs = {
   'running (started)': { state: 'Running' },
 } as const satisfies Record<string, Partial<RuntimeContainer>>;
 
-export const allRuns = Object.keys(runs) as Run[];
+export const allRuns = Object.keys(runStates) as Run[];
 
-/** The runs of a container, newest first, or the only one. `null`: it has none. */
+/** A container's only run, or all its runs with the newest first. `null` means that it has none. */
 export type Runs = null | Run | readonly Run[];
 
 const sandboxes = {
@@ -50,78 +50,89 @@ const sandboxes = {
 
 export type Sandbox = keyof typeof sandboxes;
 
-/** Containers by name; a name that begins with `side` is a sidecar where it stands under `init`. */
+/**
+ * A compact description of a Pod and its runtime state. `init` and `main` list containers by name,
+ * and an init container whose name starts with `side` is a sidecar.
+ */
 export interface Scene {
   readonly policy?: 'Always' | 'OnFailure' | 'Never' | undefined;
   readonly hostNetwork?: boolean;
-  /** Newest first. One that is ready, unless said otherwise. */
+  /** Newest first. Defaults to a single ready sandbox. */
   readonly sandboxes?: readonly Sandbox[];
-  /** How many sandboxes there were before these, of which the runtime knows nothing any more. */
+  /** The number of earlier sandboxes that the runtime has already removed. */
   readonly removed?: number;
   readonly init?: Readonly<Record<string, Runs>>;
   readonly main?: Readonly<Record<string, Runs>>;
 }
 
-/** The arguments of `computePodActions` for this scene. The newest run of `app` has the id `app-new`, older ones `app-1` and so on. */
-export function argumentsOf(scene: Scene): [Pod, RuntimePodStatus, ProbeResults] {
+/**
+ * Builds the arguments of `computePodActions` for a scene. The newest run of `app` has the id
+ * `app-new`, and older ones `app-1` and so on.
+ */
+export function buildArguments(scene: Scene): [Pod, RuntimePodStatus, ProbeResults] {
   const { policy, hostNetwork, init = {}, main = {} } = scene;
-  const inits = Object.entries(init).map(([name, known]) => containerOf(name, known, true));
+  const initContainers = Object.entries(init).map(([name, containerRuns]) =>
+    buildContainer(name, containerRuns, true),
+  );
   const pod: Pod = {
     metadata: { name: 'web', uid: 'web-uid' },
     spec: {
       ...(policy && { restartPolicy: policy }),
       ...(hostNetwork && { hostNetwork }),
-      ...(inits.length > 0 && { initContainers: inits }),
-      containers: Object.entries(main).map(([name, known]) => containerOf(name, known, false)),
+      ...(initContainers.length > 0 && { initContainers }),
+      containers: Object.entries(main).map(([name, containerRuns]) =>
+        buildContainer(name, containerRuns, false),
+      ),
     },
   };
-  const all = Object.entries({ ...init, ...main }).flatMap(([name, known]) => {
-    return listed(known).map((run, i) => [run, runOf(name, run, i)] as const);
+  const labeledRuns = Object.entries({ ...init, ...main }).flatMap(([name, containerRuns]) => {
+    return toRunList(containerRuns).map((run, i) => [run, buildRun(name, run, i)] as const);
   });
   const results: ProbeResults = (type, id) => {
-    return resultOf(type, all.find(([, container]) => container.id === id)?.[0]);
+    return getProbeResult(type, labeledRuns.find(([, container]) => container.id === id)?.[0]);
   };
   return [
     pod,
-    { sandboxes: sandboxesOf(scene), containers: all.map(([, container]) => container) },
+    { sandboxes: buildSandboxes(scene), containers: labeledRuns.map(([, container]) => container) },
     results,
   ];
 }
 
-function listed(known: Runs): readonly Run[] {
-  if (known === null) return [];
-  return typeof known === 'string' ? [known] : known;
+function toRunList(containerRuns: Runs): readonly Run[] {
+  if (containerRuns === null) return [];
+  return typeof containerRuns === 'string' ? [containerRuns] : containerRuns;
 }
 
-function containerOf(name: string, known: Runs, init: boolean): Container {
+function buildContainer(name: string, containerRuns: Runs, init: boolean): Container {
   const isSidecar = init && name.startsWith('side');
-  const probed = (!init || isSidecar) && listed(known).some((run) => /start/.test(run));
+  const hasStartupProbe =
+    (!init || isSidecar) && toRunList(containerRuns).some((run) => /start/.test(run));
   return {
     name,
     image: `${name}:2`,
     ...(isSidecar && { restartPolicy: 'Always' }),
-    ...(probed && { startupProbe: {} }),
+    ...(hasStartupProbe && { startupProbe: {} }),
   };
 }
 
-function runOf(name: string, run: Run, i: number): RuntimeContainer {
-  const known = runs[run];
+function buildRun(name: string, run: Run, i: number): RuntimeContainer {
+  const runState = runStates[run];
   const createdAt = 9000 - 1000 * i;
   return {
     id: i === 0 ? `${name}-new` : `${name}-${i}`,
     name,
     createdAt,
-    ...(known.state !== 'Created' && { startedAt: createdAt + 100 }),
-    ...(known.state === 'Exited' && { finishedAt: createdAt + 200 }),
+    ...(runState.state !== 'Created' && { startedAt: createdAt + 100 }),
+    ...(runState.state === 'Exited' && { finishedAt: createdAt + 200 }),
     reason: '',
     restartCount: 0,
     specHash: hashContainer({ name, image: `${name}:2` }),
-    ...known,
+    ...runState,
   };
 }
 
-/** The result of a probe, by the words in a run that tell it. The first that fits counts. */
-const probeWords = [
+/** Maps phrases in a run's label to probe results. The first match wins. */
+const probePhrases = [
   ['liveness', 'not alive', 'failure'],
   ['liveness', 'alive', 'success'],
   ['liveness', 'liveness unknown', 'unknown'],
@@ -131,44 +142,44 @@ const probeWords = [
   ['startup', 'started', 'success'],
 ] as const;
 
-function resultOf(type: string, run = '') {
-  return probeWords.find(([probe, words]) => probe === type && run.includes(words))?.[2];
+function getProbeResult(type: string, run = '') {
+  return probePhrases.find(([probe, phrase]) => probe === type && run.includes(phrase))?.[2];
 }
 
-function sandboxesOf({ sandboxes: known = ['ready'], removed = 0 }: Scene): RuntimeSandbox[] {
-  return known.map((word, i) => {
-    const attempt = removed + known.length - 1 - i;
-    return { id: `sandbox-${attempt}`, attempt, ...sandboxes[word] };
+function buildSandboxes({ sandboxes: labels = ['ready'], removed = 0 }: Scene): RuntimeSandbox[] {
+  return labels.map((label, i) => {
+    const attempt = removed + labels.length - 1 - i;
+    return { id: `sandbox-${attempt}`, attempt, ...sandboxes[label] };
   });
 }
 
-/** Whether the probes have something to tell in this scene. */
-export function isProbed({ init = {}, main = {} }: Scene): boolean {
-  const known = Object.values({ ...init, ...main }).flatMap(listed);
-  return known.some((run) => /live|start|readiness/.test(run));
+/** Returns whether the scene involves any probes. */
+export function hasProbes({ init = {}, main = {} }: Scene): boolean {
+  const containerRuns = Object.values({ ...init, ...main }).flatMap(toRunList);
+  return containerRuns.some((run) => /live|start|readiness/.test(run));
 }
 
-/** The scene in words, for a failed test. */
-export function told(scene: Scene): string {
-  const { policy, hostNetwork, sandboxes: known = ['ready'], init = {}, main = {} } = scene;
-  const attempt = scene.removed ? ` (attempt ${scene.removed + known.length - 1})` : '';
-  const sandbox = `${known.join('; before that: ') || 'none'}${attempt}`;
-  const part = (title: string, containers: Readonly<Record<string, Runs>>) => {
-    const list = Object.entries(containers).map(([name, one]) => {
+/** Describes a scene for a failure message. */
+export function describeScene(scene: Scene): string {
+  const { policy, hostNetwork, sandboxes: labels = ['ready'], init = {}, main = {} } = scene;
+  const attempt = scene.removed ? ` (attempt ${scene.removed + labels.length - 1})` : '';
+  const sandbox = `${labels.join('; before that: ') || 'none'}${attempt}`;
+  const formatSection = (title: string, containers: Readonly<Record<string, Runs>>) => {
+    const list = Object.entries(containers).map(([name, containerRuns]) => {
       const kind = containers === init && name.startsWith('side') ? ' (a sidecar)' : '';
-      return `${name}${kind} ${inWords(one)}`;
+      return `${name}${kind} ${describeRuns(containerRuns)}`;
     });
     return list.length === 0 ? [] : [`${title}: ${list.join(', ')}`];
   };
   return [
     `restartPolicy ${policy ?? 'not set'}${hostNetwork ? ', hostNetwork' : ''}, sandbox: ${sandbox}`,
-    ...part('initContainers', init),
-    ...part('containers', main),
-    ...(isProbed(scene) ? ['results looks up a run by its id, such as "app-new"'] : []),
+    ...formatSection('initContainers', init),
+    ...formatSection('containers', main),
+    ...(hasProbes(scene) ? ['results looks up a run by its id, such as "app-new"'] : []),
   ].join('\n');
 }
 
-function inWords(known: Runs): string {
-  const [newest = 'has no run', ...older] = listed(known);
+function describeRuns(containerRuns: Runs): string {
+  const [newest = 'has no run', ...older] = toRunList(containerRuns);
   return [newest, ...older.map((run) => `(before that: ${run})`)].join(' ');
 }

@@ -1,4 +1,4 @@
-// The groups of the suite, in the order of the brief. Each file holds those of one part.
+// The groups run in the order of the brief, with one file per section.
 // @seed 716384746
 import { testContainers } from './groups/containers.ts';
 import { testInitContainers } from './groups/init-containers.ts';

@@ -1,11 +1,14 @@
-import type { Expected } from './actions.ts';
+import type { ExpectedActions } from './actions.ts';
 import type { Runs, Scene } from './pods.ts';
 
-/** Where a case comes from in kubernetes: file, test and what the case is about, in our words. */
+/** The Kubernetes file and test that a case comes from, and our own description of it. */
 export type Origin = readonly [file: string, test: string, about: string];
 
-/** What the kubelet does about a Pod. The tables are those of the main branch between v1.32 and v1.33. */
-export type ActionCase = readonly [about: string, scene: Scene, expected: Expected];
+/**
+ * A Pod's state and the actions that the kubelet should take. The tables come from the main branch
+ * between v1.32 and v1.33.
+ */
+export type ActionCase = readonly [about: string, scene: Scene, expected: ExpectedActions];
 
 interface Table {
   readonly file: string;
@@ -13,286 +16,308 @@ interface Table {
   readonly cases: readonly ActionCase[];
 }
 
-const manager = 'pkg/kubelet/kuberuntime/kuberuntime_manager_test.go';
-const anew = { killPod: true, createSandbox: true, attempt: 1 };
-const over = { killPod: true, attempt: 1 };
+const managerTestFile = 'pkg/kubelet/kuberuntime/kuberuntime_manager_test.go';
+const recreateSandbox = { killPod: true, createSandbox: true, attempt: 1 };
+const killWithoutRecreating = { killPod: true, attempt: 1 };
 const dead = ['not ready'] as const;
 const deadTwice = ['not ready', 'not ready'] as const;
 
-const all = ['foo1', 'foo2', 'foo3'];
-const none = { foo1: null, foo2: null, foo3: null };
-/** Three containers that run, but for those named. */
-const foos = (main: Readonly<Record<string, Runs>> = {}) => {
+const allNames = ['foo1', 'foo2', 'foo3'];
+const noRuns = { foo1: null, foo2: null, foo3: null };
+/** Returns three containers that are running, unless overridden. */
+const withContainers = (main: Readonly<Record<string, Runs>> = {}) => {
   return { main: { foo1: 'running', foo2: 'running', foo3: 'running', ...main } } as const;
 };
-const killed = (
+const killAndRestart = (
   name: string,
   reason: 'LivenessProbe' | 'StartupProbe' | 'SpecChanged' | 'Unknown',
 ) => {
   return { kill: [{ id: `${name}-new`, reason }], start: [name] };
 };
-const ended = { foo1: 'exited 0', foo2: 'exited 0', foo3: 'exited 0' } as const;
+const allSucceeded = { foo1: 'exited 0', foo2: 'exited 0', foo3: 'exited 0' } as const;
 
 const containerTable: Table = {
-  file: manager,
+  file: managerTestFile,
   test: 'TestComputePodActions',
   cases: [
-    ['all is well', foos(), {}],
-    ['a new Pod', { sandboxes: [], main: none }, { ...anew, attempt: 0, start: all }],
+    ['all containers are running', withContainers(), {}],
+    [
+      'a new Pod',
+      { sandboxes: [], main: noRuns },
+      { ...recreateSandbox, attempt: 0, start: allNames },
+    ],
     [
       'Always, one succeeded, one failed',
-      { policy: 'Always', ...foos({ foo1: 'exited 0', foo2: 'exited 1' }) },
+      { policy: 'Always', ...withContainers({ foo1: 'exited 0', foo2: 'exited 1' }) },
       { start: ['foo1', 'foo2'] },
     ],
     [
       'OnFailure, one succeeded, one failed',
-      { policy: 'OnFailure', ...foos({ foo1: 'exited 0', foo2: 'exited 1' }) },
+      { policy: 'OnFailure', ...withContainers({ foo1: 'exited 0', foo2: 'exited 1' }) },
       { start: ['foo2'] },
     ],
     [
       'OnFailure, one succeeded, one created',
-      { policy: 'OnFailure', ...foos({ foo1: 'exited 0', foo2: 'created' }) },
+      { policy: 'OnFailure', ...withContainers({ foo1: 'exited 0', foo2: 'created' }) },
       { start: ['foo2'] },
     ],
     [
       'Never, one succeeded, one failed',
-      { policy: 'Never', ...foos({ foo1: 'exited 0', foo2: 'exited 1' }) },
+      { policy: 'Never', ...withContainers({ foo1: 'exited 0', foo2: 'exited 1' }) },
       {},
     ],
     [
       'the sandbox is dead, Always',
-      { policy: 'Always', sandboxes: dead, ...foos() },
-      { ...anew, start: all },
+      { policy: 'Always', sandboxes: dead, ...withContainers() },
+      { ...recreateSandbox, start: allNames },
     ],
     [
       'the sandbox is dead, OnFailure, one succeeded',
-      { policy: 'OnFailure', sandboxes: dead, ...foos({ foo2: 'exited 0' }) },
-      { ...anew, start: ['foo1', 'foo3'] },
+      { policy: 'OnFailure', sandboxes: dead, ...withContainers({ foo2: 'exited 0' }) },
+      { ...recreateSandbox, start: ['foo1', 'foo3'] },
     ],
     [
-      'the sandbox has no address',
-      { sandboxes: ['ready, no ip'], ...foos() },
-      { ...anew, start: all },
+      'the sandbox has no IP',
+      { sandboxes: ['ready, no ip'], ...withContainers() },
+      { ...recreateSandbox, start: allNames },
     ],
     [
       'the spec changed',
-      { policy: 'Always', ...foos({ foo2: 'running (changed)' }) },
-      killed('foo2', 'SpecChanged'),
+      { policy: 'Always', ...withContainers({ foo2: 'running (changed)' }) },
+      killAndRestart('foo2', 'SpecChanged'),
     ],
     [
       'liveness failed',
-      { policy: 'Always', ...foos({ foo2: 'running (not alive)' }) },
-      killed('foo2', 'LivenessProbe'),
+      { policy: 'Always', ...withContainers({ foo2: 'running (not alive)' }) },
+      killAndRestart('foo2', 'LivenessProbe'),
     ],
     [
       'startup failed',
-      { policy: 'Always', ...foos({ foo2: 'running (startup failed)' }) },
-      killed('foo2', 'StartupProbe'),
+      { policy: 'Always', ...withContainers({ foo2: 'running (startup failed)' }) },
+      killAndRestart('foo2', 'StartupProbe'),
     ],
     [
       'the second sandbox is dead, Never, all exited',
-      { policy: 'Never', sandboxes: deadTwice, main: ended },
-      { ...over, attempt: 2 },
+      { policy: 'Never', sandboxes: deadTwice, main: allSucceeded },
+      { ...killWithoutRecreating, attempt: 2 },
     ],
     [
       'the second sandbox is dead, OnFailure, all succeeded',
-      { policy: 'OnFailure', sandboxes: deadTwice, main: ended },
-      { ...over, attempt: 2 },
+      { policy: 'OnFailure', sandboxes: deadTwice, main: allSucceeded },
+      { ...killWithoutRecreating, attempt: 2 },
     ],
     [
-      'three dead sandboxes, Never, nothing was ever made',
-      { policy: 'Never', sandboxes: [...deadTwice, 'not ready'], main: none },
-      { ...anew, attempt: 3, start: all },
+      'three dead sandboxes, Never, no container was ever created',
+      { policy: 'Never', sandboxes: [...deadTwice, 'not ready'], main: noRuns },
+      { ...recreateSandbox, attempt: 3, start: allNames },
     ],
     [
       'one in an unknown state, Never',
-      { policy: 'Never', ...foos({ foo2: 'unknown' }) },
-      killed('foo2', 'Unknown'),
+      { policy: 'Never', ...withContainers({ foo2: 'unknown' }) },
+      killAndRestart('foo2', 'Unknown'),
     ],
     [
       'one created and not started, Never',
-      { policy: 'Never', ...foos({ foo2: 'created' }) },
+      { policy: 'Never', ...withContainers({ foo2: 'created' }) },
       { start: ['foo2'] },
     ],
   ],
 };
 
-/** Three init containers that have succeeded, but for those named; no container has run. */
-const inits = (init: Readonly<Record<string, Runs>> = {}) => {
+/**
+ * Returns three init containers that have succeeded, unless overridden. No regular container has
+ * run.
+ */
+const withInitContainers = (init: Readonly<Record<string, Runs>> = {}) => {
   return {
     init: { init1: 'exited 0', init2: 'exited 0', init3: 'exited 0', ...init },
-    main: none,
+    main: noRuns,
   } as const;
 };
-const noInits = { init: { init1: null, init2: null, init3: null }, main: none };
+const noInits = { init: { init1: null, init2: null, init3: null }, main: noRuns };
 
 const initTable: Table = {
-  file: manager,
+  file: managerTestFile,
   test: 'TestComputePodActionsWithInitContainers',
   cases: [
-    ['all have succeeded', inits(), { start: all }],
+    ['all have succeeded', withInitContainers(), { start: allNames }],
     ['none has started', noInits, { start: ['init1'] }],
-    ['the last one runs', { policy: 'Always', ...inits({ init3: 'running' }) }, {}],
+    [
+      'the last one is running',
+      { policy: 'Always', ...withInitContainers({ init3: 'running' }) },
+      {},
+    ],
     [
       'the sandbox is dead',
-      { policy: 'Always', sandboxes: dead, ...inits() },
-      { ...anew, start: ['init1'] },
+      { policy: 'Always', sandboxes: dead, ...withInitContainers() },
+      { ...recreateSandbox, start: ['init1'] },
     ],
     [
       'the last one failed, Always',
-      { policy: 'Always', ...inits({ init3: 'exited 1' }) },
+      { policy: 'Always', ...withInitContainers({ init3: 'exited 1' }) },
       { start: ['init3'] },
     ],
     [
       'the last one failed, OnFailure',
-      { policy: 'OnFailure', ...inits({ init3: 'exited 1' }) },
+      { policy: 'OnFailure', ...withInitContainers({ init3: 'exited 1' }) },
       { start: ['init3'] },
     ],
     [
       'the last one failed, Never',
-      { policy: 'Never', ...inits({ init3: 'exited 1' }) },
+      { policy: 'Never', ...withInitContainers({ init3: 'exited 1' }) },
       { killPod: true },
     ],
     [
       'unknown state, Always',
-      { policy: 'Always', ...inits({ init3: 'unknown' }) },
-      killed('init3', 'Unknown'),
+      { policy: 'Always', ...withInitContainers({ init3: 'unknown' }) },
+      killAndRestart('init3', 'Unknown'),
     ],
     [
       'unknown state, OnFailure',
-      { policy: 'OnFailure', ...inits({ init3: 'unknown' }) },
-      killed('init3', 'Unknown'),
+      { policy: 'OnFailure', ...withInitContainers({ init3: 'unknown' }) },
+      killAndRestart('init3', 'Unknown'),
     ],
     [
       'unknown state, Never',
-      { policy: 'Never', ...inits({ init3: 'unknown' }) },
+      { policy: 'Never', ...withInitContainers({ init3: 'unknown' }) },
       { killPod: true },
     ],
-    ['the sandbox is dead, Never', { policy: 'Never', sandboxes: dead, ...inits() }, over],
+    [
+      'the sandbox is dead, Never',
+      { policy: 'Never', sandboxes: dead, ...withInitContainers() },
+      killWithoutRecreating,
+    ],
     [
       'the sandbox is dead, Never, nothing seen',
       { policy: 'Never', sandboxes: dead, ...noInits },
-      { ...anew, start: ['init1'] },
+      { ...recreateSandbox, start: ['init1'] },
     ],
     [
       'the sandbox is dead, OnFailure, the last one failed',
-      { policy: 'OnFailure', sandboxes: dead, ...inits({ init3: 'exited 1' }) },
-      { ...anew, start: ['init1'] },
+      { policy: 'OnFailure', sandboxes: dead, ...withInitContainers({ init3: 'exited 1' }) },
+      { ...recreateSandbox, start: ['init1'] },
     ],
     [
-      'only the last one is known, and runs',
-      { policy: 'Always', ...inits({ init1: null, init2: null, init3: 'running' }) },
+      'only the last one is known, and is running',
+      { policy: 'Always', ...withInitContainers({ init1: null, init2: null, init3: 'running' }) },
       {},
     ],
     [
       'the last one created and not started',
-      { policy: 'Always', ...inits({ init3: 'created' }) },
+      { policy: 'Always', ...withInitContainers({ init3: 'created' }) },
       { start: ['init3'] },
     ],
   ],
 };
 
-/** Three sidecars that run, the last two with a startup probe that has succeeded, but for those named; no container has run. */
-const sides = (
+/**
+ * Returns three running sidecars, unless overridden. The last two have passed a startup probe, and
+ * by default no regular container has run.
+ */
+const withSidecars = (
   init: Readonly<Record<string, Runs>> = {},
-  main: Readonly<Record<string, Runs>> = none,
+  main: Readonly<Record<string, Runs>> = noRuns,
 ) => {
   const up = { side1: 'running', side2: 'running (started)', side3: 'running (started)' } as const;
   return { init: { ...up, ...init }, main };
 };
-const noSides = sides({ side1: null, side2: null, side3: null });
+const noSidecars = withSidecars({ side1: null, side2: null, side3: null });
 
 const sidecarTable: Table = {
-  file: manager,
+  file: managerTestFile,
   test: 'TestComputePodActionsWithRestartableInitContainers',
   cases: [
-    ['all are up', sides(), { start: all }],
-    ['none has started', noSides, { start: ['side1'] }],
+    ['all are up', withSidecars(), { start: allNames }],
+    ['none has started', noSidecars, { start: ['side1'] }],
     [
       'the last one created and not started',
-      { policy: 'Always', ...sides({ side3: 'created' }) },
+      { policy: 'Always', ...withSidecars({ side3: 'created' }) },
       { start: ['side3'] },
     ],
     [
       'the first one is up',
-      { policy: 'Always', ...sides({ side2: null, side3: null }) },
+      { policy: 'Always', ...withSidecars({ side2: null, side3: null }) },
       { start: ['side2'] },
     ],
-    ['the second one is up', { policy: 'Always', ...sides({ side3: null }) }, { start: ['side3'] }],
     [
-      'liveness of the last one failed',
-      { policy: 'Always', ...sides({ side3: 'running (not alive)' }) },
-      { ...killed('side3', 'LivenessProbe'), start: ['side3', ...all] },
+      'the second one is up',
+      { policy: 'Always', ...withSidecars({ side3: null }) },
+      { start: ['side3'] },
     ],
     [
-      'startup is under way',
-      { policy: 'Always', ...sides({ side2: 'running (still starting)', side3: null }) },
+      'liveness of the last one failed',
+      { policy: 'Always', ...withSidecars({ side3: 'running (not alive)' }) },
+      { ...killAndRestart('side3', 'LivenessProbe'), start: ['side3', ...allNames] },
+    ],
+    [
+      'the startup probe is pending',
+      { policy: 'Always', ...withSidecars({ side2: 'running (still starting)', side3: null }) },
       {},
     ],
     [
       'startup of the last one failed',
-      { policy: 'Always', ...sides({ side3: 'running (startup failed)' }) },
-      killed('side3', 'StartupProbe'),
+      { policy: 'Always', ...withSidecars({ side3: 'running (startup failed)' }) },
+      killAndRestart('side3', 'StartupProbe'),
     ],
     [
       'the spec of the last one changed',
-      { policy: 'Always', ...sides({ side3: 'running (changed)' }) },
-      { ...killed('side3', 'SpecChanged'), start: ['side3', ...all] },
+      { policy: 'Always', ...withSidecars({ side3: 'running (changed)' }) },
+      { ...killAndRestart('side3', 'SpecChanged'), start: ['side3', ...allNames] },
     ],
     [
       'the first and the last one exited',
-      { policy: 'Always', ...sides({ side1: 'exited 0', side3: 'exited 0' }) },
+      { policy: 'Always', ...withSidecars({ side1: 'exited 0', side3: 'exited 0' }) },
       { start: ['side1', 'side3'] },
     ],
     [
       'the first one exited',
-      { policy: 'Always', ...sides({ side1: 'exited 0' }) },
-      { start: ['side1', ...all] },
+      { policy: 'Always', ...withSidecars({ side1: 'exited 0' }) },
+      { start: ['side1', ...allNames] },
     ],
     [
       'the sandbox is dead, Never, the last one failed',
-      { policy: 'Never', sandboxes: dead, ...sides({ side3: 'exited 1' }) },
-      over,
+      { policy: 'Never', sandboxes: dead, ...withSidecars({ side3: 'exited 1' }) },
+      killWithoutRecreating,
     ],
     [
       'the sandbox is dead, Never, nothing seen',
-      { policy: 'Never', sandboxes: dead, ...noSides },
-      { ...anew, start: ['side1'] },
+      { policy: 'Never', sandboxes: dead, ...noSidecars },
+      { ...recreateSandbox, start: ['side1'] },
     ],
     [
       'the sandbox is dead, OnFailure, the last one failed',
-      { policy: 'OnFailure', sandboxes: dead, ...sides({ side3: 'exited 1' }) },
-      { ...anew, start: ['side1'] },
+      { policy: 'OnFailure', sandboxes: dead, ...withSidecars({ side3: 'exited 1' }) },
+      { ...recreateSandbox, start: ['side1'] },
     ],
     [
       'the sandbox is dead, Always, the last one failed',
-      { policy: 'Always', sandboxes: dead, ...sides({ side3: 'exited 1' }) },
-      { ...anew, start: ['side1'] },
+      { policy: 'Always', sandboxes: dead, ...withSidecars({ side3: 'exited 1' }) },
+      { ...recreateSandbox, start: ['side1'] },
     ],
     [
       'the last one failed, Never',
-      { policy: 'Never', ...sides({ side3: 'exited 1' }) },
+      { policy: 'Never', ...withSidecars({ side3: 'exited 1' }) },
       { start: ['side3'] },
     ],
     [
       'the last one in an unknown state, Never',
-      { policy: 'Never', ...sides({ side3: 'unknown' }) },
-      killed('side3', 'Unknown'),
+      { policy: 'Never', ...withSidecars({ side3: 'unknown' }) },
+      killAndRestart('side3', 'Unknown'),
     ],
     [
-      'the last one failed, all containers run, Never',
-      { policy: 'Never', ...sides({ side3: 'exited 1' }, foos().main) },
+      'the last one failed, all containers are running, Never',
+      { policy: 'Never', ...withSidecars({ side3: 'exited 1' }, withContainers().main) },
       { start: ['side3'] },
     ],
     [
       'all containers have succeeded, Never',
-      { policy: 'Never', ...sides({}, ended) },
+      { policy: 'Never', ...withSidecars({}, allSucceeded) },
       { killPod: true },
     ],
     [
       'only the last one is known',
-      { policy: 'Always', ...sides({ side1: null, side2: null }) },
-      { start: ['side1', 'side2', ...all] },
+      { policy: 'Always', ...withSidecars({ side1: null, side2: null }) },
+      { start: ['side1', 'side2', ...allNames] },
     ],
   ],
 };
@@ -301,23 +326,23 @@ const sandboxTable: Table = {
   file: 'pkg/kubelet/kuberuntime/util/util_test.go',
   test: 'TestPodSandboxChanged',
   cases: [
-    ['none', { sandboxes: [], main: none }, { ...anew, attempt: 0, start: all }],
+    ['none', { sandboxes: [], main: noRuns }, { ...recreateSandbox, attempt: 0, start: allNames }],
     [
       'two are ready',
-      { sandboxes: ['ready', 'ready'], main: none },
-      { ...anew, attempt: 2, start: all },
+      { sandboxes: ['ready', 'ready'], main: noRuns },
+      { ...recreateSandbox, attempt: 2, start: allNames },
     ],
     [
       'two, none is ready',
-      { sandboxes: deadTwice, main: none },
-      { ...anew, attempt: 2, start: all },
+      { sandboxes: deadTwice, main: noRuns },
+      { ...recreateSandbox, attempt: 2, start: allNames },
     ],
     [
-      'ready without an address',
-      { sandboxes: ['ready, no ip'], main: none },
-      { ...anew, start: all },
+      'ready without an IP',
+      { sandboxes: ['ready, no ip'], main: noRuns },
+      { ...recreateSandbox, start: allNames },
     ],
-    ['ready with an address', { sandboxes: ['ready'], main: none }, { start: all }],
+    ['ready with an IP', { sandboxes: ['ready'], main: noRuns }, { start: allNames }],
   ],
 };
 
@@ -328,7 +353,7 @@ const history = {
   failed: ['exited 1', 'exited 1'],
   unknown: 'unknown',
 } as const;
-const { kill } = killed('unknown', 'Unknown');
+const { kill } = killAndRestart('unknown', 'Unknown');
 
 const restartTable: Table = {
   file: 'pkg/kubelet/container/helpers_test.go',
@@ -352,36 +377,46 @@ export const tables: readonly Table[] = [
   ...[containerTable, initTable, sidecarTable, sandboxTable, restartTable],
 ];
 
-/** A container that runs for so long each time, and how long it waits after each end; in units of the first wait. */
+/**
+ * How long a container runs each time, and how long it must wait after each exit, in multiples of
+ * the initial backoff.
+ */
 export interface BackOffCase {
   readonly origin: Origin;
   readonly runs: readonly number[];
   readonly waits: readonly number[];
 }
 
-const flow = 'staging/src/k8s.io/client-go/util/flowcontrol/backoff_test.go';
+const backOffTestFile = 'staging/src/k8s.io/client-go/util/flowcontrol/backoff_test.go';
 const doubling = [0, 1, 2, 4, 8, 16, 30, 30];
-const short = doubling.map(() => 1);
+const shortRuns = doubling.map(() => 1);
 
-/** Upstream's tests with the kubelet's figures: the longest wait is 30 times the first one. */
+/**
+ * Upstream's tests with the kubelet's settings, in which the maximum backoff is 30 times the
+ * initial one.
+ */
 export const backOffCases: readonly BackOffCase[] = [
   {
-    origin: [flow, 'TestSlowBackoff', 'it doubles up to the longest'],
-    runs: short,
+    origin: [backOffTestFile, 'TestSlowBackoff', 'doubles up to the maximum'],
+    runs: shortRuns,
     waits: doubling,
   },
   {
     origin: [
-      flow,
+      backOffTestFile,
       'TestBackoffHighWaterMark',
-      'it stays there for a pause of the longest and one more',
+      'stays at the maximum after a run slightly longer than it',
     ],
-    runs: [...short, 31],
+    runs: [...shortRuns, 31],
     waits: [...doubling, 30],
   },
   {
-    origin: [flow, 'TestBackoffReset', 'it is forgotten after twice the longest and one more'],
-    runs: [...short, 61],
+    origin: [
+      backOffTestFile,
+      'TestBackoffReset',
+      'resets after a run longer than twice the maximum',
+    ],
+    runs: [...shortRuns, 61],
     waits: [...doubling, 0],
   },
 ];

@@ -1,33 +1,33 @@
 import { hashContainer } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { comparable } from './actions.ts';
-import { argumentsOf } from './pods.ts';
+import { normalizeActions } from './actions.ts';
+import { buildArguments } from './pods.ts';
 import { CrashLoopBackOff, computePodActions } from './reference.ts';
 import { backOffCases, tables } from './upstream-cases.ts';
 
-const firstWait = 10_000;
+const initialBackOffMs = 10_000;
 
-describe('the reference agrees with the test tables of Kubernetes', () => {
+describe('the reference solution passes the upstream Kubernetes tests', () => {
   for (const { file, test, cases } of tables)
-    for (const [about, scene, expected] of cases)
-      it(`${file.split('/').at(-1)} ${test}: ${about}`, () => {
-        const found = computePodActions(...argumentsOf(scene));
-        expect(comparable(found)).toEqual(comparable(expected));
+    for (const [description, scene, expected] of cases)
+      it(`${file.split('/').at(-1)} ${test}: ${description}`, () => {
+        const actual = computePodActions(...buildArguments(scene));
+        expect(normalizeActions(actual)).toEqual(normalizeActions(expected));
       });
 
   for (const { origin, runs, waits } of backOffCases)
     it(`${origin[0].split('/').at(-1)} ${origin[1]}: ${origin[2]}`, () => {
       const backOff = new CrashLoopBackOff();
       let now = 0;
-      const found = runs.map((run) => {
-        now += run * firstWait;
+      const actual = runs.map((run) => {
+        now += run * initialBackOffMs;
         const status = exitedAt(now);
         const wait = backOff.tryStart(pod, app, status, now);
         now += wait;
         if (wait > 0) expect(backOff.tryStart(pod, app, status, now)).toBe(0);
-        return wait / firstWait;
+        return wait / initialBackOffMs;
       });
-      expect(found).toEqual(waits);
+      expect(actual).toEqual(waits);
     });
 });
 

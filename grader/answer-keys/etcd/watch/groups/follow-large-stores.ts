@@ -2,29 +2,34 @@ import { expect, it } from 'vitest';
 import { WatchHub } from '#exercise/etcd/watch';
 import { attachCalls, batch, shown } from '#suite';
 import { OldStore, revisionOffset } from '../../mvcc-store/old-store.ts';
-import { allEvents, expectTold, lineWithPrevious } from '../expectations.ts';
-import { StoreWindow } from '../store-window.ts';
-import { expectNews, makeHub, putTimes, writeTogether } from './make-hub.ts';
+import { allEvents, expectEvents, formatEventWithPrevKv } from '../expectations.ts';
+import { StoreView } from '../store-window.ts';
+import { createHub, expectDrain, putTimes, writeTogether } from './make-hub.ts';
 
-export function checkLargeStores(): void {
+export function testLargeStores(): void {
   it('handles the large revisions of a long-running store', () => {
-    const hidden = new OldStore();
-    const window = new StoreWindow(hidden);
-    const hub = new WatchHub(window);
-    shown(window, 'store', hub);
-    const store = shown(hidden, 'store', hub);
+    const rawStore = new OldStore();
+    const view = new StoreView(rawStore);
+    const hub = new WatchHub(view);
+    shown(view, 'store', hub);
+    const store = shown(rawStore, 'store', hub);
     store.put('a', 'x');
     const past = hub.watch('a', { startRevision: revisionOffset + 2, prevKv: true });
     const present = hub.watch('a');
     store.put('a', 'y');
-    const news = [
+    const expectedEvents = [
       `PUT a=x at ${revisionOffset + 2}`,
       `PUT a=y at ${revisionOffset + 3}, with prevKv a=x at ${revisionOffset + 2}`,
     ];
-    expectTold(hub.drain(past), news, 'The watcher with startRevision', lineWithPrevious);
-    expectNews(hub, present, [`PUT a=y at ${revisionOffset + 3}`], 'The watcher without options');
+    expectEvents(
+      hub.drain(past),
+      expectedEvents,
+      'The watcher with startRevision',
+      formatEventWithPrevKv,
+    );
+    expectDrain(hub, present, [`PUT a=y at ${revisionOffset + 3}`], 'The watcher without options');
     store.put('a', 'z');
-    expectNews(
+    expectDrain(
       hub,
       present,
       [`PUT a=z at ${revisionOffset + 4}`],
@@ -33,7 +38,7 @@ export function checkLargeStores(): void {
   });
 
   it('distinguishes long keys that differ only in their last character', () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     const path = 'path/'.repeat(250);
     attachCalls(() => [
       'const path = "path/".repeat(250)',
@@ -44,30 +49,31 @@ export function checkLargeStores(): void {
     const id = hub.watch(`${path}b`);
     const range = hub.watch(`${path}b`, { rangeEnd: `${path}d` });
     for (const letter of ['a', 'b', 'c', 'd']) store.put(`${path}${letter}`, letter);
-    const toldTo = (watcher: number) => allEvents(hub.drain(watcher)).map(({ kv }) => kv.value);
-    expect(toldTo(id), 'Values for the watched key, rule 2').toEqual(['b']);
-    expect(toldTo(range), 'Values for the watched range, rule 2').toEqual(['b', 'c']);
+    const drainValues = (watcher: number) =>
+      allEvents(hub.drain(watcher)).map(({ kv }) => kv.value);
+    expect(drainValues(id), 'Values for the watched key, rule 2').toEqual(['b']);
+    expect(drainValues(range), 'Values for the watched range, rule 2').toEqual(['b', 'c']);
   });
 
   it('supports many watchers', () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     const first = hub.watch('a');
     const others = batch(hub, Array(1100).fill(['watch', 'a']));
     const ids = new Set([first, ...others.map((each) => 'value' in each && each.value)]);
     expect(ids.size, 'Number of distinct ids among 1,101 watchers, rule 1').toBe(1101);
     store.put('a', 'x');
-    expectNews(hub, first, ['PUT a=x at 2'], 'The first watcher');
+    expectDrain(hub, first, ['PUT a=x at 2'], 'The first watcher');
   });
 
   it('delivers everything that a watcher missed during a long absence', () => {
-    const { hub, store, hidden } = makeHub();
+    const { hub, store, rawStore } = createHub();
     attachCalls(() => [
       'watchHub.watch("a")',
       'store.put("a", ...), 1,101 times, in 1,052 revisions',
     ]);
     const id = hub.watch('a');
-    putTimes(hidden, 'a', 1050);
-    writeTogether(hidden, ...Array(50).fill(['a', 'x']));
+    putTimes(rawStore, 'a', 1050);
+    writeTogether(rawStore, ...Array(50).fill(['a', 'x']));
     store.put('a', 'last');
     const events = allEvents(hub.drain(id));
     expect(events.length, 'Number of events that the watcher received, rule 2').toBe(1101);

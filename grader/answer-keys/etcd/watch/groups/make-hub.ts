@@ -2,27 +2,30 @@ import { fromKey } from 'course/kit';
 import { WatchHub } from '#exercise/etcd/watch';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import { shown } from '#suite';
-import { expectTold } from '../expectations.ts';
-import { StoreWindow } from '../store-window.ts';
+import { expectEvents } from '../expectations.ts';
+import { StoreView } from '../store-window.ts';
 
-/** A hub over an empty store. A failure shows the calls of both. */
-export function makeHub() {
-  const hidden = new MvccStore();
-  const window = new StoreWindow(hidden);
-  const hub = new WatchHub(window);
-  shown(window, 'store', hub);
-  return { hub, hidden, store: shown(hidden, 'store', hub) };
+/**
+ * Creates a hub over an empty store. Calls to `store` appear in failure messages alongside the
+ * hub's, while calls to `rawStore` don't.
+ */
+export function createHub() {
+  const rawStore = new MvccStore();
+  const view = new StoreView(rawStore);
+  const hub = new WatchHub(view);
+  shown(view, 'store', hub);
+  return { hub, rawStore, store: shown(rawStore, 'store', hub) };
 }
 
-/** As the options of a watcher: every key from its key on. */
-export const all = { rangeEnd: fromKey };
+/** Watch options for every key from the watcher's key on. */
+export const allFromKey = { rangeEnd: fromKey };
 
-/** Puts 1, 2, 3 ... as the values of a key, each at a revision of its own. */
+/** Puts the values 1 to `count` to a key, each in its own revision. */
 export function putTimes(store: MvccStore, key: string, count: number): void {
   for (let i = 1; i <= count; i++) store.put(key, String(i));
 }
 
-/** Makes several changes at one revision: a value is put, and null deletes. */
+/** Makes several changes in one revision. A null value deletes the key. */
 export function writeTogether(store: MvccStore, ...changes: [key: string, value: string | null][]) {
   const txn = store.write();
   for (const [key, value] of changes)
@@ -31,7 +34,12 @@ export function writeTogether(store: MvccStore, ...changes: [key: string, value:
   txn.end();
 }
 
-/** Drains a watcher and compares the events that it gets. */
-export function expectNews(hub: WatchHub, watchId: number, lines: string[], what?: string): void {
-  expectTold(hub.drain(watchId), lines, what);
+/** Drains a watcher and compares the events that it receives. */
+export function expectDrain(
+  hub: WatchHub,
+  watchId: number,
+  lines: string[],
+  description?: string,
+): void {
+  expectEvents(hub.drain(watchId), lines, description);
 }

@@ -1,15 +1,15 @@
-// Objects cross the boundary as copies. These tests run beside the hub, where two calls can meet the same object,
-// and where many calls cost no crossing.
+// Objects are copied when they cross the sandbox boundary. These tests run code inside the sandbox
+// instead, where two calls can share an object and many calls need no round trips.
 import type { ChangeHistory, KeyValueEvent } from 'course/kit';
 import { it } from 'vitest';
 import { WatchHub } from '#exercise/etcd/watch';
 import { attachCalls, runBeside } from '#suite';
-import { expectTold, lineWithPrevious } from '../expectations.ts';
-import { expectNews, makeHub } from './make-hub.ts';
+import { expectEvents, formatEventWithPrevKv } from '../expectations.ts';
+import { createHub, expectDrain } from './make-hub.ts';
 
-export function checkSharedOptions(): void {
+export function testSharedOptions(): void {
   it('lets two watchers share the same options object', () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     attachCalls(() => [
       'const options = { rangeEnd: "c" }',
       'watchHub.watch("a", options), twice',
@@ -18,28 +18,33 @@ export function checkSharedOptions(): void {
     ]);
     const [first, second] = runBeside(hub, watchTwice, hub);
     store.put('a', 'x');
-    expectNews(hub, first, ['PUT a=x at 2'], 'The first watcher, rule 2');
-    expectNews(hub, second, ['PUT a=x at 2'], 'The second watcher, rule 3');
+    expectDrain(hub, first, ['PUT a=x at 2'], 'The first watcher, rule 2');
+    expectDrain(hub, second, ['PUT a=x at 2'], 'The second watcher, rule 3');
   });
 }
 
-export function checkSharedEvents(): void {
+export function testSharedEvents(): void {
   it("doesn't leak prevKv to other watchers when changes returns the same objects", () => {
-    const hub = new WatchHub(runBeside(WatchHub, makeHistory));
+    const hub = new WatchHub(runBeside(WatchHub, createHistory));
     attachCalls(() => [
       'store.put("a", "x"), store.put("a", "y"); this store reuses its event objects',
       'watchHub.watch("a", { startRevision: 3, prevKv: true }), then drain',
       'watchHub.watch("a", { startRevision: 3 }), then drain',
     ]);
     hub.drain(hub.watch('a', { startRevision: 3, prevKv: true }));
-    const told = hub.drain(hub.watch('a', { startRevision: 3 }));
-    expectTold(told, ['PUT a=y at 3'], 'The second watcher, rules 3 and 9', lineWithPrevious);
+    const responses = hub.drain(hub.watch('a', { startRevision: 3 }));
+    expectEvents(
+      responses,
+      ['PUT a=y at 3'],
+      'The second watcher, rules 3 and 9',
+      formatEventWithPrevKv,
+    );
   });
 }
 
-export function checkLongSilence(): void {
+export function testManyEmptyDrains(): void {
   it('keeps a watcher however often it drains without getting an event', () => {
-    const history = runBeside(WatchHub, makeHistory);
+    const history = runBeside(WatchHub, createHistory);
     const hub = new WatchHub(history);
     attachCalls(() => [
       'store.put("a", "x")',
@@ -47,12 +52,12 @@ export function checkLongSilence(): void {
       'store.put("a", "y")',
       'watchHub.drain',
     ]);
-    const id = runBeside(hub, watchInSilence, hub, history);
-    expectNews(hub, id, ['PUT a=y at 3'], 'After 1,100 drains with no events, rules 2 and 13');
+    const id = runBeside(hub, watchAndDrainRepeatedly, hub, history);
+    expectDrain(hub, id, ['PUT a=y at 3'], 'After 1,100 drains with no events, rules 2 and 13');
   });
 }
 
-function watchInSilence(hub: WatchHub, history: { revision: number }): number {
+function watchAndDrainRepeatedly(hub: WatchHub, history: { revision: number }): number {
   history.revision = 2;
   const id = hub.watch('a');
   for (let i = 0; i < 1100; i++) hub.drain(id);
@@ -65,8 +70,11 @@ function watchTwice(hub: WatchHub): [number, number] {
   return [hub.watch('a', options), hub.watch('a', options)];
 }
 
-/** The history of a=x at 2 and a=y at 3. With a lower `revision`, the later changes are still to come. */
-function makeHistory(): ChangeHistory {
+/**
+ * Creates a history with a=x at revision 2 and a=y at revision 3. Lowering its `revision` hides the
+ * later changes.
+ */
+function createHistory(): ChangeHistory {
   const x = { key: 'a', value: 'x', createRevision: 2, modRevision: 2, version: 1, lease: 0 };
   const y = { ...x, value: 'y', modRevision: 3, version: 2 };
   const events = [x, y].map((kv): KeyValueEvent => ({ type: 'PUT', kv }));

@@ -1,77 +1,77 @@
 import { expect, it } from 'vitest';
 import {
   allEvents,
-  expectComplete,
-  expectNoNews,
-  expectSilence,
-  expectTold,
-  expectWhole,
+  expectEvents,
+  expectNoEvents,
+  expectNoResponses,
+  expectValidResponses,
+  expectWholeRevisions,
 } from '../expectations.ts';
-import { all, expectNews, makeHub, writeTogether } from './make-hub.ts';
+import { allFromKey, createHub, expectDrain, writeTogether } from './make-hub.ts';
 
-export function checkNews(): void {
+export function testNewChanges(): void {
   it('delivers what is written after the call to watch, and nothing from before', () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     store.put('a', 'old');
     const id = hub.watch('a');
-    expectSilence(hub.drain(id), 'The put of "old" came before the call to watch, rule 2');
+    expectNoResponses(hub.drain(id), 'The put of "old" came before the call to watch, rule 2');
     store.put('a', 'new');
-    expectNews(hub, id, ['PUT a=new at 3'], 'After the put of "new", rule 2');
+    expectDrain(hub, id, ['PUT a=new at 3'], 'After the put of "new", rule 2');
   });
 
   it("doesn't lose writes between the call to watch and the first drain", () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     const id = hub.watch('a');
     store.put('a', 'x');
     store.put('a', 'y');
-    expectNews(hub, id, ['PUT a=x at 2', 'PUT a=y at 3'], 'The first drain, rule 2');
+    expectDrain(hub, id, ['PUT a=x at 2', 'PUT a=y at 3'], 'The first drain, rule 2');
   });
 
   it('delivers each event exactly once across drains', () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     const id = hub.watch('a');
     store.put('a', 'x');
-    expectNews(hub, id, ['PUT a=x at 2'], 'The first drain, rule 3');
-    expectSilence(hub.drain(id), 'A second drain right after the first, rules 3 and 5');
+    expectDrain(hub, id, ['PUT a=x at 2'], 'The first drain, rule 3');
+    expectNoResponses(hub.drain(id), 'A second drain right after the first, rules 3 and 5');
     store.put('a', 'y');
-    expectNews(hub, id, ['PUT a=y at 3'], 'After one more put, rule 3');
+    expectDrain(hub, id, ['PUT a=y at 3'], 'After one more put, rule 3');
   });
 
   it('sends a single-key watcher only the events for that key', () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     const id = hub.watch('a');
     for (const key of ['aa', 'A', 'b', 'a', 'a\0']) store.put(key, 'x');
-    expectNews(hub, id, ['PUT a=x at 5'], 'Five keys were put, rule 2');
+    expectDrain(hub, id, ['PUT a=x at 5'], 'Five keys were put, rule 2');
     const folder = hub.watch('a/');
     store.put('a/b', 'x');
-    expectSilence(hub.drain(folder), "A put to a/b isn't an event for the key a/, rule 2");
+    expectNoResponses(hub.drain(folder), "A put to a/b isn't an event for the key a/, rule 2");
   });
 
   it('sends a range watcher the events for its keys, in order', () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     const range = hub.watch('b', { rangeEnd: 'd' });
-    const open = hub.watch('b', all);
+    const open = hub.watch('b', allFromKey);
     for (const key of ['a', 'c', 'd', 'b']) store.put(key, 'x');
     store.deleteRange('c');
-    const news = ['PUT c=x at 3', 'PUT b=x at 5', 'DELETE c at 6'];
-    expectNews(hub, range, news, 'From b up to d, rules 2 and 3');
-    const wide = ['PUT c=x at 3', 'PUT d=x at 4', 'PUT b=x at 5', 'DELETE c at 6'];
-    expectNews(hub, open, wide, 'From b on, with no end');
+    const expectedEvents = ['PUT c=x at 3', 'PUT b=x at 5', 'DELETE c at 6'];
+    expectDrain(hub, range, expectedEvents, 'From b up to d, rules 2 and 3');
+    const openRangeEvents = ['PUT c=x at 3', 'PUT d=x at 4', 'PUT b=x at 5', 'DELETE c at 6'];
+    expectDrain(hub, open, openRangeEvents, 'From b on, with no end');
   });
 
   it("includes the watcher's id and the store's revision in a response", () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     hub.watch('z');
     const id = hub.watch('a');
     store.put('a', 'x');
     store.put('b', 'not watched');
     const responses = hub.drain(id);
-    expectTold(responses, ['PUT a=x at 2'], 'rule 3');
-    expectComplete(responses, { watchId: id, revision: 3 });
+    expectEvents(responses, ['PUT a=x at 2'], 'rule 3');
+    expectValidResponses(responses, { watchId: id, revision: 3 });
   });
 
   it('includes the key-value in an event exactly as it was put', () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     store.put('a', 'x');
     const id = hub.watch('a');
     store.put('a', 'y', { lease: 7 });
@@ -80,58 +80,69 @@ export function checkNews(): void {
   });
 }
 
-export function checkWholeRevisions(): void {
+export function testWholeRevisions(): void {
   it('delivers all the events of a revision in one response', () => {
-    const { hub, store } = makeHub();
-    const id = hub.watch('a', all);
+    const { hub, store } = createHub();
+    const id = hub.watch('a', allFromKey);
     writeTogether(store, ['b', '1'], ['a', '1']);
     writeTogether(store, ['a', '2'], ['b', null], ['c', '2']);
     const responses = hub.drain(id);
-    const news = ['PUT b=1 at 2', 'PUT a=1 at 2', 'PUT a=2 at 3', 'DELETE b at 3', 'PUT c=2 at 3'];
-    expectTold(responses, news, 'Two writes with several changes each, rule 3');
-    expectWhole(responses);
+    const expectedEvents = [
+      'PUT b=1 at 2',
+      'PUT a=1 at 2',
+      'PUT a=2 at 3',
+      'DELETE b at 3',
+      'PUT c=2 at 3',
+    ];
+    expectEvents(responses, expectedEvents, 'Two writes with several changes each, rule 3');
+    expectWholeRevisions(responses);
   });
 
   it("delivers all of a write's events once the write ends", () => {
-    const { hub, store } = makeHub();
-    const early = hub.watch('a', all);
+    const { hub, store } = createHub();
+    const early = hub.watch('a', allFromKey);
     const txn = store.write();
     txn.put('a', 'x');
-    expectNoNews(hub.drain(early), 'While the write is open, rule 2');
-    const late = hub.watch('a', all);
+    expectNoEvents(hub.drain(early), 'While the write is open, rule 2');
+    const late = hub.watch('a', allFromKey);
     txn.put('b', 'y');
     txn.end();
-    const news = ['PUT a=x at 2', 'PUT b=y at 2'];
-    expectNews(hub, early, news, 'This watcher drained while the write was open, rule 2');
-    expectNews(hub, late, news, 'This watcher started while the write was open, rule 2');
+    const expectedEvents = ['PUT a=x at 2', 'PUT b=y at 2'];
+    expectDrain(
+      hub,
+      early,
+      expectedEvents,
+      'This watcher drained while the write was open, rule 2',
+    );
+    expectDrain(hub, late, expectedEvents, 'This watcher started while the write was open, rule 2');
   });
 }
 
-export function checkManyWatchers(): void {
+export function testManyWatchers(): void {
   it('tracks a separate position for each watcher', () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     const [quick, slow] = [hub.watch('a'), hub.watch('a')];
     store.put('a', 'x');
-    expectNews(hub, quick, ['PUT a=x at 2'], 'The first watcher');
+    expectDrain(hub, quick, ['PUT a=x at 2'], 'The first watcher');
     store.put('a', 'y');
-    expectNews(hub, quick, ['PUT a=y at 3'], 'The first watcher again');
-    const news = ['PUT a=x at 2', 'PUT a=y at 3'];
-    expectNews(hub, slow, news, 'The second watcher, on its first drain, rule 3');
+    expectDrain(hub, quick, ['PUT a=y at 3'], 'The first watcher again');
+    const expectedEvents = ['PUT a=x at 2', 'PUT a=y at 3'];
+    expectDrain(hub, slow, expectedEvents, 'The second watcher, on its first drain, rule 3');
   });
 
   it("keeps each hub's watchers separate", () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     const id = hub.watch('a');
-    makeHub().hub.watch('b');
+    createHub().hub.watch('b');
     store.put('a', 'x');
-    expectNews(hub, id, ['PUT a=x at 2'], "The first hub's watcher, rule 2");
+    expectDrain(hub, id, ['PUT a=x at 2'], "The first hub's watcher, rule 2");
   });
 
   it('watches a key whatever its name', () => {
-    const { hub, store } = makeHub();
+    const { hub, store } = createHub();
     const id = hub.watch('__proto__');
     store.put('constructor', 'x');
     store.put('__proto__', 'y');
-    expectNews(hub, id, ['PUT __proto__=y at 3'], 'rule 2');
+    expectDrain(hub, id, ['PUT __proto__=y at 3'], 'rule 2');
   });
 }

@@ -1,14 +1,14 @@
 import { describe, it } from 'vitest';
 import { namesLike, objectNames } from '#lifelike';
-import { expectActions, underAll } from '../expected.ts';
+import { expectActions, forEveryPolicy } from '../expected.ts';
 import type { Runs } from '../pods.ts';
 
 export function testContainers(): void {
   describe('Containers', () => {
     it('starts a container that has never started, whatever the policy (rule 1)', () => {
       expectActions([
-        ...underAll({ app: null, log: 'running' }, { start: ['app'] }),
-        ...underAll({ app: 'running', log: 'created', web: null }, { start: ['log', 'web'] }),
+        ...forEveryPolicy({ app: null, log: 'running' }, { start: ['app'] }),
+        ...forEveryPolicy({ app: 'running', log: 'created', web: null }, { start: ['log', 'web'] }),
       ]);
     });
 
@@ -34,8 +34,8 @@ export function testContainers(): void {
 
     it('keeps a running container (rule 3)', () => {
       expectActions([
-        ...underAll({ app: 'running', log: 'running' }, {}),
-        ...underAll({ app: 'running (started)', log: 'running (still starting)' }, {}),
+        ...forEveryPolicy({ app: 'running', log: 'running' }, {}),
+        ...forEveryPolicy({ app: 'running (started)', log: 'running (still starting)' }, {}),
       ]);
     });
 

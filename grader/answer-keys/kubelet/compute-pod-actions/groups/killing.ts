@@ -1,20 +1,20 @@
 import { describe, it } from 'vitest';
-import { expectActions, underAll } from '../expected.ts';
+import { expectActions, forEveryPolicy } from '../expected.ts';
 
 export function testKilling(): void {
   describe('Killing', () => {
     it('replaces a container whose image changed, whatever the policy (rule 6)', () => {
       const kill = [{ id: 'log-new', reason: 'SpecChanged' }] as const;
       expectActions([
-        ...underAll({ app: 'running', log: 'running (changed)' }, { kill, start: ['log'] }),
-        ...underAll({ log: 'running (changed)' }, { kill, start: ['log'] }),
+        ...forEveryPolicy({ app: 'running', log: 'running (changed)' }, { kill, start: ['log'] }),
+        ...forEveryPolicy({ log: 'running (changed)' }, { kill, start: ['log'] }),
         [{ main: { log: ['running (changed)', 'exited 1'] } }, { kill, start: ['log'] }],
       ]);
     });
 
     it('kills an Unknown run before starting another (rule 5)', () => {
       const kill = [{ id: 'app-new', reason: 'Unknown' }] as const;
-      expectActions(underAll({ app: 'unknown', log: 'running' }, { kill, start: ['app'] }));
+      expectActions(forEveryPolicy({ app: 'unknown', log: 'running' }, { kill, start: ['app'] }));
     });
 
     it("doesn't restart an exited container just because its image changed (rules 2, 6)", () => {
@@ -51,7 +51,7 @@ export function testKilling(): void {
     it('checks the image before the probes, and liveness before startup (rules 6, 7)', () => {
       const kill = (reason: 'SpecChanged' | 'LivenessProbe') => [{ id: 'app-new', reason }];
       expectActions([
-        ...underAll(
+        ...forEveryPolicy(
           { app: 'running (changed, not alive)' },
           { kill: kill('SpecChanged'), start: ['app'] },
         ),
@@ -68,7 +68,7 @@ export function testKilling(): void {
         log: 'running (still starting)',
         web: 'running (started)',
       } as const;
-      expectActions(underAll(main, {}));
+      expectActions(forEveryPolicy(main, {}));
     });
 
     it('kills only for a failed liveness or startup probe (rule 7)', () => {
@@ -77,14 +77,14 @@ export function testKilling(): void {
         'running (liveness unknown)',
         'running (readiness failed)',
       ] as const;
-      expectActions(runs.flatMap((app) => underAll({ app }, {})));
+      expectActions(runs.flatMap((app) => forEveryPolicy({ app }, {})));
     });
 
     it('checks the image and probes only for a Running run (rules 1, 2, 5 to 7)', () => {
       const kill = [{ id: 'app-new', reason: 'Unknown' }] as const;
       expectActions([
-        ...underAll({ app: 'created (image changed since)' }, { start: ['app'] }),
-        ...underAll({ app: 'unknown (changed, not alive)' }, { kill, start: ['app'] }),
+        ...forEveryPolicy({ app: 'created (image changed since)' }, { start: ['app'] }),
+        ...forEveryPolicy({ app: 'unknown (changed, not alive)' }, { kill, start: ['app'] }),
         [{ policy: 'OnFailure', main: { app: 'exited 0 (not alive before)', log: 'running' } }, {}],
       ]);
     });

@@ -17,7 +17,7 @@ function podWith(inits: readonly string[], mains: readonly string[]): Pod {
 
 /** One round of the kubelet. */
 function sync(runtime: FakeRuntime): void {
-  runtime.carryOut(computePodActions(runtime.pod, runtime.status, runtime.results));
+  runtime.applyActions(computePodActions(runtime.pod, runtime.status, runtime.results));
 }
 
 const happenings = [
@@ -40,7 +40,7 @@ function happen(runtime: FakeRuntime, { what, which }: Happening): void {
   const all = [...initContainers, ...containers];
   const container = all[which % all.length]!;
   if (what === 'exits') runtime.exit(container.name, which % 2);
-  if (what === 'is lost') runtime.lose(container.name);
+  if (what === 'is lost') runtime.loseTrackOf(container.name);
   if (what === 'hangs') runtime.hang(container.name);
   if (what === 'is changed') runtime.changeImage(container);
   if (what === 'reboots') runtime.reboot();
@@ -89,7 +89,7 @@ const longLife = [
 export function testLives(): void {
   it('takes a Pod through a start, a crash, a new image and a reboot (rules 1 to 16)', () => {
     const runtime = new FakeRuntime(podWith(['copy', 'side'], ['app']));
-    attachTrace(() => runtime.story);
+    attachTrace(() => runtime.trace);
     sync(runtime);
     sync(runtime);
     runtime.exit('copy', 0);
@@ -101,9 +101,9 @@ export function testLives(): void {
     sync(runtime);
     runtime.reboot();
     sync(runtime);
-    const wrong = runtime.story.findIndex((sentence, i) => sentence !== longLife[i]);
-    const before = runtime.story[wrong - 1] ?? 'A new Pod.';
-    expect(runtime.story, `The previous event: ${before}`).toEqual(longLife);
+    const wrong = runtime.trace.findIndex((sentence, i) => sentence !== longLife[i]);
+    const before = runtime.trace[wrong - 1] ?? 'A new Pod.';
+    expect(runtime.trace, `The previous event: ${before}`).toEqual(longLife);
   });
 
   it('converges on the desired state after any sequence of events (rules 1 to 16)', () => {
@@ -111,15 +111,15 @@ export function testLives(): void {
       fc.property(life, (lived) => {
         const { inits, mains, happenings: list } = lived;
         const runtime = new FakeRuntime(podWith(inits, mains));
-        lived.story = runtime.story;
+        lived.story = runtime.trace;
         for (const happening of list) happen(runtime, happening);
-        const isAtRest = () => runtime.story.at(-1) === 'The kubelet does nothing.';
+        const isAtRest = () => runtime.trace.at(-1) === 'The kubelet does nothing.';
         for (let i = 0; i < 8 && !(i > 0 && isAtRest()); i += 1) {
           sync(runtime);
           for (const name of inits) if (!name.startsWith('side')) runtime.exit(name, 0);
         }
         const wanted = [...inits.filter((name) => name.startsWith('side')), ...mains];
-        const states = wanted.map((name) => `${name} ${runtime.stateOf(name)}`);
+        const states = wanted.map((name) => `${name} ${runtime.describeState(name)}`);
         expect(runtime.problems, 'Things that must never happen').toEqual([]);
         expect(states, 'The final state').toEqual(wanted.map((name) => `${name} Running`));
         expect(isAtRest(), 'The kubelet eventually has nothing left to do').toBe(true);

@@ -4,7 +4,7 @@ import { casesOf } from '#cases';
 import { oneOf } from '#lifelike';
 import { computePodActions as reference } from '#reference/kubelet/compute-pod-actions';
 import { expectActions } from '../expected.ts';
-import { allRuns, argumentsOf, type Runs, type Sandbox, type Scene } from '../pods.ts';
+import { allRuns, buildArguments, type Runs, type Sandbox, type Scene } from '../pods.ts';
 
 const runs: fc.Arbitrary<Runs> = fc.oneof(
   { weight: 2, arbitrary: fc.constant(null) },
@@ -57,7 +57,7 @@ const places: Readonly<Record<string, (run: Runs) => Scene>> = {
 };
 
 function expectAsReference(scenes: readonly Scene[]): void {
-  expectActions(scenes.map((one) => [one, reference(...argumentsOf(one))]));
+  expectActions(scenes.map((one) => [one, reference(...buildArguments(one))]));
 }
 
 /** Finds what the cases of the other tests have missed. */

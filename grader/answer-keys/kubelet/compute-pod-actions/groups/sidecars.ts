@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { computePodActions } from '#exercise/kubelet/compute-pod-actions';
 import { attachCalls, copyBack } from '#suite';
 import { expectActions } from '../expected.ts';
-import { argumentsOf, type Scene, told } from '../pods.ts';
+import { buildArguments, describeScene, type Scene } from '../pods.ts';
 import { testLives } from './lives.ts';
 import { testRandomScenes } from './random-scenes.ts';
 
@@ -130,8 +130,11 @@ export function testSidecars(): void {
         { sandboxes: ['not ready'], init, main },
       ];
       for (const scene of scenes) {
-        const [pod, status] = argumentsOf(scene);
-        attachCalls(() => ['computePodActions(pod, status, results)', ...told(scene).split('\n')]);
+        const [pod, status] = buildArguments(scene);
+        attachCalls(() => [
+          'computePodActions(pod, status, results)',
+          ...describeScene(scene).split('\n'),
+        ]);
         const { args } = copyBack(computePodActions, pod, status, () => undefined);
         expect(args[0], 'The Pod after the call').toEqual(pod);
         expect(args[1], 'The status after the call').toEqual(status);
