@@ -5,18 +5,14 @@ import {
   testCancel,
   testCanceledByCompaction,
   testSurvivingCompaction,
-} from './groups/end-watchers.ts';
-import { testRandomHistories } from './groups/follow-any-history.ts';
-import { testLargeStores } from './groups/follow-large-stores.ts';
+} from './groups/canceling.ts';
+import { testManyEmptyDrains, testSharedEvents, testSharedOptions } from './groups/in-sandbox.ts';
+import { testLargeStores } from './groups/large-stores.ts';
+import { testRandomHistories } from './groups/random-histories.ts';
 import { testReplay } from './groups/replay-past.ts';
-import {
-  testManyEmptyDrains,
-  testSharedEvents,
-  testSharedOptions,
-} from './groups/run-beside-hub.ts';
-import { testScenarios } from './groups/tell-stories.ts';
-import { testFilters, testPreviousValues } from './groups/use-options.ts';
+import { testScenarios } from './groups/scenarios.ts';
 import { testManyWatchers, testNewChanges, testWholeRevisions } from './groups/watch-changes.ts';
+import { testFilters, testPreviousValues } from './groups/watch-options.ts';
 
 describe('Watching new changes', () => {
   testNewChanges();

@@ -1,6 +1,6 @@
 import { it } from 'vitest';
 import { expectNoEvents } from '../expectations.ts';
-import { createHub, expectDrain, putTimes } from './make-hub.ts';
+import { createHub, expectDrain, putTimes } from './harness.ts';
 
 export function testReplay(): void {
   it('delivers the events from startRevision on, and none before', () => {

@@ -7,7 +7,7 @@ import {
   expectValidResponses,
   expectWholeRevisions,
 } from '../expectations.ts';
-import { allFromKey, createHub, expectDrain, writeTogether } from './make-hub.ts';
+import { allFromKey, createHub, expectDrain, writeTogether } from './harness.ts';
 
 export function testNewChanges(): void {
   it('delivers what is written after the call to watch, and nothing from before', () => {

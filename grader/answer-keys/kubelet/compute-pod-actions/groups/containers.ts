@@ -1,6 +1,6 @@
 import { describe, it } from 'vitest';
 import { namesLike, objectNames } from '#lifelike';
-import { expectActions, forEveryPolicy } from '../expected.ts';
+import { expectActions, forEveryPolicy } from '../expect-actions.ts';
 import type { Runs } from '../pods.ts';
 
 export function testContainers(): void {

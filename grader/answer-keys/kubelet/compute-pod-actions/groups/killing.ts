@@ -1,5 +1,5 @@
 import { describe, it } from 'vitest';
-import { expectActions, forEveryPolicy } from '../expected.ts';
+import { expectActions, forEveryPolicy } from '../expect-actions.ts';
 
 export function testKilling(): void {
   describe('Killing', () => {

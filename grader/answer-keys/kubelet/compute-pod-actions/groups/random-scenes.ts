@@ -3,7 +3,7 @@ import { it } from 'vitest';
 import { casesOf } from '#cases';
 import { oneOf } from '#lifelike';
 import { computePodActions as reference } from '#reference/kubelet/compute-pod-actions';
-import { expectActions } from '../expected.ts';
+import { expectActions } from '../expect-actions.ts';
 import { allRuns, buildArguments, type Runs, type Sandbox, type Scene } from '../pods.ts';
 
 const runs: fc.Arbitrary<Runs> = fc.oneof(

@@ -1,5 +1,5 @@
 import { describe, it } from 'vitest';
-import { expectActions } from '../expected.ts';
+import { expectActions } from '../expect-actions.ts';
 
 const anew = { killPod: true, createSandbox: true };
 const over = { killPod: true };

@@ -2,7 +2,7 @@ import type { KillReason } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { computePodActions } from '#exercise/kubelet/compute-pod-actions';
 import { attachCalls, copyBack } from '#suite';
-import { expectActions } from '../expected.ts';
+import { expectActions } from '../expect-actions.ts';
 import { buildArguments, describeScene, type Scene } from '../pods.ts';
 import { testLives } from './lives.ts';
 import { testRandomScenes } from './random-scenes.ts';

@@ -3,7 +3,7 @@ import { WatchHub } from '#exercise/etcd/watch';
 import { MvccStore } from '#reference/etcd/mvcc-store';
 import { shown } from '#suite';
 import { expectEvents } from '../expectations.ts';
-import { StoreView } from '../store-window.ts';
+import { StoreView } from '../store-view.ts';
 
 /**
  * Creates a hub over an empty store. Calls to `store` appear in failure messages alongside the

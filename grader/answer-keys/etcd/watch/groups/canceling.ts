@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { expectCompacted, expectNoEvents, expectNoResponses } from '../expectations.ts';
-import { createHub, expectDrain, putTimes } from './make-hub.ts';
+import { createHub, expectDrain, putTimes } from './harness.ts';
 
 export function testCanceledByCompaction(): void {
   it("cancels a watcher that didn't drain before a compaction (rule 12)", () => {

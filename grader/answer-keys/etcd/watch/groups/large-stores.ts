@@ -3,8 +3,8 @@ import { WatchHub } from '#exercise/etcd/watch';
 import { attachCalls, batch, shown } from '#suite';
 import { OldStore, revisionOffset } from '../../mvcc-store/old-store.ts';
 import { allEvents, expectEvents, formatEventWithPrevKv } from '../expectations.ts';
-import { StoreView } from '../store-window.ts';
-import { createHub, expectDrain, putTimes, writeTogether } from './make-hub.ts';
+import { StoreView } from '../store-view.ts';
+import { createHub, expectDrain, putTimes, writeTogether } from './harness.ts';
 
 export function testLargeStores(): void {
   it('handles the large revisions of a long-running store', () => {

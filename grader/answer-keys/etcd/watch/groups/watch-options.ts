@@ -7,7 +7,7 @@ import {
   expectNoResponses,
   formatEventWithPrevKv,
 } from '../expectations.ts';
-import { allFromKey, createHub, expectDrain, putTimes, writeTogether } from './make-hub.ts';
+import { allFromKey, createHub, expectDrain, putTimes, writeTogether } from './harness.ts';
 
 /** Opens a watcher with these filters, then puts, deletes and puts its key again. */
 function watchThreeChanges(filters: WatchOptions['filters']) {

@@ -5,7 +5,7 @@ import { it } from 'vitest';
 import { WatchHub } from '#exercise/etcd/watch';
 import { attachCalls, runBeside } from '#suite';
 import { expectEvents, formatEventWithPrevKv } from '../expectations.ts';
-import { createHub, expectDrain } from './make-hub.ts';
+import { createHub, expectDrain } from './harness.ts';
 
 export function testSharedOptions(): void {
   it('lets two watchers share the same options object', () => {

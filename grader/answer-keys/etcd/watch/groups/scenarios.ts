@@ -2,7 +2,7 @@ import { prefixEnd, type RangeResponse } from 'course/kit';
 import { expect, it } from 'vitest';
 import type { WatchHub } from '#exercise/etcd/watch';
 import { allEvents, expectCompacted } from '../expectations.ts';
-import { createHub } from './make-hub.ts';
+import { createHub } from './harness.ts';
 
 const prefix = '/registry/pods/';
 const podRange = { rangeEnd: prefixEnd(prefix) };

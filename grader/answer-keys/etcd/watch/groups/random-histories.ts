@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { it } from 'vitest';
 import { WatchHub } from '#exercise/etcd/watch';
 import { histories } from '../histories.ts';
-import { runRound } from '../live.ts';
-import { StoreView } from '../store-window.ts';
+import { runRound } from '../run-round.ts';
+import { StoreView } from '../store-view.ts';
 import { World } from '../world.ts';
 
 export function testRandomHistories(): void {
