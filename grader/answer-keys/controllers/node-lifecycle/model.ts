@@ -1,23 +1,27 @@
-// What the property compares with: the same rules, computed another way than in the reference.
+// A model for the property test. It implements the same rules as the reference solution, but in a
+// different way.
 
-/** One call on a TaintQueue; each happens some seconds after the one before. */
+/** A `TaintQueue` method and its argument. */
 export type QueueCall =
   | readonly ['add', name: string]
   | readonly ['remove', name: string]
   | readonly ['setRate', intervalSeconds: number]
   | readonly ['next'];
 
-/** A bucket that fills up: where the reference notes when the turn is there, this one counts how long it has waited. */
+/**
+ * Models `TaintQueue` as a token bucket. The reference solution stores when the next turn starts,
+ * whereas this counts the time waited.
+ */
 export class BucketModel {
   #names: string[] = [];
-  /** Seconds from turn to turn; 0 for none. */
-  #interval = 10;
-  #waited = 10;
+  /** The time between turns. 0 means no turns at all. */
+  #intervalSeconds = 10;
+  #waitedSeconds = 10;
 
-  /** What the call gives after that many seconds more. */
+  /** Advances time by `seconds`, then makes the call and returns its result. */
   run(call: QueueCall, seconds: number): string | undefined {
-    this.#waited += seconds;
-    const isFull = this.#interval > 0 && this.#waited >= this.#interval;
+    this.#waitedSeconds += seconds;
+    const isFull = this.#intervalSeconds > 0 && this.#waitedSeconds >= this.#intervalSeconds;
     switch (call[0]) {
       case 'add':
         if (!this.#names.includes(call[1])) this.#names.push(call[1]);
@@ -26,13 +30,13 @@ export class BucketModel {
         this.#names = this.#names.filter((name) => name !== call[1]);
         return undefined;
       case 'setRate':
-        if (call[1] === this.#interval) return undefined;
-        this.#interval = call[1];
-        this.#waited = isFull ? call[1] : 0;
+        if (call[1] === this.#intervalSeconds) return undefined;
+        this.#intervalSeconds = call[1];
+        this.#waitedSeconds = isFull ? call[1] : 0;
         return undefined;
       default:
         if (!isFull || this.#names.length === 0) return undefined;
-        this.#waited = 0;
+        this.#waitedSeconds = 0;
         return this.#names.shift();
     }
   }

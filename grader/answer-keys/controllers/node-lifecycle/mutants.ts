@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with heartbeats, taints and rates. */
+/** Common mistakes in handling heartbeats, taints and rate limits. */
 export const mutants: Mutant[] = [
   {
     name: 'believes-the-stamp-on-the-node',

@@ -2,69 +2,83 @@ import type { Controller, Informer, KubernetesObject, Stored, SyncResult } from 
 import type { NodeLifecycleParts } from '#exercise/controllers/node-lifecycle';
 import { runBeside } from '#suite';
 
-/** The node lifecycle controller. */
+/** The node lifecycle controller's interface. */
 export type Monitor = Controller & { monitor(): void };
 
-type Make = new (parts: NodeLifecycleParts) => Monitor;
+type ControllerClass = new (parts: NodeLifecycleParts) => Monitor;
 
 type Caches = Pick<NodeLifecycleParts, 'nodes' | 'leases' | 'pods'>;
 
-/** What the clock and the caches say during one call. */
-interface View {
+/** The time and the cache contents for one call. */
+interface Snapshot {
   readonly now: number;
   readonly nodes: Stored[];
   readonly leases: Stored[];
   readonly pods: Stored[];
 }
 
-/** Starts the controller. The time and the caches travel with each call, because each question to the suite costs time. */
-export function startMonitor(make: Make, parts: NodeLifecycleParts): Monitor {
+/**
+ * Creates the controller in its sandbox. Each call carries a snapshot of the clock and the caches,
+ * because calling back into the suite is slow.
+ */
+export function createMonitor(
+  LifecycleController: ControllerClass,
+  parts: NodeLifecycleParts,
+): Monitor {
   const { clock, nodes, leases, pods } = parts;
-  const look = (): View => ({
+  const takeSnapshot = (): Snapshot => ({
     now: clock.now(),
     nodes: nodes.list(),
     leases: leases.list(),
     pods: pods.list(),
   });
-  const [near, callWith] = runBeside(make, makeNearView, { nodes, leases, pods }, look());
-  const controller = new make({ ...parts, ...near });
+  const [proxies, caller] = runBeside(
+    LifecycleController,
+    createSnapshotProxies,
+    { nodes, leases, pods },
+    takeSnapshot(),
+  );
+  const controller = new LifecycleController({ ...parts, ...proxies });
   return {
-    sync: (key) => callWith.sync(look(), controller, key),
-    monitor: () => callWith.monitor(look(), controller),
+    sync: (key) => caller.sync(takeSnapshot(), controller, key),
+    monitor: () => caller.monitor(takeSnapshot(), controller),
   };
 }
 
-/** Runs beside the controller, so it can use only its arguments. */
-function makeNearView(real: Caches, first: View) {
-  let view = first;
+/**
+ * Creates a clock and caches that read from the latest snapshot. This function runs in the
+ * controller's sandbox, so it can't use anything but its arguments.
+ */
+function createSnapshotProxies(realCaches: Caches, initial: Snapshot) {
+  let snapshot = initial;
   const copy = (objects: Stored[]) => JSON.parse(JSON.stringify(objects));
-  const openCache = (resource: keyof Caches): Informer<never> => {
-    const within = (namespace: string) =>
-      view[resource].filter(({ metadata }) => !namespace || metadata.namespace === namespace);
+  const createCache = (resource: keyof Caches): Informer<never> => {
+    const inNamespace = (namespace: string) =>
+      snapshot[resource].filter(({ metadata }) => !namespace || metadata.namespace === namespace);
     return {
       get: (namespace, name) =>
-        copy(within(namespace).filter(({ metadata }) => metadata.name === name))[0],
-      list: (namespace = '') => copy(within(namespace)),
-      hasSynced: () => real[resource].hasSynced(),
-      addEventHandler: (handler) => real[resource].addEventHandler(handler as never),
+        copy(inNamespace(namespace).filter(({ metadata }) => metadata.name === name))[0],
+      list: (namespace = '') => copy(inNamespace(namespace)),
+      hasSynced: () => realCaches[resource].hasSynced(),
+      addEventHandler: (handler) => realCaches[resource].addEventHandler(handler as never),
     };
   };
-  const [nodes, leases, pods] = [openCache('nodes'), openCache('leases'), openCache('pods')];
-  const callWith = {
-    sync: (next: View, controller: Monitor, key: string): SyncResult => {
-      view = next;
+  const [nodes, leases, pods] = [createCache('nodes'), createCache('leases'), createCache('pods')];
+  const caller = {
+    sync: (next: Snapshot, controller: Monitor, key: string): SyncResult => {
+      snapshot = next;
       return controller.sync(key);
     },
-    monitor: (next: View, controller: Monitor): void => {
-      view = next;
+    monitor: (next: Snapshot, controller: Monitor): void => {
+      snapshot = next;
       controller.monitor();
     },
   };
-  return [{ nodes, leases, pods, clock: { now: () => view.now } }, callWith] as const;
+  return [{ nodes, leases, pods, clock: { now: () => snapshot.now } }, caller] as const;
 }
 
-/** The same cache, which tells no handler of its changes. */
-export function muteInformer<T extends KubernetesObject>(informer: Informer<T>): Informer<T> {
+/** Wraps an informer so that event handlers are never registered. */
+export function withoutHandlers<T extends KubernetesObject>(informer: Informer<T>): Informer<T> {
   return {
     get: (...args) => informer.get(...args),
     list: (...args) => informer.list(...args),

@@ -9,35 +9,37 @@ import {
   type Toleration,
 } from 'course/kit';
 
-/** Where the clock of the suite begins. All times in the suite are seconds from here. */
-export const start = 1735689600000;
+/**
+ * The time at which the suite's clock starts. All other times in the suite are seconds after it.
+ */
+export const startMs = 1735689600000;
 
-/** Seconds from the start as the controllers' clock shows them. */
-export const ms = (seconds: number): number => start + seconds * 1000;
-/** Seconds from the start as the API writes them. */
-export const stamp = (seconds: number): string => formatTime(ms(seconds));
+/** Converts seconds after `startMs` to a clock reading. */
+export const timeAt = (seconds: number): number => startMs + seconds * 1000;
+/** Converts seconds after `startMs` to an API timestamp. */
+export const timestampAt = (seconds: number): string => formatTime(timeAt(seconds));
 
 export const notReady = 'node.kubernetes.io/not-ready';
 export const unreachable = 'node.kubernetes.io/unreachable';
 
-/** A condition, short, so that a failure shows all of it; with the stamp of its last heartbeat if there is one. */
+/** Builds a minimal condition, which is short enough for a failure message to show in full. */
 export function condition(type: string, status: string, heartbeat?: number): NodeCondition {
-  const lastHeartbeatTime = heartbeat === undefined ? undefined : stamp(heartbeat);
+  const lastHeartbeatTime = heartbeat === undefined ? undefined : timestampAt(heartbeat);
   return { type, status, ...(lastHeartbeatTime && { lastHeartbeatTime }) };
 }
 
-/** A condition with all its fields, in this state since second 0. */
+/** Builds a condition with every field set, which last changed at second 0. */
 export function fullCondition(type: string, status: string, heartbeat = 0): NodeCondition {
   return {
     ...condition(type, status, heartbeat),
     reason: 'KubeletSays',
     message: 'so it is',
-    lastTransitionTime: stamp(0),
+    lastTransitionTime: timestampAt(0),
   };
 }
 
-export interface NodeFacts {
-  /** Status of Ready; none: the node has no such condition. */
+export interface NodeOptions {
+  /** The status of the Ready condition. If omitted, the node has no such condition. */
   readonly ready?: string;
   readonly heartbeat?: number;
   readonly conditions?: NodeCondition[];
@@ -48,43 +50,43 @@ export interface NodeFacts {
   readonly unschedulable?: boolean;
 }
 
-/** A node, created at second 0. */
-export function node(name: string, facts: NodeFacts = {}): Node {
-  const { ready, heartbeat, conditions = [], zone, region, excluded } = facts;
+/** Builds a node that was created at second 0. */
+export function node(name: string, options: NodeOptions = {}): Node {
+  const { ready, heartbeat, conditions = [], zone, region, excluded } = options;
   const labels = {
     ...(zone !== undefined && { 'topology.kubernetes.io/zone': zone }),
     ...(region !== undefined && { 'topology.kubernetes.io/region': region }),
     ...(excluded && { 'node.kubernetes.io/exclude-disruption': 'true' }),
   };
   const spec = {
-    ...(facts.taints && { taints: facts.taints }),
-    ...(facts.unschedulable !== undefined && { unschedulable: facts.unschedulable }),
+    ...(options.taints && { taints: options.taints }),
+    ...(options.unschedulable !== undefined && { unschedulable: options.unschedulable }),
   };
-  const all = [...(ready ? [condition('Ready', ready, heartbeat)] : []), ...conditions];
+  const allConditions = [...(ready ? [condition('Ready', ready, heartbeat)] : []), ...conditions];
   return {
-    ...(all.length > 0 && { status: { conditions: all } }),
+    ...(allConditions.length > 0 && { status: { conditions: allConditions } }),
     ...(Object.keys(spec).length > 0 && { spec }),
     metadata: {
       name,
       ...(Object.keys(labels).length > 0 && { labels }),
       uid: `uid-${name}`,
-      creationTimestamp: stamp(0),
+      creationTimestamp: timestampAt(0),
     },
   };
 }
 
-/** The Lease of a node, last renewed so many seconds after the start. */
+/** Builds a node's Lease, last renewed `renewed` seconds after `startMs`. */
 export function lease(name: string, renewed?: number): Lease {
   return {
     metadata: { namespace: 'kube-node-lease', name },
     spec: {
       holderIdentity: name,
-      ...(renewed !== undefined && { renewTime: formatMicroTime(ms(renewed)) }),
+      ...(renewed !== undefined && { renewTime: formatMicroTime(timeAt(renewed)) }),
     },
   };
 }
 
-/** A Pod `default/<name>` on a node. */
+/** Builds a Pod in the default namespace. */
 export function pod(name: string, nodeName?: string, tolerations?: Toleration[]): Pod {
   return {
     metadata: { namespace: 'default', name },
@@ -98,7 +100,7 @@ export function pod(name: string, nodeName?: string, tolerations?: Toleration[])
 
 export const taint = (key: string, effect = 'NoExecute'): Taint => ({ key, effect });
 
-/** Tolerates this key for some seconds, or for ever. */
+/** Builds a toleration for a NoExecute taint. Without `tolerationSeconds`, it never expires. */
 export const toleration = (key: string, tolerationSeconds?: number): Toleration => ({
   key,
   operator: 'Exists',
@@ -106,18 +108,21 @@ export const toleration = (key: string, tolerationSeconds?: number): Toleration 
   ...(tolerationSeconds !== undefined && { tolerationSeconds }),
 });
 
-/** What the apiserver adds to a Pod. */
-export const fiveMinutes = [toleration(notReady, 300), toleration(unreachable, 300)];
+/** The five-minute tolerations that the API server adds to every Pod. */
+export const defaultTolerations = [toleration(notReady, 300), toleration(unreachable, 300)];
 
-/** ToleratesTaint of k8s.io/api/core/v1, without its operators for numbers. */
+/**
+ * Returns whether a toleration matches a taint. The numeric operators aren't supported.
+ * Upstream: k8s.io/api/core/v1, ToleratesTaint.
+ */
 export function tolerates({ key, effect, operator, value }: Toleration, taint: Taint): boolean {
   if (effect && effect !== taint.effect) return false;
   if (key && key !== taint.key) return false;
   return operator === 'Exists' || (Boolean(key) && (value ?? '') === (taint.value ?? ''));
 }
 
-/** Taints as short texts, sorted: `not-ready:NoExecute`. */
-export function short(taints: readonly Taint[] | undefined): string[] {
+/** Formats taints as sorted strings such as `not-ready:NoExecute`. */
+export function formatTaints(taints: readonly Taint[] | undefined): string[] {
   return (taints ?? [])
     .map(({ key, effect }) => `${key.replace('node.kubernetes.io/', '')}:${effect}`)
     .sort();

@@ -1,7 +1,7 @@
 // @seed 2108726149
 import { describe } from 'vitest';
-import { evictionTaints } from './groups/eviction-taints.ts';
-import { heartbeats } from './groups/heartbeats.ts';
+import { testEvictionTaints } from './groups/eviction-taints.ts';
+import { testHeartbeats } from './groups/heartbeats.ts';
 import { rate } from './groups/rate.ts';
 import { silence } from './groups/silence.ts';
 import { stories } from './groups/stories.ts';
@@ -9,13 +9,13 @@ import { turns } from './groups/turns.ts';
 import { zones } from './groups/zones.ts';
 
 describe('Heartbeats', () => {
-  heartbeats();
+  testHeartbeats();
   silence();
 });
 describe('Zones', zones);
 describe('Rate limiting', rate);
 describe('NoExecute taints', () => {
-  evictionTaints();
+  testEvictionTaints();
   turns();
   stories();
 });

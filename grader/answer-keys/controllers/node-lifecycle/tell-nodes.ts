@@ -1,13 +1,16 @@
 import type { Node, Stored } from 'course/kit';
-import { short } from './objects.ts';
+import { formatTaints } from './objects.ts';
 
-/** `n1, n3: Ready True`: what conditions and taints say of the nodes, those that are alike on one line. */
-export function tellNodes(nodes: readonly Stored<Node>[]): string[] {
-  const alike = new Map<string, string[]>();
+/**
+ * Describes the nodes' readiness and taints, grouping identical nodes on one line:
+ * `n1, n3: Ready True`.
+ */
+export function describeNodes(nodes: readonly Stored<Node>[]): string[] {
+  const namesByState = new Map<string, string[]>();
   for (const { metadata, spec, status } of nodes) {
     const ready = status?.conditions?.find(({ type }) => type === 'Ready')?.status;
-    const text = [ready ? `Ready ${ready}` : 'no Ready', ...short(spec?.taints)].join(', ');
-    alike.set(text, [...(alike.get(text) ?? []), metadata.name]);
+    const text = [ready ? `Ready ${ready}` : 'no Ready', ...formatTaints(spec?.taints)].join(', ');
+    namesByState.set(text, [...(namesByState.get(text) ?? []), metadata.name]);
   }
-  return [...alike].map(([text, names]) => `${names.join(', ')}: ${text}`);
+  return [...namesByState].map(([text, names]) => `${names.join(', ')}: ${text}`);
 }

@@ -1,40 +1,82 @@
 import type { NodeCondition, Taint, Toleration } from 'course/kit';
 import { condition } from './objects.ts';
 
-/** Where a case comes from in kubernetes: file, test and what the case is about, in our words. */
+/** The Kubernetes test that a case was ported from, and our own description of the case. */
 export type Origin = readonly [file: string, test: string, about: string];
 
-const lifecycle = 'pkg/controller/nodelifecycle/node_lifecycle_controller_test.go';
-const eviction = 'pkg/controller/tainteviction/taint_eviction_test.go';
-const queue = 'pkg/controller/nodelifecycle/scheduler/rate_limited_queue_test.go';
+const lifecycleTestFile = 'pkg/controller/nodelifecycle/node_lifecycle_controller_test.go';
+const evictionTestFile = 'pkg/controller/tainteviction/taint_eviction_test.go';
+const queueTestFile = 'pkg/controller/nodelifecycle/scheduler/rate_limited_queue_test.go';
 
-const zones = (about: string): Origin => [lifecycle, 'TestMonitorNodeHealth', about];
-const health = (about: string): Origin => [lifecycle, 'TestMonitorNodeHealthUpdateStatus', about];
+const zones = (description: string): Origin => [
+  lifecycleTestFile,
+  'TestMonitorNodeHealth',
+  description,
+];
+const health = (description: string): Origin => [
+  lifecycleTestFile,
+  'TestMonitorNodeHealthUpdateStatus',
+  description,
+];
 const withLease = 'TestMonitorNodeHealthUpdateNodeAndPodStatusWithLease';
-const leases = (about: string): Origin => [lifecycle, withLease, about];
-const byCondition = (about: string): Origin => [lifecycle, 'TestTaintsNodeByCondition', about];
-const minimum = (about: string): Origin => [eviction, 'TestGetMinTolerationTime', about];
-const createPod = (about: string): Origin => [eviction, 'TestCreatePod', about];
-const updatePod = (about: string): Origin => [eviction, 'TestUpdatePod', about];
-const createNode = (about: string): Origin => [eviction, 'TestCreateNode', about];
-const updateNode = (about: string): Origin => [eviction, 'TestUpdateNode', about];
-const manyTaints = (about: string): Origin => [eviction, 'TestUpdateNodeWithMultipleTaints', about];
-const manyPods = (about: string): Origin => [eviction, 'TestUpdateNodeWithMultiplePods', about];
-const delNode = (about: string): Origin => [queue, 'TestDelNode', about];
+const leases = (description: string): Origin => [lifecycleTestFile, withLease, description];
+const byCondition = (description: string): Origin => [
+  lifecycleTestFile,
+  'TestTaintsNodeByCondition',
+  description,
+];
+const minimum = (description: string): Origin => [
+  evictionTestFile,
+  'TestGetMinTolerationTime',
+  description,
+];
+const createPod = (description: string): Origin => [evictionTestFile, 'TestCreatePod', description];
+const updatePod = (description: string): Origin => [evictionTestFile, 'TestUpdatePod', description];
+const createNode = (description: string): Origin => [
+  evictionTestFile,
+  'TestCreateNode',
+  description,
+];
+const updateNode = (description: string): Origin => [
+  evictionTestFile,
+  'TestUpdateNode',
+  description,
+];
+const manyTaints = (description: string): Origin => [
+  evictionTestFile,
+  'TestUpdateNodeWithMultipleTaints',
+  description,
+];
+const manyPods = (description: string): Origin => [
+  evictionTestFile,
+  'TestUpdateNodeWithMultiplePods',
+  description,
+];
+const delNode = (description: string): Origin => [queueTestFile, 'TestDelNode', description];
 
-/** What the kubelet says: well at both times, silent since the beginning, or nothing at all. */
-export type Said = 'well' | 'unknown' | 'nothing';
+/**
+ * A node's reported status: `well` is Ready with a fresh heartbeat, `unknown` is Ready=Unknown, and
+ * `nothing` has no conditions.
+ */
+export type ReportedStatus = 'well' | 'unknown' | 'nothing';
 
-/** Nodes of zones, what is said of each at first and an hour later, and the state of each zone then. */
+/**
+ * Cases for zone health: each node's status at first and an hour later, and the expected state of
+ * each zone at both times.
+ */
 export const zoneCases: readonly {
   readonly origin: Origin;
-  /** `zone` or `zone!` for a node that is excluded. */
-  readonly nodes: readonly (readonly [zone: string, first: Said, later: Said])[];
+  /** A `!` after the zone name marks a node that is excluded from disruption checks. */
+  readonly nodes: readonly (readonly [
+    zone: string,
+    first: ReportedStatus,
+    later: ReportedStatus,
+  ])[];
   readonly first: Readonly<Record<string, string>>;
   readonly later: Readonly<Record<string, string>>;
 }[] = [
   {
-    origin: zones('a node without zone labels is well'),
+    origin: zones('a healthy node without zone labels'),
     nodes: [['', 'well', 'well']],
     first: { '': 'Normal' },
     later: { '': 'Normal' },
@@ -100,7 +142,7 @@ export const zoneCases: readonly {
     later: { zone1: 'FullDisruption', zone2: 'FullDisruption' },
   },
   {
-    origin: zones('the condition Ready is removed'),
+    origin: zones('the Ready condition is removed'),
     nodes: [['zone1', 'well', 'nothing']],
     first: { zone1: 'Normal' },
     later: { zone1: 'FullDisruption' },
@@ -116,7 +158,10 @@ export const zoneCases: readonly {
   },
 ];
 
-/** A node that is seen at second 0, and again at `later`; why its Ready is Unknown then, if it is. */
+/**
+ * Cases for a node that is observed at second 0 and again at `later`. `reason` is set if its Ready
+ * condition should then be Unknown.
+ */
 export const healthCases: readonly {
   readonly origin: Origin;
   readonly created: 'long ago' | 'now';
@@ -124,7 +169,10 @@ export const healthCases: readonly {
   readonly lease?: 'renewed once' | 'renewed again';
   readonly later: number;
   readonly reason?: 'NodeStatusNeverUpdated' | 'NodeStatusUnknown';
-  /** Is its Pod told to be not ready? Left out for nodes that were never ready: there upstream leaves the Pod alone, and the exercise does not. */
+  /**
+   * Whether its Pod is marked as not ready. Omitted for nodes that were never ready, because
+   * upstream leaves the Pod alone there and this exercise doesn't.
+   */
   readonly podUpdated?: boolean;
 }[] = [
   {
@@ -182,14 +230,14 @@ export const healthCases: readonly {
   },
 ];
 
-/** Conditions and the NoSchedule taints that follow. */
+/** Cases for the NoSchedule taints that follow from a node's conditions. */
 export const conditionCases: readonly {
   readonly origin: Origin;
   readonly conditions: readonly NodeCondition[];
   readonly expected: readonly string[];
 }[] = [
   {
-    origin: byCondition('the network is not there'),
+    origin: byCondition('the network is unavailable'),
     conditions: [condition('Ready', 'True'), condition('NetworkUnavailable', 'True')],
     expected: ['network-unavailable:NoSchedule'],
   },
@@ -205,7 +253,10 @@ export const conditionCases: readonly {
   },
 ];
 
-/** `tolerationSeconds` of the tolerations in use and how many seconds the Pod may stay. */
+/**
+ * Cases for how many seconds a Pod may stay, given the `tolerationSeconds` of its matching
+ * tolerations.
+ */
 export const minimumCases: readonly {
   readonly origin: Origin;
   readonly seconds: readonly (number | undefined)[];
@@ -218,141 +269,156 @@ export const minimumCases: readonly {
   { origin: minimum('one without, and one'), seconds: [undefined, 1], expected: 1 },
 ];
 
-/** The NoExecute taint number `index` of the upstream tests. */
-const numbered = (index: number): Taint => ({
+/** Builds the upstream tests' NoExecute taint with this index. */
+const testTaint = (index: number): Taint => ({
   ...{ key: `testTaint${index}`, value: `test${index}`, effect: 'NoExecute' },
 });
-/** Tolerates it, by value. */
-const tolerating = (index: number, tolerationSeconds?: number): Toleration => ({
+/** Builds a toleration that matches that taint by key and value. */
+const testToleration = (index: number, tolerationSeconds?: number): Toleration => ({
   ...{ key: `testTaint${index}`, value: `test${index}`, effect: 'NoExecute' },
   ...(tolerationSeconds !== undefined && { tolerationSeconds }),
 });
 
-/** What happens to a Pod: each step sets the node's taints or the Pod's tolerations at a second, then the Pod is synced. */
+/**
+ * Sets the node's taints or the Pod's tolerations at second `at`, then syncs the Pod. `podExists`
+ * is the expected result.
+ */
 export interface PodStep {
   readonly at: number;
   readonly taints?: readonly Taint[];
   readonly tolerations?: readonly Toleration[];
-  readonly there: boolean;
+  readonly podExists: boolean;
 }
 
 export const podCases: readonly {
   readonly origin: Origin;
   readonly steps: readonly PodStep[];
 }[] = [
-  { origin: createPod('no taint'), steps: [{ at: 0, there: true }] },
+  { origin: createPod('no taint'), steps: [{ at: 0, podExists: true }] },
   {
     origin: createPod('a taint'),
-    steps: [{ at: 0, taints: [numbered(1)], there: false }],
+    steps: [{ at: 0, taints: [testTaint(1)], podExists: false }],
   },
   {
     origin: createPod('a taint that is tolerated for a time'),
-    steps: [{ at: 0, taints: [numbered(1)], tolerations: [tolerating(1, 100)], there: true }],
+    steps: [
+      { at: 0, taints: [testTaint(1)], tolerations: [testToleration(1, 100)], podExists: true },
+    ],
   },
   {
-    origin: createPod('a taint that is tolerated for ever'),
-    steps: [{ at: 0, taints: [numbered(1)], tolerations: [tolerating(1)], there: true }],
+    origin: createPod('a taint that is tolerated forever'),
+    steps: [{ at: 0, taints: [testTaint(1)], tolerations: [testToleration(1)], podExists: true }],
   },
   {
-    origin: createPod('another taint is tolerated for ever'),
-    steps: [{ at: 0, taints: [numbered(1)], tolerations: [tolerating(2)], there: false }],
+    origin: createPod('a different taint is tolerated forever'),
+    steps: [{ at: 0, taints: [testTaint(1)], tolerations: [testToleration(2)], podExists: false }],
   },
   {
     origin: updatePod('the toleration is removed'),
     steps: [
-      { at: 0, taints: [numbered(1)], tolerations: [tolerating(1, 100)], there: true },
-      { at: 0, tolerations: [], there: false },
+      { at: 0, taints: [testTaint(1)], tolerations: [testToleration(1, 100)], podExists: true },
+      { at: 0, tolerations: [], podExists: false },
     ],
   },
   {
-    origin: updatePod('a toleration that is made longer changes nothing'),
+    origin: updatePod('extending a toleration changes nothing'),
     steps: [
-      { at: 0, taints: [numbered(1)], tolerations: [tolerating(1, 1)], there: true },
-      { at: 0.5, tolerations: [tolerating(1, 100)], there: true },
-      { at: 1, there: false },
+      { at: 0, taints: [testTaint(1)], tolerations: [testToleration(1, 1)], podExists: true },
+      { at: 0.5, tolerations: [testToleration(1, 100)], podExists: true },
+      { at: 1, podExists: false },
     ],
   },
   {
     origin: createNode('a node that has the taint when it is first seen'),
-    steps: [{ at: 0, taints: [numbered(1)], there: false }],
+    steps: [{ at: 0, taints: [testTaint(1)], podExists: false }],
   },
   {
     origin: createNode('the same, tolerated'),
-    steps: [{ at: 0, taints: [numbered(1)], tolerations: [tolerating(1)], there: true }],
+    steps: [{ at: 0, taints: [testTaint(1)], tolerations: [testToleration(1)], podExists: true }],
   },
   {
     origin: updateNode('a taint is added'),
     steps: [
-      { at: 0, there: true },
-      { at: 0, taints: [numbered(1)], there: false },
+      { at: 0, podExists: true },
+      { at: 0, taints: [testTaint(1)], podExists: false },
     ],
   },
   {
     origin: updateNode('a taint is added that is tolerated for a time'),
     steps: [
-      { at: 0, tolerations: [tolerating(1, 100)], there: true },
-      { at: 0, taints: [numbered(1)], there: true },
+      { at: 0, tolerations: [testToleration(1, 100)], podExists: true },
+      { at: 0, taints: [testTaint(1)], podExists: true },
     ],
   },
   {
     origin: updateNode('only one of two is tolerated'),
     steps: [
-      { at: 0, tolerations: [tolerating(1, 100)], there: true },
-      { at: 0, taints: [numbered(1), numbered(2)], there: false },
+      { at: 0, tolerations: [testToleration(1, 100)], podExists: true },
+      { at: 0, taints: [testTaint(1), testTaint(2)], podExists: false },
     ],
   },
   {
     origin: updateNode('the taint is removed'),
     steps: [
-      { at: 0, taints: [numbered(1)], tolerations: [tolerating(1, 1)], there: true },
-      { at: 0, taints: [], there: true },
-      { at: 1.5, there: true },
+      { at: 0, taints: [testTaint(1)], tolerations: [testToleration(1, 1)], podExists: true },
+      { at: 0, taints: [], podExists: true },
+      { at: 1.5, podExists: true },
     ],
   },
   {
-    origin: updateNode('the first of two tolerations runs out'),
+    origin: updateNode('the first of two tolerations expires'),
     steps: [
-      { at: 0, tolerations: [tolerating(1, 1), tolerating(2, 100)], there: true },
-      { at: 0, taints: [numbered(1), numbered(2)], there: true },
-      { at: 1, there: false },
+      { at: 0, tolerations: [testToleration(1, 1), testToleration(2, 100)], podExists: true },
+      { at: 0, taints: [testTaint(1), testTaint(2)], podExists: true },
+      { at: 1, podExists: false },
     ],
   },
   {
-    origin: manyTaints('one tolerated for ever, another for a minute, that comes and goes'),
+    origin: manyTaints(
+      'one is tolerated forever, and one tolerated for a minute is added and removed',
+    ),
     steps: [
-      { at: 0, tolerations: [tolerating(1), tolerating(2, 60)], there: true },
-      { at: 0, taints: [numbered(1)], there: true },
-      { at: 0, taints: [numbered(1), numbered(2)], there: true },
-      { at: 10, taints: [numbered(1)], there: true },
-      { at: 60, there: true },
+      { at: 0, tolerations: [testToleration(1), testToleration(2, 60)], podExists: true },
+      { at: 0, taints: [testTaint(1)], podExists: true },
+      { at: 0, taints: [testTaint(1), testTaint(2)], podExists: true },
+      { at: 10, taints: [testTaint(1)], podExists: true },
+      { at: 60, podExists: true },
     ],
   },
   {
     origin: manyPods('a Pod that tolerates it for one second'),
     steps: [
-      { at: 0, taints: [numbered(1)], tolerations: [tolerating(1, 1)], there: true },
-      { at: 1, there: false },
+      { at: 0, taints: [testTaint(1)], tolerations: [testToleration(1, 1)], podExists: true },
+      { at: 1, podExists: false },
     ],
   },
   {
-    origin: manyPods('a Pod that tolerates one of two for ever'),
+    origin: manyPods('a Pod that tolerates one of two forever'),
     steps: [
-      { at: 0, taints: [numbered(1), numbered(2)], tolerations: [tolerating(1)], there: false },
+      {
+        at: 0,
+        taints: [testTaint(1), testTaint(2)],
+        tolerations: [testToleration(1)],
+        podExists: false,
+      },
     ],
   },
 ];
 
-/** Names that are added, one that is removed, and what then comes out. */
+/**
+ * Cases that add three names, optionally remove one, and check the order in which the rest are
+ * released.
+ */
 export const queueCases: readonly {
   readonly origin: Origin;
   readonly removed?: string;
   readonly expected: readonly string[];
 }[] = [
   {
-    origin: [queue, 'TestAddNode', 'all three wait, in order'],
+    origin: [queueTestFile, 'TestAddNode', 'all three wait, in order'],
     expected: ['first', 'second', 'third'],
   },
   { origin: delNode('the first'), removed: 'first', expected: ['second', 'third'] },
-  { origin: delNode('the one between'), removed: 'second', expected: ['first', 'third'] },
+  { origin: delNode('the middle one'), removed: 'second', expected: ['first', 'third'] },
   { origin: delNode('the last'), removed: 'third', expected: ['first', 'second'] },
 ];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lease, node, pod, short, tolerates, toleration } from './objects.ts';
+import { formatTaints, lease, node, pod, tolerates, toleration } from './objects.ts';
 import {
   evictionDelayMs,
   NodeLifecycleController,
@@ -15,41 +15,41 @@ import {
   type Origin,
   podCases,
   queueCases,
-  type Said,
+  type ReportedStatus,
   zoneCases,
 } from './upstream-cases.ts';
 import { World } from './world.ts';
 
-const newWorld = () => new World({ NodeLifecycleController, TaintEvictionController });
+const createWorld = () => new World({ NodeLifecycleController, TaintEvictionController });
 const longAgo = '2012-01-01T00:00:00Z';
 
-describe('the reference agrees with the tests of Kubernetes', () => {
+describe('the reference solution passes the upstream Kubernetes tests', () => {
   for (const { origin, nodes, first, later } of zoneCases)
-    it(titled(origin), () => {
-      const world = newWorld();
+    it(formatTitle(origin), () => {
+      const world = createWorld();
       nodes.forEach(([zone], i) => {
         const [name = '', excluded] = zone.split('!');
-        world.join({ ...(name && { zone: name }), excluded: excluded === '' }, `node${i}`);
+        world.addNodes({ ...(name && { zone: name }), excluded: excluded === '' }, `node${i}`);
       });
-      nodes.forEach(([, said], i) => void say(world, `node${i}`, said, 0));
+      nodes.forEach(([, reported], i) => void postStatus(world, `node${i}`, reported, 0));
       world.monitor(0);
       expect(zoneStates(world)).toEqual(first);
-      nodes.forEach(([, , said], i) => void say(world, `node${i}`, said, 3600));
+      nodes.forEach(([, , reported], i) => void postStatus(world, `node${i}`, reported, 3600));
       world.monitor(3600);
       expect(zoneStates(world)).toEqual(later);
     });
 
   for (const each of healthCases)
-    it(titled(each.origin), () => {
-      const world = newWorld();
+    it(formatTitle(each.origin), () => {
+      const world = createWorld();
       const { server } = world.cluster;
       const created = each.created === 'now' ? {} : { creationTimestamp: longAgo };
       server.place('nodes', { metadata: { name: 'node0', ...created } });
-      world.run('pod0', 'node0');
-      if (each.status) say(world, 'node0', 'well', 0);
+      world.addPod('pod0', 'node0');
+      if (each.status) postStatus(world, 'node0', 'well', 0);
       if (each.lease) server.create('leases', lease('node0', 0));
       world.monitor(0);
-      if (each.status === 'posted again') say(world, 'node0', 'well', each.later);
+      if (each.status === 'posted again') postStatus(world, 'node0', 'well', each.later);
       if (each.lease === 'renewed again') server.update('leases', lease('node0', each.later));
       world.monitor(each.later);
       const ready = world.node('node0').status?.conditions?.find(({ type }) => type === 'Ready');
@@ -59,13 +59,13 @@ describe('the reference agrees with the tests of Kubernetes', () => {
     });
 
   for (const { origin, conditions, expected } of conditionCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       const taints = withConditionTaints(node('node0', { conditions: [...conditions] }));
-      expect(short(taints)).toEqual(expected);
+      expect(formatTaints(taints)).toEqual(expected);
     });
 
   for (const { origin, seconds, expected } of minimumCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       const tolerations = seconds.map((each, i) => toleration(`t${i}`, each));
       const keys = seconds.length === 0 ? ['t0'] : seconds.map((_, i) => `t${i}`);
       const taints = keys.map((key) => ({ key, effect: 'NoExecute' }));
@@ -74,21 +74,21 @@ describe('the reference agrees with the tests of Kubernetes', () => {
     });
 
   for (const { origin, steps } of podCases)
-    it(titled(origin), () => {
-      const world = newWorld();
-      world.join({ ready: 'True' }, 'node1');
-      world.run('pod1', 'node1');
-      for (const { at, taints, tolerations, there } of steps) {
-        if (taints) world.taint('node1', ...taints);
+    it(formatTitle(origin), () => {
+      const world = createWorld();
+      world.addNodes({ ready: 'True' }, 'node1');
+      world.addPod('pod1', 'node1');
+      for (const { at, taints, tolerations, podExists } of steps) {
+        if (taints) world.setTaints('node1', ...taints);
         if (tolerations)
           world.cluster.server.update('pods', pod('pod1', 'node1', [...tolerations]));
         world.syncPod('pod1', at);
-        expect(world.pods()).toEqual(there ? ['pod1'] : []);
+        expect(world.pods()).toEqual(podExists ? ['pod1'] : []);
       }
     });
 
   for (const { origin, removed, expected } of queueCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       const queue = new TaintQueue();
       for (const name of ['first', 'second', 'third']) queue.add(name);
       if (removed) queue.remove(removed);
@@ -97,40 +97,40 @@ describe('the reference agrees with the tests of Kubernetes', () => {
     });
 
   it('node_lifecycle_controller_test.go TestApplyNoExecuteTaintsToUnreachableNode', () => {
-    const world = newWorld();
-    world.join({ ready: 'True' }, 'node0', 'node1');
+    const world = createWorld();
+    world.addNodes({ ready: 'True' }, 'node0', 'node1');
     world.monitor(0);
     expect(world.tainted('node0', 'node1')).toEqual([]);
-    say(world, 'node1', 'well', 51);
+    postStatus(world, 'node1', 'well', 51);
     world.monitor(51);
     expect(world.taints('node0')).toEqual(['unreachable:NoExecute']);
     expect(world.tainted('node1')).toEqual([]);
-    say(world, 'node0', 'well', 51);
+    postStatus(world, 'node0', 'well', 51);
     world.monitor(52);
     expect(world.taints('node0')).toEqual([]);
   });
 
   it('node_lifecycle_controller_test.go TestApplyNoExecuteTaints', () => {
-    const world = newWorld();
-    world.join({ ready: 'Unknown', zone: 'a' }, 'node0');
-    world.join({ ready: 'True', zone: 'a' }, 'node1');
-    world.join({ ready: 'False', zone: 'b' }, 'node2');
+    const world = createWorld();
+    world.addNodes({ ready: 'Unknown', zone: 'a' }, 'node0');
+    world.addNodes({ ready: 'True', zone: 'a' }, 'node1');
+    world.addNodes({ ready: 'False', zone: 'b' }, 'node2');
     world.monitor(0);
     expect(world.taints('node0')).toEqual(['unreachable:NoExecute']);
     expect(world.taints('node2')).toEqual(['not-ready:NoExecute']);
-    say(world, 'node2', 'well', 10);
+    postStatus(world, 'node2', 'well', 10);
     world.monitor(10);
     expect(world.taints('node2')).toEqual([]);
   });
 });
 
-/** What a kubelet posts at that second; silent ones have posted their last status at second 0. */
-function say(world: World, name: string, said: Said, seconds: number): void {
+/** Sets a node's status at the given second. Only `well` includes a heartbeat. */
+function postStatus(world: World, name: string, reported: ReportedStatus, seconds: number): void {
   const status = {
     well: node(name, { ready: 'True', heartbeat: seconds }).status,
     unknown: node(name, { ready: 'Unknown' }).status,
     nothing: {},
-  }[said];
+  }[reported];
   world.cluster.server.updateStatus('nodes', { metadata: { name }, ...(status && { status }) });
 }
 
@@ -142,10 +142,10 @@ function zoneStates(world: World): Record<string, string> {
     statuses[zone] = [...(statuses[zone] ?? []), world.ready(metadata.name)];
   }
   return Object.fromEntries(
-    Object.entries(statuses).map(([zone, each]) => [zone, zoneState(each)]),
+    Object.entries(statuses).map(([zone, readyStatuses]) => [zone, zoneState(readyStatuses)]),
   );
 }
 
-function titled([file, test, about]: Origin): string {
-  return `${file.split('/').at(-1)} ${test}: ${about}`;
+function formatTitle([file, test, description]: Origin): string {
+  return `${file.split('/').at(-1)} ${test}: ${description}`;
 }

@@ -8,38 +8,39 @@ import {
 } from 'course/kit';
 import type { NodeLifecycleParts, TaintEvictionParts } from '#exercise/controllers/node-lifecycle';
 import { attachCalls, attachTrace, FakeCluster, type Worker } from '#suite';
-import { type Monitor, muteInformer, startMonitor } from './near-parts.ts';
-import { lease, ms, type NodeFacts, node, pod, short, tolerates } from './objects.ts';
-import { tellNodes } from './tell-nodes.ts';
+import { createMonitor, type Monitor, withoutHandlers } from './near-parts.ts';
+import { formatTaints, lease, type NodeOptions, node, pod, timeAt, tolerates } from './objects.ts';
+import { describeNodes } from './tell-nodes.ts';
 
 interface Controllers {
   readonly NodeLifecycleController: new (parts: NodeLifecycleParts) => Monitor;
   readonly TaintEvictionController: new (parts: TaintEvictionParts) => Controller;
 }
 
-/** Which methods of the node lifecycle controller a test calls. */
-export type Calls = 'all' | 'only monitor';
+/** The node lifecycle controller methods that a test uses. */
+export type ControllerUsage = 'all' | 'only monitor';
 
-/** What the apiserver answers when it is broken. */
+/** A 500 response from the API server. */
 export const serverError = new ApiError({ code: 500, reason: 'InternalError', message: 'broken' });
 
 /**
- * A cluster with both controllers, at second 0. Kubelets do only what a test says.
- * A controller is made when it is first used: who has handlers is told of everything, and each call costs time.
+ * A simulated cluster with the node lifecycle and taint eviction controllers, starting at second 0.
+ * The test stands in for the kubelets. Controllers are created lazily, because their event handlers
+ * cost a round trip per event.
  */
 export class World {
   readonly cluster = new FakeCluster();
   readonly #controllers: Controllers;
-  readonly #calls: Calls;
+  readonly #usage: ControllerUsage;
   readonly #heartbeats = new Map<string, number>();
   #lifecycle: (Worker & { readonly controller: Monitor }) | undefined;
   #eviction: Worker | undefined;
-  /** What a failure tells: each call of monitor, and how the nodes are after it. */
-  readonly #told: string[] = [];
+  /** Each call to `monitor` and the resulting node states, shown if the test fails. */
+  readonly #log: string[] = [];
 
-  /** With `only monitor`, no node gets into the queue for `sync`. */
-  constructor(controllers: Controllers, calls: Calls = 'all') {
-    this.#calls = calls;
+  /** With `only monitor`, nodes are never enqueued for `sync`. */
+  constructor(controllers: Controllers, usage: ControllerUsage = 'all') {
+    this.#usage = usage;
     this.#controllers = controllers;
   }
 
@@ -49,10 +50,10 @@ export class World {
     const { client, clock } = this.cluster;
     const [nodes, pods] = [this.cluster.informer('nodes'), this.cluster.informer('pods')];
     const [leases, queue] = [this.cluster.informer('leases'), this.cluster.queue()];
-    const heard = this.#calls === 'all' ? nodes : muteInformer(nodes);
-    const parts = { client, clock, nodes: heard, leases, pods, queue };
+    const nodeInformer = this.#usage === 'all' ? nodes : withoutHandlers(nodes);
+    const parts = { client, clock, nodes: nodeInformer, leases, pods, queue };
     this.#lifecycle = {
-      controller: startMonitor(this.#controllers.NodeLifecycleController, parts),
+      controller: createMonitor(this.#controllers.NodeLifecycleController, parts),
       queue,
     };
     return this.#lifecycle;
@@ -69,10 +70,10 @@ export class World {
     return this.#eviction;
   }
 
-  /** Nodes join. */
-  join(facts: NodeFacts, ...names: string[]): void {
+  /** Adds nodes that all have the same options. */
+  addNodes(options: NodeOptions, ...names: string[]): void {
     for (const name of names) {
-      const { metadata, ...rest } = node(name, facts);
+      const { metadata, ...rest } = node(name, options);
       const labels = { ...metadata?.labels, 'kubernetes.io/hostname': `host-of-${name}` };
       this.cluster.server.place('nodes', {
         ...rest,
@@ -81,8 +82,11 @@ export class World {
     }
   }
 
-  /** Their kubelets post their status, with a stamp of their own clock that is new. */
-  beat(ready: string, ...names: string[]): void {
+  /**
+   * Posts each node's status as its kubelet would, with a new heartbeat time from the node's own
+   * clock.
+   */
+  postStatus(ready: string, ...names: string[]): void {
     for (const name of names) {
       const heartbeat = (this.#heartbeats.get(name) ?? 0) + 1;
       this.#heartbeats.set(name, heartbeat);
@@ -91,18 +95,18 @@ export class World {
     }
   }
 
-  /** Their kubelets renew their Leases. */
-  renew(seconds: number, ...names: string[]): void {
+  /** Renews each node's Lease as its kubelet would. */
+  renewLeases(seconds: number, ...names: string[]): void {
     const { server } = this.cluster;
-    const known = new Set(server.list('leases').items.map(({ metadata }) => metadata.name));
+    const existing = new Set(server.list('leases').items.map(({ metadata }) => metadata.name));
     for (const name of names) {
-      if (known.has(name)) server.update('leases', lease(name, seconds));
+      if (existing.has(name)) server.update('leases', lease(name, seconds));
       else server.create('leases', lease(name, seconds));
     }
   }
 
-  /** A Pod that runs and is ready. */
-  run(name: string, nodeName: string, tolerations?: Toleration[]): void {
+  /** Adds a running, ready Pod. */
+  addPod(name: string, nodeName: string, tolerations?: Toleration[]): void {
     const conditions = [
       { type: 'PodScheduled', status: 'True' },
       { type: 'Ready', status: 'True' },
@@ -111,25 +115,27 @@ export class World {
     this.cluster.server.place('pods', { ...pod(name, nodeName, tolerations), status });
   }
 
-  /** All news arrive, then monitor, so many seconds after the start. */
+  /** Advances the clock to `seconds`, delivers pending watch events and calls `monitor`. */
   monitor(seconds = this.#seconds): void {
-    this.to(seconds);
+    this.advanceTo(seconds);
     const { controller } = this.lifecycle;
     this.cluster.deliver();
-    attachStory(() => [...this.#told, `monitor() at ${this.#seconds} s`]);
+    attachLog(() => [...this.#log, `monitor() at ${this.#seconds} s`]);
     controller.monitor();
     this.cluster.deliver();
-    const after = [...tellNodes(this.cluster.server.list('nodes').items), this.#tellPods()];
-    this.#told.push([`monitor() at ${this.#seconds} s`, ...after.filter(Boolean)].join('\n  '));
-    attachStory(() => this.#told);
+    const after = [...describeNodes(this.cluster.server.list('nodes').items), this.#describePods()];
+    this.#log.push([`monitor() at ${this.#seconds} s`, ...after.filter(Boolean)].join('\n  '));
+    attachLog(() => this.#log);
   }
 
-  #tellPods(): string {
+  #describePods(): string {
     const pods = this.pods();
     return pods.length > 0 ? `Pods: ${pods.join(', ')}` : '';
   }
 
-  /** All news arrive, then sync of the node; what monitor and Pods need is left alone. */
+  /**
+   * Delivers pending watch events and syncs one node, without calling `monitor` or syncing Pods.
+   */
   syncNode(name: string): void {
     const { controller } = this.lifecycle;
     this.cluster.deliver();
@@ -137,9 +143,9 @@ export class World {
     this.cluster.deliver();
   }
 
-  /** All news arrive, then sync of the Pod, so many seconds after the start. */
+  /** Advances the clock to `seconds`, delivers pending watch events and syncs one Pod. */
   syncPod(name: string, seconds = this.#seconds): unknown {
-    this.to(seconds);
+    this.advanceTo(seconds);
     const { controller } = this.eviction;
     this.cluster.deliver();
     const result = controller.sync(`default/${name}`);
@@ -147,13 +153,13 @@ export class World {
     return result;
   }
 
-  /** The clock moves on. */
-  to(seconds: number): void {
-    this.cluster.clock.advance(ms(seconds) - this.cluster.clock.now());
+  /** Advances the clock to a number of seconds after the start. */
+  advanceTo(seconds: number): void {
+    this.cluster.clock.advance(timeAt(seconds) - this.cluster.clock.now());
   }
 
   get #seconds(): number {
-    return (this.cluster.clock.now() - ms(0)) / 1000;
+    return (this.cluster.clock.now() - timeAt(0)) / 1000;
   }
 
   node(name: string): Stored<Node> {
@@ -164,23 +170,23 @@ export class World {
     return this.node(name).status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   }
 
-  /** The taints of a node, in short. */
+  /** Returns a node's taints as short strings. */
   taints(name: string): string[] {
-    return short(this.node(name).spec?.taints);
+    return formatTaints(this.node(name).spec?.taints);
   }
 
-  /** Those of these nodes that have a NoExecute taint. */
+  /** Returns those of the named nodes that have a NoExecute taint. */
   tainted(...names: string[]): string[] {
     return names.filter((name) => this.taints(name).some((text) => text.endsWith(':NoExecute')));
   }
 
-  /** Somebody gives the node these taints, and no others. */
-  taint(name: string, ...taints: Taint[]): void {
+  /** Replaces a node's taints, as another client would. */
+  setTaints(name: string, ...taints: Taint[]): void {
     const { metadata, spec } = this.node(name);
     this.cluster.server.update('nodes', { metadata, spec: { ...spec, taints } });
   }
 
-  /** The names of the Pods that are there and are not being deleted. */
+  /** Returns the sorted names of the Pods that aren't being deleted. */
   pods(): string[] {
     const { items } = this.cluster.server.list('pods');
     return items
@@ -189,14 +195,14 @@ export class World {
       .sort();
   }
 
-  /** The status of a Pod's condition Ready. */
+  /** Returns the status of a Pod's Ready condition. */
   podReady(name: string): string | undefined {
     const { status } = this.cluster.server.get('pods', 'default', name);
     return status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   }
 
-  /** All news arrive; everything that waits in the queue of Pods then, taken out. */
-  waitingPods(): string[] {
+  /** Delivers pending watch events, then empties the Pod queue and returns its keys, sorted. */
+  drainPodQueue(): string[] {
     const { queue } = this.eviction;
     this.cluster.deliver();
     const keys: string[] = [];
@@ -208,16 +214,16 @@ export class World {
   }
 }
 
-/** A failure and its trace tell these texts in place of the calls. */
-function attachStory(texts: () => readonly string[]): void {
-  attachCalls(texts);
-  attachTrace(() => texts().flatMap((text) => text.split('\n')));
+/** Makes a failure and its trace show this log instead of the raw calls. */
+function attachLog(getEntries: () => readonly string[]): void {
+  attachCalls(getEntries);
+  attachTrace(() => getEntries().flatMap((text) => text.split('\n')));
 }
 
-/** What was thrown; undefined when nothing was. */
-export function thrown(work: () => unknown): ApiError | undefined {
+/** Runs `action` and returns the error that it throws, or undefined. */
+export function catchError(action: () => unknown): ApiError | undefined {
   try {
-    work();
+    action();
   } catch (error) {
     return error as ApiError;
   }

@@ -5,27 +5,32 @@ import { createWorld } from './create-world.ts';
 
 /** Creates a cluster whose objects are already in the graph and whose queue is empty. */
 function createSyncedWorld(objects: Readonly<Record<string, ObjectSpec>>): World {
-  const w = createWorld(objects);
-  w.sync('nobody');
-  w.takeQueue();
-  return w;
+  const world = createWorld(objects);
+  world.sync('nobody');
+  world.takeQueue();
+  return world;
 }
 
 /**
  * Processes pending events and returns the objects that were enqueued, other than the `changed`
  * ones.
  */
-function takeEnqueued(w: World, ...changed: string[]): string[] {
-  w.sync('nobody');
-  return w.takeQueue().filter((name) => !changed.includes(name));
+function takeEnqueued(world: World, ...changed: string[]): string[] {
+  world.sync('nobody');
+  return world.takeQueue().filter((name) => !changed.includes(name));
 }
 
 /** Tests that a change to an object requeues its owners and dependents. */
 export function testNeighbors(): void {
   it('queues the dependents of an object that is gone (rule 6)', () => {
-    const w = createSyncedWorld({ set: {}, x: { owners: ['set'] }, y: { owners: ['set'] }, z: {} });
-    w.delete('set');
-    expect(takeEnqueued(w, 'set')).toEqual(['x', 'y']);
+    const world = createSyncedWorld({
+      set: {},
+      x: { owners: ['set'] },
+      y: { owners: ['set'] },
+      z: {},
+    });
+    world.delete('set');
+    expect(takeEnqueued(world, 'set')).toEqual(['x', 'y']);
     const names = 'bcdfghjklmnp'.split('');
     const many = createSyncedWorld({ a: {}, ...dependents(names, ['a']) });
     many.delete('a');
@@ -33,38 +38,38 @@ export function testNeighbors(): void {
   });
 
   it('queues the owners of an object that is gone (rule 6)', () => {
-    const w = createSyncedWorld({ a: {}, b: {}, c: {}, x: { owners: ['a', 'b'] } });
-    w.delete('x');
-    expect(takeEnqueued(w, 'x')).toEqual(['a', 'b']);
+    const world = createSyncedWorld({ a: {}, b: {}, c: {}, x: { owners: ['a', 'b'] } });
+    world.delete('x');
+    expect(takeEnqueued(world, 'x')).toEqual(['a', 'b']);
   });
 
   it('queues an owner that an object has just lost (rule 6)', () => {
-    const w = createSyncedWorld({ a: {}, b: {}, x: { owners: ['a', 'b'] } });
-    w.put('x', { owners: ['b'] });
-    expect(takeEnqueued(w, 'x')).toContain('a');
+    const world = createSyncedWorld({ a: {}, b: {}, x: { owners: ['a', 'b'] } });
+    world.put('x', { owners: ['b'] });
+    expect(takeEnqueued(world, 'x')).toContain('a');
   });
 
   it('queues the dependents of an object that is being deleted (rule 6)', () => {
-    const w = createSyncedWorld({ set: {}, x: { owners: ['set'] } });
-    w.delete('set', 'Foreground');
-    expect(takeEnqueued(w, 'set')).toEqual(['x']);
+    const world = createSyncedWorld({ set: {}, x: { owners: ['set'] } });
+    world.delete('set', 'Foreground');
+    expect(takeEnqueued(world, 'set')).toEqual(['x']);
   });
 
   it('records the new owners in the graph (rule 6)', () => {
-    const w = createSyncedWorld({ a: {}, b: {}, x: { owners: ['a'] } });
-    w.put('x', { owners: ['b'] });
-    takeEnqueued(w);
-    w.delete('b');
-    expect(takeEnqueued(w, 'b'), 'x has moved from owner a to b, and b is gone').toEqual(['x']);
-    w.delete('a');
-    expect(takeEnqueued(w, 'a'), 'a is gone too').toEqual([]);
+    const world = createSyncedWorld({ a: {}, b: {}, x: { owners: ['a'] } });
+    world.put('x', { owners: ['b'] });
+    takeEnqueued(world);
+    world.delete('b');
+    expect(takeEnqueued(world, 'b'), 'x has moved from owner a to b, and b is gone').toEqual(['x']);
+    world.delete('a');
+    expect(takeEnqueued(world, 'a'), 'a is gone too').toEqual([]);
   });
 
   it("stops treating an object as a dependent once it's gone (rule 6)", () => {
-    const w = createSyncedWorld({ a: {}, x: { owners: ['a'] } });
-    w.delete('x');
-    takeEnqueued(w);
-    w.delete('a');
-    expect(takeEnqueued(w, 'a'), 'x was deleted first, then a').toEqual([]);
+    const world = createSyncedWorld({ a: {}, x: { owners: ['a'] } });
+    world.delete('x');
+    takeEnqueued(world);
+    world.delete('a');
+    expect(takeEnqueued(world, 'a'), 'x was deleted first, then a').toEqual([]);
   });
 }

@@ -7,19 +7,22 @@ import { anyWantedArgs } from '../arbitraries/arguments.ts';
 import { compareWithReference } from '../arbitraries/compare-with-reference.ts';
 import { progress, settings } from '../objects.ts';
 
-/** What a Job wants, how far it is, and how many Pods should be active. */
+/** A Job's settings and progress, and the expected number of active Pods. */
 type Case = readonly [Partial<JobSettings>, Partial<JobProgress>, wanted: number];
 
-/** How many Pods should be active (rules 1 to 3). */
-export function testHowManyPods(): void {
+/** Tests `wantedPods`, which returns how many Pods should be active (rules 1 to 3). */
+export function testWantedPods(): void {
   function expectWanted(rule: string, ...cases: readonly Case[]): void {
-    const steps = cases.map(([wish, done]) => ({
+    const steps = cases.map(([jobSettings, jobProgress]) => ({
       on: wantedPods,
-      args: [settings(wish), progress(done)],
+      args: [settings(jobSettings), progress(jobProgress)],
     }));
-    const given = callAll(steps);
-    for (const [i, [wish, done, wanted]] of cases.entries())
-      expect(given[i], `${rule}: ${tell(wish)}; so far ${tell(done)}`).toBe(wanted);
+    const results = callAll(steps);
+    for (const [i, [jobSettings, jobProgress, wanted]] of cases.entries())
+      expect(
+        results[i],
+        `${rule}: ${formatFields(jobSettings)}; so far ${formatFields(jobProgress)}`,
+      ).toBe(wanted);
   }
 
   it('returns the number of successes still needed, up to parallelism', () => {
@@ -101,13 +104,14 @@ export function testHowManyPods(): void {
   it('handles random settings and counts', () => {
     compareWithReference(wantedPods, reference.wantedPods, anyWantedArgs, {
       rules: 'rules 1 to 3',
-      formatCall: (wish, done) => `wantedPods(${JSON.stringify(wish)}, ${JSON.stringify(done)})`,
+      formatCall: (jobSettings, jobProgress) =>
+        `wantedPods(${JSON.stringify(jobSettings)}, ${JSON.stringify(jobProgress)})`,
     });
   });
 }
 
-/** `completions 5, parallelism 2`. */
-function tell(facts: object): string {
-  const words = Object.entries(facts).map(([name, value]) => `${name} ${value}`);
-  return words.join(', ') || 'nothing';
+/** Formats an object's fields: `completions 5, parallelism 2`. */
+function formatFields(fields: object): string {
+  const pairs = Object.entries(fields).map(([name, value]) => `${name} ${value}`);
+  return pairs.join(', ') || 'nothing';
 }

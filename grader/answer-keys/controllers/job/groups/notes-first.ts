@@ -4,17 +4,21 @@ import { JobController } from '#exercise/controllers/job';
 import { createJob, pod, startMs } from '../objects.ts';
 import { World } from '../world.ts';
 
-const broken = new ApiError({ code: 500, reason: 'InternalError', message: 'broken' });
+const serverError = new ApiError({ code: 500, reason: 'InternalError', message: 'broken' });
 const conflict = new ApiError({ code: 409, reason: 'Conflict', message: 'not the latest' });
 
-/** In which order the Job and its Pods are written (rules 13 and 14), and whole Jobs. */
-export function testNotesFirst(): void {
-  const world = (...args: [job: ReturnType<typeof createJob>, pods?: ReturnType<typeof pod>[]]) =>
-    new World(JobController, ...args);
-  const five = createJob({ completions: 5, parallelism: 1 });
+/**
+ * Tests the order of writes to the Job and its Pods (rules 13 and 14), and runs Jobs from start to
+ * finish.
+ */
+export function testWriteOrder(): void {
+  const createWorld = (
+    ...args: [job: ReturnType<typeof createJob>, pods?: ReturnType<typeof pod>[]]
+  ) => new World(JobController, ...args);
+  const fiveCompletions = createJob({ completions: 5, parallelism: 1 });
 
   it('writes the uid to the status before removing the finalizer', () => {
-    const w = world(five, [pod('a', { phase: 'Succeeded' }), pod('b')]);
+    const w = createWorld(fiveCompletions, [pod('a', { phase: 'Succeeded' }), pod('b')]);
     w.sync();
     expect(w.takeWrites(), 'rule 13: a has succeeded. The writes').toEqual([
       'writes the status',
@@ -25,10 +29,11 @@ export function testNotesFirst(): void {
   });
 
   it('writes the status even if no Pod has finished', () => {
-    const w = world(createJob({ completions: 1, activeDeadlineSeconds: 60 }));
+    const w = createWorld(createJob({ completions: 1, activeDeadlineSeconds: 60 }));
     w.runFor(1);
-    const about = 'rule 13: the status records when the Job started, which determines its deadline';
-    expect(w.status, about).toMatchObject({ startTime: formatTime(startMs), active: 1 });
+    const message =
+      'rule 13: the status records when the Job started, which determines its deadline';
+    expect(w.status, message).toMatchObject({ startTime: formatTime(startMs), active: 1 });
     w.runFor(59);
     expect(w.conditions, 'A minute later, with activeDeadlineSeconds 60').toContain(
       'FailureTarget: DeadlineExceeded',
@@ -37,7 +42,7 @@ export function testNotesFirst(): void {
 
   it('also lists the Pods of a suspended Job', () => {
     const suspended = createJob({ completions: 5, suspend: true });
-    const w = world(suspended, [pod('a', { phase: 'Succeeded' })]);
+    const w = createWorld(suspended, [pod('a', { phase: 'Succeeded' })]);
     w.sync();
     expect(w.status.uncountedTerminatedPods, 'rule 13: a has succeeded. The status').toEqual({
       succeeded: ['a'],
@@ -47,8 +52,8 @@ export function testNotesFirst(): void {
   });
 
   it('removes no finalizers if the status write is rejected', () => {
-    for (const error of [conflict, broken]) {
-      const w = world(five, [pod('a', { phase: 'Failed' }), pod('b')]);
+    for (const error of [conflict, serverError]) {
+      const w = createWorld(fiveCompletions, [pod('a', { phase: 'Failed' }), pod('b')]);
       w.cluster.fail({ verb: 'updateStatus', resource: 'jobs', nth: 1, error });
       expect(
         w.sync(),
@@ -64,7 +69,7 @@ export function testNotesFirst(): void {
   it('also removes the finalizer from a Pod that was listed earlier', () => {
     const status = { uncountedTerminatedPods: { succeeded: ['a'], failed: ['b'] } };
     const pods = [pod('a', { phase: 'Succeeded' }), pod('b', { phase: 'Failed' }), pod('c')];
-    const w = world({ ...five, status }, pods);
+    const w = createWorld({ ...fiveCompletions, status }, pods);
     w.sync();
     expect(
       w.podsWithFinalizer,
@@ -74,9 +79,9 @@ export function testNotesFirst(): void {
 
   it('releases every listed Pod, but none whose name and uid only share a prefix', () => {
     const names = Array.from({ length: 12 }, (_, i) => `a${i + 10}`);
-    const ended = names.map((name) => pod(name, { phase: 'Succeeded' }));
-    const w = world(createJob({ completions: 20, parallelism: 2 }), [
-      ...ended,
+    const finished = names.map((name) => pod(name, { phase: 'Succeeded' }));
+    const w = createWorld(createJob({ completions: 20, parallelism: 2 }), [
+      ...finished,
       pod('a1'),
       pod('a101'),
     ]);
@@ -89,7 +94,7 @@ export function testNotesFirst(): void {
 
   it('leaves an unlisted Pod alone', () => {
     const pods = [pod('a', { phase: 'Succeeded', held: false }), pod('b')];
-    const w = world({ ...five, status: { succeeded: 1 } }, pods);
+    const w = createWorld({ ...fiveCompletions, status: { succeeded: 1 } }, pods);
     w.sync();
     expect(w.takeWrites(), 'rule 13: a was counted long ago, and b is active. The writes').toEqual([
       'writes the status',
@@ -97,8 +102,8 @@ export function testNotesFirst(): void {
   });
 
   it('throws if a Pod update is rejected, and continues on the next sync', () => {
-    for (const error of [conflict, broken]) {
-      const w = world(five, [pod('a', { phase: 'Succeeded' }), pod('b')]);
+    for (const error of [conflict, serverError]) {
+      const w = createWorld(fiveCompletions, [pod('a', { phase: 'Succeeded' }), pod('b')]);
       w.cluster.fail({ verb: 'patch', resource: 'pods', nth: 1, error });
       expect(w.sync(), 'rule 14: removing the finalizer from a fails. The result of sync').toBe(
         error.code,
@@ -113,13 +118,13 @@ export function testNotesFirst(): void {
   });
 
   it('runs a Job to completion', () => {
-    const w = world(createJob({ completions: 3, parallelism: 2 }));
+    const w = createWorld(createJob({ completions: 3, parallelism: 2 }));
     w.runFor(1);
     expect(w.active, 'At the start').toHaveLength(2);
-    for (const left of [2, 1, 0]) {
+    for (const remaining of [2, 1, 0]) {
       w.finishPod(w.active[0]!, 'Succeeded');
       w.runFor(1);
-      expect(w.active, `After ${3 - left} of 3 have succeeded`).toHaveLength(left);
+      expect(w.active, `After ${3 - remaining} of 3 have succeeded`).toHaveLength(remaining);
     }
     expect(w.status).toMatchObject({ succeeded: 3, active: 0 });
     expect(w.conditions).toEqual([
@@ -129,7 +134,7 @@ export function testNotesFirst(): void {
   });
 
   it('waits longer after each failure, then gives up', () => {
-    const w = world(createJob({ completions: 1, backoffLimit: 1 }));
+    const w = createWorld(createJob({ completions: 1, backoffLimit: 1 }));
     w.runFor(1);
     w.finishPod(w.active[0]!, 'Failed');
     w.runFor(9);
@@ -146,7 +151,7 @@ export function testNotesFirst(): void {
   });
 
   it('never lowers a count when Pods disappear as early as possible', () => {
-    const w = world(createJob({ completions: 4, parallelism: 1 }));
+    const w = createWorld(createJob({ completions: 4, parallelism: 1 }));
     w.runFor(1);
     for (const done of [1, 2, 3, 4]) {
       const name = w.active[0]!;
@@ -161,7 +166,7 @@ export function testNotesFirst(): void {
   });
 
   it('counts each Pod once, no matter when the controller crashes', () => {
-    const ended = ['a', 'b', 'c'].map((name) => pod(name, { phase: 'Succeeded' }));
+    const finished = ['a', 'b', 'c'].map((name) => pod(name, { phase: 'Succeeded' }));
     const running = createJob(
       { completions: 3, parallelism: 3 },
       { startTime: formatTime(startMs), active: 3 },
@@ -172,8 +177,8 @@ export function testNotesFirst(): void {
     ] as const)
       for (const done of [false, true])
         for (const nth of [1, 2, 3]) {
-          const w = world(running, ended);
-          w.cluster.fail({ verb, resource, nth, error: broken, done });
+          const w = createWorld(running, finished);
+          w.cluster.fail({ verb, resource, nth, error: serverError, done });
           w.sync();
           w.restart();
           w.runFor(30);

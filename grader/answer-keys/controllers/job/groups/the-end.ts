@@ -6,27 +6,29 @@ import { anyFinishArgs } from '../arbitraries/arguments.ts';
 import { compareWithReference } from '../arbitraries/compare-with-reference.ts';
 import { progress, settings, startMs } from '../objects.ts';
 
-/** What a Job wants, how far it is, why it ends, and so many milliseconds after its start. */
+/**
+ * A Job's settings and progress, the expected reason for finishing, and the time since it started.
+ */
 type Case = readonly [Partial<JobSettings>, Partial<JobProgress>, end?: string, afterMs?: number];
 
-/** Why a Job ends (rules 6 to 9). */
-export function testTheEnd(): void {
-  function expectEnd(rule: string, ...cases: readonly Case[]): void {
-    const given = callAll(
-      cases.map(([wish, done, , afterMs = 5000]) => ({
+/** Tests `endOf`, which decides whether a Job has completed or failed, and why (rules 6 to 9). */
+export function testCompletionAndFailure(): void {
+  function expectReason(rule: string, ...cases: readonly Case[]): void {
+    const results = callAll(
+      cases.map(([jobSettings, jobProgress, , afterMs = 5000]) => ({
         on: endOf,
-        args: [settings(wish), progress(done), startMs + afterMs],
+        args: [settings(jobSettings), progress(jobProgress), startMs + afterMs],
       })),
     );
-    for (const [i, [wish, done, end, afterMs]] of cases.entries()) {
+    for (const [i, [jobSettings, jobProgress, reason, afterMs]] of cases.entries()) {
       const after = afterMs === undefined ? '' : `, ${afterMs} ms after it started`;
-      const facts = JSON.stringify({ ...wish, ...done });
-      expect(given[i], `${rule}: a Job with ${facts}${after}`).toBe(end);
+      const fields = JSON.stringify({ ...jobSettings, ...jobProgress });
+      expect(results[i], `${rule}: a Job with ${fields}${after}`).toBe(reason);
     }
   }
 
   it('completes when enough Pods have succeeded', () => {
-    expectEnd(
+    expectReason(
       'rule 8',
       [{ completions: 3 }, { succeeded: 3 }, 'CompletionsReached'],
       [{ completions: 3 }, { succeeded: 2 }],
@@ -35,11 +37,11 @@ export function testTheEnd(): void {
   });
 
   it("doesn't complete while a Pod is active", () => {
-    expectEnd('rule 8', [{ completions: 3 }, { active: 1, succeeded: 3 }]);
+    expectReason('rule 8', [{ completions: 3 }, { active: 1, succeeded: 3 }]);
   });
 
   it("completes after one success if completions isn't set", () => {
-    expectEnd(
+    expectReason(
       'rule 8',
       [{}, { succeeded: 1 }, 'CompletionsReached'],
       [{}, { active: 1, succeeded: 1 }],
@@ -48,11 +50,11 @@ export function testTheEnd(): void {
   });
 
   it('needs no successes if completions is 0', () => {
-    expectEnd('rule 8', [{ completions: 0 }, {}, 'CompletionsReached']);
+    expectReason('rule 8', [{ completions: 0 }, {}, 'CompletionsReached']);
   });
 
   it('checks each rule against only its own fields', () => {
-    expectEnd(
+    expectReason(
       'rules 6 to 8',
       [{ completions: 3, backoffLimit: 2 }, { succeeded: 3, failed: 2 }, 'CompletionsReached'],
       [{ completions: 3 }, { succeeded: 2, failed: 1 }],
@@ -67,7 +69,7 @@ export function testTheEnd(): void {
   });
 
   it('fails when more Pods have failed than backoffLimit allows', () => {
-    expectEnd(
+    expectReason(
       'rule 6',
       [{ completions: 3, backoffLimit: 2 }, { failed: 2 }],
       [{ completions: 3, backoffLimit: 2 }, { failed: 3 }, 'BackoffLimitExceeded'],
@@ -78,29 +80,29 @@ export function testTheEnd(): void {
   });
 
   it('fails as soon as the deadline is reached', () => {
-    const late = { completions: 3, activeDeadlineSeconds: 20 };
-    expectEnd(
+    const withDeadline = { completions: 3, activeDeadlineSeconds: 20 };
+    expectReason(
       'rule 7',
-      [late, { active: 1 }, undefined, 19_999],
-      [late, { active: 1 }, 'DeadlineExceeded', 20_000],
+      [withDeadline, { active: 1 }, undefined, 19_999],
+      [withDeadline, { active: 1 }, 'DeadlineExceeded', 20_000],
       [{ completions: 3 }, { active: 1 }, undefined, 10 ** 10],
       [{ completions: 3, activeDeadlineSeconds: 0 }, { active: 1 }, 'DeadlineExceeded', 0],
     );
   });
 
   it('handles a deadline that is weeks away', () => {
-    const days = 24 * 3600;
-    const slow = { completions: 3, activeDeadlineSeconds: 30 * days };
-    expectEnd(
+    const daySeconds = 24 * 3600;
+    const longDeadline = { completions: 3, activeDeadlineSeconds: 30 * daySeconds };
+    expectReason(
       'rule 7',
-      [slow, { active: 1 }, undefined, 29 * days * 1000],
-      [slow, { active: 1 }, 'DeadlineExceeded', 30 * days * 1000],
+      [longDeadline, { active: 1 }, undefined, 29 * daySeconds * 1000],
+      [longDeadline, { active: 1 }, 'DeadlineExceeded', 30 * daySeconds * 1000],
     );
   });
 
   it('ignores the deadline of a suspended Job', () => {
     const suspended = { completions: 3, activeDeadlineSeconds: 20, suspend: true };
-    expectEnd(
+    expectReason(
       'rule 7',
       [suspended, {}, undefined, 60_000],
       [suspended, { succeeded: 3 }, 'CompletionsReached', 60_000],
@@ -108,7 +110,7 @@ export function testTheEnd(): void {
   });
 
   it('still lets a suspended Job fail', () => {
-    expectEnd('rule 6', [
+    expectReason('rule 6', [
       { completions: 3, backoffLimit: 2, suspend: true },
       { failed: 3 },
       'BackoffLimitExceeded',
@@ -116,20 +118,20 @@ export function testTheEnd(): void {
   });
 
   it('uses the first rule that applies', () => {
-    const all = { completions: 1, backoffLimit: 0, activeDeadlineSeconds: 20 };
-    expectEnd(
+    const allLimits = { completions: 1, backoffLimit: 0, activeDeadlineSeconds: 20 };
+    expectReason(
       'rule 9',
-      [all, { succeeded: 1, failed: 1 }, 'BackoffLimitExceeded', 60_000],
-      [all, { succeeded: 1 }, 'DeadlineExceeded', 60_000],
-      [all, { succeeded: 1, failed: 1 }, 'BackoffLimitExceeded', 0],
+      [allLimits, { succeeded: 1, failed: 1 }, 'BackoffLimitExceeded', 60_000],
+      [allLimits, { succeeded: 1 }, 'DeadlineExceeded', 60_000],
+      [allLimits, { succeeded: 1, failed: 1 }, 'BackoffLimitExceeded', 0],
     );
   });
 
   it('handles random settings and counts', () => {
     compareWithReference(endOf, reference.endOf, anyFinishArgs, {
       rules: 'rules 6 to 9',
-      formatCall: (wish, done, now) =>
-        `endOf(${JSON.stringify(wish)}, ${JSON.stringify(done)}, ${now})`,
+      formatCall: (jobSettings, jobProgress, now) =>
+        `endOf(${JSON.stringify(jobSettings)}, ${JSON.stringify(jobProgress)}, ${now})`,
     });
   });
 }

@@ -5,9 +5,12 @@ import { callAll, copyBack } from '#suite';
 import { anyRetryArgs } from '../arbitraries/arguments.ts';
 import { compareWithReference } from '../arbitraries/compare-with-reference.ts';
 
-/** From when on a new Pod can be created (rules 4 and 5). */
-export function testWaiting(): void {
-  const minute = 60_000;
+/**
+ * Tests `retryAt`, which returns the earliest time to create a new Pod after failures (rules 4 and
+ * 5).
+ */
+export function testBackoff(): void {
+  const minuteMs = 60_000;
   const failed = (...times: number[]): PodEnd[] => times.map((at) => ({ outcome: 'failed', at }));
   const succeeded = (...times: number[]): PodEnd[] =>
     times.map((at) => ({ outcome: 'succeeded', at }));
@@ -16,21 +19,21 @@ export function testWaiting(): void {
     rule: string,
     ...cases: readonly [about: string, ends: PodEnd[], at: number][]
   ): void {
-    const given = callAll(cases.map(([, ends]) => ({ on: retryAt, args: [ends] })));
-    for (const [i, [about, , at]] of cases.entries())
-      expect(given[i], `${rule}: ${about}`).toBe(at);
+    const results = callAll(cases.map(([, ends]) => ({ on: retryAt, args: [ends] })));
+    for (const [i, [description, , at]] of cases.entries())
+      expect(results[i], `${rule}: ${description}`).toBe(at);
   }
 
   it('waits 10 seconds after one failure and 20 after the next', () => {
     expectRetry(
       'rule 5',
-      ['one failure', failed(minute), 70_000],
-      ['a second failure', failed(minute, 2 * minute), 140_000],
+      ['one failure', failed(minuteMs), 70_000],
+      ['a second failure', failed(minuteMs, 2 * minuteMs), 140_000],
     );
   });
 
   it('returns 0 if nothing has failed', () => {
-    expectRetry('rule 4', ['no Pod has finished', [], 0], ['a success', succeeded(minute), 0]);
+    expectRetry('rule 4', ['no Pod has finished', [], 0], ['a success', succeeded(minuteMs), 0]);
   });
 
   it('doubles the delay with each failure, up to 10 minutes', () => {
@@ -42,7 +45,7 @@ export function testWaiting(): void {
     ];
     expectRetry('rule 5', after(3, 40), after(6, 320), after(7, 600), after(8, 600));
     for (const count of [20, 33, 2000]) expectRetry('rule 5', after(count, 600));
-    expectRetry('rule 5', ['two failures at the same time', failed(minute, minute), 80_000]);
+    expectRetry('rule 5', ['two failures at the same time', failed(minuteMs, minuteMs), 80_000]);
   });
 
   it('accepts the Pods in any order', () => {

@@ -1,42 +1,46 @@
 import { formatTime, type Pod, podEndTime } from 'course/kit';
 import { expect, it } from 'vitest';
 
-const at = Date.parse('2009-11-10T23:00:00Z');
-const time = (seconds: number) => formatTime(at + seconds * 1000);
-const ended = (seconds?: number) => ({
+const baseMs = Date.parse('2009-11-10T23:00:00Z');
+const timestampAt = (seconds: number) => formatTime(baseMs + seconds * 1000);
+const terminated = (seconds?: number) => ({
   name: 'a',
   image: '',
   imageID: '',
   ready: false,
   restartCount: 0,
   state: {
-    terminated: { exitCode: 0, ...(seconds !== undefined && { finishedAt: time(seconds) }) },
+    terminated: { exitCode: 0, ...(seconds !== undefined && { finishedAt: timestampAt(seconds) }) },
   },
 });
-const running = { ...ended(), state: { running: {} } };
-const deletionTimestamp = time(0);
-const ready = (status: string, seconds: number) => [
-  { type: 'Ready', status, lastTransitionTime: time(seconds) },
+const running = { ...terminated(), state: { running: {} } };
+const deletionTimestamp = timestampAt(0);
+const readyCondition = (status: string, seconds: number) => [
+  { type: 'Ready', status, lastTransitionTime: timestampAt(seconds) },
 ];
 
-// Facts from kubernetes v1.32, pkg/controller/job/backoff_utils_test.go, TestGetFinishedTime.
+// Upstream: kubernetes v1.32, pkg/controller/job/backoff_utils_test.go, TestGetFinishedTime.
 const cases: readonly [about: string, pod: Pod, seconds: number][] = [
-  ['the last container', { status: { containerStatuses: [ended(-1), ended(0), ended(-2)] } }, 0],
   [
-    'one still runs: the deletion',
+    'the last container to finish',
+    { status: { containerStatuses: [terminated(-1), terminated(0), terminated(-2)] } },
+    0,
+  ],
+  [
+    'the deletion time if one of several containers is still running',
     {
       metadata: { deletionTimestamp },
-      status: { containerStatuses: [ended(-1), running, ended(-2)] },
+      status: { containerStatuses: [terminated(-1), running, terminated(-2)] },
     },
     0,
   ],
   [
-    'the deletion',
+    'the deletion time if no container has finished',
     { metadata: { deletionTimestamp }, status: { containerStatuses: [running] } },
     0,
   ],
   [
-    'the deletion without its grace period',
+    'the deletion time minus the grace period',
     {
       metadata: { deletionTimestamp, deletionGracePeriodSeconds: 30 },
       status: { containerStatuses: [running] },
@@ -44,33 +48,36 @@ const cases: readonly [about: string, pod: Pod, seconds: number][] = [
     -30,
   ],
   [
-    'since when the Pod is not ready',
-    { status: { containerStatuses: [ended()], conditions: ready('False', 0) } },
+    'the time when the Pod became unready',
+    { status: { containerStatuses: [terminated()], conditions: readyCondition('False', 0) } },
     0,
   ],
   [
-    'a Pod that is ready says nothing by that',
+    'the deletion time if the Pod is still ready',
     {
       metadata: { deletionTimestamp },
-      status: { containerStatuses: [ended()], conditions: ready('True', -30) },
+      status: { containerStatuses: [terminated()], conditions: readyCondition('True', -30) },
     },
     0,
   ],
   [
-    'the creation',
-    { metadata: { creationTimestamp: time(0) }, status: { containerStatuses: [ended()] } },
+    'the creation time as a last resort',
+    {
+      metadata: { creationTimestamp: timestampAt(0) },
+      status: { containerStatuses: [terminated()] },
+    },
     0,
   ],
   [
-    'a sidecar that ends last',
+    'a sidecar that finishes last',
     {
       spec: { initContainers: [{ name: 'a', restartPolicy: 'Always' }], containers: [] },
-      status: { containerStatuses: [ended(-1)], initContainerStatuses: [ended(0)] },
+      status: { containerStatuses: [terminated(-1)], initContainerStatuses: [terminated(0)] },
     },
     0,
   ],
 ];
 
-it.each(cases)('when a Pod has ended: %s', (_, pod, seconds) => {
-  expect(podEndTime(pod)).toBe(at + seconds * 1000);
+it.each(cases)('podEndTime uses %s', (_, pod, seconds) => {
+  expect(podEndTime(pod)).toBe(baseMs + seconds * 1000);
 });

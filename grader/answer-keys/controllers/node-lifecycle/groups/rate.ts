@@ -4,17 +4,23 @@ import { casesOf } from '#cases';
 import { TaintQueue } from '#exercise/controllers/node-lifecycle';
 import { attachCalls, batchAll, callAll, seed } from '#suite';
 import { BucketModel, type QueueCall } from '../model.ts';
-import { ms } from '../objects.ts';
+import { timeAt } from '../objects.ts';
 
-/** Who gets a turn, and when (rules 8 to 11). */
+/**
+ * Tests `TaintQueue`, which releases waiting nodes one per turn at a limited rate (rules 8 to 11).
+ */
 export function rate(): void {
   type Call = readonly [method: string, ...args: unknown[]];
   const add = (...names: string[]): Call[] => names.map((name) => ['add', name]);
-  const next = (seconds: number): Call => ['next', ms(seconds)];
-  const rate = (perSecond: number, seconds: number): Call => ['setRate', perSecond, ms(seconds)];
+  const next = (seconds: number): Call => ['next', timeAt(seconds)];
+  const setRate = (perSecond: number, seconds: number): Call => [
+    'setRate',
+    perSecond,
+    timeAt(seconds),
+  ];
 
-  /** What each `next` of these calls gives. */
-  function listNext(...calls: readonly Call[]): unknown[] {
+  /** Makes the calls on a new queue and returns the results of the `next` calls. */
+  function nextResults(...calls: readonly Call[]): unknown[] {
     const steps = calls.map(([method, ...args]) => ({ on: 0, method, args }));
     const values = callAll([{ new: TaintQueue, args: [] }, ...steps]).slice(1);
     return values.filter((_, i) => calls[i]?.[0] === 'next');
@@ -22,7 +28,7 @@ export function rate(): void {
 
   it('releases the first name immediately and the second 10 seconds later', () => {
     const calls = [...add('a', 'b'), next(0), next(0), next(9.999), next(10)];
-    expect(listNext(...calls), 'Rules 9 and 10; what each call to next returned').toEqual([
+    expect(nextResults(...calls), 'Rules 9 and 10; what each call to next returned').toEqual([
       'a',
       undefined,
       undefined,
@@ -32,7 +38,7 @@ export function rate(): void {
 
   it('releases names in the order they were added, once each', () => {
     const calls = [...add('c', 'a', 'b', 'c'), next(0), next(10), next(20), next(30)];
-    expect(listNext(...calls), 'Rule 8; what each call to next returned').toEqual([
+    expect(nextResults(...calls), 'Rule 8; what each call to next returned').toEqual([
       'c',
       'a',
       'b',
@@ -42,12 +48,19 @@ export function rate(): void {
 
   it('lets a released name rejoin at the back', () => {
     const calls = [...add('a', 'b'), next(0), ...add('a'), next(10), next(20)];
-    expect(listNext(...calls), 'Rule 8; what each call to next returned').toEqual(['a', 'b', 'a']);
+    expect(nextResults(...calls), 'Rule 8; what each call to next returned').toEqual([
+      'a',
+      'b',
+      'a',
+    ]);
   });
 
   it("doesn't release a removed name or spend a turn on it", () => {
     const calls = [...add('a', 'b'), ['remove', 'a'], ['remove', 'x'], next(0), next(10)] as Call[];
-    expect(listNext(...calls), 'Rule 8; what each call to next returned').toEqual(['b', undefined]);
+    expect(nextResults(...calls), 'Rule 8; what each call to next returned').toEqual([
+      'b',
+      undefined,
+    ]);
   });
 
   it('removes only the given name, which can then rejoin at the back', () => {
@@ -60,7 +73,7 @@ export function rate(): void {
       next(20),
       next(30),
     ];
-    expect(listNext(...calls), 'Rule 8; what each call to next returned').toEqual([
+    expect(nextResults(...calls), 'Rule 8; what each call to next returned').toEqual([
       'n10',
       'n2',
       'n1',
@@ -79,7 +92,7 @@ export function rate(): void {
       next(9),
       next(10),
     ];
-    expect(listNext(...calls), 'Rule 9; what each call to next returned').toEqual([
+    expect(nextResults(...calls), 'Rule 9; what each call to next returned').toEqual([
       'a',
       undefined,
       undefined,
@@ -89,7 +102,7 @@ export function rate(): void {
 
   it("doesn't use up a turn while no name is waiting", () => {
     const calls = [next(0), next(1), ...add('a'), next(1), ...add('b'), next(10.999), next(11)];
-    expect(listNext(...calls), 'Rule 9; what each call to next returned').toEqual([
+    expect(nextResults(...calls), 'Rule 9; what each call to next returned').toEqual([
       undefined,
       undefined,
       'a',
@@ -100,7 +113,7 @@ export function rate(): void {
 
   it("doesn't accumulate unused turns", () => {
     const calls = [...add('a', 'b', 'c'), next(0), next(500), next(500), next(509), next(510)];
-    expect(listNext(...calls), 'Rule 9; what each call to next returned').toEqual([
+    expect(nextResults(...calls), 'Rule 9; what each call to next returned').toEqual([
       'a',
       'b',
       undefined,
@@ -110,21 +123,21 @@ export function rate(): void {
   });
 
   it('releases nothing at rate 0', () => {
-    const calls = [...add('a'), rate(0, 0), next(0), next(100_000)];
-    expect(listNext(...calls), 'Rules 9 and 10; what each call to next returned').toEqual([
+    const calls = [...add('a'), setRate(0, 0), next(0), next(100_000)];
+    expect(nextResults(...calls), 'Rules 9 and 10; what each call to next returned').toEqual([
       undefined,
       undefined,
     ]);
   });
 
   it('ignores setRate with the same rate', () => {
-    const calls = [...add('a', 'b'), rate(0.1, 0), next(0), rate(0.1, 9), next(10)];
-    expect(listNext(...calls), 'Rule 11; what each call to next returned').toEqual(['a', 'b']);
+    const calls = [...add('a', 'b'), setRate(0.1, 0), next(0), setRate(0.1, 9), next(10)];
+    expect(nextResults(...calls), 'Rule 11; what each call to next returned').toEqual(['a', 'b']);
   });
 
   it('keeps an available turn when the rate changes', () => {
-    const calls = [...add('a', 'b'), rate(0.01, 5), next(5), next(104.999), next(105)];
-    expect(listNext(...calls), 'Rule 11; what each call to next returned').toEqual([
+    const calls = [...add('a', 'b'), setRate(0.01, 5), next(5), next(104.999), next(105)];
+    expect(nextResults(...calls), 'Rule 11; what each call to next returned').toEqual([
       'a',
       undefined,
       'b',
@@ -132,20 +145,34 @@ export function rate(): void {
   });
 
   it('keeps a turn that starts at the exact moment the rate changes', () => {
-    const calls = [...add('a', 'b'), next(0), rate(0.01, 10), next(10)];
-    expect(listNext(...calls), 'Rule 11; what each call to next returned').toEqual(['a', 'b']);
+    const calls = [...add('a', 'b'), next(0), setRate(0.01, 10), next(10)];
+    expect(nextResults(...calls), 'Rule 11; what each call to next returned').toEqual(['a', 'b']);
   });
 
   it('restarts the wait at the new rate when the rate changes between turns', () => {
-    const slower = [...add('a', 'b'), next(0), rate(0.01, 9), next(10), next(108.999), next(109)];
-    expect(listNext(...slower), 'Rule 11, slower; what each call to next returned').toEqual([
+    const slower = [
+      ...add('a', 'b'),
+      next(0),
+      setRate(0.01, 9),
+      next(10),
+      next(108.999),
+      next(109),
+    ];
+    expect(nextResults(...slower), 'Rule 11, slower; what each call to next returned').toEqual([
       'a',
       undefined,
       undefined,
       'b',
     ]);
-    const faster = [...add('a', 'b'), rate(0.01, 0), next(0), rate(0.1, 95), next(104), next(105)];
-    expect(listNext(...faster), 'Rule 11, faster; what each call to next returned').toEqual([
+    const faster = [
+      ...add('a', 'b'),
+      setRate(0.01, 0),
+      next(0),
+      setRate(0.1, 95),
+      next(104),
+      next(105),
+    ];
+    expect(nextResults(...faster), 'Rule 11, faster; what each call to next returned').toEqual([
       'a',
       undefined,
       'b',
@@ -155,13 +182,13 @@ export function rate(): void {
   it('requires a full wait after rate 0, even if a turn was available before', () => {
     const calls = [
       ...add('a'),
-      rate(0, 0),
-      rate(0.1, 1000),
+      setRate(0, 0),
+      setRate(0.1, 1000),
       next(1000),
       next(1009.999),
       next(1010),
     ];
-    expect(listNext(...calls), 'Rule 11; what each call to next returned').toEqual([
+    expect(nextResults(...calls), 'Rule 11; what each call to next returned').toEqual([
       undefined,
       undefined,
       'a',
@@ -169,36 +196,36 @@ export function rate(): void {
   });
 
   it('applies every rate change, even while no name is waiting', () => {
-    const why = 'Rule 11; what each call to next returned';
-    const begun = [rate(0.01, 0), rate(0.1, 1), ...add('a'), next(1)];
-    expect(listNext(...begun), why).toEqual(['a']);
+    const message = 'Rule 11; what each call to next returned';
+    const initial = [setRate(0.01, 0), setRate(0.1, 1), ...add('a'), next(1)];
+    expect(nextResults(...initial), message).toEqual(['a']);
     const twice = [
       ...add('a'),
       next(0),
-      rate(0.01, 5),
-      rate(0.1, 6),
+      setRate(0.01, 5),
+      setRate(0.1, 6),
       ...add('b'),
       next(15),
       next(16),
     ];
-    expect(listNext(...twice), why).toEqual(['a', undefined, 'b']);
+    expect(nextResults(...twice), message).toEqual(['a', undefined, 'b']);
     const stopped = [
-      rate(0, 0),
+      setRate(0, 0),
       ...add('a'),
-      rate(0, 50),
+      setRate(0, 50),
       next(60),
-      rate(0.01, 100),
+      setRate(0.01, 100),
       next(199),
       next(200),
     ];
-    expect(listNext(...stopped), why).toEqual([undefined, undefined, 'a']);
-    const later = [...add('a', 'b'), next(0), rate(0.01, 50), next(50)];
-    expect(listNext(...later), why).toEqual(['a', 'b']);
+    expect(nextResults(...stopped), message).toEqual([undefined, undefined, 'a']);
+    const later = [...add('a', 'b'), next(0), setRate(0.01, 50), next(50)];
+    expect(nextResults(...later), message).toEqual(['a', 'b']);
   });
 
   it('starts a turn exactly on time', () => {
-    const calls = [...add('a', 'b'), rate(0.01, 0), next(0), next(99.999), next(100)];
-    expect(listNext(...calls), 'Rule 9; what each call to next returned').toEqual([
+    const calls = [...add('a', 'b'), setRate(0.01, 0), next(0), next(99.999), next(100)];
+    expect(nextResults(...calls), 'Rule 9; what each call to next returned').toEqual([
       'a',
       undefined,
       'b',
@@ -208,7 +235,7 @@ export function rate(): void {
   it('preserves the order of names that are numbers or function names, or share a prefix', () => {
     const names = ['20', 'constructor', '3', 'n10', 'n1'];
     const calls = [...add(...names), next(0), next(10), next(20), next(30), next(40)];
-    expect(listNext(...calls), 'Rule 8; what each call to next returned').toEqual(names);
+    expect(nextResults(...calls), 'Rule 8; what each call to next returned').toEqual(names);
   });
 
   it('matches a simple model on random calls', () => {
@@ -218,11 +245,13 @@ export function rate(): void {
     });
     fc.assert(
       fc.property(casesOf(history, 30), (histories) => {
-        for (const [i, got] of runAll(histories).entries()) {
+        for (const [i, actual] of runHistories(histories).entries()) {
           const expected = runModel(histories[i]!);
-          const wrong = got.findIndex((each, call) => each !== expected[call]);
-          attachCalls(() => tellHistory(histories[i]!.slice(0, wrong + 1)));
-          expect(got[wrong], 'Rules 8 to 11: what the last call returned').toBe(expected[wrong]);
+          const firstMismatch = actual.findIndex((each, call) => each !== expected[call]);
+          attachCalls(() => describeHistory(histories[i]!.slice(0, firstMismatch + 1)));
+          expect(actual[firstMismatch], 'Rules 8 to 11: what the last call returned').toBe(
+            expected[firstMismatch],
+          );
         }
       }),
       { seed: seed(), numRuns: 1 },
@@ -230,7 +259,7 @@ export function rate(): void {
   });
 }
 
-/** Calls, each some seconds after the one before. */
+/** A sequence of calls, each with the delay since the previous one. */
 type History = readonly (readonly [seconds: number, call: QueueCall])[];
 
 const anyName = fc.constantFrom('n1', 'n10', 'constructor');
@@ -242,11 +271,11 @@ const anyCall: fc.Arbitrary<QueueCall> = fc.oneof(
   fc.tuple(fc.constant('next' as const)),
 );
 
-function tellHistory(history: History): string[] {
+function describeHistory(history: History): string[] {
   let now = 0;
   return history.map(([seconds, call]) => {
     now += seconds;
-    return `${call[0]}(${argumentsOf(call, ms(now)).join(', ')})  // at ${now} s`;
+    return `${call[0]}(${argumentsOf(call, timeAt(now)).join(', ')})  // at ${now} s`;
   });
 }
 
@@ -255,24 +284,27 @@ function runModel(history: History): unknown[] {
   return history.map(([seconds, call]) => model.run(call, seconds));
 }
 
-/** What each call gives, each history with a queue of its own; only `next` gives something. */
-function runAll(histories: readonly History[]): unknown[][] {
+/**
+ * Runs each history on its own queue and returns the calls' results. Only `next` has a return
+ * value.
+ */
+function runHistories(histories: readonly History[]): unknown[][] {
   const steps: Parameters<typeof batchAll>[0][number][] = [];
-  const begins = histories.map((history) => {
+  const offsets = histories.map((history) => {
     const on = steps.push({ new: TaintQueue, args: [] }) - 1;
     let now = 0;
     for (const [seconds, call] of history) {
       now += seconds;
-      steps.push({ on, method: call[0], args: argumentsOf(call, ms(now)) });
+      steps.push({ on, method: call[0], args: argumentsOf(call, timeAt(now)) });
     }
     return on + 1;
   });
-  const answers = batchAll(steps);
+  const outcomes = batchAll(steps);
   return histories.map((history, i) =>
     history.map(([, [method]], call) => {
-      const answer = answers[begins[i]! + call]!;
-      if (!('value' in answer)) return answer.error;
-      return method === 'next' ? answer.value : undefined;
+      const outcome = outcomes[offsets[i]! + call]!;
+      if (!('value' in outcome)) return outcome.error;
+      return method === 'next' ? outcome.value : undefined;
     }),
   );
 }

@@ -3,23 +3,25 @@ import {
   NodeLifecycleController,
   TaintEvictionController,
 } from '#exercise/controllers/node-lifecycle';
-import type { NodeFacts } from '../objects.ts';
-import { type Calls, World } from '../world.ts';
+import type { NodeOptions } from '../objects.ts';
+import { type ControllerUsage, World } from '../world.ts';
 
-/** A cluster with the learner's controllers, at second 0. */
-export const newWorld = (calls: Calls = 'only monitor') =>
-  new World({ NodeLifecycleController, TaintEvictionController }, calls);
+/** Creates a simulated cluster that runs the learner's controllers, starting at second 0. */
+export const createWorld = (usage: ControllerUsage = 'only monitor') =>
+  new World({ NodeLifecycleController, TaintEvictionController }, usage);
 
-/** Three nodes that have just told that they are ready, and were seen by monitor. */
-export function three(facts: NodeFacts = {}): World {
-  const world = newWorld();
-  world.join({ ready: 'True', ...facts }, 'n1', 'n2', 'n3');
+/** Creates a cluster with three ready nodes that `monitor` has just observed. */
+export function createThreeNodes(options: NodeOptions = {}): World {
+  const world = createWorld();
+  world.addNodes({ ready: 'True', ...options }, 'n1', 'n2', 'n3');
   world.monitor(0);
   return world;
 }
 
-/** Of n1 and n2, which are not ready, one had its turn: the name of the other one. */
-export function findWaiting(world: World): string {
+/**
+ * Checks that exactly one of the unready nodes n1 and n2 is tainted, and returns the other's name.
+ */
+export function findWaitingNode(world: World): string {
   const tainted = world.tainted('n1', 'n2');
   expect(
     tainted,

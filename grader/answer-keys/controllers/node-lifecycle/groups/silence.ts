@@ -1,7 +1,7 @@
 import type { Node } from 'course/kit';
 import { expect, it } from 'vitest';
 import { isSilent } from '#exercise/controllers/node-lifecycle';
-import { condition, node, stamp, start } from '../objects.ts';
+import { condition, node, startMs, timestampAt } from '../objects.ts';
 
 const told = (ready = 'True') => node('n1', { ready, heartbeat: 0 });
 const mute = node('n1');
@@ -9,8 +9,8 @@ const mute = node('n1');
 /** Is it silent so many milliseconds after its last heartbeat was noticed? */
 function silentAt(which: Node, sinceMs: readonly number[], stamps = {}): unknown[] {
   const ready = which.status?.conditions?.find(({ type }) => type === 'Ready');
-  const seen = { at: start, ...(ready && { ready }), ...stamps };
-  return sinceMs.map((since) => isSilent(which, seen, start + since));
+  const seen = { at: startMs, ...(ready && { ready }), ...stamps };
+  return sinceMs.map((since) => isSilent(which, seen, startMs + since));
 }
 
 /** What `isSilent` says (rule 4). */
@@ -51,7 +51,7 @@ export function silence(): void {
 
   it("ignores what the node's clock says", () => {
     for (const hours of [-2, 2]) {
-      const renewTime = stamp(hours * 3600);
+      const renewTime = timestampAt(hours * 3600);
       const ready = condition('Ready', 'True', hours * 3600);
       expect(
         silentAt(told(), [50_000, 50_001], { ready, renewTime }),

@@ -1,26 +1,26 @@
 import { expect, it } from 'vitest';
-import { fiveMinutes, ms, notReady, toleration, unreachable } from '../objects.ts';
+import { defaultTolerations, notReady, timeAt, toleration, unreachable } from '../objects.ts';
 import type { World } from '../world.ts';
-import { newWorld } from './set-up.ts';
+import { createWorld } from './set-up.ts';
 
 /** The tests of this group. */
 export function stories(): void {
   /** Monitor and both controllers, every so many seconds; the Leases of `alive` are renewed. */
   function pass(world: World, alive: readonly string[], ...seconds: number[]): void {
     for (const each of seconds) {
-      world.cluster.run(ms(each) - world.cluster.clock.now(), world.lifecycle, world.eviction);
-      world.renew(each, ...alive);
+      world.cluster.run(timeAt(each) - world.cluster.clock.now(), world.lifecycle, world.eviction);
+      world.renewLeases(each, ...alive);
       world.monitor();
       world.cluster.settle(world.lifecycle, world.eviction);
     }
   }
 
   function cluster(): World {
-    const world = newWorld('all');
-    world.join({ ready: 'True' }, 'n1', 'n2');
-    world.run('web', 'n1', fiveMinutes);
-    world.run('agent', 'n1', [toleration(unreachable), toleration(notReady)]);
-    world.renew(0, 'n1', 'n2');
+    const world = createWorld('all');
+    world.addNodes({ ready: 'True' }, 'n1', 'n2');
+    world.addPod('web', 'n1', defaultTolerations);
+    world.addPod('agent', 'n1', [toleration(unreachable), toleration(notReady)]);
+    world.renewLeases(0, 'n1', 'n2');
     pass(world, ['n1', 'n2'], 5);
     return world;
   }
@@ -46,7 +46,7 @@ export function stories(): void {
   it('scenario: a node recovers in time and loses nothing but traffic', () => {
     const world = cluster();
     pass(world, ['n2'], 30, 60, 100, 150, 200, 250, 300, 350);
-    world.beat('True', 'n1');
+    world.postStatus('True', 'n1');
     pass(world, ['n1', 'n2'], 355);
     expect({ taints: world.taints('n1'), readyOfN1: world.ready('n1') }, 'at 355 s').toEqual({
       taints: [],

@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest';
 import { notReady, taint } from '../objects.ts';
-import { serverError, thrown } from '../world.ts';
-import { newWorld, three } from './set-up.ts';
+import { catchError, serverError } from '../world.ts';
+import { createThreeNodes, createWorld } from './set-up.ts';
 
 /** When a node gets its eviction taint (rules 12 and 16). */
 export function turns(): void {
   it('taints the node that has waited longest first', () => {
-    const world = newWorld();
-    world.join({ ready: 'True' }, 'n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7');
+    const world = createWorld();
+    world.addNodes({ ready: 'True' }, 'n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7');
     world.monitor(0);
     for (const [seconds, name] of [
       [5, 'n2'],
       [6, 'n3'],
       [7, 'n1'],
     ] as const) {
-      world.beat('False', name);
+      world.postStatus('False', name);
       world.monitor(seconds);
     }
     world.monitor(15);
@@ -25,10 +25,10 @@ export function turns(): void {
   });
 
   it('makes a node that is cordoned or has other taints wait its turn like any other', () => {
-    const world = newWorld();
+    const world = createWorld();
     const taints = [taint('gpu'), taint(notReady, 'NoSchedule')];
-    world.join({ ready: 'False', taints, unschedulable: true }, 'n1', 'n2');
-    world.join({ ready: 'True' }, 'n3');
+    world.addNodes({ ready: 'False', taints, unschedulable: true }, 'n1', 'n2');
+    world.addNodes({ ready: 'True' }, 'n3');
     const findEvicted = () =>
       ['n1', 'n2'].filter((name) => world.taints(name).includes('not-ready:NoExecute'));
     const why = 'Rules 13 and 16: n1 and n2 are cordoned. The nodes with an eviction taint';
@@ -39,15 +39,15 @@ export function turns(): void {
   });
 
   it('distinguishes node names that share a prefix or suffix', () => {
-    const world = newWorld();
+    const world = createWorld();
     const names = ['n', 'n10', 'my-n1', 'n1'];
-    world.join({ ready: 'True' }, ...names, 'm1', 'm2', 'm3', 'm4');
+    world.addNodes({ ready: 'True' }, ...names, 'm1', 'm2', 'm3', 'm4');
     world.monitor(0);
     for (const [seconds, name] of [
       [5, 'n1'],
       [15, 'n10'],
     ] as const) {
-      world.beat('False', name);
+      world.postStatus('False', name);
       world.monitor(seconds);
       const expected = seconds === 5 ? ['n1'] : ['n10', 'n1'];
       expect(world.tainted(...names), `Rule 16: ${name} is not ready at ${seconds} s`).toEqual(
@@ -57,27 +57,27 @@ export function turns(): void {
   });
 
   it('gives each zone its own turns', () => {
-    const world = newWorld();
-    world.join({ ready: 'True', zone: 'a' }, 'a1', 'a2');
-    world.join({ ready: 'True', zone: 'b' }, 'b1', 'b2');
+    const world = createWorld();
+    world.addNodes({ ready: 'True', zone: 'a' }, 'a1', 'a2');
+    world.addNodes({ ready: 'True', zone: 'b' }, 'b1', 'b2');
     world.monitor(0);
-    world.beat('False', 'a1', 'b1');
+    world.postStatus('False', 'a1', 'b1');
     world.monitor(5);
     expect(world.tainted('a1', 'b1'), 'Rule 12: a1 and b1 are not ready').toEqual(['a1', 'b1']);
   });
 
   it("taints no nodes when more than half of a small zone isn't ready", () => {
-    const world = newWorld();
-    world.join({ ready: 'True' }, 'n1', 'n2', 'n3', 'n4');
+    const world = createWorld();
+    world.addNodes({ ready: 'True' }, 'n1', 'n2', 'n3', 'n4');
     world.monitor(0);
-    world.beat('False', 'n1', 'n2', 'n3');
+    world.postStatus('False', 'n1', 'n2', 'n3');
     world.monitor(5);
     world.monitor(45);
     expect(
       world.tainted('n1', 'n2', 'n3'),
       'Rule 12: three of four are not ready, so the rate is 0',
     ).toEqual([]);
-    world.beat('True', 'n1', 'n4');
+    world.postStatus('True', 'n1', 'n4');
     world.monitor(46);
     world.monitor(55);
     expect(world.tainted('n2', 'n3'), 'Rules 11 and 12: the wait starts over').toEqual([]);
@@ -86,13 +86,13 @@ export function turns(): void {
   });
 
   it('gives each zone its own rate', () => {
-    const world = newWorld();
+    const world = createWorld();
     const zones = { a: ['a1', 'a2', 'a3', 'a4'], b: ['b1', 'b2'], c: ['c1', 'c2', 'c3', 'c4'] };
     for (const [zone, names] of Object.entries(zones))
-      world.join({ ready: 'True', zone }, ...names);
+      world.addNodes({ ready: 'True', zone }, ...names);
     world.monitor(0);
     const broken = ['a1', 'a2', 'a3', 'b1', 'c1', 'c2', 'c3'];
-    world.beat('False', ...broken);
+    world.postStatus('False', ...broken);
     world.monitor(5);
     expect(
       world.tainted(...broken),
@@ -101,12 +101,12 @@ export function turns(): void {
   });
 
   it("keeps existing taints when a zone's rate drops", () => {
-    const world = newWorld();
-    world.join({ ready: 'True' }, 'n1', 'n2', 'n3', 'n4');
+    const world = createWorld();
+    world.addNodes({ ready: 'True' }, 'n1', 'n2', 'n3', 'n4');
     world.monitor(0);
-    world.beat('False', 'n1');
+    world.postStatus('False', 'n1');
     world.monitor(5);
-    world.beat('False', 'n2', 'n3');
+    world.postStatus('False', 'n2', 'n3');
     world.monitor(10);
     expect(
       world.tainted('n1', 'n2', 'n3'),
@@ -115,22 +115,22 @@ export function turns(): void {
   });
 
   it('evicts a zone that is completely down if another zone is up', () => {
-    const world = newWorld();
-    world.join({ ready: 'True', zone: 'a' }, 'a1', 'a2', 'a3');
-    world.join({ ready: 'True', zone: 'b' }, 'b1');
+    const world = createWorld();
+    world.addNodes({ ready: 'True', zone: 'a' }, 'a1', 'a2', 'a3');
+    world.addNodes({ ready: 'True', zone: 'b' }, 'b1');
     world.monitor(0);
-    world.beat('False', 'a1', 'a2', 'a3');
+    world.postStatus('False', 'a1', 'a2', 'a3');
     world.monitor(5);
     expect(world.tainted('a1', 'a2', 'a3'), 'Rule 12: zone a is down, b1 is ready').toHaveLength(1);
   });
 
   it('retries a rejected taint on the next turn', () => {
-    const world = three();
-    world.beat('False', 'n1');
+    const world = createThreeNodes();
+    world.postStatus('False', 'n1');
     for (const verb of ['update', 'patch'] as const)
       world.cluster.fail({ verb, resource: 'nodes', error: serverError });
     expect(
-      thrown(() => world.monitor(5)),
+      catchError(() => world.monitor(5)),
       'Rule 16',
     ).toBeUndefined();
     world.cluster.heal();
