@@ -2,7 +2,7 @@
 import { describe } from 'vitest';
 import { testEvictionTaints } from './groups/eviction-taints.ts';
 import { testHeartbeats } from './groups/heartbeats.ts';
-import { rate } from './groups/rate.ts';
+import { rate } from './groups/rate-limiting.ts';
 import { silence } from './groups/silence.ts';
 import { stories } from './groups/stories.ts';
 import { turns } from './groups/turns.ts';

@@ -8,9 +8,9 @@ import {
 } from 'course/kit';
 import type { NodeLifecycleParts, TaintEvictionParts } from '#exercise/controllers/node-lifecycle';
 import { attachCalls, attachTrace, FakeCluster, type Worker } from '#suite';
-import { createMonitor, type Monitor, withoutHandlers } from './near-parts.ts';
+import { createMonitor, type Monitor, withoutHandlers } from './create-monitor.ts';
+import { describeNodes } from './describe-nodes.ts';
 import { formatTaints, lease, type NodeOptions, node, pod, timeAt, tolerates } from './objects.ts';
-import { describeNodes } from './tell-nodes.ts';
 
 interface Controllers {
   readonly NodeLifecycleController: new (parts: NodeLifecycleParts) => Monitor;

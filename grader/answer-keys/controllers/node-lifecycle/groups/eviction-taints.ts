@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { notReady, taint, unreachable } from '../objects.ts';
-import { createThreeNodes, createWorld, findWaitingNode } from './set-up.ts';
+import { createThreeNodes, createWorld, findWaitingNode } from './harness.ts';
 
 /** Tests which nodes get a NoExecute taint, and when it's removed (rules 13 to 16). */
 export function testEvictionTaints(): void {

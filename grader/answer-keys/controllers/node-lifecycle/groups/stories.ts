@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { defaultTolerations, notReady, timeAt, toleration, unreachable } from '../objects.ts';
 import type { World } from '../world.ts';
-import { createWorld } from './set-up.ts';
+import { createWorld } from './harness.ts';
 
 /** The tests of this group. */
 export function stories(): void {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { notReady, taint } from '../objects.ts';
 import { catchError, serverError } from '../world.ts';
-import { createThreeNodes, createWorld } from './set-up.ts';
+import { createThreeNodes, createWorld } from './harness.ts';
 
 /** When a node gets its eviction taint (rules 12 and 16). */
 export function turns(): void {
