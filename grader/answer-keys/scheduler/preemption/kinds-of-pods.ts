@@ -8,8 +8,8 @@ const daemonSet = {
   controller: true,
 };
 
-/** What real Pods say about themselves. None of it makes a Pod more or less important. */
-const kinds: Record<string, { metadata?: object; spec?: object; status?: Pod['status'] }> = {
+/** Fields that real Pods have. None of them affects how important a Pod is. */
+const variants: Record<string, { metadata?: object; spec?: object; status?: Pod['status'] }> = {
   'in another namespace': { metadata: { namespace: 'dev' } },
   'in kube-system': { metadata: { namespace: 'kube-system' } },
   'owned by a DaemonSet': { metadata: { ownerReferences: [daemonSet] } },
@@ -21,14 +21,14 @@ const kinds: Record<string, { metadata?: object; spec?: object; status?: Pod['st
   },
 };
 
-/** The same Pod in many kinds, each with its words, such as `of a DaemonSet`. */
-export function listKindsOf({ metadata, spec, status }: Pod): [words: string, pod: Pod][] {
-  return Object.entries(kinds).map(([words, more]) => [
-    words,
+/** Returns every variant of a Pod, each with a description such as `owned by a DaemonSet`. */
+export function podVariants({ metadata, spec, status }: Pod): [words: string, pod: Pod][] {
+  return Object.entries(variants).map(([description, overrides]) => [
+    description,
     {
-      metadata: { ...metadata, ...more.metadata },
-      spec: { ...spec!, ...more.spec },
-      ...((status ?? more.status) && { status: { ...more.status, ...status } }),
+      metadata: { ...metadata, ...overrides.metadata },
+      spec: { ...spec!, ...overrides.spec },
+      ...((status ?? overrides.status) && { status: { ...overrides.status, ...status } }),
     },
   ]);
 }

@@ -1,74 +1,80 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-const permission = 'Eligibility';
-const protection = 'Protected Pods';
-const victims = 'Victims';
-const choice = 'Choosing the node';
+const eligibilityGroup = 'Eligibility';
+const protectionGroup = 'Protected Pods';
+const victimsGroup = 'Victims';
+const nodeChoiceGroup = 'Choosing the node';
 
-/** Mistakes that people make when they decide who must go. */
+/** Common mistakes in choosing preemption victims. */
 export const mutants: Mutant[] = [
   {
     name: 'never-means-nothing',
     find: "  if (pod.spec?.preemptionPolicy === 'Never') return false;\n",
     replace: '',
-    fails: [`${permission} > lets a Pod preempt unless its policy is Never (rules 1 and 3)`],
+    fails: [`${eligibilityGroup} > lets a Pod preempt unless its policy is Never (rules 1 and 3)`],
   },
   {
     name: 'only-a-written-policy-allows-it',
     find: "pod.spec?.preemptionPolicy === 'Never'",
     replace: "pod.spec?.preemptionPolicy !== 'PreemptLowerPriority'",
-    fails: [`${permission} > lets a Pod preempt unless its policy is Never (rules 1 and 3)`],
+    fails: [`${eligibilityGroup} > lets a Pod preempt unless its policy is Never (rules 1 and 3)`],
   },
   {
     name: 'does-not-wait-for-its-victims',
     find: 'return !nominated?.pods.some((each) => isPreempted(each) && priorityOf(each) < priorityOf(pod));',
     replace: 'return true;',
-    fails: [`${permission} > waits while a victim on the nominated node is terminating (rule 2)`],
+    fails: [
+      `${eligibilityGroup} > waits while a victim on the nominated node is terminating (rule 2)`,
+    ],
   },
   {
     name: 'waits-for-victims-anywhere',
     find: '!nominated?.pods.some(',
     replace: '!nodeInfos.flatMap(({ pods }) => pods).some(',
-    fails: [`${permission} > ignores victims on other nodes (rule 2)`],
+    fails: [`${eligibilityGroup} > ignores victims on other nodes (rule 2)`],
   },
   {
     name: 'waits-for-every-deleted-pod',
     find: 'isPreempted(each) && priorityOf',
     replace: 'each.metadata?.deletionTimestamp && priorityOf',
-    fails: [`${permission} > ignores a Pod that is being deleted for another reason (rule 2)`],
+    fails: [
+      `${eligibilityGroup} > ignores a Pod that is being deleted for another reason (rule 2)`,
+    ],
   },
   {
     name: 'waits-for-victims-of-others',
     find: 'isPreempted(each) && priorityOf(each) < priorityOf(pod)',
     replace: 'isPreempted(each)',
-    fails: [`${permission} > waits only for victims with a lower priority (rule 2)`],
+    fails: [`${eligibilityGroup} > waits only for victims with a lower priority (rule 2)`],
   },
   {
     name: 'one-more-may-go',
     find: 'left[i]! < 0',
     replace: 'left[i]! < -1',
     fails: [
-      `${protection} > protects every Pod once the allowed disruptions are used up (rules 4 to 6)`,
+      `${protectionGroup} > protects every Pod once the allowed disruptions are used up (rules 4 to 6)`,
     ],
   },
   {
     name: 'an-unwritten-budget-allows-all',
     find: 'status?.disruptionsAllowed ?? 0',
     replace: 'status?.disruptionsAllowed ?? Number.POSITIVE_INFINITY',
-    fails: [`${protection} > allows no disruptions if the budget's status isn't set yet (rule 4)`],
+    fails: [
+      `${protectionGroup} > allows no disruptions if the budget's status isn't set yet (rule 4)`,
+    ],
   },
   {
     name: 'all-budgets-cover-all-pods',
     find: '      if (!covers(budget, pod)) continue;\n',
     replace: '      if (!budget) continue;\n',
-    fails: [`${protection} > counts a Pod only against budgets that cover it (rule 5)`],
+    fails: [`${protectionGroup} > counts a Pod only against budgets that cover it (rule 5)`],
   },
   {
     name: 'stops-at-the-first-empty-budget',
     find: 'if (left[i]! < 0) isProtected = true;',
     replace: 'if (left[i]! < 0) return true;',
     fails: [
-      `${protection} > counts a Pod against every budget that covers it, including the last (rules 5 and 6)`,
+      `${protectionGroup} > counts a Pod against every budget that covers it, including the last (rules 5 and 6)`,
     ],
   },
   {
@@ -76,120 +82,128 @@ export const mutants: Mutant[] = [
     find: 'if (left[i]! < 0) isProtected = true;',
     replace: 'isProtected = left[i]! < 0;',
     fails: [
-      `${protection} > counts a Pod against every budget that covers it, including the last (rules 5 and 6)`,
+      `${protectionGroup} > counts a Pod against every budget that covers it, including the last (rules 5 and 6)`,
     ],
   },
   {
     name: 'evicts-equals',
     find: 'priorityOf(each) < priorityOf(pod));\n  let staying',
     replace: 'priorityOf(each) <= priorityOf(pod));\n  let staying',
-    fails: [`${victims} > never picks a Pod with the same or a higher priority (rule 7)`],
+    fails: [`${victimsGroup} > never picks a Pod with the same or a higher priority (rule 7)`],
   },
   {
     name: 'does-not-ask-whether-it-helps',
     find: 'lower.length === 0 || !fits(staying)',
     replace: 'lower.length === 0',
     fails: [
-      `${victims} > returns undefined if removing every lower-priority Pod isn't enough (rule 8)`,
+      `${victimsGroup} > returns undefined if removing every lower-priority Pod isn't enough (rule 8)`,
     ],
   },
   {
     name: 'evicts-all-that-may-go',
     find: 'if (fits([...staying, each])) staying = [...staying, each];\n    else victims.push(each);',
     replace: 'victims.push(each);',
-    fails: [`${victims} > picks only the Pods that have to go as victims (rules 7 to 10)`],
+    fails: [`${victimsGroup} > picks only the Pods that have to go as victims (rules 7 to 10)`],
   },
   {
     name: 'forgets-who-was-put-back',
     find: 'if (fits([...staying, each])) staying = [...staying, each];\n    else',
     replace: 'if (!fits([...staying, each]))',
-    fails: [`${victims} > picks only the Pods that have to go as victims (rules 7 to 10)`],
+    fails: [`${victimsGroup} > picks only the Pods that have to go as victims (rules 7 to 10)`],
   },
   {
     name: 'puts-back-in-the-order-of-the-node',
     find: '  lower.sort(byImportance);\n',
     replace: '',
-    fails: [`${victims} > reprieves the most important Pod first (rule 9)`],
+    fails: [`${victimsGroup} > reprieves the most important Pod first (rule 9)`],
   },
   {
     name: 'stops-at-the-first-victim',
     find: 'if (fits([...staying, each])) staying',
     replace: 'if (victims.length === 0 && fits([...staying, each])) staying',
-    fails: [`${victims} > reprieves a smaller Pod after a larger one has become a victim (rule 9)`],
+    fails: [
+      `${victimsGroup} > reprieves a smaller Pod after a larger one has become a victim (rule 9)`,
+    ],
   },
   {
     name: 'knows-no-start-times',
     find: 'priorityOf(b) - priorityOf(a) || startOf(a) - startOf(b)',
     replace: 'priorityOf(b) - priorityOf(a)',
-    fails: [`${victims} > reprieves the longer-running Pod first if priorities are equal (rule 9)`],
+    fails: [
+      `${victimsGroup} > reprieves the longer-running Pod first if priorities are equal (rule 9)`,
+    ],
   },
   {
     name: 'puts-protected-pods-back-last',
     find: 'of [...safe, ...lower.filter((one) => !safe.includes(one))]',
     replace: 'of [...lower.filter((one) => !safe.includes(one)), ...safe]',
-    fails: [`${victims} > reprieves protected Pods before more important ones (rule 9)`],
+    fails: [`${victimsGroup} > reprieves protected Pods before more important ones (rule 9)`],
   },
   {
     name: 'budgets-in-the-order-of-the-node',
     find: 'findProtected(lower, budgets)',
     replace: 'findProtected(nodeInfo.pods.filter((each) => lower.includes(each)), budgets)',
-    fails: [`${victims} > uses up the budget on the most important Pods (rule 9)`],
+    fails: [`${victimsGroup} > uses up the budget on the most important Pods (rule 9)`],
   },
   {
     name: 'victims-as-they-were-found',
     find: 'victims: victims.sort(byImportance),',
     replace: 'victims,',
-    fails: [`${victims} > sorts the victims and counts the protected ones (rule 10)`],
+    fails: [`${victimsGroup} > sorts the victims and counts the protected ones (rule 10)`],
   },
   {
     name: 'counts-all-protected-pods',
     find: 'victims.filter((each) => safe.includes(each)).length',
     replace: 'safe.length',
-    fails: [`${victims} > reprieves protected Pods before more important ones (rule 9)`],
+    fails: [`${victimsGroup} > reprieves protected Pods before more important ones (rule 9)`],
   },
   {
     name: 'sorts-the-pods-of-the-node',
     find: '  const lower = nodeInfo.pods.filter(',
     replace: '  const lower = (nodeInfo.pods as Pod[]).sort(byImportance).filter(',
-    fails: [`${victims} > doesn't modify the node or the budgets`],
+    fails: [`${victimsGroup} > doesn't modify the node or the budgets`],
   },
   {
     name: 'does-not-care-about-budgets',
     find: '    a.violations - b.violations ||\n',
     replace: '',
-    fails: [`${choice} > picks the candidate with the fewest violations (rule 11)`],
+    fails: [`${nodeChoiceGroup} > picks the candidate with the fewest violations (rule 11)`],
   },
   {
     name: 'prefers-few-victims',
     find: '    priorityOf(first) - priorityOf(second) ||\n',
     replace: '',
     fails: [
-      `${choice} > picks the candidate whose most important victim has the lowest priority (rule 12)`,
+      `${nodeChoiceGroup} > picks the candidate whose most important victim has the lowest priority (rule 12)`,
     ],
   },
   {
     name: 'does-not-add-up',
     find: '    sumPriorities(a) - sumPriorities(b) ||\n',
     replace: '',
-    fails: [`${choice} > breaks a tie by the smallest sum of priorities (rule 13)`],
+    fails: [`${nodeChoiceGroup} > breaks a tie by the smallest sum of priorities (rule 13)`],
   },
   {
     name: 'negative-priorities-make-it-cheaper',
     find: 'sum + priorityOf(each) + 2 ** 31',
     replace: 'sum + priorityOf(each)',
-    fails: [`${choice} > increases the sum even for a victim with a negative priority (rule 13)`],
+    fails: [
+      `${nodeChoiceGroup} > increases the sum even for a victim with a negative priority (rule 13)`,
+    ],
   },
   {
     name: 'the-oldest-must-go',
     find: 'startOf(second) - startOf(first)',
     replace: 'startOf(first) - startOf(second)',
-    fails: [`${choice} > breaks a remaining tie by the most recently started victim (rule 14)`],
+    fails: [
+      `${nodeChoiceGroup} > breaks a remaining tie by the most recently started victim (rule 14)`,
+    ],
   },
   {
     name: 'the-last-of-equals-wins',
     find: 'comparePain(candidate, best) < 0',
     replace: 'comparePain(candidate, best) <= 0',
-    fails: [`${choice} > picks the first candidate if they all tie (rule 15)`],
+    fails: [`${nodeChoiceGroup} > picks the first candidate if they all tie (rule 15)`],
   },
   {
     name: 'puts-protected-pods-back-twice',

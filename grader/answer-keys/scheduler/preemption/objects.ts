@@ -1,7 +1,7 @@
 import type { NodeInfo, Pod, PodDisruptionBudget, PodStatus } from 'course/kit';
 import type { Candidate, Fits } from '#exercise/scheduler/preemption';
 
-/** A Pod with this priority. */
+/** Creates a Pod with this priority. */
 export function pod(name: string, priority?: number, status?: PodStatus): Pod {
   return {
     metadata: { name },
@@ -10,39 +10,41 @@ export function pod(name: string, priority?: number, status?: PodStatus): Pod {
   };
 }
 
-/** A Pod that budgets can cover: its label `app` is its name without the number at the end. */
-export function labeled(name: string, priority?: number): Pod {
+/**
+ * Creates a Pod that a budget can cover. Its `app` label is its name without any trailing number.
+ */
+export function labeledPod(name: string, priority?: number): Pod {
   return { ...pod(name, priority), metadata: { name, labels: { app: name.replace(/\d+$/, '') } } };
 }
 
-/** A Pod that was started at this minute of an hour. */
-export function started(name: string, priority: number, minute: number): Pod {
+/** Creates a Pod that started at the given minute of a fixed hour. */
+export function startedPod(name: string, priority: number, minute: number): Pod {
   const startTime = `2026-01-01T10:${String(minute).padStart(2, '0')}:00Z`;
   return pod(name, priority, { startTime });
 }
 
-/** A Pod that is being deleted because the scheduler needed its place. */
-export function preempted(name: string, priority?: number): Pod {
+/** Creates a Pod that is terminating because the scheduler preempted it. */
+export function preemptedPod(name: string, priority?: number): Pod {
   const reason = 'PreemptionByScheduler';
   const conditions = [{ type: 'DisruptionTarget', status: 'True', reason }];
-  return leaving(pod(name, priority, { conditions }));
+  return asTerminating(pod(name, priority, { conditions }));
 }
 
-/** The same Pod, but it is being deleted. */
-export function leaving(each: Pod): Pod {
-  return { ...each, metadata: { ...each.metadata, deletionTimestamp: '2026-01-01T10:00:00Z' } };
+/** Returns a copy of the Pod with a deletionTimestamp. */
+export function asTerminating(base: Pod): Pod {
+  return { ...base, metadata: { ...base.metadata, deletionTimestamp: '2026-01-01T10:00:00Z' } };
 }
 
-/** The same Pod or budget, but in this namespace. */
-export function moveTo<T extends Pod | PodDisruptionBudget>(namespace: string, each: T): T {
-  return { ...each, metadata: { ...each.metadata, namespace } };
+/** Returns a copy of the Pod or budget in another namespace. */
+export function inNamespace<T extends Pod | PodDisruptionBudget>(namespace: string, object: T): T {
+  return { ...object, metadata: { ...object.metadata, namespace } };
 }
 
 export function nodeInfo(name: string, ...pods: Pod[]): NodeInfo {
   return { node: { metadata: { name } }, pods };
 }
 
-/** Covers the Pods with this label `app`. So many of them may go. */
+/** Creates a PodDisruptionBudget for the Pods with this `app` label. */
 export function budget(app: string, disruptionsAllowed?: number): PodDisruptionBudget {
   return {
     metadata: { name: app },
@@ -53,8 +55,11 @@ export function budget(app: string, disruptionsAllowed?: number): PodDisruptionB
   };
 }
 
-/** A node with so much room beside the new Pod. `sizes` says what each Pod takes, else it takes 1. */
-export function room(free: number, sizes: Readonly<Record<string, number>> = {}): Fits {
+/**
+ * Creates the `fits` callback for a node that has `free` units left once the new Pod is on it.
+ * `sizes` gives each Pod's size by name, and defaults to 1.
+ */
+export function fitsWithin(free: number, sizes: Readonly<Record<string, number>> = {}): Fits {
   const fits: Fits = (pods) =>
     pods.reduce((sum, each) => sum + (sizes[nameOf(each)] ?? 1), 0) <= free;
   return fits;
@@ -64,10 +69,10 @@ export function candidate(nodeName: string, victims: Pod[], violations = 0): Can
   return { nodeName, victims, violations };
 }
 
-/** A candidate with the names of its victims: what a test compares, because it is short. */
-export function shorten(answer: Candidate | undefined) {
-  if (!answer) return answer;
-  const { nodeName, victims, violations } = answer;
+/** Replaces a candidate's victims with their names, to keep comparisons short. */
+export function summarize(result: Candidate | undefined) {
+  if (!result) return result;
+  const { nodeName, victims, violations } = result;
   return { nodeName, victims: victims.map(nameOf), violations };
 }
 

@@ -1,11 +1,11 @@
 // @seed 1175856329
 import { describe } from 'vitest';
-import { checkChoice } from './groups/choice.ts';
-import { checkPermission } from './groups/permission.ts';
-import { checkProtection } from './groups/protection.ts';
-import { checkVictims } from './groups/victims.ts';
+import { testNodeChoice } from './groups/choice.ts';
+import { testEligibility } from './groups/permission.ts';
+import { testProtection } from './groups/protection.ts';
+import { testVictims } from './groups/victims.ts';
 
-describe('Eligibility', checkPermission);
-describe('Protected Pods', checkProtection);
-describe('Victims', checkVictims);
-describe('Choosing the node', checkChoice);
+describe('Eligibility', testEligibility);
+describe('Protected Pods', testProtection);
+describe('Victims', testVictims);
+describe('Choosing the node', testNodeChoice);

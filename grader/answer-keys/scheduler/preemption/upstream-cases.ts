@@ -1,59 +1,70 @@
 import type { NodeInfo, Pod, PodDisruptionBudget } from 'course/kit';
-import { budget, labeled, leaving, nodeInfo, pod, preempted, started } from './objects.ts';
+import {
+  asTerminating,
+  budget,
+  labeledPod,
+  nodeInfo,
+  pod,
+  preemptedPod,
+  startedPod,
+} from './objects.ts';
 
-// What Kubernetes' own test tables settle, typed again as data of this course (kubernetes v1.32,
-// pkg/scheduler/framework/plugins/defaultpreemption/default_preemption_test.go and pkg/scheduler/util/utils_test.go).
-// Left out: extenders, plugins that fail, and looking at only some nodes, which the exercise does not have.
+// Cases transcribed from the Kubernetes v1.32 test tables. Cases for extenders, failing plugins and
+// examining only a subset of nodes are omitted, because the exercise doesn't cover them.
+// Upstream: pkg/scheduler/framework/plugins/defaultpreemption/default_preemption_test.go and
+// pkg/scheduler/util/utils_test.go.
 
-/** The test function upstream, and what the case is about, in our words. */
+/** The upstream test function and our own description of the case. */
 export type Origin = readonly [test: string, about: string];
 
-/** Thousandths of a CPU. Each node has 500, unless the case says something else. */
-const [small, medium, large, whole] = [100, 200, 300, 500];
+/** CPU in millicores. Each node has 500 by default. */
+const [small, medium, large, nodeCapacity] = [100, 200, 300, 500];
 /** Priorities. */
 const [negative, low, mid, high, highest] = [-100, 0, 100, 1000, 10_000];
 
-/** A Pod on a node: its name, priority and CPU, and the minute in which it was started. */
-type Running = readonly [name: string, priority: number, cpu: number, minute?: number];
+/** A Pod on a node, with the minute at which it started. */
+type RunningPod = readonly [name: string, priority: number, cpu: number, minute?: number];
 
-/** Who must go from each node, where somebody can. */
+/** The expected victims on each node where preemption is possible. */
 type Victims = Readonly<Record<string, readonly string[]>>;
 
 export interface PreemptCase {
   readonly origin: Origin;
   readonly priority: number;
   readonly cpu: number;
-  readonly nodes: Readonly<Record<string, readonly Running[]>>;
+  readonly nodes: Readonly<Record<string, readonly RunningPod[]>>;
   readonly capacity?: number;
   readonly budgets?: readonly PodDisruptionBudget[];
-  /** By node. */
   readonly victims: Victims;
   readonly violations?: number;
-  /** Which nodes are right. Any of the list is. */
+  /** The nodes that may be picked. Any one of them is correct. */
   readonly picked?: readonly string[];
 }
 
-const dryRun = (about: string): Origin => ['TestDryRunPreemption', about];
-const best = (about: string): Origin => ['TestSelectBestCandidate', about];
-const whom = (about: string): Origin => ['TestCustomSelection', about];
-const postFilter = (about: string): Origin => ['TestPostFilter', about];
+const dryRun = (description: string): Origin => ['TestDryRunPreemption', description];
+const bestCandidate = (description: string): Origin => ['TestSelectBestCandidate', description];
+const customSelection = (description: string): Origin => ['TestCustomSelection', description];
+const postFilter = (description: string): Origin => ['TestPostFilter', description];
 
-/** Two Pods of one application that fill a node. */
-const twoFoos: readonly Running[] = [
+/** Two Pods of the same app that fill a node. */
+const twoFoos: readonly RunningPod[] = [
   ['foo1', mid, medium],
   ['foo2', mid, medium],
 ];
-/** The budget that has already let this Pod go. */
-const after = (name: string): PodDisruptionBudget => {
-  const one = budget('foo', 1);
-  return { ...one, status: { ...one.status!, disruptedPods: { [name]: '2026-01-01T10:00:00Z' } } };
+/** Creates a budget that already lists this Pod as disrupted. */
+const budgetWithDisrupted = (name: string): PodDisruptionBudget => {
+  const base = budget('foo', 1);
+  return {
+    ...base,
+    status: { ...base.status!, disruptedPods: { [name]: '2026-01-01T10:00:00Z' } },
+  };
 };
 
 export const preemptCases: readonly PreemptCase[] = [
   {
-    origin: dryRun('no node is ever right'),
+    origin: dryRun('no node fits, even with preemption'),
     priority: high,
-    cpu: whole + 1,
+    cpu: nodeCapacity + 1,
     nodes: { node1: [['p1', mid, 0]], node2: [['p2', mid, 0]] },
     victims: {},
   },
@@ -108,7 +119,7 @@ export const preemptCases: readonly PreemptCase[] = [
     victims: { node1: ['p1.3', 'p1.2'] },
   },
   {
-    origin: dryRun('of equal priorities, the one that was started later goes'),
+    origin: dryRun('with equal priorities, the Pod that started later is the victim'),
     priority: high,
     cpu: large,
     nodes: {
@@ -123,38 +134,38 @@ export const preemptCases: readonly PreemptCase[] = [
     victims: { node1: ['p1.3', 'p1.1'] },
   },
   {
-    origin: dryRun('two victims of one budget that lets one go'),
+    origin: dryRun('two victims under a budget that allows one disruption'),
     priority: high,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: { node1: twoFoos },
     budgets: [budget('foo', 1)],
     victims: { node1: ['foo1', 'foo2'] },
     violations: 1,
   },
   {
-    origin: dryRun('the budget has let another Pod go'),
+    origin: dryRun('the budget lists another Pod as disrupted'),
     priority: high,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: { node1: twoFoos },
-    budgets: [after('bar')],
+    budgets: [budgetWithDisrupted('bar')],
     victims: { node1: ['foo1', 'foo2'] },
     violations: 1,
   },
   {
-    origin: dryRun('the budget has let one of the victims go'),
+    origin: dryRun('the budget lists one of the victims as disrupted'),
     priority: high,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: { node1: twoFoos },
-    budgets: [after('foo2')],
+    budgets: [budgetWithDisrupted('foo2')],
     victims: { node1: ['foo1', 'foo2'] },
     violations: 0,
   },
   {
-    origin: dryRun('three victims, of which the budget has let one go'),
+    origin: dryRun('three victims, one of them listed as disrupted'),
     priority: high,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: { node1: [...twoFoos, ['foo3', mid, medium]] },
-    budgets: [after('foo3')],
+    budgets: [budgetWithDisrupted('foo3')],
     victims: { node1: ['foo1', 'foo2', 'foo3'] },
     violations: 1,
   },
@@ -193,7 +204,7 @@ export const preemptCases: readonly PreemptCase[] = [
     picked: ['node3', 'node4'],
   },
   {
-    origin: best('two equal nodes'),
+    origin: bestCandidate('two equal nodes'),
     priority: high,
     cpu: large,
     nodes: { node1: [['p1', mid, large, 1]], node2: [['p2', mid, large, 1]] },
@@ -201,9 +212,9 @@ export const preemptCases: readonly PreemptCase[] = [
     picked: ['node1', 'node2'],
   },
   {
-    origin: best('the lowest highest priority'),
+    origin: bestCandidate('the lowest maximum priority'),
     priority: high,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: {
       node1: [
         ['p1.1', mid, medium, 1],
@@ -222,9 +233,9 @@ export const preemptCases: readonly PreemptCase[] = [
     picked: ['node3'],
   },
   {
-    origin: best('the smallest sum'),
+    origin: bestCandidate('the smallest sum'),
     priority: high,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: {
       node1: [
         ['p1.1', mid, medium, 1],
@@ -243,9 +254,9 @@ export const preemptCases: readonly PreemptCase[] = [
     picked: ['node2'],
   },
   {
-    origin: best('the fewest victims'),
+    origin: bestCandidate('the fewest victims'),
     priority: high,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: {
       node1: [
         ['p1.1', mid, small, 1],
@@ -271,9 +282,9 @@ export const preemptCases: readonly PreemptCase[] = [
     picked: ['node2'],
   },
   {
-    origin: best('negative priorities add to the sum'),
+    origin: bestCandidate('negative priorities add to the sum'),
     priority: high,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: {
       node1: [
         ['p1.1', mid, small, 1],
@@ -298,9 +309,9 @@ export const preemptCases: readonly PreemptCase[] = [
     picked: ['node2'],
   },
   {
-    origin: best('each rule would choose another node'),
+    origin: bestCandidate('each rule would choose another node'),
     priority: highest,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: {
       node1: [
         ['p1.1', mid, small, 1],
@@ -330,9 +341,9 @@ export const preemptCases: readonly PreemptCase[] = [
     picked: ['node1'],
   },
   {
-    origin: best('the victims that were started last'),
+    origin: bestCandidate('the victims that were started last'),
     priority: high,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: {
       node1: [
         ['p1.1', mid, medium, 2],
@@ -351,9 +362,9 @@ export const preemptCases: readonly PreemptCase[] = [
     picked: ['node2'],
   },
   {
-    origin: best('the earliest victim of each node counts'),
+    origin: bestCandidate('the earliest victim of each node counts'),
     priority: high,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: {
       node1: [
         ['p1.1', mid, medium, 4],
@@ -372,9 +383,9 @@ export const preemptCases: readonly PreemptCase[] = [
     picked: ['node3'],
   },
   {
-    origin: best('only victims with the highest priority count for the time'),
+    origin: bestCandidate('only victims with the highest priority count for the time'),
     priority: high,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: {
       node1: [
         ['p1.1', low, medium, 4],
@@ -393,7 +404,7 @@ export const preemptCases: readonly PreemptCase[] = [
     picked: ['node2'],
   },
   {
-    origin: whom('a node with one Pod that is more important than the new one'),
+    origin: customSelection('a node with one Pod that is more important than the new one'),
     priority: high,
     cpu: large,
     nodes: {
@@ -407,7 +418,7 @@ export const preemptCases: readonly PreemptCase[] = [
     capacity: 600,
   },
   {
-    origin: whom('two small Pods go'),
+    origin: customSelection('two small Pods are preempted'),
     priority: high,
     cpu: large,
     nodes: {
@@ -420,7 +431,7 @@ export const preemptCases: readonly PreemptCase[] = [
     victims: { node1: ['v2', 'v3'] },
   },
   {
-    origin: whom('only Pods below a middle priority go'),
+    origin: customSelection('only Pods below medium priority are preempted'),
     priority: mid,
     cpu: large,
     nodes: {
@@ -435,7 +446,7 @@ export const preemptCases: readonly PreemptCase[] = [
     victims: { node1: ['v3'], node3: ['v5'] },
   },
   {
-    origin: postFilter('a node with one place'),
+    origin: postFilter('a node with room for one Pod'),
     priority: high,
     cpu: 1,
     capacity: 1,
@@ -477,7 +488,7 @@ export const preemptCases: readonly PreemptCase[] = [
     victims: {},
   },
   {
-    origin: postFilter('room after a Pod of middle size has gone'),
+    origin: postFilter('fits once a medium-sized Pod is preempted'),
     priority: high,
     cpu: large,
     capacity: large,
@@ -488,7 +499,7 @@ export const preemptCases: readonly PreemptCase[] = [
   {
     origin: ['TestPreempt', 'three nodes, of which one has only Pods with a low priority'],
     priority: high,
-    cpu: whole,
+    cpu: nodeCapacity,
     nodes: {
       node1: [
         ['p1.1', low, small],
@@ -504,13 +515,13 @@ export const preemptCases: readonly PreemptCase[] = [
 
 export interface OrderCase {
   readonly origin: Origin;
-  readonly running: readonly Running[];
-  /** If all must go: the first victims, in their order. */
+  readonly running: readonly RunningPod[];
+  /** The first victims expected, in order, when all Pods must be preempted. */
   readonly first: readonly string[];
 }
 
-const importance = (about: string): Origin => ['TestMoreImportantPod', about];
-const earliest = (about: string): Origin => ['TestGetEarliestPodStartTime', about];
+const importance = (description: string): Origin => ['TestMoreImportantPod', description];
+const earliest = (description: string): Origin => ['TestGetEarliestPodStartTime', description];
 
 export const orderCases: readonly OrderCase[] = [
   {
@@ -565,60 +576,63 @@ export const orderCases: readonly OrderCase[] = [
   },
 ];
 
-export interface PermissionCase {
+export interface EligibilityCase {
   readonly origin: Origin;
   readonly pod: Pod;
   readonly nodes: readonly NodeInfo[];
   readonly expected: boolean;
 }
 
-const may = (about: string): Origin => ['TestPodEligibleToPreemptOthers', about];
+const eligibility = (description: string): Origin => [
+  'TestPodEligibleToPreemptOthers',
+  description,
+];
 const nominated = pod('p', high, { nominatedNodeName: 'node1' });
 
-export const permissionCases: readonly PermissionCase[] = [
+export const eligibilityCases: readonly EligibilityCase[] = [
   {
-    // A node on which preemption cannot help is not in the list.
-    origin: may('the nominated node cannot help any more'),
+    // Nodes where preemption can't help are left out of the list.
+    origin: eligibility('the nominated node cannot help any more'),
     pod: nominated,
     nodes: [],
     expected: true,
   },
-  { origin: may('no nominated node'), pod: pod('p', high), nodes: [], expected: true },
+  { origin: eligibility('no nominated node'), pod: pod('p', high), nodes: [], expected: true },
   {
-    origin: may('the policy Never'),
+    origin: eligibility('preemptionPolicy Never'),
     pod: { spec: { containers: [], priority: high, preemptionPolicy: 'Never' } },
     nodes: [],
     expected: false,
   },
   {
-    origin: may('a victim that stops'),
+    origin: eligibility('a victim is still terminating'),
     pod: nominated,
-    nodes: [nodeInfo('node1', preempted('p1', low))],
+    nodes: [nodeInfo('node1', preemptedPod('p1', low))],
     expected: false,
   },
   {
-    origin: may('another Pod that stops'),
+    origin: eligibility('a Pod is terminating for another reason'),
     pod: nominated,
-    nodes: [nodeInfo('node1', leaving(pod('p1', low)))],
+    nodes: [nodeInfo('node1', asTerminating(pod('p1', low)))],
     expected: true,
   },
 ];
 
-/** The nodes of a case, with their Pods. */
-export function nodesOf({ nodes }: Pick<PreemptCase, 'nodes'>): NodeInfo[] {
-  return Object.entries(nodes).map(([name, running]) => nodeInfo(name, ...running.map(podOf)));
+/** Builds a case's nodes and their Pods. */
+export function createNodes({ nodes }: Pick<PreemptCase, 'nodes'>): NodeInfo[] {
+  return Object.entries(nodes).map(([name, running]) => nodeInfo(name, ...running.map(createPod)));
 }
 
-function podOf([name, priority, , minute]: Running): Pod {
-  return minute === undefined ? labeled(name, priority) : started(name, priority, minute);
+function createPod([name, priority, , minute]: RunningPod): Pod {
+  return minute === undefined ? labeledPod(name, priority) : startedPod(name, priority, minute);
 }
 
-/** What a node has left for Pods beside the new one, and what each Pod takes. */
-export function roomOf({
+/** Returns the CPU left on a node once the new Pod is on it, and each Pod's CPU request. */
+export function getFitArgs({
   nodes,
-  capacity = whole,
+  capacity = nodeCapacity,
   cpu,
 }: PreemptCase): [free: number, sizes: Readonly<Record<string, number>>] {
-  const sizes = Object.values(nodes).flatMap((all) => all.map(([name, , size]) => [name, size]));
+  const sizes = Object.values(nodes).flatMap((pods) => pods.map(([name, , size]) => [name, size]));
   return [capacity - cpu, Object.fromEntries(sizes)];
 }

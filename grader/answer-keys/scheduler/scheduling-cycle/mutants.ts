@@ -1,15 +1,14 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-const best = 'One attempt > assumes the Pod on the best feasible node (rules 6 and 7)';
-const untilRoom =
+const bestNodeTest = 'One attempt > assumes the Pod on the best feasible node (rules 6 and 7)';
+const waitsForRoomTest =
   "Failed attempts > holds back a Pod that doesn't fit anywhere until there is room (rule 8)";
-const afterBackOff =
-  'Failed attempts > retries the Pod after its back-off if a plugin fails (rule 9)';
-const inOrder = 'Binding > binds each Pod once, in the order they were assumed (rule 11)';
-const freeAgain =
+const retryTest = 'Failed attempts > retries the Pod after its back-off if a plugin fails (rule 9)';
+const bindOrderTest = 'Binding > binds each Pod once, in the order they were assumed (rule 11)';
+const freesNodeTest =
   'Rejected bindings > frees the node and retries the Pod after its back-off (rule 13)';
 
-/** Mistakes that people make with cycles, failures and bindings. */
+/** Common mistakes in the scheduling cycle, failure handling and binding. */
 export const mutants: Mutant[] = [
   {
     name: 'asks-on-after-a-no',
@@ -76,13 +75,13 @@ export const mutants: Mutant[] = [
     name: 'does-not-assume',
     find: '    this.#pods.set(key, { ...pod, spec: { ...pod.spec!, nodeName } });\n',
     replace: '',
-    fails: [best, 'One attempt > counts an assumed Pod when placing the next one (rule 7)'],
+    fails: [bestNodeTest, 'One attempt > counts an assumed Pod when placing the next one (rule 7)'],
   },
   {
     name: 'binds-at-once',
     find: '    this.#assume(pod, nodeName);\n    return',
     replace: '    this.#assume(pod, nodeName);\n    this.#options.bind(pod, nodeName);\n    return',
-    fails: [best],
+    fails: [bestNodeTest],
   },
   {
     name: 'scores-the-only-node',
@@ -107,13 +106,13 @@ export const mutants: Mutant[] = [
     find: "      return this.#sendBack(pod, 'Unschedulable', message, refusedBy, now);",
     replace:
       "      this.#queue.delete(keyOf(pod));\n      return { pod: keyOf(pod), reason: 'Unschedulable', message };",
-    fails: [untilRoom],
+    fails: [waitsForRoomTest],
   },
   {
     name: 'forgets-who-refused-the-pod',
     find: "'Unschedulable', message, refusedBy, now);",
     replace: "'Unschedulable', message, [], now);",
-    fails: [untilRoom],
+    fails: [waitsForRoomTest],
   },
   {
     name: 'waits-for-all-plugins-not-those-that-refused',
@@ -135,20 +134,20 @@ export const mutants: Mutant[] = [
     find: "      return this.#sendBack(pod, 'SchedulerError', error.message, [], now);\n    }\n  }",
     replace:
       "      return this.#sendBack(pod, 'SchedulerError', error.message, this.#options.plugins.map(({ name }) => name), now);\n    }\n  }",
-    fails: [afterBackOff],
+    fails: [retryTest],
   },
   {
     name: 'a-failed-plugin-leaves-the-pod-in-flight',
     find: "      return this.#sendBack(pod, 'SchedulerError', error.message, [], now);\n    }\n  }",
     replace:
       "      return { pod: keyOf(pod), reason: 'SchedulerError', message: error.message };\n    }\n  }",
-    fails: [afterBackOff],
+    fails: [retryTest],
   },
   {
     name: 'the-back-off-counts-from-the-beginning',
     find: 'this.#queue.requeue(keyOf(pod), refusedBy, now);',
     replace: 'this.#queue.requeue(keyOf(pod), refusedBy, 0);',
-    fails: [afterBackOff, freeAgain],
+    fails: [retryTest, freesNodeTest],
   },
   {
     name: 'every-error-is-the-plugins',
@@ -160,7 +159,7 @@ export const mutants: Mutant[] = [
     name: 'leaves-a-bound-pod-in-the-queue',
     find: '    this.#queue.delete(keyOf(pod));\n    return { pod: keyOf(pod), nodeName };',
     replace: '    return { pod: keyOf(pod), nodeName };',
-    fails: [inOrder],
+    fails: [bindOrderTest],
   },
   {
     name: 'a-bound-pod-leaves-its-node',
@@ -174,7 +173,7 @@ export const mutants: Mutant[] = [
     find: '      this.#forget(pod);\n',
     replace: '',
     fails: [
-      freeAgain,
+      freesNodeTest,
       "Rejected bindings > retries a Pod that didn't fit once the slot is freed (rule 13)",
     ],
   },
@@ -182,7 +181,7 @@ export const mutants: Mutant[] = [
     name: 'a-conflict-drops-the-pod',
     find: '      this.#forget(pod);\n',
     replace: '      this.podDeleted(pod);\n',
-    fails: [freeAgain],
+    fails: [freesNodeTest],
   },
   {
     name: 'a-conflict-waits-for-an-event',
@@ -198,7 +197,7 @@ export const mutants: Mutant[] = [
     find: '      if (!(error instanceof ApiError)) throw error;\n',
     replace:
       '      if (!(error instanceof ApiError)) throw error;\n      try {\n        this.#options.bind(pod, nodeName);\n        this.#queue.delete(keyOf(pod));\n        return { pod: keyOf(pod), nodeName };\n      } catch {}\n',
-    fails: [freeAgain],
+    fails: [freesNodeTest],
   },
   {
     name: 'only-a-conflict-is-a-refusal',
@@ -250,7 +249,7 @@ export const mutants: Mutant[] = [
     name: 'knows-only-the-default-namespace',
     find: 'this.#queue.requeue(keyOf(pod), refusedBy, now);',
     replace: "this.#queue.requeue('default/' + pod.metadata?.name, refusedBy, now);",
-    fails: [untilRoom, afterBackOff, freeAgain],
+    fails: [waitsForRoomTest, retryTest, freesNodeTest],
   },
   {
     name: 'keeps-the-scores-by-name-in-an-object',

@@ -1,10 +1,10 @@
 import type { SchedulerPlugin } from 'course/kit';
 import fc from 'fast-check';
 import { namesLike, namespaces, oneOf } from '#lifelike';
-import { fits, no, pod } from './objects.ts';
+import { fits, pod, rejected } from './objects.ts';
 import type { World } from './world.ts';
 
-type What =
+type Action =
   | 'pod comes'
   | 'pod goes'
   | 'node goes'
@@ -13,7 +13,7 @@ type What =
   | 'schedule'
   | 'bind';
 
-const whats: [What, number][] = [
+const weightedActions: [Action, number][] = [
   ['schedule', 8],
   ['bind', 6],
   ['pod comes', 6],
@@ -23,29 +23,37 @@ const whats: [What, number][] = [
   ['disk works', 2],
 ];
 
-/** Few Pods, so that some are deleted and made again. Their names begin alike, and so do their namespaces. */
+/**
+ * There are only a few Pods, so some get deleted and recreated. Their names share a prefix, as do
+ * their namespaces.
+ */
 const keys = [
   ...namesLike('web').slice(0, 2),
   ...namespaces.slice(1, 3).flatMap((each) => namesLike(`${each}/web`).slice(0, 2)),
 ];
 
 interface Step {
-  readonly what: What;
+  readonly what: Action;
   readonly key: string;
-  /** Milliseconds before it. */
+  /** The delay before this step, in milliseconds. */
   readonly wait: number;
 }
 
-/** What happens in a small cluster, and what the apiserver says to each binding: a code of an error, or 0. */
-export interface Story {
+/**
+ * A sequence of steps in a two-node cluster, and the apiserver's response to each binding: an error
+ * code, or 0 for success.
+ */
+export interface Scenario {
   readonly steps: readonly Step[];
   readonly codes: readonly number[];
 }
 
-export const story: fc.Arbitrary<Story> = fc.record({
+export const anyScenario: fc.Arbitrary<Scenario> = fc.record({
   steps: fc.array(
     fc.record({
-      what: fc.oneof(...whats.map(([what, weight]) => ({ weight, arbitrary: fc.constant(what) }))),
+      what: fc.oneof(
+        ...weightedActions.map(([what, weight]) => ({ weight, arbitrary: fc.constant(what) })),
+      ),
       key: oneOf(keys),
       wait: oneOf([1, 300, 2000, 15_000]),
     }),
@@ -54,18 +62,24 @@ export const story: fc.Arbitrary<Story> = fc.record({
   codes: fc.array(oneOf([0, 0, 404, 409, 429, 500, 503]), { maxLength: 6 }),
 });
 
-/** Has room for one Pod, as long as the node's disk works. A Pod that names a node wants only this one. */
-const place: SchedulerPlugin = {
+/**
+ * A filter plugin that allows one Pod per node and returns an error if the node's disk has failed.
+ * A Pod with a nodeName fits only that node.
+ */
+const onePodFilter: SchedulerPlugin = {
   name: 'Place',
   filter: ({ spec }, { node: { metadata }, pods }) => {
     if (metadata?.labels?.disk === 'fails') return { code: 'Error', reasons: ['no answer'] };
-    if (spec?.nodeName && spec.nodeName !== metadata?.name) return no('Wants another node');
-    return pods.length < 1 ? fits : no('Too many pods', 'Insufficient cpu');
+    if (spec?.nodeName && spec.nodeName !== metadata?.name) return rejected('Wants another node');
+    return pods.length < 1 ? fits : rejected('Too many pods', 'Insufficient cpu');
   },
 };
 
-/** Prefers one node to the other, so that chance never decides. Which one it is changes with each Pod that has a node. */
-const taste: SchedulerPlugin = {
+/**
+ * A score plugin that always prefers one node, so that the pick is never random. The preference
+ * flips with each assigned Pod.
+ */
+const alternatingScore: SchedulerPlugin = {
   name: 'Taste',
   weight: 2,
   score: (_pod, feasible, nodeInfos) => {
@@ -74,15 +88,15 @@ const taste: SchedulerPlugin = {
   },
 };
 
-export const plugins = [taste, place];
+export const plugins = [alternatingScore, onePodFilter];
 
-/** Does a step in a world, and gives the outcome if there is one. */
-export function doStep(world: World, { what, key }: Step, now: number): unknown {
-  if (what === 'schedule') return world.schedule(now);
-  if (what === 'bind') return world.bind(now);
-  if (what === 'pod comes') world.changePod(pod(key), now);
-  else if (what === 'pod goes') world.deletePod(key);
-  else if (what === 'node goes') world.deleteNode('n2');
-  else world.changeNode('n2', { disk: what === 'disk fails' ? 'fails' : 'works' });
+/** Applies a step and returns its outcome, if it has one. */
+export function applyStep(harness: World, { what, key }: Step, now: number): unknown {
+  if (what === 'schedule') return harness.schedule(now);
+  if (what === 'bind') return harness.bind(now);
+  if (what === 'pod comes') harness.changePod(pod(key), now);
+  else if (what === 'pod goes') harness.deletePod(key);
+  else if (what === 'node goes') harness.deleteNode('n2');
+  else harness.changeNode('n2', { disk: what === 'disk fails' ? 'fails' : 'works' });
   return undefined;
 }

@@ -1,20 +1,32 @@
 import type { Pod, SchedulerPlugin, Status } from 'course/kit';
-import { fits, likes, no, node, pod } from './objects.ts';
+import { fits, node, pod, rejected, scorePlugin } from './objects.ts';
 
-/** Where a case comes from in kubernetes: file, test and what the case is about, in our words. */
+/** A case's source in the Kubernetes repository: the file, the test, and our own description. */
 export type Origin = readonly [file: string, test: string, about: string];
 
-const types = 'pkg/scheduler/framework/types_test.go';
-const cycle = 'pkg/scheduler/schedule_one_test.go';
-const queue = 'pkg/scheduler/backend/queue/scheduling_queue_test.go';
-const sort = 'pkg/scheduler/framework/plugins/queuesort/priority_sort_test.go';
+const typesTestFile = 'pkg/scheduler/framework/types_test.go';
+const scheduleOneTestFile = 'pkg/scheduler/schedule_one_test.go';
+const queueTestFile = 'pkg/scheduler/backend/queue/scheduling_queue_test.go';
+const sortTestFile = 'pkg/scheduler/framework/plugins/queuesort/priority_sort_test.go';
 
-const fitError = (about: string): Origin => [types, 'TestFitError_Error', about];
-const selectHost = (about: string): Origin => [cycle, 'TestSelectHost', about];
-const schedulePod = (about: string): Origin => [cycle, 'TestSchedulerSchedulePod', about];
-const less = (about: string): Origin => [sort, 'TestLess', about];
+const fitError = (description: string): Origin => [
+  typesTestFile,
+  'TestFitError_Error',
+  description,
+];
+const selectHost = (description: string): Origin => [
+  scheduleOneTestFile,
+  'TestSelectHost',
+  description,
+];
+const schedulePod = (description: string): Origin => [
+  scheduleOneTestFile,
+  'TestSchedulerSchedulePod',
+  description,
+];
+const less = (description: string): Origin => [sortTestFile, 'TestLess', description];
 
-/** Statuses of nodes and the message made of them. */
+/** Node statuses and the message expected for them. */
 export const messageCases: readonly {
   readonly origin: Origin;
   readonly statuses: readonly Status[];
@@ -22,22 +34,30 @@ export const messageCases: readonly {
 }[] = [
   {
     origin: fitError('all nodes failed one filter'),
-    statuses: [no('Filter 1 failed'), no('Filter 1 failed'), no('Filter 1 failed')],
+    statuses: [
+      rejected('Filter 1 failed'),
+      rejected('Filter 1 failed'),
+      rejected('Filter 1 failed'),
+    ],
     expected: '0/3 nodes are available: 3 Filter 1 failed.',
   },
   {
     origin: fitError('nodes failed two filters'),
-    statuses: [no('Filter 1 failed'), no('Filter 1 failed'), no('Filter 2 failed')],
+    statuses: [
+      rejected('Filter 1 failed'),
+      rejected('Filter 1 failed'),
+      rejected('Filter 2 failed'),
+    ],
     expected: '0/3 nodes are available: 1 Filter 2 failed, 2 Filter 1 failed.',
   },
   {
-    origin: fitError('refused by a Permit plugin'),
-    statuses: [no('Permit failed')],
+    origin: fitError('rejected by a Permit plugin'),
+    statuses: [rejected('Permit failed')],
     expected: '0/1 nodes are available: 1 Permit failed.',
   },
   {
-    origin: fitError('refused by a Reserve plugin'),
-    statuses: [no('Reserve failed')],
+    origin: fitError('rejected by a Reserve plugin'),
+    statuses: [rejected('Reserve failed')],
     expected: '0/1 nodes are available: 1 Reserve failed.',
   },
 ];
@@ -79,75 +99,88 @@ export const pickCases: readonly {
   },
 ];
 
-const all: SchedulerPlugin = { name: 'TrueFilter', filter: () => fits };
-const none: SchedulerPlugin = { name: 'FalseFilter', filter: () => no('fake') };
-const matching: SchedulerPlugin = {
+const trueFilter: SchedulerPlugin = { name: 'TrueFilter', filter: () => fits };
+const falseFilter: SchedulerPlugin = { name: 'FalseFilter', filter: () => rejected('fake') };
+const matchFilter: SchedulerPlugin = {
   name: 'MatchFilter',
-  filter: (who, { node: on }) => (who.metadata?.name === on.metadata?.name ? fits : no('fake')),
+  filter: (newPod, { node: candidate }) =>
+    newPod.metadata?.name === candidate.metadata?.name ? fits : rejected('fake'),
 };
-const withoutPods: SchedulerPlugin = {
+const noPodsFilter: SchedulerPlugin = {
   name: 'NoPodsFilter',
-  filter: (_who, { pods }) => (pods.length === 0 ? fits : no('fake')),
+  filter: (_pod, { pods }) => (pods.length === 0 ? fits : rejected('fake')),
 };
-const numeric = likes('NumericMap', { 1: 1, 2: 2, 3: 3 });
+const numeric = scorePlugin('NumericMap', { 1: 1, 2: 2, 3: 3 });
 const reverse: SchedulerPlugin = {
   ...{ ...numeric, name: 'ReverseNumericMap', weight: 2 },
-  normalizeScore: (_who, scores) =>
+  normalizeScore: (_pod, scores) =>
     scores.map((score) => Math.max(...scores) + Math.min(...scores) - score),
 };
 
-/** A Pod and nodes: the nodes it may get, or the plugin that refused each node. */
+/**
+ * A Pod and nodes, with either the nodes it may be scheduled on or the plugin that rejects each
+ * node.
+ */
 export const scheduleCases: readonly {
   readonly origin: Origin;
   readonly plugins: readonly SchedulerPlugin[];
   readonly name: string;
   readonly nodes: readonly string[];
-  readonly on?: Readonly<Record<string, readonly Pod[]>>;
+  readonly podsByNode?: Readonly<Record<string, readonly Pod[]>>;
   readonly possible?: readonly string[];
-  readonly refused?: Readonly<Record<string, string>>;
+  readonly rejectedBy?: Readonly<Record<string, string>>;
 }[] = [
   {
-    ...{ origin: schedulePod('test 1, a filter that refuses all'), plugins: [none] },
+    ...{ origin: schedulePod('test 1, a filter that rejects every node'), plugins: [falseFilter] },
     ...{ name: '2', nodes: ['node1', 'node2'] },
-    refused: { node1: 'FalseFilter', node2: 'FalseFilter' },
+    rejectedBy: { node1: 'FalseFilter', node2: 'FalseFilter' },
   },
   {
     ...{
       origin: schedulePod('test 2, all nodes score the same'),
-      plugins: [all, likes('Equal', {})],
+      plugins: [trueFilter, scorePlugin('Equal', {})],
     },
     ...{ name: 'ignore', nodes: ['node1', 'node2'], possible: ['node1', 'node2'] },
   },
   {
-    ...{ origin: schedulePod('test 3, the node of the Pod’s name'), plugins: [matching] },
+    ...{
+      origin: schedulePod('test 3, the node with the same name as the Pod'),
+      plugins: [matchFilter],
+    },
     ...{ name: 'node2', nodes: ['node1', 'node2'], possible: ['node2'] },
   },
   {
-    ...{ origin: schedulePod('test 4, the highest number'), plugins: [all, numeric] },
+    ...{ origin: schedulePod('test 4, the highest number'), plugins: [trueFilter, numeric] },
     ...{ name: 'ignore', nodes: ['3', '2', '1'], possible: ['3'] },
   },
   {
-    ...{ origin: schedulePod('test 5, one feasible node'), plugins: [matching, numeric] },
+    ...{ origin: schedulePod('test 5, one feasible node'), plugins: [matchFilter, numeric] },
     ...{ name: '2', nodes: ['3', '2', '1'], possible: ['2'] },
   },
   {
-    ...{ origin: schedulePod('test 6, reversed with weight 2'), plugins: [all, numeric, reverse] },
+    ...{
+      origin: schedulePod('test 6, reversed with weight 2'),
+      plugins: [trueFilter, numeric, reverse],
+    },
     ...{ name: '2', nodes: ['3', '2', '1'], possible: ['1'] },
   },
   {
-    ...{ origin: schedulePod('test 7, the second filter refuses'), plugins: [all, none, numeric] },
+    ...{
+      origin: schedulePod('test 7, the second filter rejects every node'),
+      plugins: [trueFilter, falseFilter, numeric],
+    },
     ...{ name: '2', nodes: ['3', '2', '1'] },
-    refused: { 3: 'FalseFilter', 2: 'FalseFilter', 1: 'FalseFilter' },
+    rejectedBy: { 3: 'FalseFilter', 2: 'FalseFilter', 1: 'FalseFilter' },
   },
   {
-    origin: schedulePod('test 8, each node refused by another filter'),
-    plugins: [withoutPods, matching, numeric],
-    ...{ name: '2', nodes: ['1', '2'], on: { 2: [pod('2', { nodeName: '2' })] } },
-    refused: { 1: 'MatchFilter', 2: 'NoPodsFilter' },
+    origin: schedulePod('test 8, each node rejected by a different filter'),
+    plugins: [noPodsFilter, matchFilter, numeric],
+    ...{ name: '2', nodes: ['1', '2'], podsByNode: { 2: [pod('2', { nodeName: '2' })] } },
+    rejectedBy: { 1: 'MatchFilter', 2: 'NoPodsFilter' },
   },
 ];
 
-/** Two Pods, each with its priority and time, and which goes first. */
+/** Two Pods, each with a priority and timestamp, and which one is popped first. */
 export const orderCases: readonly {
   readonly origin: Origin;
   readonly p1: readonly [priority: number, time: number];
@@ -160,20 +193,20 @@ export const orderCases: readonly {
   { origin: less('equal, the second came earlier'), p1: [100, 2], p2: [100, 1], first: 'p2' },
 ];
 
-/** A call on a queue and, for a pop, the Pod that comes. */
+/** A call on the queue. A pop includes the expected Pod. */
 export type QueueStep =
   | readonly ['add', name: string, priority: number, now: number]
   | readonly ['requeue', name: string, refusedBy: readonly string[], now: number]
   | readonly ['move', 'NodeAdd']
   | readonly ['pop', expected: string | undefined, now: number];
 
-/** Histories of a queue whose plugin `fake` waits for NodeAdd. */
+/** Sequences of calls on a queue whose `fake` plugin declares the NodeAdd event. */
 export const queueCases: readonly {
   readonly origin: Origin;
   readonly steps: readonly QueueStep[];
 }[] = [
   {
-    origin: [queue, 'TestPriorityQueue_Add', 'the highest priority first'],
+    origin: [queueTestFile, 'TestPriorityQueue_Add', 'the highest priority first'],
     steps: [
       ...([
         ['add', 'medium', 50, 0],
@@ -188,7 +221,11 @@ export const queueCases: readonly {
     ],
   },
   {
-    origin: [queue, 'TestHighPriorityBackoff', 'an urgent Pod in back-off lets others pass'],
+    origin: [
+      queueTestFile,
+      'TestHighPriorityBackoff',
+      'a high-priority Pod in back-off lets others go first',
+    ],
     steps: [
       ...([
         ['add', 'mid', 50, 0],
@@ -204,9 +241,9 @@ export const queueCases: readonly {
   },
   {
     origin: [
-      queue,
+      queueTestFile,
       'TestHighPriorityFlushUnschedulablePodsLeftover',
-      'Pods aside for 5 min 1 s come again, by priority',
+      'Pods unschedulable for 5 min 1 s are retried by priority',
     ],
     steps: [
       ...([
@@ -227,9 +264,9 @@ export const queueCases: readonly {
   },
   {
     origin: [
-      queue,
+      queueTestFile,
       'TestPodFailedSchedulingMultipleTimesDoesNotBlockNewerPod',
-      'a Pod that fails again and again goes behind a newer one',
+      'a Pod that keeps failing does not block a newer one',
     ],
     steps: [
       ...([
@@ -250,7 +287,7 @@ export const queueCases: readonly {
     ],
   },
   {
-    origin: [queue, 'TestPodTimestamp', 'two Pods in the order of their time'],
+    origin: [queueTestFile, 'TestPodTimestamp', 'two Pods are popped in timestamp order'],
     steps: [
       ...([
         ['add', 'second', 0, 1000],
@@ -264,9 +301,9 @@ export const queueCases: readonly {
   },
   {
     origin: [
-      queue,
+      queueTestFile,
       'TestPodTimestamp',
-      'two Pods aside are moved and come in the order of their time',
+      'two unschedulable Pods are moved and popped in timestamp order',
     ],
     steps: [
       ...([
@@ -288,7 +325,7 @@ export const queueCases: readonly {
   },
 ];
 
-/** The nodes of a case, with the Pods on them. */
-export function nodesOf({ nodes, on }: (typeof scheduleCases)[number]) {
-  return nodes.map((name) => ({ node: node(name), pods: on?.[name] ?? [] }));
+/** Builds a case's nodes and their Pods. */
+export function createNodes({ nodes, podsByNode }: (typeof scheduleCases)[number]) {
+  return nodes.map((name) => ({ node: node(name), pods: podsByNode?.[name] ?? [] }));
 }

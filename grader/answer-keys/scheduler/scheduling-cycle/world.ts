@@ -1,7 +1,7 @@
 import { keyOf, type Node, type Pod, type SchedulerPlugin, seededRandom } from 'course/kit';
 import { Scheduler, type SchedulerOptions } from '#exercise/scheduler/scheduling-cycle';
 import { attachCalls, callAll } from '#suite';
-import { keyOfPod, node, pod } from './objects.ts';
+import { node, pod, shortKey } from './objects.ts';
 
 /** The learner's scheduler, or the reference. */
 type AnyScheduler = new (options: SchedulerOptions) => Pick<Scheduler, keyof Scheduler>;
@@ -22,7 +22,7 @@ export class World {
     Kind: AnyScheduler = Scheduler,
   ) {
     const bind = (bound: Pod, nodeName: string) => {
-      const name = keyOfPod(bound);
+      const name = shortKey(bound);
       this.bindings.push(`${name} to ${nodeName}`);
       const error = refuse?.(name);
       this.#calls.push(`  bind(${name}, ${nodeName})${error ? ` throws ${error.message}` : ''}`);
@@ -103,7 +103,7 @@ export class World {
     return Object.fromEntries(
       infos.map(({ node: { metadata }, pods }) => [
         metadata?.name ?? '',
-        pods.map(keyOfPod).sort(),
+        pods.map(shortKey).sort(),
       ]),
     );
   }
@@ -128,7 +128,7 @@ function describePod(told: Pod): string {
     status?.phase,
     metadata?.deletionTimestamp && 'being deleted',
   ].filter(Boolean);
-  return [keyOfPod(told), ...facts].join(' ');
+  return [shortKey(told), ...facts].join(' ');
 }
 
 function describeOutcome(outcome: unknown): string {

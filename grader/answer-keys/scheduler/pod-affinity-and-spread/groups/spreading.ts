@@ -4,8 +4,8 @@ import { copyBack } from '#suite';
 import { node, pod, spread } from '../objects.ts';
 import { breaksSpread, fits, lacksSpreadLabel, runSpreadFilter } from '../run-filter.ts';
 
-/** Checks that no domain gets too far ahead of the emptiest one. */
-export function checkSpreading(): void {
+/** Tests that no domain gets more than maxSkew Pods ahead of the emptiest one. */
+export function testSpreading(): void {
   const web = pod('app=web');
   const webs = (count: number) => Array.from({ length: count }, () => web);
   const spreadBy = (...constraints: Parameters<typeof spread>[]) =>
@@ -38,23 +38,23 @@ export function checkSpreading(): void {
       node('c', 'zone=3'),
       node('d', 'zone=4', ...webs(3)),
     ];
-    const open = (maxSkew: number) =>
+    const feasibleNodes = (maxSkew: number) =>
       Object.entries(runSpreadFilter(spreadBy(['app=web', 'zone', { maxSkew }]), nodes))
-        .filter(([, answer]) => answer === fits)
+        .filter(([, status]) => status === fits)
         .map(([name]) => name);
-    const about = (maxSkew: number) => `maxSkew ${maxSkew}; nodes a to d have 2, 1, 0 and 3 Pods`;
-    expect(open(1), about(1)).toEqual(['c']);
-    expect(open(2), about(2)).toEqual(['b', 'c']);
-    expect(open(3), about(3)).toEqual(['a', 'b', 'c']);
-    expect(open(4), about(4)).toEqual(['a', 'b', 'c', 'd']);
+    const message = (maxSkew: number) => `maxSkew ${maxSkew}; nodes a to d have 2, 1, 0 and 3 Pods`;
+    expect(feasibleNodes(1), message(1)).toEqual(['c']);
+    expect(feasibleNodes(2), message(2)).toEqual(['b', 'c']);
+    expect(feasibleNodes(3), message(3)).toEqual(['a', 'b', 'c']);
+    expect(feasibleNodes(4), message(4)).toEqual(['a', 'b', 'c', 'd']);
   });
 
   it('compares counts as numbers, and allows any zone name (rule 12)', () => {
     const names = ['1', '10', '', 'eu'];
     const nodes = names.map((name, i) => node(`zone-${name}`, `zone=${name}`, ...webs(9 + i)));
-    const answers = [fits, breaksSpread, breaksSpread, breaksSpread];
+    const expected = [fits, breaksSpread, breaksSpread, breaksSpread];
     expect(runSpreadFilter(byZone, nodes), 'The zones have 9, 10, 11 and 12 Pods').toEqual(
-      Object.fromEntries(names.map((name, i) => [`zone-${name}`, answers[i]])),
+      Object.fromEntries(names.map((name, i) => [`zone-${name}`, expected[i]])),
     );
   });
 
@@ -83,8 +83,11 @@ export function checkSpreading(): void {
 
   it('matches no Pods with a missing selector, and all Pods with an empty one (rule 12)', () => {
     const nodes = [node('a', 'zone=1', web, pod('')), node('b', 'zone=2')];
-    const { labelSelector: _, ...bare } = spread('app', 'zone');
-    expect(runSpreadFilter(pod('app=web', { spread: [bare] }), nodes), 'No selector').toEqual({
+    const { labelSelector: _, ...withoutSelector } = spread('app', 'zone');
+    expect(
+      runSpreadFilter(pod('app=web', { spread: [withoutSelector] }), nodes),
+      'No selector',
+    ).toEqual({
       a: fits,
       b: fits,
     });
@@ -97,8 +100,8 @@ export function checkSpreading(): void {
   it('accepts every node if the Pod has no constraints, or only ScheduleAnyway ones (rule 10)', () => {
     const soft = spreadBy(['app=web', 'zone', { whenUnsatisfiable: 'ScheduleAnyway' }]);
     const nodes = [node('a', 'zone=1', ...webs(5)), node('b', 'zone=2'), node('c', '')];
-    for (const who of [web, {}, soft])
-      expect(runSpreadFilter(who, nodes)).toEqual({ a: fits, b: fits, c: fits });
+    for (const newPod of [web, {}, soft])
+      expect(runSpreadFilter(newPod, nodes)).toEqual({ a: fits, b: fits, c: fits });
   });
 
   it('requires every constraint to be satisfied (rule 10)', () => {
@@ -155,16 +158,16 @@ export function checkSpreading(): void {
   });
 
   it('compares minDomains with the number of domains, not nodes (rule 13)', () => {
-    const who = spreadBy(['app=web', 'zone', { minDomains: 2 }]);
+    const newPod = spreadBy(['app=web', 'zone', { minDomains: 2 }]);
     const nodes = [node('a', 'zone=1', web), node('b', 'zone=1', web)];
-    expect(runSpreadFilter(who, nodes)).toEqual({ a: breaksSpread, b: breaksSpread });
+    expect(runSpreadFilter(newPod, nodes)).toEqual({ a: breaksSpread, b: breaksSpread });
   });
 
   it("doesn't modify the Pod or the cluster", () => {
-    const who = spreadBy(['app=web', 'zone', { maxSkew: 5 }], ['app=web', 'host']);
+    const newPod = spreadBy(['app=web', 'zone', { maxSkew: 5 }], ['app=web', 'host']);
     const [b, a] = ['b', 'a'].map((name) => pod('app=web', { name }));
     const nodes = [node('b', 'zone=2,host=b', b!, a!), node('a', 'zone=1,host=a', web)];
-    const handedIn = [who, nodes[0]!.node, { nodeInfos: nodes, namespaceLabels: {} }];
-    expect(copyBack(filterTopologySpread, ...handedIn).args).toEqual(handedIn);
+    const input = [newPod, nodes[0]!.node, { nodeInfos: nodes, namespaceLabels: {} }];
+    expect(copyBack(filterTopologySpread, ...input).args).toEqual(input);
   });
 }

@@ -6,8 +6,8 @@ import { node, pod, spread } from '../objects.ts';
 import { anyCases, anySpreadPod, expectModelResults } from '../random-cluster.ts';
 import { breaksSpread, fits, lacksSpreadLabel, runSpreadFilter } from '../run-filter.ts';
 
-/** Checks that spreading counts the right nodes and the right Pods. */
-export function checkWhatCounts(): void {
+/** Tests which nodes and Pods count toward a spread constraint. */
+export function testSpreadCounting(): void {
   const web = pod('app=web');
   const byZone = pod('app=web', { spread: [spread('app=web', 'zone')] });
 
@@ -20,13 +20,15 @@ export function checkWhatCounts(): void {
   });
 
   it("doesn't count Pods that are being deleted (rule 14)", () => {
-    const going = pod('app=web', { ending: true });
-    const nodes = [node('a', 'zone=1', going, going), node('b', 'zone=2', web)];
+    const terminating = pod('app=web', { ending: true });
+    const nodes = [node('a', 'zone=1', terminating, terminating), node('b', 'zone=2', web)];
     expect(runSpreadFilter(byZone, nodes)).toEqual({ a: fits, b: breaksSpread });
   });
 
   it("ignores a node for every constraint if it lacks one constraint's label (rule 15)", () => {
-    const who = pod('app=web', { spread: [spread('app=web', 'zone'), spread('app=web', 'host')] });
+    const newPod = pod('app=web', {
+      spread: [spread('app=web', 'zone'), spread('app=web', 'host')],
+    });
     const nodes = [
       node('a', 'zone=1,host=a', web),
       node('b', 'zone=2,host=b', web),
@@ -34,21 +36,21 @@ export function checkWhatCounts(): void {
       node('d', 'zone=3'),
     ];
     expect(
-      runSpreadFilter(who, nodes),
+      runSpreadFilter(newPod, nodes),
       'Ignoring c and d, which have no host label, zones 1 and 2 have one Pod each',
     ).toEqual({ a: fits, b: fits, c: lacksSpreadLabel, d: lacksSpreadLabel });
   });
 
   it("ignores a node that lacks the third constraint's label (rule 15)", () => {
-    const more = ['host', 'rack'].map((key) => spread('app=web', key, { maxSkew: 9 }));
-    const who = pod('app=web', { spread: [spread('app=web', 'zone'), ...more] });
+    const looseConstraints = ['host', 'rack'].map((key) => spread('app=web', key, { maxSkew: 9 }));
+    const newPod = pod('app=web', { spread: [spread('app=web', 'zone'), ...looseConstraints] });
     const nodes = [
       node('a', 'zone=1,host=a,rack=x', web),
       node('b', 'zone=2,host=b,rack=x'),
       node('c', 'zone=2,host=c', web),
     ];
     expect(
-      runSpreadFilter(who, nodes),
+      runSpreadFilter(newPod, nodes),
       'Ignoring c, which has no rack label, zone 2 is empty',
     ).toEqual({
       a: breaksSpread,
@@ -59,9 +61,9 @@ export function checkWhatCounts(): void {
 
   it("counts a node that lacks only a ScheduleAnyway constraint's label (rule 15)", () => {
     const soft = spread('app=web', 'host', { whenUnsatisfiable: 'ScheduleAnyway' });
-    const who = pod('app=web', { spread: [soft, spread('app=web', 'zone')] });
+    const newPod = pod('app=web', { spread: [soft, spread('app=web', 'zone')] });
     const nodes = [node('a', 'zone=1', web), node('b', 'zone=2,host=b')];
-    expect(runSpreadFilter(who, nodes)).toEqual({ a: breaksSpread, b: fits });
+    expect(runSpreadFilter(newPod, nodes)).toEqual({ a: breaksSpread, b: fits });
   });
 
   it("doesn't count a zone toward minDomains if none of its nodes count (rules 13 and 15)", () => {
@@ -74,33 +76,35 @@ export function checkWhatCounts(): void {
   });
 
   it("counts Pods in the new Pod's namespace (rule 14)", () => {
-    const who = pod('app=web', { namespace: 'bank', spread: [spread('app=web', 'zone')] });
+    const newPod = pod('app=web', { namespace: 'bank', spread: [spread('app=web', 'zone')] });
     const nodes = [
       node('a', 'zone=1', web, web),
       node('b', 'zone=2', pod('app=web', { namespace: 'bank' })),
     ];
-    expect(runSpreadFilter(who, nodes)).toEqual({ a: fits, b: breaksSpread });
+    expect(runSpreadFilter(newPod, nodes)).toEqual({ a: fits, b: breaksSpread });
   });
 
   it('treats a zone as having 0 Pods if none of its nodes count (rules 10 and 15)', () => {
-    const who = pod('app=web', { spread: [spread('app=web', 'zone'), spread('app=web', 'rack')] });
+    const newPod = pod('app=web', {
+      spread: [spread('app=web', 'zone'), spread('app=web', 'rack')],
+    });
     const nodes = [node('a', 'zone=1', web, web), node('b', 'zone=2')];
-    expect(runSpreadFilter(who, nodes), 'No node has a rack').toEqual({
+    expect(runSpreadFilter(newPod, nodes), 'No node has a rack').toEqual({
       a: lacksSpreadLabel,
       b: lacksSpreadLabel,
     });
   });
 
   it("uses each constraint's own maxSkew and minDomains (rules 12 and 13)", () => {
-    const who = pod('app=web', {
+    const newPod = pod('app=web', {
       spread: [spread('app=web', 'zone', { maxSkew: 9, minDomains: 3 }), spread('app=web', 'host')],
     });
     const nodes = [node('a', 'zone=1,host=a', web, web), node('b', 'zone=2,host=b', web)];
-    expect(runSpreadFilter(who, nodes)).toEqual({ a: breaksSpread, b: fits });
+    expect(runSpreadFilter(newPod, nodes)).toEqual({ a: breaksSpread, b: fits });
   });
 
   it("uses each constraint's own selector (rule 12)", () => {
-    const who = pod('app=web,tier=front', {
+    const newPod = pod('app=web,tier=front', {
       spread: [spread('app=web', 'zone'), spread('tier=front', 'host')],
     });
     const nodes = [
@@ -108,15 +112,15 @@ export function checkWhatCounts(): void {
       node('b', 'zone=2,host=b', pod('tier=front')),
       node('c', 'zone=2,host=c'),
     ];
-    expect(runSpreadFilter(who, nodes)).toEqual({ a: breaksSpread, b: breaksSpread, c: fits });
+    expect(runSpreadFilter(newPod, nodes)).toEqual({ a: breaksSpread, b: breaksSpread, c: fits });
   });
 
   it('handles random Pods and nodes', () => {
-    const answers = { label: lacksSpreadLabel, skew: breaksSpread } as const;
+    const statusByViolation = { label: lacksSpreadLabel, skew: breaksSpread } as const;
     const property = fc.property(anyCases(anySpreadPod), (cases) => {
-      expectModelResults(filterTopologySpread, cases, (...situation) => {
-        const broken = findSpreadViolation(...situation);
-        return broken ? answers[broken] : fits;
+      expectModelResults(filterTopologySpread, cases, (...args) => {
+        const violation = findSpreadViolation(...args);
+        return violation ? statusByViolation[violation] : fits;
       });
     });
     fc.assert(property, { numRuns: 1 });

@@ -5,12 +5,12 @@ import { casesOf } from '#cases';
 import { type Candidate, pickNode } from '#exercise/scheduler/preemption';
 import { oneOf } from '#lifelike';
 import { attachCalls, batch, copyBack } from '#suite';
-import { listKindsOf } from '../kinds-of-pods.ts';
-import { candidate, pod, started } from '../objects.ts';
+import { podVariants } from '../kinds-of-pods.ts';
+import { candidate, pod, startedPod } from '../objects.ts';
 import { expectEach } from './expect-each.ts';
 
-/** Checks on which node Pods must go. */
-export function checkChoice(): void {
+/** Tests which candidate node is picked for preemption. */
+export function testNodeChoice(): void {
   it('picks the candidate with the fewest violations (rule 11)', () => {
     const one = candidate('n1', [pod('a', 10)], 1);
     const none = candidate('n2', [pod('b', 90), pod('c', 90)], 0);
@@ -44,9 +44,9 @@ export function checkChoice(): void {
   });
 
   it('includes every kind of victim in the sum (rule 13)', () => {
-    const cases = listKindsOf(pod('b', 10)).map(([words, b]) =>
+    const cases = podVariants(pod('b', 10)).map(([description, b]) =>
       preferSecond(
-        `b is a Pod ${words}`,
+        `b is a Pod ${description}`,
         candidate('n1', [pod('a', 50), b]),
         candidate('n2', [pod('c', 50)]),
       ),
@@ -65,8 +65,8 @@ export function checkChoice(): void {
   });
 
   it('breaks a remaining tie by the most recently started victim (rule 14)', () => {
-    const old = candidate('n1', [started('a', 10, 5)]);
-    const recent = candidate('n2', [started('b', 10, 30)]);
+    const old = candidate('n1', [startedPod('a', 10, 5)]);
+    const recent = candidate('n2', [startedPod('b', 10, 30)]);
     expect(pickNode([old, recent])?.nodeName).toBe(recent.nodeName);
     const waiting = candidate('n3', [pod('c', 10)]);
     expect(pickNode([recent, waiting])?.nodeName, 'A Pod that has not started yet').toBe(
@@ -75,15 +75,15 @@ export function checkChoice(): void {
   });
 
   it('compares the start times of only the most important victims (rule 14)', () => {
-    const one = candidate('n1', [started('a', 10, 20), started('b', 5, 21)]);
-    const two = candidate('n2', [started('c', 10, 10), started('d', 5, 59)]);
+    const one = candidate('n1', [startedPod('a', 10, 20), startedPod('b', 5, 21)]);
+    const two = candidate('n2', [startedPod('c', 10, 10), startedPod('d', 5, 59)]);
     expect(pickNode([two, one])?.nodeName).toBe(one.nodeName);
   });
 
   it('respects every difference, however small or large (rules 11 to 14)', () => {
     const [low, high] = [-2_000_000_000, 1_000_000_000];
     const withPriorities = (...all: number[]) => all.map((each, i) => pod(`web${i}`, each));
-    const since = (startTime: string, creationTimestamp: string) => [
+    const victimStartedAt = (startTime: string, creationTimestamp: string) => [
       { ...pod('web', 10, { startTime }), metadata: { name: 'web', creationTimestamp } },
     ];
     const pairs: Record<string, [worse: Pod[], better: Pod[]]> = {
@@ -94,22 +94,22 @@ export function checkChoice(): void {
         withPriorities(high, low, low),
       ],
       'Rule 14: one victim has been running 30 days longer, though it was created later': [
-        since('2026-01-01T00:00:00Z', '2026-01-01T00:00:00Z'),
-        since('2026-01-31T00:00:00Z', '2025-12-31T00:00:00Z'),
+        victimStartedAt('2026-01-01T00:00:00Z', '2026-01-01T00:00:00Z'),
+        victimStartedAt('2026-01-31T00:00:00Z', '2025-12-31T00:00:00Z'),
       ],
     };
     expectEach(pickNode, [
-      ...Object.entries(pairs).map(([why, [worse, better]]) =>
+      ...Object.entries(pairs).map(([message, [worse, better]]) =>
         preferSecond(
-          why,
-          nameVictims(candidate('n1', worse)),
-          nameVictims(candidate('n2', better)),
+          message,
+          withUniqueVictimNames(candidate('n1', worse)),
+          withUniqueVictimNames(candidate('n2', better)),
         ),
       ),
       preferSecond(
         'Rule 11: two violations versus one',
-        nameVictims(candidate('n1', withPriorities(10, 10), 2)),
-        nameVictims(candidate('n2', withPriorities(50), 1)),
+        withUniqueVictimNames(candidate('n1', withPriorities(10, 10), 2)),
+        withUniqueVictimNames(candidate('n2', withPriorities(50), 1)),
       ),
     ]);
   });
@@ -140,26 +140,26 @@ export function checkChoice(): void {
 
   it('applies a later rule only if the earlier ones tie (rules 12 to 14)', () => {
     expectSecondWins([
-      ['Rule 12 comes before rule 14', [started('a', 50, 30)], [started('b', 10, 5)]],
+      ['Rule 12 comes before rule 14', [startedPod('a', 50, 30)], [startedPod('b', 10, 5)]],
       [
         'Rule 13 comes before rule 14',
-        [started('a', 50, 30), started('b', 10, 30)],
-        [started('c', 50, 5)],
+        [startedPod('a', 50, 30), startedPod('b', 10, 30)],
+        [startedPod('c', 50, 5)],
       ],
       [
         'Rule 14: the sums are equal',
-        [started('a', 50, 5), pod('b', 20), pod('c', 20)],
-        [started('d', 50, 30), pod('e', 30), pod('f', 10)],
+        [startedPod('a', 50, 5), pod('b', 20), pod('c', 20)],
+        [startedPod('d', 50, 30), pod('e', 30), pod('f', 10)],
       ],
       [
         'Rule 14: only the first victim counts, even if the second has the same priority',
-        [started('a', 10, 5), started('b', 10, 50)],
-        [started('c', 10, 20), started('d', 10, 21)],
+        [startedPod('a', 10, 5), startedPod('b', 10, 50)],
+        [startedPod('c', 10, 20), startedPod('d', 10, 21)],
       ],
       [
         'Rule 14: a less important victim has been running the longest',
-        [started('a', 10, 10), started('b', 5, 9)],
-        [started('c', 10, 20), started('d', 5, 1)],
+        [startedPod('a', 10, 10), startedPod('b', 5, 9)],
+        [startedPod('c', 10, 20), startedPod('d', 5, 1)],
       ],
     ]);
   });
@@ -170,13 +170,13 @@ export function checkChoice(): void {
   });
 
   it('compares each candidate with the best one so far (rules 11 to 15)', () => {
-    const ask = (...priorities: number[]) =>
+    const pickByPriority = (...priorities: number[]) =>
       pickNode(priorities.map((each, i) => candidate(`n${i + 1}`, [pod(`a${i + 1}`, each)])))
         ?.nodeName;
-    expect(ask(30, 10, 20), 'The best one is in the middle').toBe('n2');
-    expect(ask(10, 30, 20), 'The best one is first').toBe('n1');
-    expect(ask(30, 10, 10), 'The last two are tied').toBe('n2');
-    expect(ask(30), 'There is only one candidate').toBe('n1');
+    expect(pickByPriority(30, 10, 20), 'The best one is in the middle').toBe('n2');
+    expect(pickByPriority(10, 30, 20), 'The best one is first').toBe('n1');
+    expect(pickByPriority(30, 10, 10), 'The last two are tied').toBe('n2');
+    expect(pickByPriority(30), 'There is only one candidate').toBe('n1');
   });
 
   it("doesn't let a candidate that lost on one rule win on a later one (rules 11 and 12)", () => {
@@ -206,41 +206,43 @@ export function checkChoice(): void {
 
   it('handles random candidates', () => {
     const property = fc.property(anyCases, (cases) => {
-      const answers = batch(
+      const outcomes = batch(
         pickNode,
         cases.map((candidates) => [candidates]),
       );
       for (const [i, candidates] of cases.entries()) {
-        const answer = answers[i]!;
-        if ('error' in answer) throw answer.error;
-        expect(answer.value, 'The least disruptive candidate').toEqual(leastOf(candidates));
+        const outcome = outcomes[i]!;
+        if ('error' in outcome) throw outcome.error;
+        expect(outcome.value, 'The least disruptive candidate').toEqual(
+          leastDisruptive(candidates),
+        );
       }
     });
     fc.assert(property, { numRuns: 1 });
   });
 }
 
-/** A case in which the second of two candidates hurts less. */
-function preferSecond(why: string, worse: Candidate, better: Candidate) {
-  return { why, args: [[worse, better]] as [Candidate[]], expected: better };
+/** Creates a case in which the second candidate is less disruptive. */
+function preferSecond(message: string, worse: Candidate, better: Candidate) {
+  return { why: message, args: [[worse, better]] as [Candidate[]], expected: better };
 }
 
-/** Expects that the second list of victims hurts less, at both places of the list of candidates. */
+/** Checks that the second set of victims wins, in either order of the candidates. */
 function expectSecondWins(pairs: readonly [why: string, worse: Pod[], better: Pod[]][]): void {
-  for (const [why, worse, better] of pairs) {
+  for (const [message, worse, better] of pairs) {
     const both = [candidate('n1', worse), candidate('n2', better)];
     for (const candidates of [both, both.toReversed()])
-      expect(pickNode(candidates)?.nodeName, why).toBe('n2');
+      expect(pickNode(candidates)?.nodeName, message).toBe('n2');
   }
 }
 
-/** Gives each victim a name that no other Pod has, on any node. */
-function nameVictims(each: Candidate): Candidate {
-  const victims = each.victims.map((victim, i) => ({
+/** Gives each victim a name that is unique across all nodes. */
+function withUniqueVictimNames(input: Candidate): Candidate {
+  const victims = input.victims.map((victim, i) => ({
     ...victim,
-    metadata: { ...victim.metadata, name: `${each.nodeName}-web${i}` },
+    metadata: { ...victim.metadata, name: `${input.nodeName}-web${i}` },
   }));
-  return { ...each, victims };
+  return { ...input, victims };
 }
 
 const anyVictim = fc
@@ -248,28 +250,31 @@ const anyVictim = fc
     priority: oneOf([10, 9, 100, -10, 0, 2_000_000_000]),
     minute: fc.integer({ min: 1, max: 4 }),
   })
-  .map(({ priority, minute }) => started('web', priority, minute));
+  .map(({ priority, minute }) => startedPod('web', priority, minute));
 const anyCandidate = fc.record({
   victims: fc
     .array(anyVictim, { minLength: 1, maxLength: 3 })
-    .map((pods) => pods.sort((a, b) => painOf(b) - painOf(a))),
+    .map((pods) => pods.sort((a, b) => importanceOf(b) - importanceOf(a))),
   violations: fc.nat(1),
 });
 const anyCases = casesOf(
   fc
     .array(anyCandidate, { maxLength: 5 })
     .map((all): Candidate[] =>
-      all.map((each, i) => nameVictims({ nodeName: `n${i + 1}`, ...each })),
+      all.map((each, i) => withUniqueVictimNames({ nodeName: `n${i + 1}`, ...each })),
     ),
   100,
 );
 
-function painOf({ spec, status }: Candidate['victims'][number]): number {
+function importanceOf({ spec, status }: Candidate['victims'][number]): number {
   return (spec?.priority ?? 0) * 10 - Number(status?.startTime?.slice(14, 16));
 }
 
-/** Throws out, rule by rule, whoever is worse than the best, until the list has one left. */
-function leastOf(candidates: readonly Candidate[]): Candidate | undefined {
+/**
+ * Finds the expected candidate by keeping, rule by rule, only the best ones. The first that remains
+ * wins.
+ */
+function leastDisruptive(candidates: readonly Candidate[]): Candidate | undefined {
   const priorities = ({ victims }: Candidate) => victims.map(({ spec }) => spec?.priority ?? 0);
   const rules: ((each: Candidate) => number)[] = [
     ({ violations }) => violations,
@@ -277,10 +282,10 @@ function leastOf(candidates: readonly Candidate[]): Candidate | undefined {
     (each) => priorities(each).reduce((sum, one) => sum + one + 2 ** 31, 0),
     ({ victims }) => -Number(victims[0]?.status?.startTime?.slice(14, 16)),
   ];
-  let left = candidates;
+  let remaining = candidates;
   for (const rule of rules) {
-    const best = Math.min(...left.map(rule));
-    left = left.filter((each) => rule(each) === best);
+    const best = Math.min(...remaining.map(rule));
+    remaining = remaining.filter((each) => rule(each) === best);
   }
-  return left[0];
+  return remaining[0];
 }

@@ -2,25 +2,28 @@ import { deepEqual } from 'course/kit';
 import { expect } from 'vitest';
 import { batch } from '#suite';
 
-/** A call of the graded code, what is special about it, and what it must give. */
+/** The arguments and expected result of a call, and the message to show if it fails. */
 interface Case<Args> {
-  readonly why: string;
+  readonly message: string;
   readonly args: Args;
   readonly expected: unknown;
 }
 
-/** Sends all calls together. A call that goes wrong is made again alone, so that a learner reads one small case. */
+/**
+ * Sends all calls in one batch. A failing call is repeated on its own, so that the learner sees one
+ * small case.
+ */
 export function expectEach<Args extends unknown[]>(
-  graded: (...args: Args) => unknown,
+  fn: (...args: Args) => unknown,
   cases: readonly Case<NoInfer<Args>>[],
 ): void {
-  const answers = batch(
-    graded,
+  const outcomes = batch(
+    fn,
     cases.map(({ args }) => args),
   );
-  for (const [i, { why, args, expected }] of cases.entries()) {
-    if (deepEqual(answers[i], { value: expected })) continue;
-    expect(graded(...args), why).toEqual(expected);
-    expect(answers[i], why).toEqual({ value: expected });
+  for (const [i, { message, args, expected }] of cases.entries()) {
+    if (deepEqual(outcomes[i], { value: expected })) continue;
+    expect(fn(...args), message).toEqual(expected);
+    expect(outcomes[i], message).toEqual({ value: expected });
   }
 }

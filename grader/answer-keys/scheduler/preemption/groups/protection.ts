@@ -5,13 +5,13 @@ import { casesOf } from '#cases';
 import { findProtected } from '#exercise/scheduler/preemption';
 import { namespaces, oneOf } from '#lifelike';
 import { attachCalls, batch, copyBack, runBeside } from '#suite';
-import { listKindsOf } from '../kinds-of-pods.ts';
-import { budget, labeled, moveTo, nameOf } from '../objects.ts';
+import { podVariants } from '../kinds-of-pods.ts';
+import { budget, inNamespace, labeledPod, nameOf } from '../objects.ts';
 import { expectEach } from './expect-each.ts';
 
-/** Checks which Pods the budgets protect. */
-export function checkProtection(): void {
-  const webs = [labeled('web1'), labeled('web2'), labeled('web3')];
+/** Tests which Pods are protected by disruption budgets. */
+export function testProtection(): void {
+  const webs = [labeledPod('web1'), labeledPod('web2'), labeledPod('web3')];
 
   it('protects every Pod once the allowed disruptions are used up (rules 4 to 6)', () => {
     expect(namesOf(findProtected(webs, [budget('web', 1)]))).toEqual(['web2', 'web3']);
@@ -20,7 +20,7 @@ export function checkProtection(): void {
   });
 
   it("allows no disruptions if the budget's status isn't set yet (rule 4)", () => {
-    expect(namesOf(findProtected([labeled('web1')], [budget('web')]))).toEqual(['web1']);
+    expect(namesOf(findProtected([labeledPod('web1')], [budget('web')]))).toEqual(['web1']);
   });
 
   it('reads the allowance only from disruptionsAllowed (rule 4)', () => {
@@ -33,40 +33,42 @@ export function checkProtection(): void {
     };
     expect(namesOf(findProtected(webs, [busy]))).toEqual(['web2', 'web3']);
     const fresh = { metadata: busy.metadata, spec: busy.spec };
-    expect(namesOf(findProtected([labeled('web1')], [fresh])), 'No status').toEqual(['web1']);
+    expect(namesOf(findProtected([labeledPod('web1')], [fresh])), 'No status').toEqual(['web1']);
   });
 
   it('starts each call with the full budget (rule 4)', () => {
-    const same = keepBeside(budget('web', 1));
+    const pinned = pinInSandbox(budget('web', 1));
     attachCalls(() => [
       'findProtected([web1], [budget]), twice. The budget allows one disruption.',
     ]);
-    const ask = () => namesOf(findProtected([labeled('web1')], [same]));
+    const protectedNames = () => namesOf(findProtected([labeledPod('web1')], [pinned]));
     expect(
-      [ask(), ask()],
+      [protectedNames(), protectedNames()],
       'The test makes two calls. These are the protected Pods from each',
     ).toEqual([[], []]);
   });
 
   it('counts every kind of Pod against a budget that covers it (rules 5 and 6)', () => {
-    const cases = listKindsOf(moveTo('default', labeled('web1'))).map(([words, web]) => ({
-      why: `A Pod ${words}`,
-      args: [[web], [moveTo(web.metadata!.namespace!, budget('web', 0))]] as Parameters<
-        typeof findProtected
-      >,
-      expected: [web],
-    }));
+    const cases = podVariants(inNamespace('default', labeledPod('web1'))).map(
+      ([description, web]) => ({
+        why: `A Pod ${description}`,
+        args: [[web], [inNamespace(web.metadata!.namespace!, budget('web', 0))]] as Parameters<
+          typeof findProtected
+        >,
+        expected: [web],
+      }),
+    );
     expectEach(findProtected, cases);
   });
 
   it('counts a Pod only against budgets that cover it (rule 5)', () => {
-    const pods = [labeled('web1'), labeled('db1'), labeled('web2'), labeled('db2')];
+    const pods = [labeledPod('web1'), labeledPod('db1'), labeledPod('web2'), labeledPod('db2')];
     expect(namesOf(findProtected(pods, [budget('web', 1)]))).toEqual(['web2']);
-    expect(findProtected([labeled('db1')], [budget('web', 0)])).toEqual([]);
+    expect(findProtected([labeledPod('db1')], [budget('web', 0)])).toEqual([]);
   });
 
   it('tracks each budget separately (rule 5)', () => {
-    const pods = [labeled('web1'), labeled('db1'), labeled('web2'), labeled('db2')];
+    const pods = [labeledPod('web1'), labeledPod('db1'), labeledPod('web2'), labeledPod('db2')];
     const budgets = [budget('web', 2), budget('db', 1)];
     expect(namesOf(findProtected(pods, budgets))).toEqual(['db2']);
   });
@@ -76,29 +78,29 @@ export function checkProtection(): void {
       ...budget('all', 1),
       spec: { selector: { matchExpressions: [{ key: 'app', operator: 'Exists' }] } },
     };
-    const pods = [labeled('web1'), labeled('db1')];
+    const pods = [labeledPod('web1'), labeledPod('db1')];
     expect(namesOf(findProtected(pods, [budget('web', 0), all]))).toEqual(['web1', 'db1']);
     expect(namesOf(findProtected(pods, [all, budget('web', 0)]))).toEqual(['web1', 'db1']);
   });
 
   it('distinguishes budgets with the same name in different namespaces (rules 4 and 5)', () => {
-    const pods = [moveTo('dev', labeled('web1')), moveTo('prod', labeled('web2'))];
-    const ask = (dev: number, prod: number) =>
+    const pods = [inNamespace('dev', labeledPod('web1')), inNamespace('prod', labeledPod('web2'))];
+    const protectedNames = (dev: number, prod: number) =>
       namesOf(
         findProtected(pods, [
-          moveTo('dev', budget('web', dev)),
-          moveTo('prod', budget('web', prod)),
+          inNamespace('dev', budget('web', dev)),
+          inNamespace('prod', budget('web', prod)),
         ]),
       );
-    expect(ask(1, 1), 'Each budget allows one disruption').toEqual([]);
-    expect(ask(0, 2), 'The budget in dev allows none').toEqual(['web1']);
+    expect(protectedNames(1, 1), 'Each budget allows one disruption').toEqual([]);
+    expect(protectedNames(0, 2), 'The budget in dev allows none').toEqual(['web1']);
   });
 
   it('distinguishes Pods with the same name in different namespaces (rule 6)', () => {
-    const pods = ['dev', 'prod'].map((namespace) => moveTo(namespace, labeled('web1')));
-    const found = findProtected(pods, [moveTo('prod', budget('web', 0))]);
+    const pods = ['dev', 'prod'].map((namespace) => inNamespace(namespace, labeledPod('web1')));
+    const actual = findProtected(pods, [inNamespace('prod', budget('web', 0))]);
     expect(
-      found.map(({ metadata }) => metadata?.namespace),
+      actual.map(({ metadata }) => metadata?.namespace),
       'The namespaces of the protected Pods',
     ).toEqual(['prod']);
   });
@@ -121,13 +123,13 @@ export function checkProtection(): void {
 
   it('processes and returns the Pods in order, whatever their priorities and names (rule 5)', () => {
     const pods = [
-      labeled('web3', 10),
-      labeled('web2', 20),
-      labeled('db1', 30),
-      labeled('web1', 40),
+      labeledPod('web3', 10),
+      labeledPod('web2', 20),
+      labeledPod('db1', 30),
+      labeledPod('web1', 40),
     ];
-    const found = findProtected(pods, [budget('db', 0), budget('web', 1)]);
-    expect(namesOf(found)).toEqual(['web2', 'db1', 'web1']);
+    const actual = findProtected(pods, [budget('db', 0), budget('web', 1)]);
+    expect(namesOf(actual)).toEqual(['web2', 'db1', 'web1']);
   });
 
   it('protects no Pods if there are no budgets (rule 6)', () => {
@@ -144,23 +146,26 @@ export function checkProtection(): void {
 
   it('handles random Pods and budgets', () => {
     const property = fc.property(anyCases, (cases) => {
-      const answers = batch(
+      const outcomes = batch(
         findProtected,
         cases.map(({ pods, budgets }) => [pods, budgets]),
       );
       for (const [i, { pods, budgets }] of cases.entries()) {
-        const answer = answers[i]!;
-        if ('error' in answer) throw answer.error;
-        const expected = pods.filter((_, at) => isProtected(pods, at, budgets));
-        expect(answer.value, 'The protected Pods').toEqual(expected);
+        const outcome = outcomes[i]!;
+        if ('error' in outcome) throw outcome.error;
+        const expected = pods.filter((_, index) => isProtected(pods, index, budgets));
+        expect(outcome.value, 'The protected Pods').toEqual(expected);
       }
     });
     fc.assert(property, { numRuns: 1 });
   });
 }
 
-/** Plain data is copied for each call. An instance with a method stays beside the graded code, so each call gets the very same object. */
-function keepBeside(one: PodDisruptionBudget): PodDisruptionBudget {
+/**
+ * Creates the budget inside the learner's sandbox, so that every call receives the same object.
+ * Plain data is copied for each call, but an instance with a method isn't.
+ */
+function pinInSandbox(original: PodDisruptionBudget): PodDisruptionBudget {
   const makeInstance = (fields: PodDisruptionBudget) =>
     Object.assign(
       new (class {
@@ -168,7 +173,7 @@ function keepBeside(one: PodDisruptionBudget): PodDisruptionBudget {
       })(),
       fields,
     );
-  return runBeside(findProtected, makeInstance, one);
+  return runBeside(findProtected, makeInstance, original);
 }
 
 function namesOf(pods: readonly Pod[]): string[] {
@@ -193,7 +198,7 @@ const anyBudget = fc
     const covering = budget(app, allowed);
     return { ...covering, metadata: { namespace, name: app + end } };
   });
-/** Many Pods in few namespaces, so that budgets run out. */
+/** Generates many Pods in a few namespaces, so that budgets get used up. */
 const anyCases = casesOf(
   fc.record({
     pods: fc.uniqueArray(anyPod, { maxLength: 12, selector: keyOf }),
@@ -202,17 +207,17 @@ const anyCases = casesOf(
   100,
 );
 
-/** A Pod is protected if, for one of its budgets, as many Pods as may go come before it. */
+/** Returns true if the Pods before this one have already used up a budget that covers it. */
 function isProtected(
   pods: readonly Pod[],
-  at: number,
+  index: number,
   budgets: readonly PodDisruptionBudget[],
 ): boolean {
   return budgets.some(({ metadata, spec, status }) => {
-    const isCovered = ({ metadata: its }: Pod) =>
-      its?.namespace === metadata?.namespace &&
-      its?.labels?.app === spec?.selector?.matchLabels?.app;
-    const before = pods.slice(0, at).filter(isCovered).length;
-    return isCovered(pods[at]!) && before >= (status?.disruptionsAllowed ?? 0);
+    const isCovered = ({ metadata: podMetadata }: Pod) =>
+      podMetadata?.namespace === metadata?.namespace &&
+      podMetadata?.labels?.app === spec?.selector?.matchLabels?.app;
+    const before = pods.slice(0, index).filter(isCovered).length;
+    return isCovered(pods[index]!) && before >= (status?.disruptionsAllowed ?? 0);
   });
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { likes, pod, room } from '../objects.ts';
+import { pod, podLimitPlugin, scorePlugin } from '../objects.ts';
 import { placed, World } from '../world.ts';
 
 /** Checks that each assumed Pod is bound once. */
@@ -21,7 +21,7 @@ export function checkBinding(): void {
   });
 
   it('binds each Pod to its own node (rule 11)', () => {
-    const world = new World([room(1), likes('LikesN1', { n1: 100 })]);
+    const world = new World([podLimitPlugin(1), scorePlugin('LikesN1', { n1: 100 })]);
     world.addNodes('n1', 'n2');
     world.addPods(0, 'web', 'dev/web');
     for (const now of [5, 5]) world.schedule(now);
@@ -47,7 +47,7 @@ export function checkBinding(): void {
   });
 
   it("keeps a bound Pod on its node and doesn't retry it (rule 12)", () => {
-    const world = new World([room(1)]);
+    const world = new World([podLimitPlugin(1)]);
     world.addNodes('n1');
     world.addPods(0, 'a');
     world.schedule(0);

@@ -6,7 +6,7 @@ import {
   type Status,
 } from 'course/kit';
 import { expect, it } from 'vitest';
-import { fits, label, likes, no, pod, room } from '../objects.ts';
+import { fits, labelPlugin, pod, podLimitPlugin, rejected, scorePlugin } from '../objects.ts';
 import { failed, placed, thrownBy, unschedulable, World } from '../world.ts';
 
 /** Checks that a Pod without a node waits in the queue for the right thing. */
@@ -14,7 +14,7 @@ export function checkFailedAttempts(): void {
   const full = '0/1 nodes are available: 1 Too many pods.';
 
   it("holds back a Pod that doesn't fit anywhere until there is room (rule 8)", () => {
-    const world = new World([room(1)]);
+    const world = new World([podLimitPlugin(1)]);
     world.addNodes('n1');
     world.changePod(pod('old', { nodeName: 'n1' }));
     world.addPods(0, 'dev/web');
@@ -25,7 +25,7 @@ export function checkFailedAttempts(): void {
   });
 
   it('waits only for events that matter to the plugins that rejected the Pod (rule 8)', () => {
-    const world = new World([label, room(0)]);
+    const world = new World([labelPlugin, podLimitPlugin(0)]);
     world.changeNode('n1', { for: 'other' });
     world.addPods(0, 'web');
     expect(world.schedule(0)).toEqual(
@@ -51,7 +51,7 @@ export function checkFailedAttempts(): void {
   });
 
   it('records every plugin that rejected the Pod (rule 8)', () => {
-    const world = new World([label, room(0)]);
+    const world = new World([labelPlugin, podLimitPlugin(0)]);
     world.changeNode('n1', { for: 'other' });
     world.addNodes('n2', 'n3');
     world.addPods(0, 'web');
@@ -71,7 +71,7 @@ export function checkFailedAttempts(): void {
     const refuse = (name: string, ...events: SchedulingEvent[]): SchedulerPlugin => ({
       name: `Refuses ${name}`,
       events,
-      filter: (_pod, { node }) => (node.metadata?.name === name ? no('Not here') : fits),
+      filter: (_pod, { node }) => (node.metadata?.name === name ? rejected('Not here') : fits),
     });
     const world = new World([refuse('n1'), refuse('n2'), refuse('n3', 'NodeAdd')]);
     world.addNodes('n1', 'n2', 'n3');
@@ -84,7 +84,7 @@ export function checkFailedAttempts(): void {
   });
 
   it('retries the Pod after its back-off if there are no nodes (rule 8)', () => {
-    const world = new World([room(1)]);
+    const world = new World([podLimitPlugin(1)]);
     world.addPods(0, 'web');
     const sorry = unschedulable('web', 'no nodes available to schedule pods');
     expect([50, 1049, 1050].map((now) => world.schedule(now))).toEqual([sorry, undefined, sorry]);
@@ -114,7 +114,7 @@ export function checkFailedAttempts(): void {
     const cases = [
       [broken, 'running "Disk" filter plugin: no answer, timeout'],
       [
-        likes('Bad', { n1: 1000 }),
+        scorePlugin('Bad', { n1: 1000 }),
         'plugin "Bad" returns an invalid score 1000, it should in the range of [0, 100] after normalizing',
       ],
     ] as const;
@@ -130,7 +130,7 @@ export function checkFailedAttempts(): void {
 
   it('fails the attempt if a plugin fails on one node, even if others are feasible (rule 9)', () => {
     const by: Record<string, Status> = {
-      n1: no('full'),
+      n1: rejected('full'),
       n3: { code: 'Error', reasons: ['timeout'] },
     };
     const filter = ({ node }: NodeInfo) => by[node.metadata?.name ?? ''] ?? fits;
@@ -146,7 +146,7 @@ export function checkFailedAttempts(): void {
       events: [],
       filter: () => ({ code: 'Error', reasons: ['timeout'] }),
     };
-    const world = new World([label, disk]);
+    const world = new World([labelPlugin, disk]);
     world.changeNode('n1', { for: 'other' });
     world.addNodes('n2');
     world.addPods(0, 'web');
@@ -155,7 +155,7 @@ export function checkFailedAttempts(): void {
   });
 
   it('counts every reason from every node in the message (rule 8)', () => {
-    const world = new World([{ name: 'Full', filter: () => no('No cpu', 'No memory') }]);
+    const world = new World([{ name: 'Full', filter: () => rejected('No cpu', 'No memory') }]);
     world.addNodes('n1', 'n2');
     world.addPods(0, 'web');
     expect(world.schedule(0)).toEqual(
@@ -186,7 +186,7 @@ export function checkFailedAttempts(): void {
   });
 
   it("doesn't let a waiting Pod block the others (rule 8)", () => {
-    const world = new World([label]);
+    const world = new World([labelPlugin]);
     world.changeNode('n1', { for: 'small' });
     world.changePod(pod('big', { priority: 9 }), 0);
     world.addPods(1, 'small');

@@ -3,7 +3,15 @@ import { expect, it } from 'vitest';
 import { filterNodes } from '#exercise/scheduler/scheduling-cycle';
 import { objectNames } from '#lifelike';
 import { attachCalls } from '#suite';
-import { empty, fits, likes, nameNodes, no, pod, room } from '../objects.ts';
+import {
+  emptyNodes,
+  fits,
+  nodeNames,
+  pod,
+  podLimitPlugin,
+  rejected,
+  scorePlugin,
+} from '../objects.ts';
 
 /** Checks which nodes are left, and what is said about the others. */
 export function checkFilter(): void {
@@ -15,28 +23,28 @@ export function checkFilter(): void {
   });
 
   it('lists a node as feasible if no plugin rejects it (rules 1 and 2)', () => {
-    const nodes = empty('n1', 'n2', 'n3');
-    const plugins = [answers('A', { n1: no('a') }), answers('B', {})];
+    const nodes = emptyNodes('n1', 'n2', 'n3');
+    const plugins = [answers('A', { n1: rejected('a') }), answers('B', {})];
     expect(filterNodes(plugins, web, nodes)).toEqual({
       feasible: [nodes[1], nodes[2]],
-      refusals: [{ nodeName: 'n1', plugin: 'A', status: no('a') }],
+      refusals: [{ nodeName: 'n1', plugin: 'A', status: rejected('a') }],
     });
   });
 
   it('records which plugin rejected which node, in node order (rule 2)', () => {
     const never: Status = { code: 'UnschedulableAndUnresolvable', reasons: ['x', 'y'] };
-    const plugins = [answers('A', { n3: no('a') }), answers('B', { n1: never })];
-    expect(filterNodes(plugins, web, empty('n1', 'n2', 'n3')).refusals).toEqual([
+    const plugins = [answers('A', { n3: rejected('a') }), answers('B', { n1: never })];
+    expect(filterNodes(plugins, web, emptyNodes('n1', 'n2', 'n3')).refusals).toEqual([
       { nodeName: 'n1', plugin: 'B', status: never },
-      { nodeName: 'n3', plugin: 'A', status: no('a') },
+      { nodeName: 'n3', plugin: 'A', status: rejected('a') },
     ]);
   });
 
   it('handles many nodes with arbitrary names (rules 1 and 2)', () => {
     const full = ['constructor', '10', '9', 'node-1'];
     const names = ['node-10', 'node-2', 'node', 'n', '1', '2', ...full, ...objectNames.slice(0, 6)];
-    const plugin = answers('A', Object.fromEntries(full.map((name) => [name, no(name)])));
-    const { feasible, refusals } = filterNodes([plugin], web, empty(...names));
+    const plugin = answers('A', Object.fromEntries(full.map((name) => [name, rejected(name)])));
+    const { feasible, refusals } = filterNodes([plugin], web, emptyNodes(...names));
     const left = names.filter((name) => !full.includes(name));
     expect(feasible.map(({ node }) => node.metadata?.name)).toEqual(left);
     expect(refusals.map(({ nodeName }) => nodeName)).toEqual(full);
@@ -44,14 +52,14 @@ export function checkFilter(): void {
 
   it('lists every feasible node, even in a large cluster (rule 2)', () => {
     attachCalls(() => ['filterNodes([], web, nodes), with 120 nodes']);
-    const { feasible } = filterNodes([], web, empty(...nameNodes(120)));
+    const { feasible } = filterNodes([], web, emptyNodes(...nodeNames(120)));
     expect(feasible.length, 'The number of feasible nodes').toBe(120);
   });
 
   it("goes by the status code, whatever the reasons and the plugin's weight (rule 1)", () => {
-    const plugin = { ...answers('A', { n1: no() }), weight: 0 };
-    expect(filterNodes([plugin], web, empty('n1')).refusals).toEqual([
-      { nodeName: 'n1', plugin: 'A', status: no() },
+    const plugin = { ...answers('A', { n1: rejected() }), weight: 0 };
+    expect(filterNodes([plugin], web, emptyNodes('n1')).refusals).toEqual([
+      { nodeName: 'n1', plugin: 'A', status: rejected() },
     ]);
   });
 
@@ -61,31 +69,34 @@ export function checkFilter(): void {
       name: 'Second',
       filter: (_pod, { node }) => {
         asked.push(node.metadata?.name ?? '');
-        return no('second');
+        return rejected('second');
       },
     };
-    const plugins = [answers('First', { n1: no('first') }), second];
-    const { refusals } = filterNodes(plugins, web, empty('n1', 'n2'));
+    const plugins = [answers('First', { n1: rejected('first') }), second];
+    const { refusals } = filterNodes(plugins, web, emptyNodes('n1', 'n2'));
     expect(asked, 'The nodes that the second plugin was called for').toEqual(['n2']);
     expect(refusals.map(({ plugin }) => plugin)).toEqual(['First', 'Second']);
   });
 
   it('treats a plugin with no filter as accepting every node (rule 2)', () => {
-    const nodes = empty('n1', 'n2');
+    const nodes = emptyNodes('n1', 'n2');
     const all = { feasible: nodes, refusals: [] };
-    expect(filterNodes([likes('Likes', {})], web, nodes)).toEqual(all);
+    expect(filterNodes([scorePlugin('Likes', {})], web, nodes)).toEqual(all);
     expect(filterNodes([], web, nodes), 'No plugins').toEqual(all);
-    const { feasible } = filterNodes([likes('Likes', {}), room(0)], web, nodes);
+    const { feasible } = filterNodes([scorePlugin('Likes', {}), podLimitPlugin(0)], web, nodes);
     expect(feasible, 'The next plugin rejects every node').toEqual([]);
-    expect(filterNodes([room(1)], web, []), 'No nodes').toEqual({ feasible: [], refusals: [] });
+    expect(filterNodes([podLimitPlugin(1)], web, []), 'No nodes').toEqual({
+      feasible: [],
+      refusals: [],
+    });
   });
 
   it('passes all the nodes to each plugin (rule 1)', () => {
     const seen: unknown[] = [];
-    const nodes = empty('n1', 'n2');
+    const nodes = emptyNodes('n1', 'n2');
     const filter: SchedulerPlugin['filter'] = (_pod, nodeInfo, nodeInfos) => {
       seen.push([nodeInfo, nodeInfos]);
-      return nodeInfo.node.metadata?.name === 'n1' ? no('not here') : fits;
+      return nodeInfo.node.metadata?.name === 'n1' ? rejected('not here') : fits;
     };
     filterNodes([{ name: 'A', filter }], web, nodes);
     expect(seen, 'The second and third arguments to `filter`').toEqual([

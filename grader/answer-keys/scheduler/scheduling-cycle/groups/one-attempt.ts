@@ -1,12 +1,12 @@
 import type { SchedulerPlugin } from 'course/kit';
 import { expect, it } from 'vitest';
-import { likes, nameNodes, pod, room } from '../objects.ts';
+import { nodeNames, pod, podLimitPlugin, scorePlugin } from '../objects.ts';
 import { placed, World } from '../world.ts';
 
 /** Checks that the next Pod gets a node, and counts there at once. */
 export function checkOneAttempt(): void {
   it('assumes the Pod on the best feasible node (rules 6 and 7)', () => {
-    const world = new World([room(1), likes('Likes', { n1: 100, n2: 10, n3: 50 })]);
+    const world = new World([podLimitPlugin(1), scorePlugin('Likes', { n1: 100, n2: 10, n3: 50 })]);
     world.addNodes('n1', 'n2', 'n3');
     world.changePod(pod('old', { nodeName: 'n1' }));
     world.addPods(0, 'web');
@@ -16,15 +16,15 @@ export function checkOneAttempt(): void {
   });
 
   it('finds the best node at the end of a long array (rules 5 and 6)', () => {
-    const world = new World([likes('LikesTheLast', { n120: 1 })]);
-    world.addNodes(...nameNodes(120));
+    const world = new World([scorePlugin('LikesTheLast', { n120: 1 })]);
+    world.addNodes(...nodeNames(120));
     world.addPods(0, 'web');
     expect(world.schedule(0)).toEqual(placed('web', 'n120'));
   });
 
   it('lets one plugin both filter and score (rule 6)', () => {
-    const both = { ...room(1), ...likes('FiltersAndLikesN2', { n2: 50 }) };
-    const world = new World([both, likes('LikesN1Less', { n1: 10 })]);
+    const both = { ...podLimitPlugin(1), ...scorePlugin('FiltersAndLikesN2', { n2: 50 }) };
+    const world = new World([both, scorePlugin('LikesN1Less', { n1: 10 })]);
     world.addNodes('n1', 'n2');
     world.addPods(0, 'web');
     expect(world.schedule(0)).toEqual(placed('web', 'n2'));
@@ -32,7 +32,7 @@ export function checkOneAttempt(): void {
 
   it('leaves all rejections to the plugins, and shows them every Pod on the node (rule 5)', () => {
     const deletionTimestamp = '2026-01-01T00:00:00Z';
-    const world = new World([room(1), likes('LikesN1', { n1: 100 })]);
+    const world = new World([podLimitPlugin(1), scorePlugin('LikesN1', { n1: 100 })]);
     world.addNodes('n1');
     const old = pod('old', { nodeName: 'n1' });
     world.changePod({ ...old, metadata: { ...old.metadata, deletionTimestamp } });
@@ -53,7 +53,7 @@ export function checkOneAttempt(): void {
   });
 
   it('counts an assumed Pod when placing the next one (rule 7)', () => {
-    const world = new World([room(1)]);
+    const world = new World([podLimitPlugin(1)]);
     world.addNodes('n1', 'n2');
     world.addPods(0, 'a', 'b');
     world.schedule(5);
@@ -79,7 +79,7 @@ export function checkOneAttempt(): void {
   });
 
   it('skips scoring if only one node is feasible (rule 6)', () => {
-    const world = new World([room(1), likes('Broken', { n1: 999, n2: 999 })]);
+    const world = new World([podLimitPlugin(1), scorePlugin('Broken', { n1: 999, n2: 999 })]);
     world.addNodes('n1', 'n2');
     world.changePod(pod('old', { nodeName: 'n1' }));
     world.addPods(0, 'web');
@@ -95,7 +95,7 @@ export function checkOneAttempt(): void {
         return feasible.map(() => 0);
       },
     };
-    const world = new World([room(1), counts]);
+    const world = new World([podLimitPlugin(1), counts]);
     world.addNodes('n1', 'n2', 'n3');
     world.changePod(pod('old', { nodeName: 'n1' }));
     world.addPods(0, 'web');
@@ -108,7 +108,7 @@ export function checkOneAttempt(): void {
       name: 'LikesFewPods',
       score: (_pod, feasible) => feasible.map(({ pods }) => 50 - 10 * pods.length),
     };
-    const world = new World([emptiest, likes('LikesN1', { n1: 1 })]);
+    const world = new World([emptiest, scorePlugin('LikesN1', { n1: 1 })]);
     world.addNodes('n1', 'n2');
     world.addPods(0, 'web', 'dev/web');
     expect([5, 5].map((now) => world.schedule(now))).toEqual([

@@ -1,6 +1,6 @@
 import { ApiError, apiResources, conflict, type SchedulerPlugin } from 'course/kit';
 import { expect, it } from 'vitest';
-import { fits, label, likes, no, pod, room } from '../objects.ts';
+import { fits, labelPlugin, pod, podLimitPlugin, rejected, scorePlugin } from '../objects.ts';
 import { failed, placed, thrownBy, unschedulable, World } from '../world.ts';
 
 /** Checks that a refused binding frees the node and brings the Pod back into the queue. */
@@ -16,7 +16,7 @@ export function checkRefusedBindings(): void {
   };
 
   it('frees the node and retries the Pod after its back-off (rule 13)', () => {
-    const world = new World([room(1)], refuseOnce());
+    const world = new World([podLimitPlugin(1)], refuseOnce());
     world.addNodes('n1');
     world.addPods(0, 'dev/a');
     world.schedule(0);
@@ -35,9 +35,11 @@ export function checkRefusedBindings(): void {
     const nodeName: SchedulerPlugin = {
       name: 'NodeName',
       filter: ({ spec }, { node }) =>
-        [undefined, '', node.metadata?.name].includes(spec?.nodeName) ? fits : no('Wrong node'),
+        [undefined, '', node.metadata?.name].includes(spec?.nodeName)
+          ? fits
+          : rejected('Wrong node'),
     };
-    const world = new World([nodeName, room(1)], refuseOnce());
+    const world = new World([nodeName, podLimitPlugin(1)], refuseOnce());
     world.addNodes('n1');
     world.addPods(0, 'a');
     world.schedule(0);
@@ -48,7 +50,7 @@ export function checkRefusedBindings(): void {
   });
 
   it('can pick the same node on the next attempt (rules 6 and 13)', () => {
-    const world = new World([likes('LikesN1', { n1: 100 })], refuseOnce());
+    const world = new World([scorePlugin('LikesN1', { n1: 100 })], refuseOnce());
     world.addNodes('n1', 'n2');
     world.addPods(0, 'a');
     world.schedule(0);
@@ -65,7 +67,7 @@ export function checkRefusedBindings(): void {
   });
 
   it("retries a Pod that didn't fit once the slot is freed (rule 13)", () => {
-    const world = new World([room(1)], refuseOnce());
+    const world = new World([podLimitPlugin(1)], refuseOnce());
     world.addNodes('n1');
     world.addPods(0, 'a', 'b');
     expect(world.schedule(2)).toEqual(placed('a', 'n1'));
@@ -75,7 +77,7 @@ export function checkRefusedBindings(): void {
   });
 
   it('counts each rejection as a failed attempt, so the back-off grows (rule 13)', () => {
-    const world = new World([label], taken);
+    const world = new World([labelPlugin], taken);
     world.addNodes('n1');
     world.addPods(0, 'a');
     for (const now of [0, 1000]) {
@@ -128,7 +130,7 @@ export function checkRefusedBindings(): void {
   });
 
   it('handles a Deployment that outgrows its cluster until a node is added', () => {
-    const world = new World([room(2)]);
+    const world = new World([podLimitPlugin(2)]);
     world.addNodes('n1');
     world.addPods(0, 'w1', 'w2', 'w3', 'w4');
     const full = '0/1 nodes are available: 1 Too many pods.';
@@ -155,7 +157,9 @@ export function checkRefusedBindings(): void {
   });
 
   it('handles another scheduler getting there first', () => {
-    const world = new World([room(1)], (name) => (name === 'a' ? taken(name) : undefined));
+    const world = new World([podLimitPlugin(1)], (name) =>
+      name === 'a' ? taken(name) : undefined,
+    );
     world.addNodes('n1');
     world.addPods(0, 'a');
     expect(world.schedule(1)).toEqual(placed('a', 'n1'));

@@ -2,12 +2,12 @@ import { type SchedulerPlugin, seededRandom } from 'course/kit';
 import { expect, it } from 'vitest';
 import { pickNode, scoreNodes } from '#exercise/scheduler/scheduling-cycle';
 import { attachCalls, callAll, runBeside } from '#suite';
-import { empty, likes, pod, room } from '../objects.ts';
+import { emptyNodes, pod, podLimitPlugin, scorePlugin } from '../objects.ts';
 
 /** Checks that the best node wins, and that chance decides among equal ones. */
 export function checkScoreAndPick(): void {
   const score = (plugins: SchedulerPlugin[], ...names: string[]) =>
-    scoreNodes(plugins, pod('web'), empty(...names), empty(...names, 'full'));
+    scoreNodes(plugins, pod('web'), emptyNodes(...names), emptyNodes(...names, 'full'));
   const listScores = (scores: Record<string, number>) =>
     Object.entries(scores).map(([nodeName, each]) => ({ nodeName, score: each }));
   const pick = (scores: Record<string, number>, by = 1) =>
@@ -20,13 +20,21 @@ export function checkScoreAndPick(): void {
   };
 
   it('sums the weighted scores from all plugins (rule 3)', () => {
-    const plugins = [likes('A', { n1: 10, n2: 100 }, 3), room(1), likes('B', { n1: 7 }, 2)];
+    const plugins = [
+      scorePlugin('A', { n1: 10, n2: 100 }, 3),
+      podLimitPlugin(1),
+      scorePlugin('B', { n1: 7 }, 2),
+    ];
     expect(score(plugins, 'n1', 'n2', 'n3')).toEqual(listScores({ n1: 44, n2: 300, n3: 0 }));
   });
 
   it('defaults the weight to 1, and respects a weight of 0 (rule 3)', () => {
-    expect(score([likes('A', { n1: 10 })], 'n1'), 'No weight').toEqual(listScores({ n1: 10 }));
-    expect(score([likes('A', { n1: 10 }, 0)], 'n1'), 'Weight 0').toEqual(listScores({ n1: 0 }));
+    expect(score([scorePlugin('A', { n1: 10 })], 'n1'), 'No weight').toEqual(
+      listScores({ n1: 10 }),
+    );
+    expect(score([scorePlugin('A', { n1: 10 }, 0)], 'n1'), 'Weight 0').toEqual(
+      listScores({ n1: 0 }),
+    );
   });
 
   it("returns the scores in node order, whatever the nodes' names (rule 3)", () => {
@@ -53,7 +61,7 @@ export function checkScoreAndPick(): void {
   });
 
   it('scores every node 0 if no plugin has a score function (rule 3)', () => {
-    expect(score([room(1)], 'n1', 'n2')).toEqual(listScores({ n1: 0, n2: 0 }));
+    expect(score([podLimitPlugin(1)], 'n1', 'n2')).toEqual(listScores({ n1: 0, n2: 0 }));
   });
 
   it('has each plugin score the feasible nodes, and passes it all the nodes (rule 3)', () => {
@@ -67,7 +75,7 @@ export function checkScoreAndPick(): void {
     };
     score([plugin], 'n1', 'n2');
     expect(seen, 'The second and third arguments to `score`').toEqual([
-      [empty('n1', 'n2'), empty('n1', 'n2', 'full')],
+      [emptyNodes('n1', 'n2'), emptyNodes('n1', 'n2', 'full')],
     ]);
   });
 
