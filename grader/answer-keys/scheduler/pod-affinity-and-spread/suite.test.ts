@@ -4,8 +4,8 @@ import { testAffinity } from './groups/affinity.ts';
 import { testAntiAffinity } from './groups/anti-affinity.ts';
 import { testAntiAffinityOfOthers } from './groups/anti-affinity-of-others.ts';
 import { testFirstPod } from './groups/first-pod.ts';
+import { testSpreadCounting } from './groups/spread-counting.ts';
 import { testSpreading } from './groups/spreading.ts';
-import { testSpreadCounting } from './groups/what-counts.ts';
 
 describe('Affinity', testAffinity);
 describe('The first Pod', testFirstPod);

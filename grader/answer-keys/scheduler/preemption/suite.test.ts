@@ -1,7 +1,7 @@
 // @seed 1175856329
 import { describe } from 'vitest';
-import { testNodeChoice } from './groups/choice.ts';
-import { testEligibility } from './groups/permission.ts';
+import { testEligibility } from './groups/eligibility.ts';
+import { testNodeChoice } from './groups/node-choice.ts';
 import { testProtection } from './groups/protection.ts';
 import { testVictims } from './groups/victims.ts';
 

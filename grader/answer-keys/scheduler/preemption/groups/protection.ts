@@ -5,8 +5,8 @@ import { casesOf } from '#cases';
 import { findProtected } from '#exercise/scheduler/preemption';
 import { namespaces, oneOf } from '#lifelike';
 import { attachCalls, batch, copyBack, runBeside } from '#suite';
-import { podVariants } from '../kinds-of-pods.ts';
 import { budget, inNamespace, labeledPod, nameOf } from '../objects.ts';
+import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
 /** Tests which Pods are protected by disruption budgets. */

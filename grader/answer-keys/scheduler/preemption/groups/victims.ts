@@ -5,7 +5,6 @@ import { casesOf } from '#cases';
 import { type Candidate, type Fits, selectVictims } from '#exercise/scheduler/preemption';
 import { oneOf } from '#lifelike';
 import { attachCalls, batch, copyBack, runBeside } from '#suite';
-import { podVariants } from '../kinds-of-pods.ts';
 import {
   asTerminating,
   budget,
@@ -18,6 +17,7 @@ import {
   startedPod,
   summarize,
 } from '../objects.ts';
+import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
 /** Tests which Pods on a node are selected as victims. */

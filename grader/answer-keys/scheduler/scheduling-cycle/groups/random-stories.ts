@@ -2,7 +2,7 @@ import { ApiError } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Scheduler as Reference } from '#reference/scheduler/scheduling-cycle';
-import { anyScenario, applyStep, plugins, type Scenario } from '../stories.ts';
+import { anyScenario, applyStep, plugins, type Scenario } from '../scenarios.ts';
 import { World } from '../world.ts';
 
 /** Finds what the fixed cases have missed. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { mayPreempt } from '#exercise/scheduler/preemption';
 import { copyBack } from '#suite';
-import { podVariants } from '../kinds-of-pods.ts';
 import { asTerminating, nodeInfo, pod, preemptedPod } from '../objects.ts';
+import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
 /** Tests when a Pod is eligible to preempt others. */

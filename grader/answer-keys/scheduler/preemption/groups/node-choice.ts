@@ -5,8 +5,8 @@ import { casesOf } from '#cases';
 import { type Candidate, pickNode } from '#exercise/scheduler/preemption';
 import { oneOf } from '#lifelike';
 import { attachCalls, batch, copyBack } from '#suite';
-import { podVariants } from '../kinds-of-pods.ts';
 import { candidate, pod, startedPod } from '../objects.ts';
+import { podVariants } from '../pod-variants.ts';
 import { expectEach } from './expect-each.ts';
 
 /** Tests which candidate node is picked for preemption. */
