@@ -15,8 +15,8 @@ import {
 const pods = { group: '', resource: 'pods', kind: 'Pod' };
 const deployments = { group: 'apps', resource: 'deployments', kind: 'Deployment' };
 
-// Wordings, codes and reasons: apimachinery v0.32 pkg/api/errors/errors.go.
-describe('an error of the API', () => {
+// Upstream: apimachinery v0.32 pkg/api/errors/errors.go, for the messages, codes and reasons.
+describe('ApiError', () => {
   it.each([
     [notFound(pods, 'web'), 404, 'NotFound', 'pods "web" not found'],
     [notFound(deployments, 'web'), 404, 'NotFound', 'deployments.apps "web" not found'],
@@ -48,13 +48,13 @@ describe('an error of the API', () => {
       'MethodNotAllowed',
       'get is not supported on resources of kind "deployments.apps"',
     ],
-  ])('says what kubectl prints: %s', (error, code, reason, message) => {
+  ])("matches upstream's code, reason and message: %s", (error, code, reason, message) => {
     expect(error.code).toBe(code);
     expect(error.reason).toBe(reason);
     expect(error.message).toBe(message);
   });
 
-  it('carries the body that the apiserver sends', () => {
+  it('contains the Status body that the apiserver sends', () => {
     expect(notFound(deployments, 'web').status).toEqual({
       apiVersion: 'v1',
       kind: 'Status',
@@ -67,7 +67,7 @@ describe('an error of the API', () => {
     });
   });
 
-  it('keeps its code and reason when only its data is carried over', () => {
+  it('keeps its code and reason when only its own fields are copied', () => {
     const original = conflict(pods, 'web');
     const copy: ApiError = Object.create(ApiError.prototype);
     Object.assign(copy, { status: original.status });
@@ -75,7 +75,7 @@ describe('an error of the API', () => {
   });
 });
 
-describe('an invalid object', () => {
+describe('invalid', () => {
   const negative = {
     type: 'FieldValueInvalid',
     field: 'spec.replicas',
@@ -84,13 +84,13 @@ describe('an invalid object', () => {
   } as const;
   const missing = { type: 'FieldValueRequired', field: 'metadata.name', detail: '' } as const;
 
-  it('names the field when one is wrong', () => {
+  it('reports a single invalid field', () => {
     expect(invalid(deployments, 'web', [negative]).message).toBe(
       'Deployment.apps "web" is invalid: spec.replicas: Invalid value: -1: must be greater than or equal to 0',
     );
   });
 
-  it('names every field when several are wrong, each once', () => {
+  it('lists several invalid fields without duplicates', () => {
     const error = invalid(pods, 'web', [negative, missing, negative]);
     expect(error.message).toBe(
       'Pod "web" is invalid: [spec.replicas: Invalid value: -1: must be greater than or equal to 0, metadata.name: Required value]',
@@ -105,7 +105,7 @@ describe('an invalid object', () => {
     ]);
   });
 
-  it('quotes a text value', () => {
+  it('quotes string values', () => {
     const error = {
       type: 'FieldValueNotSupported',
       field: 'spec.type',
@@ -117,7 +117,7 @@ describe('an invalid object', () => {
     );
   });
 
-  it('can be told without fields', () => {
+  it('accepts an empty list of field errors', () => {
     expect(invalid(pods, 'web', []).message).toBe('Pod "web" is invalid');
   });
 });

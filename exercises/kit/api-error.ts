@@ -56,17 +56,23 @@ export class ApiError extends Error {
 
 /** Returns a 404 error: `deployments.apps "web" not found`. */
 export function notFound(resource: GroupResource, name: string): ApiError {
-  return makeError(404, 'NotFound', resource, name, `${nameObject(resource, name)} not found`);
+  return createError(
+    404,
+    'NotFound',
+    resource,
+    name,
+    `${formatObjectName(resource, name)} not found`,
+  );
 }
 
 /** Returns the 409 error for a create: `pods "web" already exists`. */
 export function alreadyExists(resource: GroupResource, name: string): ApiError {
-  return makeError(
+  return createError(
     409,
     'AlreadyExists',
     resource,
     name,
-    `${nameObject(resource, name)} already exists`,
+    `${formatObjectName(resource, name)} already exists`,
   );
 }
 
@@ -76,8 +82,8 @@ export const objectModified =
 
 /** Returns the 409 error for a stale write: `Operation cannot be fulfilled on pods "web": <why>`. */
 export function conflict(resource: GroupResource, name: string, why = objectModified): ApiError {
-  const message = `Operation cannot be fulfilled on ${nameObject(resource, name)}: ${why}`;
-  return makeError(409, 'Conflict', resource, name, message);
+  const message = `Operation cannot be fulfilled on ${formatObjectName(resource, name)}: ${why}`;
+  return createError(409, 'Conflict', resource, name, message);
 }
 
 /** Returns a 410 error for a compacted revision: `too old resource version: 3 (7)`. */
@@ -105,10 +111,12 @@ export function invalid(kind: GroupKind, name: string, errors: readonly FieldErr
 /** Returns a 403 error: `pods "web" is forbidden: <why>`. Omits an empty name, or an empty resource (for a path). */
 export function forbidden(resource: GroupResource, name: string, why: string): ApiError {
   const subject =
-    name === '' ? groupQualified(resource.resource, resource.group) : nameObject(resource, name);
+    name === ''
+      ? groupQualified(resource.resource, resource.group)
+      : formatObjectName(resource, name);
   const message =
     resource.resource === '' ? `forbidden: ${why}` : `${subject} is forbidden: ${why}`;
-  return makeError(403, 'Forbidden', resource, name, message);
+  return createError(403, 'Forbidden', resource, name, message);
 }
 
 /** Returns a 401 error. The apiserver says only `Unauthorized`, to avoid revealing why authentication failed. */
@@ -125,10 +133,10 @@ export function badRequest(message: string): ApiError {
 export function methodNotSupported(resource: GroupResource, action: string): ApiError {
   const kind = groupQualified(resource.resource, resource.group);
   const message = `${action} is not supported on resources of kind ${quote(kind)}`;
-  return makeError(405, 'MethodNotAllowed', resource, '', message);
+  return createError(405, 'MethodNotAllowed', resource, '', message);
 }
 
-function makeError(
+function createError(
   code: number,
   reason: string,
   { group, resource }: GroupResource,
@@ -143,12 +151,12 @@ function makeError(
   return new ApiError({ code, reason, message, details });
 }
 
-function nameObject({ group, resource }: GroupResource, name: string): string {
+function formatObjectName({ group, resource }: GroupResource, name: string): string {
   return `${groupQualified(resource, group)} ${quote(name)}`;
 }
 
-function groupQualified(word: string, group: string): string {
-  return group === '' ? word : `${word}.${group}`;
+function groupQualified(name: string, group: string): string {
+  return group === '' ? name : `${name}.${group}`;
 }
 
 function groupDetail(group: string): { group?: string } {

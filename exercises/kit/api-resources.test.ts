@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { apiResources } from './api-resources.ts';
 
-it('every resource stands under its own name, which is the plural of its kind', () => {
+it('keys every resource by its name, which is the plural of its kind', () => {
   for (const [name, { resource, kind }] of Object.entries(apiResources)) {
     expect(resource).toBe(name);
     const lower = kind.toLowerCase();
@@ -10,7 +10,7 @@ it('every resource stands under its own name, which is the plural of its kind', 
   }
 });
 
-it('knows where a kind stands in the API', () => {
+it("records each resource's group, version and scope", () => {
   expect(apiResources.deployments).toEqual({
     resource: 'deployments',
     group: 'apps',

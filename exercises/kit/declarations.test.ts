@@ -21,7 +21,8 @@ const compiler = join(
   dirname(createRequire(import.meta.url).resolve('typescript/package.json')),
   'bin/tsc',
 );
-// A learner's workspace: nothing installed in it nor above it. skipLibCheck is off to see mistakes in the types as well.
+// The config of a learner's workspace, with no packages installed in or above it. skipLibCheck is
+// off so that errors in the kit's types show up too.
 const tsconfig = {
   compilerOptions: {
     target: 'es2023',
@@ -38,19 +39,21 @@ const tsconfig = {
 };
 
 let workspace: string;
-const types = () => join(workspace, '.course', 'types');
+const typesDir = () => join(workspace, '.course', 'types');
 const typeFiles = () =>
-  readdirSync(types(), { recursive: true, encoding: 'utf8' }).map((name) => join(types(), name));
+  readdirSync(typesDir(), { recursive: true, encoding: 'utf8' }).map((name) =>
+    join(typesDir(), name),
+  );
 
 beforeAll(() => {
   workspace = mkdtempSync(join(tmpdir(), 'course-kit-types-'));
-  buildKitTypes(types());
+  buildKitTypes(typesDir());
   writeFileSync(join(workspace, 'tsconfig.json'), JSON.stringify(tsconfig));
 });
 
 afterAll(() => rmSync(workspace, { recursive: true }));
 
-/** What the compiler says about the workspace; empty when all is well. */
+/** Returns the compiler's errors for the workspace, or '' if there are none. */
 function typeErrors(): string {
   try {
     return execFileSync(process.execPath, [compiler, '-p', workspace], { encoding: 'utf8' });
@@ -64,7 +67,7 @@ function write(file: string, text: string): void {
   writeFileSync(join(workspace, file), text);
 }
 
-describe('a workspace without any installation', () => {
+describe('a workspace with no packages installed', () => {
   it('type-checks every stub', () => {
     for (const { dir, file } of readCatalog(root)) {
       mkdirSync(dirname(join(workspace, file)), { recursive: true });
@@ -74,7 +77,7 @@ describe('a workspace without any installation', () => {
     expect(typeErrors()).toBe('');
   });
 
-  it('knows the kit, the API and what is at hand at run time', () => {
+  it('has types for the kit, the Kubernetes API and the runtime globals', () => {
     write(
       'mine/uses-the-kit.ts',
       `import { ApiError, type Client, conflict, apiResources, parseQuantity, type Pod, type EndpointPort, type ResourceRule, type SelfSubjectRulesReview } from 'course/kit';
@@ -95,7 +98,7 @@ describe('a workspace without any installation', () => {
     expect(typeErrors()).toBe('');
   });
 
-  it('is told of a mistake', () => {
+  it('reports type errors', () => {
     write(
       'mine/mistaken.ts',
       `import { type Client, type Pod } from 'course/kit';
@@ -112,7 +115,7 @@ describe('a workspace without any installation', () => {
   });
 });
 
-describe('the types of the kit', () => {
+describe("the kit's declaration files", () => {
   it('import only each other', () => {
     const imports = typeFiles()
       .filter((file) => file.endsWith('.d.ts'))

@@ -6,20 +6,20 @@ import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { workspaceGlobals } from './workspace-globals.ts';
 
-const here = dirname(fileURLToPath(import.meta.url));
-const { resolve: find } = createRequire(import.meta.url);
-const upstream = dirname(find('kubernetes-types/package.json'));
+const kitDir = dirname(fileURLToPath(import.meta.url));
+const { resolve: resolveModule } = createRequire(import.meta.url);
+const upstreamDir = dirname(resolveModule('kubernetes-types/package.json'));
 
 /**
  * Writes the kit's types to `outDir`: index.d.ts and its dependencies. All imports are relative, so a workspace can map
  * `course/kit` to them without installing anything. `kit` is the kit's source directory. Throws Error if the kit doesn't
  * type-check.
  */
-export function buildKitTypes(outDir: string, kit = here): void {
+export function buildKitTypes(outDir: string, kit = kitDir): void {
   emitDeclarations(outDir, kit);
-  const modules = declarationFiles(outDir).flatMap((file) => rewrite(file, outDir));
+  const modules = listDeclarationFiles(outDir).flatMap((file) => rewriteImports(file, outDir));
   for (const module of withImports(modules)) copyUpstream(module, outDir);
-  copyFileSync(join(upstream, 'package.json'), join(outDir, 'kubernetes-types', 'package.json'));
+  copyFileSync(join(upstreamDir, 'package.json'), join(outDir, 'kubernetes-types', 'package.json'));
   addGlobals(outDir);
 }
 
@@ -34,7 +34,7 @@ const compilerOptions = [
 ].flat();
 
 function emitDeclarations(outDir: string, kit: string): void {
-  const compiler = join(dirname(find('typescript/package.json')), 'bin', 'tsc');
+  const compiler = join(dirname(resolveModule('typescript/package.json')), 'bin', 'tsc');
   const args = [
     compiler,
     join(kit, 'index.ts'),
@@ -52,7 +52,7 @@ function emitDeclarations(outDir: string, kit: string): void {
   }
 }
 
-function declarationFiles(dir: string): string[] {
+function listDeclarationFiles(dir: string): string[] {
   return readdirSync(dir, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.d.ts'))
     .map((file) => join(dir, file));
@@ -62,12 +62,12 @@ const upstreamImport = /(?<=from ['"])kubernetes-types\/([\w/]+)(?=['"])/g;
 const kitImport = /(from ['"]\.[^'"]*)\.ts(?=['"])/g;
 
 /** Makes the imports in one of the kit's own files relative, and returns the upstream modules it imports. */
-function rewrite(file: string, outDir: string): string[] {
+function rewriteImports(file: string, outDir: string): string[] {
   const text = readFileSync(file, 'utf8');
-  const up = relative(dirname(file), outDir).split(sep).join('/') || '.';
+  const pathToRoot = relative(dirname(file), outDir).split(sep).join('/') || '.';
   const rewritten = text
     .replace(kitImport, '$1.js')
-    .replace(upstreamImport, (_, module) => `${up}/kubernetes-types/${module}.js`);
+    .replace(upstreamImport, (_, module) => `${pathToRoot}/kubernetes-types/${module}.js`);
   writeFileSync(file, rewritten);
   return Array.from(text.matchAll(upstreamImport), ([, module]) => module!);
 }
@@ -82,7 +82,7 @@ function withImports(modules: readonly string[]): Set<string> {
 const relativeImport = /(?<=from ")(\.[^"]+)(?=")/g;
 
 function upstreamImports(module: string): string[] {
-  const imports = upstreamText(module).matchAll(relativeImport);
+  const imports = readUpstream(module).matchAll(relativeImport);
   return Array.from(imports, ([path]) => join(dirname(module), path).split(sep).join('/'));
 }
 
@@ -93,16 +93,16 @@ const repeatedComments =
 function copyUpstream(module: string, outDir: string): void {
   const target = join(outDir, 'kubernetes-types', `${module}.d.ts`);
   mkdirSync(dirname(target), { recursive: true });
-  const text = upstreamText(module).replace(relativeImport, '$1.js').replace(repeatedComments, '');
-  writeFileSync(target, origin + text);
+  const text = readUpstream(module).replace(relativeImport, '$1.js').replace(repeatedComments, '');
+  writeFileSync(target, attribution + text);
 }
 
-const origin = `// From the package kubernetes-types (Apache-2.0).
+const attribution = `// From the package kubernetes-types (Apache-2.0).
 // Changed: imports end in .js; the comments of apiVersion and kind are left out.
 `;
 
-function upstreamText(module: string): string {
-  return readFileSync(join(upstream, `${module}.d.ts`), 'utf8');
+function readUpstream(module: string): string {
+  return readFileSync(join(upstreamDir, `${module}.d.ts`), 'utf8');
 }
 
 function addGlobals(outDir: string): void {

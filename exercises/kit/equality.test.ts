@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { deepEqual } from './equality.ts';
 
-describe('two parts of API objects', () => {
-  // Where Go's cases have a JSON form: deep_equal_test.go, TestEqualities, column deepEqual.
+describe('deepEqual', () => {
+  // Upstream: deep_equal_test.go, TestEqualities, column deepEqual (the cases that JSON can
+  // express).
   it.each([
     ['foo', 'foo', true],
     ['foo', 'fo', false],
@@ -23,34 +24,34 @@ describe('two parts of API objects', () => {
     expect(deepEqual(b, a)).toBe(same);
   });
 
-  it('are the same in any order of fields, not of entries', () => {
+  it('ignores key order but not array order', () => {
     expect(deepEqual({ a: 1, b: { c: 2, d: 3 } }, { b: { d: 3, c: 2 }, a: 1 })).toBe(true);
     expect(deepEqual([1, 2], [2, 1])).toBe(false);
   });
 
-  it('are the same with no labels and with an empty map of labels', () => {
+  it('treats an empty map of labels or requests as absent', () => {
     expect(deepEqual({ metadata: { labels: {} } }, { metadata: {} })).toBe(true);
     expect(deepEqual({ requests: {} }, {})).toBe(true);
   });
 
-  it('differ when only one has a selector that selects everything', () => {
+  it('distinguishes an empty selector or volume source from an absent one', () => {
     expect(deepEqual({ namespaceSelector: {} }, {})).toBe(false);
     expect(deepEqual({ emptyDir: {} }, {})).toBe(false);
   });
 
-  it('differ in type though they look alike', () => {
+  it("doesn't coerce types", () => {
     expect(deepEqual(1, '1')).toBe(false);
     expect(deepEqual(0, false)).toBe(false);
     expect(deepEqual([], '')).toBe(false);
     expect(deepEqual(['a'], { 0: 'a' })).toBe(false);
   });
 
-  it('are not fooled by names that every object has', () => {
+  it('ignores inherited properties', () => {
     expect(deepEqual({ constructor: Object }, {})).toBe(false);
     expect(deepEqual({ a: 1 }, JSON.parse('{"a": 1, "__proto__": "x"}'))).toBe(false);
   });
 
-  it('may hold numbers of any size and bytes', () => {
+  it('supports bigints and byte arrays', () => {
     expect(deepEqual(2n ** 70n, 2n ** 70n)).toBe(true);
     expect(deepEqual(new Uint8Array([1, 2]), new Uint8Array([1, 2]))).toBe(true);
     expect(deepEqual(new Uint8Array([1, 2]), new Uint8Array([1, 3]))).toBe(false);

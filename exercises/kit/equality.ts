@@ -30,20 +30,20 @@ const mapFields = new Set([
  * Upstream: apimachinery third_party/forked/golang/reflect/deep_equal.go (Semantic.DeepEqual).
  */
 export function deepEqual(a: unknown, b: unknown): boolean {
-  return isFieldSame('', a, b);
+  return isFieldEqual('', a, b);
 }
 
-function isFieldSame(name: string, a: unknown, b: unknown): boolean {
-  if (isNothing(name, a) || isNothing(name, b)) return isNothing(name, a) && isNothing(name, b);
+function isFieldEqual(name: string, a: unknown, b: unknown): boolean {
+  if (isEmpty(name, a) || isEmpty(name, b)) return isEmpty(name, a) && isEmpty(name, b);
   if (typeof a !== 'object' || typeof b !== 'object') return a === b;
-  if (isList(a) || isList(b)) return isList(a) && isList(b) && areListsSame(a, b);
-  return areFieldsSame(a as Fields, b as Fields);
+  if (isList(a) || isList(b)) return isList(a) && isList(b) && areListsEqual(a, b);
+  return areFieldsEqual(a as Fields, b as Fields);
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 type List = readonly unknown[] | Uint8Array;
 
-function isNothing(name: string, value: unknown): boolean {
+function isEmpty(name: string, value: unknown): boolean {
   if (value === undefined || value === null) return true;
   if (typeof value !== 'object') return false;
   if (isList(value)) return value.length === 0;
@@ -54,20 +54,20 @@ function isList(value: unknown): value is List {
   return Array.isArray(value) || value instanceof Uint8Array;
 }
 
-function areListsSame(a: List, b: List): boolean {
+function areListsEqual(a: List, b: List): boolean {
   return (
-    a.length === b.length && a.every((item: unknown, i: number) => isFieldSame('', item, b[i]))
+    a.length === b.length && a.every((item: unknown, i: number) => isFieldEqual('', item, b[i]))
   );
 }
 
-function areFieldsSame(a: Fields, b: Fields): boolean {
+function areFieldsEqual(a: Fields, b: Fields): boolean {
   return (
-    Object.keys(a).every((name) => isFieldSame(name, a[name], field(b, name))) &&
-    Object.keys(b).every((name) => Object.hasOwn(a, name) || isNothing(name, b[name]))
+    Object.keys(a).every((name) => isFieldEqual(name, a[name], getOwn(b, name))) &&
+    Object.keys(b).every((name) => Object.hasOwn(a, name) || isEmpty(name, b[name]))
   );
 }
 
 /** Reads own properties only, because a label may be named `constructor`. */
-function field(object: Fields, name: string): unknown {
+function getOwn(object: Fields, name: string): unknown {
   return Object.hasOwn(object, name) ? object[name] : undefined;
 }

@@ -29,18 +29,18 @@ export function answerRange(
 ): RangeResponse {
   const count = found.length;
   if (countOnly) return { revision, kvs: [], count, more: false };
-  const sorted = [...found].sort(orders.key);
+  const sorted = [...found].sort(comparators.key);
   if (sort) {
-    const ascending = orders[sort.target];
+    const ascending = comparators[sort.target];
     sorted.sort(sort.order === 'ascend' ? ascending : (a, b) => ascending(b, a));
   }
-  const cut = limit ? sorted.slice(0, limit) : sorted;
+  const limited = limit ? sorted.slice(0, limit) : sorted;
   // Drop the values last, because sorting by value needs them.
-  const kvs = keysOnly ? cut.map((kv) => ({ ...kv, value: '' })) : cut;
+  const kvs = keysOnly ? limited.map((kv) => ({ ...kv, value: '' })) : limited;
   return { revision, kvs, count, more: kvs.length < count };
 }
 
-const orders: Record<SortTarget, (a: KeyValue, b: KeyValue) => number> = {
+const comparators: Record<SortTarget, (a: KeyValue, b: KeyValue) => number> = {
   key: (a, b) => compareBytes(a.key, b.key),
   version: (a, b) => a.version - b.version,
   create: (a, b) => a.createRevision - b.createRevision,

@@ -19,11 +19,11 @@ const maxOps = 128;
  */
 export function conditionHolds(compare: Compare, kv?: KeyValue): boolean {
   if (compare.target === 'value')
-    return kv !== undefined && fits(compareBytes(kv.value, compare.than), compare.result);
-  return fits(numberOf(compare.target, kv) - compare.than, compare.result);
+    return kv !== undefined && satisfies(compareBytes(kv.value, compare.than), compare.result);
+  return satisfies(getTargetValue(compare.target, kv) - compare.than, compare.result);
 }
 
-function fits(difference: number, result: Compare['result']): boolean {
+function satisfies(difference: number, result: Compare['result']): boolean {
   switch (result) {
     case '=':
       return difference === 0;
@@ -36,7 +36,7 @@ function fits(difference: number, result: Compare['result']): boolean {
   }
 }
 
-function numberOf(target: Exclude<Compare['target'], 'value'>, kv?: KeyValue): number {
+function getTargetValue(target: Exclude<Compare['target'], 'value'>, kv?: KeyValue): number {
   if (!kv) return 0;
   switch (target) {
     case 'version':
@@ -56,8 +56,8 @@ function numberOf(target: Exclude<Compare['target'], 'value'>, kv?: KeyValue): n
  * Upstream: etcd 3.4, etcdserver/api/v3rpc/key.go, checkTxnRequest and checkIntervals.
  */
 export function checkTxnRequest({ compare, success, failure }: TxnRequest): void {
-  const longest = Math.max(compare.length, success.length, failure.length);
-  if (longest > maxOps) throw new EtcdError('TooManyOps');
+  const maxLength = Math.max(compare.length, success.length, failure.length);
+  if (maxLength > maxOps) throw new EtcdError('TooManyOps');
   const all = [...compare, ...success, ...failure];
   if (all.some(({ key }) => key === '')) throw new EtcdError('EmptyKey');
   if (writesTwice(success) || writesTwice(failure)) throw new EtcdError('DuplicateKey');

@@ -10,45 +10,51 @@ import {
 } from '#scene';
 
 const exercise = 'etcd/watch';
-const you = 'your hub';
+const learnerPartName = 'your hub';
 const clusterDrain = 'WatchHub.drain';
-const tooLate = 'too far behind';
+const tooFarBehind = 'too far behind';
 
-/** Three watchers follow a key, each with the options of one step. Then two of them end. */
+/**
+ * Shows three watchers following a key, each with the options from one step. Then one is canceled
+ * and another falls behind a compaction.
+ */
 export const scene: Scene = {
   listens: { [exercise]: [clusterDrain] },
-  standalone: alone,
-  play: async (stage) => (await alone(stage)) ?? watchInCluster(stage),
+  standalone: playStandalone,
+  play: async (stage) => (await playStandalone(stage)) ?? watchInCluster(stage),
 };
 
-async function alone(stage: StandaloneStage): Promise<Mismatch | undefined> {
-  const board = new Board(stage, exercise, [{ name: 'store' }, { name: you, mine: true }]);
+async function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefined> {
+  const board = new Board(stage, exercise, [
+    { name: 'store' },
+    { name: learnerPartName, mine: true },
+  ]);
   const [first, second, third] = [1, 2, 3].map((n) => new Watcher(board, `watcher ${n}`)) as [
     Watcher,
     Watcher,
     Watcher,
   ];
-  await change(board, ['a', 'v']);
+  await applyChanges(board, ['a', 'v']);
   return board.play([
-    () => watchWhatComes(board, first),
+    () => watchNewChanges(board, first),
     () => replay(board, second),
     () => filter(board, third),
     () => cancel(board, third),
-    () => comeTooLate(board, first),
+    () => fallBehind(board, first),
   ]);
 }
 
-async function watchWhatComes(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
+async function watchNewChanges(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
   await board.stage.step(
     'Step 1: Watcher 1 starts watching the key a after revision 2. Then a and b change.',
     'etcdctl watch a',
   );
   await watcher.start();
   const rule = 'each new change to a, exactly once (step 1)';
-  await change(board, ['a', 'w'], ['b', 'w'], ['a', 'x']);
+  await applyChanges(board, ['a', 'w'], ['b', 'w'], ['a', 'x']);
   const mismatch = await watcher.drain(rule, ['3: a=w', '5: a=x']);
   if (mismatch) return mismatch;
-  await change(board, ['a', 'y']);
+  await applyChanges(board, ['a', 'y']);
   return watcher.drain(rule, ['6: a=y']);
 }
 
@@ -69,7 +75,7 @@ async function filter(board: Board, watcher: Watcher): Promise<Mismatch | undefi
     'etcdctl put a z; etcdctl del a',
   );
   await watcher.start({ filters: ['noput'], prevKv: true });
-  await change(board, ['a', 'z'], ['a']);
+  await applyChanges(board, ['a', 'z'], ['a']);
   return watcher.drain('only the deletion, with the previous value (step 3)', ['8: del a, was z']);
 }
 
@@ -79,41 +85,45 @@ async function cancel(board: Board, watcher: Watcher): Promise<Mismatch | undefi
     'etcdctl put a v; etcdctl del a',
   );
   await board.call('hub.cancel', watcher.id);
-  await change(board, ['a', 'v'], ['a']);
+  await applyChanges(board, ['a', 'v'], ['a']);
   return watcher.drain('no events after cancel (step 4)', []);
 }
 
-async function comeTooLate(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
+async function fallBehind(board: Board, watcher: Watcher): Promise<Mismatch | undefined> {
   board.remove('watcher 3');
   await board.stage.step(
     'Watcher 1 still needs revision 7, but the store is compacted at revision 8.',
     'etcdctl compaction 8',
   );
   await board.call('store.compact', 8);
-  await change(board);
-  return watcher.drain('watcher 1 to learn that it is too far behind (step 4)', [tooLate]);
+  await applyChanges(board);
+  return watcher.drain('watcher 1 to learn that it is too far behind (step 4)', [tooFarBehind]);
 }
 
-/** Makes changes in the store, and draws its history. One without a value is a deletion. */
-async function change(board: Board, ...changes: [key: string, value?: string][]): Promise<void> {
+/** Applies changes to the store and draws its history. A change without a value is a deletion. */
+async function applyChanges(
+  board: Board,
+  ...changes: [key: string, value?: string][]
+): Promise<void> {
   for (const [key, value] of changes)
     await (value ? board.call('store.put', key, value) : board.call('store.deleteRange', key));
-  const { value: gone = 0 } = await board.call<number>('store.compactRevision');
+  const { value: compactRevision = 0 } = await board.call<number>('store.compactRevision');
   const history = formatEach(
-    await board.call<KeyValueEvent[]>('store.changes', gone + 1),
-    tellEvent,
+    await board.call<KeyValueEvent[]>('store.changes', compactRevision + 1),
+    formatEvent,
   );
   const items = history.map((text) => ({ text }));
-  const forgotten = gone > 0 ? [{ text: `up to ${gone}`, state: 'gone' as const }] : [];
-  board.set({ name: 'store', items: [...forgotten, ...items] });
+  const compacted =
+    compactRevision > 0 ? [{ text: `up to ${compactRevision}`, state: 'gone' as const }] : [];
+  board.set({ name: 'store', items: [...compacted, ...items] });
 }
 
-/** A row of the picture, with all that one watcher has got. */
+/** A watcher's row in the picture, with everything that it has received. */
 class Watcher {
   id: number | undefined;
   readonly #board: Board;
   readonly #name: string;
-  readonly #got: string[] = [];
+  readonly #received: string[] = [];
 
   constructor(board: Board, name: string) {
     this.#board = board;
@@ -125,18 +135,22 @@ class Watcher {
     this.#board.set({ name: this.#name, note: 'watches a' });
   }
 
-  async drain(rule: string, news: readonly string[]): Promise<Mismatch | undefined> {
+  async drain(rule: string, expectedEvents: readonly string[]): Promise<Mismatch | undefined> {
     const answer = await this.#board.call<WatchResponse[]>('hub.drain', this.id);
-    const told = formatEach(answer, tellResponse);
-    const wanted = [...this.#got, ...news];
-    this.#got.push(...told);
+    const drained = formatEach(answer, formatResponse);
+    const wanted = [...this.#received, ...expectedEvents];
+    this.#received.push(...drained);
     const { mine } = answer;
-    const mismatch = this.#board.compare(this.#name, { rule, wanted, came: this.#got, mine });
+    const mismatch = this.#board.compare(this.#name, { rule, wanted, came: this.#received, mine });
     await this.#board.showCall(answer, {
       asked: `drain(${this.#name})`,
-      answered: told.join(', ') || 'no events',
+      answered: drained.join(', ') || 'no events',
       meaning: '',
-      arrow: { from: you, to: this.#name, label: told.length > 0 ? 'events' : 'no events' },
+      arrow: {
+        from: learnerPartName,
+        to: this.#name,
+        label: drained.length > 0 ? 'events' : 'no events',
+      },
     });
     return mismatch;
   }
@@ -144,7 +158,7 @@ class Watcher {
 
 async function watchInCluster(stage: Stage): Promise<string> {
   const key = `/${stage.namespace}/a`;
-  const parts = [{ name: you, mine: true }, { name: 'etcdctl' }];
+  const parts = [{ name: learnerPartName, mine: true }, { name: 'etcdctl' }];
   const board = new Board(stage, exercise, parts);
   await stage.step(
     "Now the scene watches a key in your cluster's etcd, then writes to it.",
@@ -156,22 +170,22 @@ async function watchInCluster(stage: Stage): Promise<string> {
   await stage.show(clusterDrain, ({ result }: Call<[number], WatchResponse[]>) => {
     const event = result.flatMap(({ events }) => events).find(({ kv }) => kv.key === key);
     if (!event) return undefined;
-    const text = tellEvent(event);
+    const text = formatEvent(event);
     board.set({ name: 'etcdctl', items: [{ text, state: 'new', mine: true }] });
-    const arrow = { from: you, to: 'etcdctl', label: 'news' };
+    const arrow = { from: learnerPartName, to: 'etcdctl', label: 'news' };
     return { asked: "drain(etcdctl's watcher)", answered: text, meaning: '', arrow };
   });
   return 'Every controller in your cluster now receives changes through your hub.';
 }
 
-function tellResponse(response: WatchResponse): string[] {
+function formatResponse(response: WatchResponse): string[] {
   if (!Array.isArray(response?.events)) return ['no response'];
-  return [...response.events.map(tellEvent), ...(response.canceled ? [tooLate] : [])];
+  return [...response.events.map(formatEvent), ...(response.canceled ? [tooFarBehind] : [])];
 }
 
-function tellEvent(event: KeyValueEvent): string {
+function formatEvent(event: KeyValueEvent): string {
   if (!event?.kv) return 'no event';
   const { type, kv, prevKv } = event;
-  const what = type === 'DELETE' ? `del ${kv.key}` : `${kv.key}=${kv.value}`;
-  return `${kv.modRevision}: ${what}${prevKv ? `, was ${prevKv.value}` : ''}`;
+  const description = type === 'DELETE' ? `del ${kv.key}` : `${kv.key}=${kv.value}`;
+  return `${kv.modRevision}: ${description}${prevKv ? `, was ${prevKv.value}` : ''}`;
 }

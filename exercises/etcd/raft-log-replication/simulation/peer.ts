@@ -11,8 +11,8 @@ import {
   type SavedLog,
 } from 'course/kit';
 
-/** The two halves of a node. */
-export interface Halves {
+/** The two halves of a Raft node, from the leader election and log replication exercises. */
+export interface RaftClasses {
   readonly Election: new (config: ElectionConfig) => ElectionHalf;
   readonly Replication: new (
     id: number,
@@ -21,7 +21,7 @@ export interface Halves {
   ) => ReplicationHalf;
 }
 
-/** A node as it is seen. */
+/** A snapshot of a node's state. */
 export interface PeerView {
   readonly id: number;
   readonly running: boolean;
@@ -33,29 +33,35 @@ export interface PeerView {
   readonly log: readonly Entry[];
 }
 
-/** In ticks; an election timeout is one or two times `electionTick`. etcd's own are 10 and 1; these leave time to watch. */
+/**
+ * In ticks. An election timeout is between one and two times `electionTick`. etcd uses 10 and 1;
+ * these values leave time to watch.
+ */
 export const timing = { electionTick: 8, heartbeatTick: 4 } as const;
 
-/** A node of the cluster: both halves joined, and what it has on disk. */
+/**
+ * A node of the simulated cluster. It combines both halves and keeps their persistent state across
+ * restarts.
+ */
 export class Peer implements ClusterNode {
   private readonly election: ElectionHalf;
   private readonly replication: ReplicationHalf;
   private readonly raft: RaftNode;
   private applied: number;
 
-  /** `before`: the same node as it was when it stopped. */
+  /** `previous` is the stopped instance of the same node, if this is a restart. */
   constructor(
-    halves: Halves,
+    classes: RaftClasses,
     readonly id: number,
     voters: readonly number[],
     seed: number,
-    before?: Peer,
+    previous?: Peer,
   ) {
-    this.applied = before?.applied ?? 0;
-    const replication = new halves.Replication(id, voters, before?.saved);
-    const config = { id, voters, seed, ...timing, log: new EndOf(replication) };
-    this.election = new halves.Election(
-      before ? { ...config, hardState: before.raft.hardState } : config,
+    this.applied = previous?.applied ?? 0;
+    const replication = new classes.Replication(id, voters, previous?.saved);
+    const config = { id, voters, seed, ...timing, log: new LiveLogEnd(replication) };
+    this.election = new classes.Election(
+      previous ? { ...config, hardState: previous.raft.hardState } : config,
     );
     this.replication = replication;
     this.raft = new RaftNode(this.election, replication);
@@ -73,7 +79,7 @@ export class Peer implements ClusterNode {
     return this.raft.propose(data);
   }
 
-  /** Applies what was committed since the last time. */
+  /** Applies and returns the entries committed since the last call. */
   apply(): Entry[] {
     const entries = this.raft.takeCommitted();
     this.applied = entries.at(-1)?.index ?? this.applied;
@@ -92,8 +98,11 @@ export class Peer implements ClusterNode {
   }
 }
 
-/** Where a log ends at any time. Getters of a class are read when they are asked for, also from a box; an object's own are not. */
-class EndOf implements LogEnd {
+/**
+ * A live view of the end of a log. It's a class because prototype getters are evaluated on every
+ * access, even from a sandbox, while an object's own getters aren't.
+ */
+class LiveLogEnd implements LogEnd {
   readonly #log: LogEnd;
 
   constructor(log: LogEnd) {

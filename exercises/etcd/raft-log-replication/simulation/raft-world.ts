@@ -1,156 +1,165 @@
 import { type Random, seededRandom } from 'course/kit';
 import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
-import { clusterPicture } from './cluster-picture.ts';
+import { drawRaftCluster } from './cluster-picture.ts';
 import { describeChanges } from './describe-changes.ts';
-import { newsSince } from './news.ts';
-import { type Halves, type PeerView, timing } from './peer.ts';
-import { Promises } from './promises.ts';
-import { holdUp, leadersOf, RaftCluster, twoParts } from './raft-cluster.ts';
-import { readerChoices } from './reader-choices.ts';
-import { Silence } from './silence.ts';
+import { narrateTrace } from './news.ts';
+import { type PeerView, type RaftClasses, timing } from './peer.ts';
+import { SafetyMonitor } from './promises.ts';
+import { delayTicks, findLeaders, RaftCluster, splitForPartition } from './raft-cluster.ts';
+import { listChoices } from './reader-choices.ts';
+import { ElectionTimers } from './silence.ts';
 
-/** Chances in a tick: one in so many. */
-const chance = { proposal: 8, crash: 45, return: 9 } as const;
+/** The odds of each random event per tick, as one in N. */
+const odds = { proposal: 8, crash: 45, restart: 9 } as const;
 
-/** A cluster of Raft nodes, clients who propose, and crashes; all by the seed. One step is one tick. */
+/**
+ * Simulates a Raft cluster with random proposals and crashes, all determined by the seed. One step
+ * is one tick.
+ */
 export class RaftWorld implements SimulationRun {
   private readonly random: Random;
   private cluster!: RaftCluster;
-  private promises!: Promises;
-  private silence!: Silence;
+  private safetyMonitor!: SafetyMonitor;
+  private electionTimers!: ElectionTimers;
   private views: readonly PeerView[] = [];
-  private said: string[] = [];
-  /** Events of the trace that were told. */
-  private told = 0;
-  /** Crashed by chance: by chance it comes back. What the reader stops stays stopped. */
+  private narration: string[] = [];
+  /** The number of trace events narrated so far. */
+  private narratedCount = 0;
+  /**
+   * The node that crashed at random and will restart at random. A node that the user stops stays
+   * stopped.
+   */
   private crashed: number | null = null;
-  /** Once the reader interferes, chance spoils nothing any more. */
-  private inHand = false;
+  /** Set by the user's first choice. It turns off random crashes. */
+  private isManual = false;
 
   constructor(
-    private readonly halves: Halves,
+    private readonly classes: RaftClasses,
     private readonly seed: number,
   ) {
     this.random = seededRandom(seed);
-    this.beginWith(3);
+    this.reset(3);
   }
 
   step(): void {
-    this.mishap();
-    if (this.random.intn(chance.proposal) === 0) this.clientProposes();
+    this.crashOrRestartRandomly();
+    if (this.random.intn(odds.proposal) === 0) this.proposeToLeader();
     this.cluster.nodes.tick();
-    this.tell();
+    this.narrate();
   }
 
   choices(): Choice[] {
-    return readerChoices(this.cluster, this.views);
+    return listChoices(this.cluster, this.views);
   }
 
   choose(id: string): void {
-    const first = !this.inHand;
-    this.inHand = true;
-    this.interfere(id);
-    if (first && this.inHand)
-      this.said.push('From now on, nodes no longer crash at random. You decide what happens.');
+    const isFirstChoice = !this.isManual;
+    this.isManual = true;
+    this.applyChoice(id);
+    if (isFirstChoice && this.isManual)
+      this.narration.push('From now on, nodes no longer crash at random. You decide what happens.');
   }
 
   frame(): Frame {
     return {
-      sentences: this.said,
-      picture: clusterPicture(this.cluster.nodes, this.views, this.silence),
+      sentences: this.narration,
+      picture: drawRaftCluster(this.cluster.nodes, this.views, this.electionTimers),
     };
   }
 
-  /** Nothing can happen before the first patience ends, so the run begins shortly before that. */
-  private beginWith(size: 3 | 5): void {
-    this.cluster = new RaftCluster(this.halves, size, this.random, this.seed);
-    this.promises = new Promises();
-    this.silence = new Silence();
-    this.told = 0;
+  /**
+   * Starts a new cluster. Nothing happens before the first election timeout, so it skips ahead to
+   * just before that.
+   */
+  private reset(size: 3 | 5): void {
+    this.cluster = new RaftCluster(this.classes, size, this.random, this.seed);
+    this.safetyMonitor = new SafetyMonitor();
+    this.electionTimers = new ElectionTimers();
+    this.narratedCount = 0;
     this.crashed = null;
-    this.inHand = false;
+    this.isManual = false;
     const { nodes } = this.cluster;
     for (let tick = 0; tick < timing.electionTick - 2; tick++) nodes.tick();
-    this.silence.pass(nodes.trace.tick);
+    this.electionTimers.advanceTo(nodes.trace.tick);
     this.views = this.cluster.views();
-    this.said = [
+    this.narration = [
       `${size === 3 ? 'Three' : 'Five'} nodes start with empty logs in term 0. They have been waiting for a leader for ${nodes.trace.tick} ticks.`,
       `${size === 3 ? 'Two' : 'Three'} of them make a majority.`,
     ];
   }
 
-  private interfere(id: string): void {
+  private applyChoice(id: string): void {
     const [verb, number] = id.split('-');
     const node = Number(number);
     switch (verb) {
       case 'three':
       case 'five':
-        this.beginWith(verb === 'three' ? 3 : 5);
+        this.reset(verb === 'three' ? 3 : 5);
         break;
       case 'hold': {
-        const held = countNoun(this.cluster.hold(node), 'message');
-        this.said = [`${held} from node ${node} will arrive ${holdUp} ticks late.`];
+        const delayed = countNoun(this.cluster.delayMessages(node), 'message');
+        this.narration = [`${delayed} from node ${node} will arrive ${delayTicks} ticks late.`];
         break;
       }
       case 'storm':
       case 'calm':
-        this.cluster.setStorm(verb === 'storm');
-        this.said = [
+        this.cluster.setLossy(verb === 'storm');
+        this.narration = [
           verb === 'storm'
             ? 'From now on, one in three messages is dropped.'
             : 'Messages are no longer dropped at random.',
         ];
         break;
       default:
-        this.act(verb, node);
-        this.tell();
+        this.applyTracedChoice(verb, node);
+        this.narrate();
     }
   }
 
-  /** What the trace tells of. */
-  private act(verb: string | undefined, node: number): void {
+  /** Applies one of the choices that the trace narrates by itself. */
+  private applyTracedChoice(verb: string | undefined, node: number): void {
     const { cluster } = this;
     if (verb === 'propose') cluster.propose(node);
     else if (verb === 'stop') cluster.nodes.stop(node);
     else if (verb === 'start') this.start(node);
-    else if (verb === 'cut') cluster.cutOff(node);
-    else if (verb === 'join') cluster.join(node);
-    else if (verb === 'part') cluster.nodes.network.part(...twoParts(this.views));
+    else if (verb === 'cut') cluster.isolate(node);
+    else if (verb === 'join') cluster.reconnect(node);
+    else if (verb === 'part') cluster.nodes.network.part(...splitForPartition(this.views));
     else if (verb === 'mend') cluster.nodes.network.mendAll();
   }
 
-  /** Tells what came from outside, what became of it, and what is sent. */
-  private tell(): void {
+  /** Narrates the external events, the resulting state changes and the messages sent. */
+  private narrate(): void {
     const { trace } = this.cluster.nodes;
-    const was = this.views;
+    const previousViews = this.views;
     this.views = this.cluster.views();
-    const { events, before, after } = newsSince(this.told, trace);
-    this.told = trace.events.length;
-    this.silence.hear(events, this.views);
-    this.silence.pass(trace.tick);
-    const broken = this.promises.findBroken(events, this.views, this.cluster.apply());
-    const { beforeMessages, afterMessages } = describeChanges(was, this.views);
-    this.said = [...before, ...beforeMessages, ...broken, ...after, ...afterMessages];
-    if (this.said.length === 0) this.said = [this.quiet()];
+    const { events, before, after } = narrateTrace(this.narratedCount, trace);
+    this.narratedCount = trace.events.length;
+    this.electionTimers.observe(events, this.views);
+    this.electionTimers.advanceTo(trace.tick);
+    const violations = this.safetyMonitor.findViolations(events, this.views, this.cluster.apply());
+    const { beforeMessages, afterMessages } = describeChanges(previousViews, this.views);
+    this.narration = [...before, ...beforeMessages, ...violations, ...after, ...afterMessages];
+    if (this.narration.length === 0) this.narration = [this.describeIdle()];
   }
 
-  private quiet(): string {
+  private describeIdle(): string {
     const { length } = this.cluster.nodes.network.flights;
     if (length > 0)
       return `No node sends anything new. ${countNoun(length, 'message')} ${length === 1 ? 'is' : 'are'} still in flight.`;
-    if (leadersOf(this.views).length > 0) return 'No node sends anything.';
-    const longest = Math.max(...this.views.map(({ id }) => this.silence.of(id)));
+    if (findLeaders(this.views).length > 0) return 'No node sends anything.';
+    const maxWait = Math.max(...this.views.map(({ id }) => this.electionTimers.elapsed(id)));
     const { electionTick } = timing;
-    return `There's no leader, and no node sends anything. The longest wait so far is ${countNoun(longest, 'tick')}. After ${electionTick} to ${2 * electionTick - 1} ticks, a node asks for votes.`;
+    return `There's no leader, and no node sends anything. The longest wait so far is ${countNoun(maxWait, 'tick')}. After ${electionTick} to ${2 * electionTick - 1} ticks, a node asks for votes.`;
   }
 
-  private mishap(): void {
+  private crashOrRestartRandomly(): void {
     const { nodes } = this.cluster;
-    const crashes = this.random.intn(chance.crash) === 0;
+    const crashes = this.random.intn(odds.crash) === 0;
     if (this.crashed !== null) {
-      if (this.random.intn(chance.return) === 0) this.start(this.crashed);
-    } else if (crashes && !this.inHand) {
-      const leader = leadersOf(this.views)[0]?.id;
+      if (this.random.intn(odds.restart) === 0) this.start(this.crashed);
+    } else if (crashes && !this.isManual) {
+      const leader = findLeaders(this.views)[0]?.id;
       this.crashed = leader ?? nodes.running[this.random.intn(nodes.running.length)]!;
       nodes.stop(this.crashed);
     }
@@ -161,8 +170,8 @@ export class RaftWorld implements SimulationRun {
     if (this.crashed === id) this.crashed = null;
   }
 
-  private clientProposes(): void {
-    const leaders = leadersOf(this.views);
+  private proposeToLeader(): void {
+    const leaders = findLeaders(this.views);
     if (leaders.length > 0) this.cluster.propose(leaders[this.random.intn(leaders.length)]!.id);
   }
 }

@@ -1,9 +1,9 @@
 import { type Choice, createChoice } from '#simulation';
 import type { PeerView } from './peer.ts';
-import { type RaftCluster, twoParts } from './raft-cluster.ts';
+import { type RaftCluster, splitForPartition } from './raft-cluster.ts';
 
-/** What the reader may do: to each node, then to the network, then to the whole. */
-export function readerChoices(cluster: RaftCluster, views: readonly PeerView[]): Choice[] {
+/** Returns the user's choices: for each node, then for the network, then for the cluster size. */
+export function listChoices(cluster: RaftCluster, views: readonly PeerView[]): Choice[] {
   return [
     ...views.map(({ id, running }) =>
       running
@@ -11,15 +11,15 @@ export function readerChoices(cluster: RaftCluster, views: readonly PeerView[]):
         : { id: `start-${id}`, label: `restart node ${id}` },
     ),
     ...views.map(({ id }) =>
-      cluster.isCutOff(id)
+      cluster.isIsolated(id)
         ? { id: `join-${id}`, label: `reconnect node ${id}` }
         : { id: `cut-${id}`, label: `disconnect node ${id}` },
     ),
     ...views.map((view) => offerProposal(view, cluster.nextValue)),
-    ...views.map(({ id }) => offerHold(id, cluster)),
+    ...views.map(({ id }) => offerDelay(id, cluster)),
     offerPartition(views),
-    createChoice('mend', 'repair all links', cluster.isWhole && 'All links are working.'),
-    cluster.storms
+    createChoice('mend', 'repair all links', cluster.isFullyConnected && 'All links are working.'),
+    cluster.isLossy
       ? { id: 'calm', label: 'stop dropping messages' }
       : { id: 'storm', label: 'drop one in three messages' },
     views.length === 5
@@ -35,13 +35,13 @@ function offerProposal({ id, running, role }: PeerView, value: string): Choice {
   return { ...choice, why: `Only the leader accepts proposals, and node ${id} is a ${role}.` };
 }
 
-function offerHold(id: number, cluster: RaftCluster): Choice {
+function offerDelay(id: number, cluster: RaftCluster): Choice {
   const choice = { id: `hold-${id}`, label: `delay messages from node ${id}` };
-  if (cluster.flightsOf(id).length > 0) return choice;
+  if (cluster.messagesFrom(id).length > 0) return choice;
   return { ...choice, why: `Node ${id} has no messages in flight.` };
 }
 
 function offerPartition(views: readonly PeerView[]): Choice {
-  const [minority, majority] = twoParts(views);
+  const [minority, majority] = splitForPartition(views);
   return { id: 'part', label: `partition ${minority.join(', ')} from ${majority.join(', ')}` };
 }
