@@ -1,7 +1,7 @@
 import type { Cluster, Entry, Flight, Message } from 'course/kit';
 import { Canvas, type Line, type Tone } from '#simulation';
+import type { ElectionTimers } from './election-timers.ts';
 import type { Peer, PeerView } from './peer.ts';
-import type { ElectionTimers } from './silence.ts';
 
 /** The column positions in the table of nodes. */
 const column = { id: 1, sign: 3, role: 5, term: 16, vote: 22, quiet: 28, log: 36 } as const;

@@ -1,13 +1,13 @@
 import { type Random, seededRandom } from 'course/kit';
 import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
+import { listChoices } from './choices.ts';
 import { drawRaftCluster } from './cluster-picture.ts';
 import { describeChanges } from './describe-changes.ts';
-import { narrateTrace } from './news.ts';
+import { ElectionTimers } from './election-timers.ts';
+import { narrateTrace } from './narrate-trace.ts';
 import { type PeerView, type RaftClasses, timing } from './peer.ts';
-import { SafetyMonitor } from './promises.ts';
 import { delayTicks, findLeaders, RaftCluster, splitForPartition } from './raft-cluster.ts';
-import { listChoices } from './reader-choices.ts';
-import { ElectionTimers } from './silence.ts';
+import { SafetyMonitor } from './safety-monitor.ts';
 
 /** The odds of each random event per tick, as one in N. */
 const odds = { proposal: 8, crash: 45, restart: 9 } as const;
