@@ -55,7 +55,8 @@ export function scenePictureLines(picture: ClusterPicture, setting: PictureSetti
   // Only the rows that change are read again, so each sentence begins its own.
   if (setting.spoken)
     return tellCluster(picture).flatMap((told) => wrapLine(line(told), setting.columns));
-  return pictureLines({ picture: drawCluster(picture, setting) });
+  const { columns, rows, travel: callProgress } = setting;
+  return pictureLines({ picture: drawCluster(picture, { columns, rows, callProgress }) });
 }
 
 /** Rows that run when they are copied together. A word that is wider than the screen is still seen whole. */

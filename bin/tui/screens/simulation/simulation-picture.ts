@@ -85,7 +85,7 @@ function drawMoment(
 ): Line[] {
   const shown = markedCluster(moment, own);
   if (!shown) return pictureLines(moment);
-  const dot = travel === undefined ? {} : { travel };
+  const dot = travel === undefined ? {} : { callProgress: travel };
   return pictureLines({ picture: drawCluster(shown, { columns, rows, ...dot }) });
 }
 

@@ -95,7 +95,7 @@ export class PodTracker {
     const summary = {
       asked,
       answered,
-      travels: { from: partLabel, to: name, label: answered, mine },
+      arrow: { from: partLabel, to: name, label: answered, mine },
     };
     if (answered === expected)
       return isFirst && observed === keyState && explanation

@@ -53,11 +53,11 @@ export class Plugins {
   /** Filters all the nodes, then scores the feasible ones. */
   evaluate(pod: Pod, infos: readonly NodeInfo[], weights: Weights): Verdict[] {
     const filtered = infos.map((info) => ({ info, ...this.filter(pod, info) }));
-    const feasible = filtered.filter((each) => !each.refusedBy).map(({ info }) => info);
+    const feasible = filtered.filter((each) => !each.rejectedBy).map(({ info }) => info);
     const points = feasible.length === 0 ? [] : this.score(pod, feasible);
-    return filtered.map(({ info, refusedBy: rejectedBy, reasons }) => {
+    return filtered.map(({ info, rejectedBy, reasons }) => {
       const node = info.node.metadata?.name ?? '';
-      if (rejectedBy) return { node, refusedBy: rejectedBy, reasons };
+      if (rejectedBy) return { node, rejectedBy, reasons };
       const nodePoints = points[feasible.indexOf(info)]!;
       const total = scorerNames.reduce((sum, name) => sum + nodePoints[name] * weights[name], 0);
       return { node, reasons, points: nodePoints, total };
@@ -74,7 +74,7 @@ export class Plugins {
     };
     for (const rejectedBy of pluginNames) {
       const { code, reasons } = filters[rejectedBy]();
-      if (code !== 'Success') return { refusedBy: rejectedBy, reasons };
+      if (code !== 'Success') return { rejectedBy, reasons };
     }
     return { reasons: [] };
   }
