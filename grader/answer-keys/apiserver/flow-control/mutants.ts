@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make in flow control. */
+/** Common mistakes in flow control. */
 export const mutants: Mutant[] = [
   {
     name: 'starts-one-too-many',

@@ -2,45 +2,46 @@ import type { FlowDecision, FlowRequest, PriorityLevel } from 'course/kit';
 import { FlowControl } from '#exercise/apiserver/flow-control';
 import { attachCalls, attachTrace, runBeside } from '#suite';
 import { countNoun, listNames } from '../../../../text/words.ts';
-import { type Load, type Phase, play, type Sender } from './load.ts';
-import { isDecisions, Judge } from './rules.ts';
+import { type Load, type Phase, runLoad, type Sender } from './load.ts';
+import { isDecisions, RuleChecker } from './rules.ts';
 
 interface Call {
   readonly now: number;
   readonly request: FlowRequest;
   readonly verb: 'arrives' | 'finishes';
-  /** Absent if the call threw. */
-  answer?: unknown;
+  /** Missing if the call threw. */
+  result?: unknown;
 }
 
-/** Without a phase, the senders have stopped. */
-interface Chapter {
+/** The calls made during one phase. `phase` is undefined once the senders have stopped. */
+interface PhaseLog {
   readonly phase: Phase | undefined;
   readonly calls: Call[];
 }
 
 /**
- * Plays a load, and fails with its story if a rule breaks. The first play runs beside the learner's code, where thousands of
- * calls cost little. The second one runs here with the recorded answers, so that code cannot reach the judge.
+ * Runs a load and fails with a description of what happened if a rule is broken. The load runs
+ * twice: first in the sandbox, where thousands of calls are cheap, and then here against the
+ * recorded results, so that the learner's code can't reach the checker.
  */
-export function check(load: Load): void {
+export function checkLoad(load: Load): void {
   const { seats, levels, phases } = load;
   const control = new FlowControl({ seats, levels });
-  const [recording, rethrow] = runBeside(control, play, control, phases);
-  const answers = (JSON.parse(recording) as unknown[]).values();
-  const judge = new Judge(load);
+  const [recording, rethrow] = runBeside(control, runLoad, control, phases);
+  const results = (JSON.parse(recording) as unknown[]).values();
+  const checker = new RuleChecker(load);
   const requests = new Map<number, FlowRequest>();
-  const chapters: Chapter[] = [];
-  attachCalls(() => tell(load, chapters, 8));
-  attachTrace(() => tell(load, chapters, 300).map((sentence) => sentence.trim()));
+  const logs: PhaseLog[] = [];
+  attachCalls(() => describeRun(load, logs, 8));
+  attachTrace(() => describeRun(load, logs, 300).map((sentence) => sentence.trim()));
 
   const replay = (call: Call) => {
-    chapters.at(-1)!.calls.push(call);
-    call.answer = answers.next().value;
-    if (call.answer === undefined) rethrow();
-    if (call.verb === 'arrives') judge.arrive(call.request, call.now, call.answer);
-    else judge.finish(call.request.id, call.now, call.answer);
-    return call.answer as FlowDecision[];
+    logs.at(-1)!.calls.push(call);
+    call.result = results.next().value;
+    if (call.result === undefined) rethrow();
+    if (call.verb === 'arrives') checker.arrive(call.request, call.now, call.result);
+    else checker.finish(call.request.id, call.now, call.result);
+    return call.result as FlowDecision[];
   };
   const recorded = {
     arrive(request: FlowRequest, now: number) {
@@ -50,65 +51,75 @@ export function check(load: Load): void {
     finish: (id: number, now: number) =>
       replay({ now, request: requests.get(id)!, verb: 'finishes' }),
   };
-  const [, throwBreach] = play(recorded, phases, (phase) => {
-    judge.begin(phase);
-    chapters.push({ phase, calls: [] });
+  const [, throwViolation] = runLoad(recorded, phases, (phase) => {
+    checker.startPhase(phase);
+    logs.push({ phase, calls: [] });
   });
-  throwBreach();
+  throwViolation();
 }
 
-function tell({ seats, levels }: Load, chapters: readonly Chapter[], mostCalls: number): string[] {
-  const senders = chapters.flatMap(({ phase }) => phase?.senders ?? []);
+function describeRun(
+  { seats, levels }: Load,
+  logs: readonly PhaseLog[],
+  maxCalls: number,
+): string[] {
+  const senders = logs.flatMap(({ phase }) => phase?.senders ?? []);
   const used = levels.filter(({ name }) => senders.some(({ level }) => level === name));
   const allShares = levels.reduce((sum, { shares }) => sum + shares, 0);
   return [
     `The apiserver has ${countNoun(seats, 'seat')} and ${countNoun(levels.length, 'level')} with ${allShares} shares.`,
-    ...used.map(tellLevel),
-    ...chapters.flatMap(({ phase, calls }, place) => [
-      ...tellPhase(phase, place),
-      ...tellCalls(calls, mostCalls, place === chapters.length - 1).map((it) => `  ${it}`),
+    ...used.map(describeLevel),
+    ...logs.flatMap(({ phase, calls }, index) => [
+      ...describePhase(phase, index),
+      ...describeCalls(calls, maxCalls, index === logs.length - 1).map((it) => `  ${it}`),
     ]),
   ];
 }
 
-function tellLevel({ name, shares, maxWaiting, maxWaitingPerFlow }: PriorityLevel): string {
+function describeLevel({ name, shares, maxWaiting, maxWaitingPerFlow }: PriorityLevel): string {
   return `Level ${name} has ${countNoun(shares, 'share')} and room for ${maxWaiting} (${maxWaitingPerFlow} per flow).`;
 }
 
-function tellPhase(phase: Phase | undefined, place: number): string[] {
+function describePhase(phase: Phase | undefined, index: number): string[] {
   if (!phase) return ['The clients stop sending.'];
-  const { afterIdleMs, senders, lasts } = phase;
+  const { afterIdleMs, senders, requestCount } = phase;
   const opening = afterIdleMs ? `${afterIdleMs / 60_000} minutes later:` : 'Then:';
-  return [...(place > 0 ? [opening] : []), ...senders.map((it) => tellSender(it, lasts > 0))];
+  return [
+    ...(index > 0 ? [opening] : []),
+    ...senders.map((it) => describeSender(it, requestCount > 0)),
+  ];
 }
 
-function tellSender(sender: Sender, goesOn: boolean): string {
-  const { flow, level, keeps, takesMs, pause, isUnthrottled, hasManyNames } = sender;
-  const requests = `${countNoun(keeps, 'request')} of ${takesMs} ms`;
-  const names = hasManyNames ? ', each as a new flow' : '';
-  if (!goesOn) return `${flow} (${level}) sends ${requests}${names}.`;
+function describeSender(sender: Sender, keepsSending: boolean): string {
+  const { flow, level, concurrency, durationMs, pause, isUnthrottled, hasFlowPerRequest } = sender;
+  const requests = `${countNoun(concurrency, 'request')} of ${durationMs} ms`;
+  const names = hasFlowPerRequest ? ', each as a new flow' : '';
+  if (!keepsSending) return `${flow} (${level}) sends ${requests}${names}.`;
   if (isUnthrottled) return `${flow} (${level}) sends ${requests}, and 1 more after every finish.`;
   if (pause) return `${flow} (${level}) is quiet: it sends ${requests} now and then.`;
   return `${flow} (${level}) keeps ${requests} open${names}.`;
 }
 
-/** Of many calls, a sum is told. The very last ones follow it, because the rule broke there. */
-function tellCalls(calls: readonly Call[], most: number, isLast: boolean): string[] {
-  if (calls.length <= most) return calls.map(tellCall);
-  const last = isLast ? calls.slice(-most / 2) : [];
+/**
+ * Summarizes a long list of calls. For the last phase, the final calls are listed too, because
+ * that's where the rule was broken.
+ */
+function describeCalls(calls: readonly Call[], maxCalls: number, isLast: boolean): string[] {
+  if (calls.length <= maxCalls) return calls.map(describeCall);
+  const last = isLast ? calls.slice(-maxCalls / 2) : [];
   const first = calls.slice(0, calls.length - last.length);
-  const decisions = first.flatMap(({ answer }) => answer as FlowDecision[]);
+  const decisions = first.flatMap(({ result }) => result as FlowDecision[]);
   const starts = decisions.filter((it) => it.do === 'start').length;
   const arrivals = countNoun(first.filter(({ verb }) => verb === 'arrives').length, 'arrival');
-  const refusals = countNoun(decisions.length - starts, 'rejection');
-  const summary = `Until ${first.at(-1)!.now} ms: ${arrivals}, ${countNoun(starts, 'start')}, ${refusals}.`;
-  return [summary, ...last.map(tellCall)];
+  const rejections = countNoun(decisions.length - starts, 'rejection');
+  const summary = `Until ${first.at(-1)!.now} ms: ${arrivals}, ${countNoun(starts, 'start')}, ${rejections}.`;
+  return [summary, ...last.map(describeCall)];
 }
 
-function tellCall({ now, request, verb, answer }: Call): string {
+function describeCall({ now, request, verb, result }: Call): string {
   const event = `At ${now} ms, request ${request.id} from ${request.flow} ${verb}.`;
-  if (!isDecisions(answer)) return event;
-  if (answer.length === 0)
+  if (!isDecisions(result)) return event;
+  if (result.length === 0)
     return `${event} ${verb === 'arrives' ? 'It waits' : 'You start nothing'}.`;
-  return `${event} You ${listNames(answer.map((it) => `${it.do} ${it.id}`))}.`;
+  return `${event} You ${listNames(result.map((it) => `${it.do} ${it.id}`))}.`;
 }

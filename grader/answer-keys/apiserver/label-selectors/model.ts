@@ -2,15 +2,15 @@ import type { LabelSelector, SelectorOperator, SelectorRequirement } from 'cours
 
 type Labels = Record<string, string>;
 
-// The model thinks in sets of objects: what a value selects, then complements and intersections.
+// An independent model of label selectors, based on set complements and intersections.
 
-/** Those of `all` that meet every requirement. */
-export function selected(
-  all: readonly Labels[],
+/** Returns the label sets that satisfy every requirement. */
+export function selectByRequirements(
+  labelSets: readonly Labels[],
   requirements: readonly SelectorRequirement[],
 ): Labels[] {
-  const sets = requirements.map((requirement) => meeting(all, requirement));
-  return all.filter((labels) => sets.every((set) => set.has(labels)));
+  const sets = requirements.map((requirement) => satisfying(labelSets, requirement));
+  return labelSets.filter((labels) => sets.every((set) => set.has(labels)));
 }
 
 const operators: Record<string, SelectorOperator> = {
@@ -20,11 +20,11 @@ const operators: Record<string, SelectorOperator> = {
   DoesNotExist: '!',
 };
 
-/** Those of `all` that a selector object finds: what each of its entries finds, and all others too. */
-export function found(all: readonly Labels[], selector: LabelSelector): Labels[] {
+/** Returns the label sets that satisfy every entry of a LabelSelector. */
+export function selectBySelector(labelSets: readonly Labels[], selector: LabelSelector): Labels[] {
   const { matchLabels = {}, matchExpressions = [] } = selector;
   const equal = Object.entries(matchLabels).map(([key, value]) => ({ key, values: [value] }));
-  return selected(all, [
+  return selectByRequirements(labelSets, [
     ...equal.map((each) => ({ ...each, operator: '=' as const })),
     ...matchExpressions.map(({ key, operator, values = [] }) => ({
       key,
@@ -34,34 +34,42 @@ export function found(all: readonly Labels[], selector: LabelSelector): Labels[]
   ]);
 }
 
-function meeting(all: readonly Labels[], r: SelectorRequirement): Set<Labels> {
-  const having = new Set(all.filter((labels) => new Map(Object.entries(labels)).has(r.key)));
-  const listed = new Set([...having].filter((labels) => r.values.includes(labels[r.key]!)));
-  const beyond = (sign: number) =>
-    new Set([...having].filter((labels) => sign * difference(labels[r.key]!, r.values[0]!) > 0));
-  switch (r.operator) {
+function satisfying(labelSets: readonly Labels[], requirement: SelectorRequirement): Set<Labels> {
+  const withKey = new Set(
+    labelSets.filter((labels) => new Map(Object.entries(labels)).has(requirement.key)),
+  );
+  const withValue = new Set(
+    [...withKey].filter((labels) => requirement.values.includes(labels[requirement.key]!)),
+  );
+  const comparing = (sign: number) =>
+    new Set(
+      [...withKey].filter(
+        (labels) => sign * compareIntegers(labels[requirement.key]!, requirement.values[0]!) > 0,
+      ),
+    );
+  switch (requirement.operator) {
     case 'exists':
-      return having;
+      return withKey;
     case '!':
-      return without(all, having);
+      return without(labelSets, withKey);
     case '!=':
     case 'notin':
-      return without(all, listed);
+      return without(labelSets, withValue);
     case 'gt':
-      return beyond(1);
+      return comparing(1);
     case 'lt':
-      return beyond(-1);
+      return comparing(-1);
     default:
-      return listed;
+      return withValue;
   }
 }
 
-/** Which of two integers is greater, as a sign. 0 where one of them is no integer. */
-function difference(a: string, b: string): number {
+/** Compares two integers and returns -1, 0 or 1. Also returns 0 if either isn't an integer. */
+function compareIntegers(a: string, b: string): number {
   if (![a, b].every((text) => /^\d+$/.test(text)) || BigInt(a) === BigInt(b)) return 0;
   return BigInt(a) > BigInt(b) ? 1 : -1;
 }
 
-function without(all: readonly Labels[], some: Set<Labels>): Set<Labels> {
-  return new Set(all.filter((labels) => !some.has(labels)));
+function without(labelSets: readonly Labels[], excluded: Set<Labels>): Set<Labels> {
+  return new Set(labelSets.filter((labels) => !excluded.has(labels)));
 }

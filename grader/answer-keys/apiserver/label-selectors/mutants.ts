@@ -1,8 +1,8 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: parts of the reference
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are fragments of the reference solution
 
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with label selectors. */
+/** Common mistakes with label selectors. */
 export const mutants: Mutant[] = [
   {
     name: 'not-equal-needs-the-label',

@@ -2,26 +2,29 @@ import { expect } from 'vitest';
 import { parseSelector } from '#exercise/apiserver/label-selectors';
 import { batch } from '#suite';
 
-/** Each of the texts must be refused, by an error that quotes it. */
-export function expectRefusals(rule: string, ...texts: string[]): void {
-  const answers = batch(
+/** Expects each string to be rejected with a SelectorSyntaxError that quotes it. */
+export function expectSyntaxErrors(rule: string, ...texts: string[]): void {
+  const outcomes = batch(
     parseSelector,
     texts.map((text) => [text]),
   );
   for (const [i, text] of texts.entries())
-    expect(verdict(answers[i]!), `${rule}: the string ${JSON.stringify(text)}`).toEqual(
-      refusalOf(text),
+    expect(describeOutcome(outcomes[i]!), `${rule}: the string ${JSON.stringify(text)}`).toEqual(
+      describeSyntaxError(text),
     );
 }
 
-/** The text that a SelectorSyntaxError quotes; for a call that returns, what it returned. */
-function verdict(answer: ReturnType<typeof batch>[number]): unknown {
-  if (!('error' in answer)) return answer.value;
-  const { name, text } = answer.error as Error & { text?: string };
-  if (name !== 'SelectorSyntaxError') throw answer.error;
-  return refusalOf(text);
+/**
+ * Describes the SelectorSyntaxError that a call threw, or returns the call's result. Other errors
+ * are rethrown.
+ */
+function describeOutcome(outcome: ReturnType<typeof batch>[number]): unknown {
+  if (!('error' in outcome)) return outcome.value;
+  const { name, text } = outcome.error as Error & { text?: string };
+  if (name !== 'SelectorSyntaxError') throw outcome.error;
+  return describeSyntaxError(text);
 }
 
-function refusalOf(text: string | undefined): string {
+function describeSyntaxError(text: string | undefined): string {
   return `a SelectorSyntaxError for: ${text}`;
 }

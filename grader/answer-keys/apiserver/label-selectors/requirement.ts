@@ -1,6 +1,6 @@
 import type { SelectorOperator, SelectorRequirement } from 'course/kit';
 
-/** `requirement('tier', 'in', 'db', 'web')` */
+/** Builds a requirement, as in `requirement('tier', 'in', 'db', 'web')`. */
 export function requirement(
   key: string,
   operator: SelectorOperator,

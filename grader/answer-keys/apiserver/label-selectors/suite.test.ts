@@ -1,11 +1,11 @@
 // @seed 1920956657
 import { describe } from 'vitest';
-import { readKeysAndValues } from './groups/keys-and-values.ts';
-import { matchLabels } from './groups/matching.ts';
-import { readObjects } from './groups/selector-objects.ts';
-import { readSets } from './groups/sets.ts';
+import { testKeysAndValues } from './groups/keys-and-values.ts';
+import { testMatching } from './groups/matching.ts';
+import { testSelectorObjects } from './groups/selector-objects.ts';
+import { testSets } from './groups/sets.ts';
 
-describe('Matching', matchLabels);
-describe('Keys and values', readKeysAndValues);
-describe('Sets', readSets);
-describe('Selector objects', readObjects);
+describe('Matching', testMatching);
+describe('Keys and values', testKeysAndValues);
+describe('Sets', testSets);
+describe('Selector objects', testSelectorObjects);

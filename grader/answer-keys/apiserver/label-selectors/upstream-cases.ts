@@ -1,20 +1,20 @@
 import type { LabelSelector, SelectorOperator } from 'course/kit';
 
-// What Kubernetes' own test tables settle, retyped as data of this course (apimachinery v0.32).
-// Left out: the lexer alone, selectors made from sets and from bare requirements that no text or object can express
-// (Add, Everything, DeepCopy), conversions back to a map, and requirements that are not well formed when written.
+// Cases adapted from the Kubernetes test tables (apimachinery v0.32). Omitted: lexer tests,
+// selectors built from sets or raw requirements that no string or object can express (Add,
+// Everything, DeepCopy), conversions back to a map, and formatting of malformed requirements.
 
-const text = 'apimachinery/pkg/labels/selector_test.go';
-const object = 'apimachinery/pkg/apis/meta/v1/helpers_test.go';
+const selectorFile = 'apimachinery/pkg/labels/selector_test.go';
+const helpersFile = 'apimachinery/pkg/apis/meta/v1/helpers_test.go';
 
-/** The test file upstream, the test function, and which case of its table. */
+/** The upstream test file, test function and case name. */
 export type Origin = readonly [file: string, test: string, name: string];
 
 type Labels = Record<string, string>;
 type Row = [key: string, operator: SelectorOperator, ...values: string[]];
 
-// biome-ignore format: a table, a case a line
-const readable: [test: string, text: string, ...Row[]][] = [
+// biome-ignore format: one case per line
+const valid: [test: string, text: string, ...Row[]][] = [
   ['TestSelectorParse', 'x=a,y=b,z=c', ['x', '=', 'a'], ['y', '=', 'b'], ['z', '=', 'c']],
   ['TestSelectorParse', ''],
   ['TestSelectorParse', 'x!=a,y=b', ['x', '!=', 'a'], ['y', '=', 'b']],
@@ -53,14 +53,14 @@ const readable: [test: string, text: string, ...Row[]][] = [
   ['TestRequirementConstructor', 'x12<6', ['x12', 'lt', '6']],
 ];
 
-/** Texts that can be read, and what they stand for. */
-export const readableCases = readable.map(([test, selector, ...rows]) => ({
+/** Valid selector strings and the requirements that they parse to. */
+export const validCases = valid.map(([test, selector, ...rows]) => ({
   origin: [text, test, JSON.stringify(selector)] as Origin,
   selector,
   requirements: rows.map(([key, operator, ...values]) => ({ key, operator, values })),
 }));
 
-const unreadable: [test: string, text: string][] = [
+const invalid: [test: string, text: string][] = [
   ['TestSelectorParse', 'x=a||y=b'],
   ['TestSelectorParse', 'x==a==b'],
   ['TestSelectorParse', '!x=a'],
@@ -84,13 +84,13 @@ const unreadable: [test: string, text: string][] = [
   ['TestRequirementConstructor', 'x17=a b'],
 ];
 
-/** Texts that are refused. */
-export const unreadableCases = unreadable.map(([test, selector]) => ({
+/** Invalid selector strings. */
+export const invalidCases = invalid.map(([test, selector]) => ({
   origin: [text, test, JSON.stringify(selector)] as Origin,
   selector,
 }));
 
-// biome-ignore format: a table, a case a line
+// biome-ignore format: one case per line
 const matching: [test: string, text: string, Labels, boolean][] = [
   ['TestSelectorMatches', '', { x: 'y' }, true],
   ['TestSelectorMatches', 'x=y', { x: 'y' }, true],
@@ -125,7 +125,7 @@ const matching: [test: string, text: string, Labels, boolean][] = [
   ['TestRequirementSelectorMatching', 'z>1', { z: 'v2' }, false],
 ];
 
-/** A text on labels. */
+/** Selector strings, labels, and whether they match. */
 export const matchingCases = matching.map(([test, selector, labels, expected]) => ({
   origin: [text, test, `${selector} on ${JSON.stringify(labels)}`] as Origin,
   selector,
@@ -133,8 +133,8 @@ export const matchingCases = matching.map(([test, selector, labels, expected]) =
   expected,
 }));
 
-// biome-ignore format: a table, a case a line
-const writing: [text: string, ...Row[]][] = [
+// biome-ignore format: one case per line
+const formatting: [text: string, ...Row[]][] = [
   ['x in (abc,def),y notin (jkl),z', ['x', 'in', 'abc', 'def'], ['y', 'notin', 'jkl'], ['z', 'exists']],
   ['x notin (abc,def),y!=jkl,!z', ['x', 'notin', 'abc', 'def'], ['y', '!=', 'jkl'], ['z', '!']],
   ['x notin (abc),y in (jkl,mno),z notin ()', ['x', 'notin', 'abc'], ['y', 'in', 'jkl', 'mno'], ['z', 'notin', '']],
@@ -142,10 +142,10 @@ const writing: [text: string, ...Row[]][] = [
   ['x>2,y<8,z', ['x', 'gt', '2'], ['y', 'lt', '8'], ['z', 'exists']],
 ];
 
-/** Requirements and their text. */
-export const writingCases = writing.map(([written, ...rows]) => ({
-  origin: [text, 'TestToString', written] as Origin,
-  written,
+/** Requirements and how they're formatted. */
+export const formatCases = formatting.map(([formatted, ...rows]) => ({
+  origin: [selectorFile, 'TestToString', formatted] as Origin,
+  written: formatted,
   requirements: rows.map(([key, operator, ...values]) => ({ key, operator, values })),
 }));
 
@@ -154,7 +154,7 @@ const expression = (operator: string) => ({
   matchExpressions: [{ key: 'baz', operator, values: ['qux', 'norf'] }],
 });
 
-// biome-ignore format: a table, a case a line
+// biome-ignore format: one case per line
 const objects: [name: string, LabelSelector | undefined, expected: string | undefined | Error][] = [
   ['nil', undefined, undefined],
   ['empty', {}, ''],
@@ -164,9 +164,12 @@ const objects: [name: string, LabelSelector | undefined, expected: string | unde
   ['Exists with values', expression('Exists'), new Error('refused')],
 ];
 
-/** A selector object: its text, undefined when it matches nothing, an Error when it is refused. */
+/**
+ * LabelSelectors and their string form: undefined if the selector matches nothing, or an Error if
+ * it's rejected.
+ */
 export const objectCases = objects.map(([name, selector, expected]) => ({
-  origin: [object, 'TestLabelSelectorAsSelector', name] as Origin,
+  origin: [helpersFile, 'TestLabelSelectorAsSelector', name] as Origin,
   selector,
   expected,
 }));

@@ -3,29 +3,29 @@ import { describe, expect, it } from 'vitest';
 import { formatSelector, fromLabelSelector, matches, parseSelector } from './reference.ts';
 import * as cases from './upstream-cases.ts';
 
-describe('the reference agrees with the test tables of Kubernetes', () => {
-  for (const { origin, selector, requirements } of cases.readableCases)
-    it(titled(origin), () => {
+describe('the reference solution agrees with the Kubernetes test tables', () => {
+  for (const { origin, selector, requirements } of cases.validCases)
+    it(formatTitle(origin), () => {
       expect(parseSelector(selector)).toEqual(requirements);
     });
 
-  for (const { origin, selector } of cases.unreadableCases)
-    it(titled(origin), () => {
+  for (const { origin, selector } of cases.invalidCases)
+    it(formatTitle(origin), () => {
       expect(() => parseSelector(selector)).toThrow(SelectorSyntaxError);
     });
 
   for (const { origin, selector, labels, expected } of cases.matchingCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       expect(matches(parseSelector(selector), labels)).toBe(expected);
     });
 
-  for (const { origin, requirements, written } of cases.writingCases)
-    it(titled(origin), () => {
-      expect(formatSelector(requirements)).toBe(written);
+  for (const { origin, requirements, written: formatted } of cases.formatCases)
+    it(formatTitle(origin), () => {
+      expect(formatSelector(requirements)).toBe(formatted);
     });
 
   for (const { origin, selector, expected } of cases.objectCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       if (expected instanceof Error)
         expect(() => fromLabelSelector(selector)).toThrow(InvalidSelectorError);
       else {
@@ -35,6 +35,6 @@ describe('the reference agrees with the test tables of Kubernetes', () => {
     });
 });
 
-function titled([file, test, name]: cases.Origin): string {
+function formatTitle([file, test, name]: cases.Origin): string {
   return `${file.split('/').at(-1)} ${test}: ${name}`;
 }

@@ -1,25 +1,25 @@
 import type { FieldSchema, PatchSchema } from 'course/kit';
 
-/** What the API says about some fields. */
-export function makeSchema(fields: Readonly<Record<string, FieldSchema>>): PatchSchema {
+/** Builds a schema from the patch strategy of each field. */
+export function createSchema(fields: Readonly<Record<string, FieldSchema>>): PatchSchema {
   return new Map(Object.entries(fields));
 }
 
-/** A list whose entries have a key. */
-export function listBy(
+/** Describes a list of objects that are merged by a key. */
+export function keyedList(
   mergeKey: string,
   fields?: Readonly<Record<string, FieldSchema>>,
 ): FieldSchema {
-  return { strategy: 'merge', mergeKey, ...(fields && { fields: makeSchema(fields) }) };
+  return { strategy: 'merge', mergeKey, ...(fields && { fields: createSchema(fields) }) };
 }
 
-/** A merged list of plain values. */
-export const plainList: FieldSchema = { strategy: 'merge' };
+/** A list of primitives that is merged. */
+export const primitiveList: FieldSchema = { strategy: 'merge' };
 
-/** A list that is replaced as a whole. */
-export const wholeList: FieldSchema = { strategy: 'replace' };
+/** A list that is replaced entirely. */
+export const replacedList: FieldSchema = { strategy: 'replace' };
 
-/** An object with fields of its own. */
+/** Describes a nested object. */
 export function objectOf(fields: Readonly<Record<string, FieldSchema>>): FieldSchema {
-  return { strategy: 'merge', fields: makeSchema(fields) };
+  return { strategy: 'merge', fields: createSchema(fields) };
 }

@@ -1,8 +1,11 @@
 import type { FieldSchema, JsonObject } from 'course/kit';
 
-// What the tables of others settle, retyped as data of this course.
+// Cases adapted from RFC 7386 and the Kubernetes test tables.
 
-/** The object before, the patch, and the object after it; a text if the patch is refused, which the message has in it. */
+/**
+ * The original object, the patch and the expected result. If the patch is rejected, `after` is part
+ * of the error message.
+ */
 export type PatchCase = readonly [
   name: string,
   before: unknown,
@@ -10,22 +13,24 @@ export type PatchCase = readonly [
   after: JsonObject | string,
 ];
 
-/** RFC 7386, appendix A. Left out: patches that are no objects, which the apiserver refuses before. */
-export const simpleCases: readonly PatchCase[] = [
+/**
+ * RFC 7386, appendix A. Omitted: patches that aren't objects, which the apiserver rejects earlier.
+ */
+export const mergePatchCases: readonly PatchCase[] = [
   ['a value', { a: 'b' }, { a: 'c' }, { a: 'c' }],
   ['a new field', { a: 'b' }, { b: 'c' }, { a: 'b', b: 'c' }],
   ['null', { a: 'b' }, { a: null }, {}],
   ['null beside another field', { a: 'b', b: 'c' }, { a: null }, { b: 'c' }],
-  ['a text for a list', { a: ['b'] }, { a: 'c' }, { a: 'c' }],
-  ['a list for a text', { a: 'c' }, { a: ['b'] }, { a: ['b'] }],
-  ['an object in an object', { a: { b: 'c' } }, { a: { b: 'd', c: null } }, { a: { b: 'd' } }],
+  ['a string replaces a list', { a: ['b'] }, { a: 'c' }, { a: 'c' }],
+  ['a list replaces a string', { a: 'c' }, { a: ['b'] }, { a: ['b'] }],
+  ['a nested object', { a: { b: 'c' } }, { a: { b: 'd', c: null } }, { a: { b: 'd' } }],
   ['a list of objects', { a: [{ b: 'c' }] }, { a: [1] }, { a: [1] }],
-  ['null that was there', { e: null }, { a: 1 }, { e: null, a: 1 }],
+  ['an existing null', { e: null }, { a: 1 }, { e: null, a: 1 }],
   ['a list as the target', [1, 2], { a: 'b', c: null }, { a: 'b' }],
   ['null in new objects', {}, { a: { bb: { ccc: null } } }, { a: { bb: {} } }],
 ];
 
-/** The fields of the upstream test's MergeItem, under names of ours. An item can have items in it. */
+/** The upstream test's MergeItem, with our own field names. Items can be nested. */
 export const itemSchema = new Map<string, FieldSchema>();
 const byName: FieldSchema = { strategy: 'merge', mergeKey: 'name', fields: itemSchema };
 itemSchema
@@ -47,7 +52,7 @@ const numberOrder = (...numbers: number[]) => ({ '$setElementOrder/numbers': num
 const withoutNumbers = (...numbers: number[]) => ({ '$deleteFromPrimitiveList/numbers': numbers });
 
 /** apimachinery v0.32, pkg/util/strategicpatch/patch_test.go: customStrategicMergePatchTestCaseData and its raw cases. */
-const custom: readonly PatchCase[] = [
+const customCases: readonly PatchCase[] = [
   ['unique scalars', { numbers: [1, 2] }, { numbers: [2, 3] }, { numbers: [1, 2, 3] }],
   [
     'delete a nested map',
@@ -122,8 +127,11 @@ const custom: readonly PatchCase[] = [
   ],
 ];
 
-/** The same file: createStrategicMergePatchTestCaseData, the three-way patch on the current object. */
-const created: readonly PatchCase[] = [
+/**
+ * patch_test.go, createStrategicMergePatchTestCaseData: the three-way patch, applied to the current
+ * object.
+ */
+const threeWayCases: readonly PatchCase[] = [
   ['add a field', { name: 1, other: 5 }, { value: 1 }, { name: 1, value: 1, other: 5 }],
   ['an empty patch', { name: 1 }, {}, { name: 1 }],
   [
@@ -146,10 +154,11 @@ const created: readonly PatchCase[] = [
 ];
 
 /**
- * The same file: strategicMergePatchRawTestCases, the three-way patch on the current object. Left out: two that delete and add in
- * one patch. There, upstream deletes in place, which changes the list whose order it compares with afterwards.
+ * patch_test.go, strategicMergePatchRawTestCases: the three-way patch, applied to the current
+ * object. Two cases that delete and add in one patch are omitted, because upstream deletes in
+ * place, which changes the list that it later uses for ordering.
  */
-const raw: readonly PatchCase[] = [
+const rawCases: readonly PatchCase[] = [
   [
     'delete scalars',
     { numbers: [1, 2, 3, 4] },
@@ -272,7 +281,7 @@ const raw: readonly PatchCase[] = [
     { list: [{ name: 1, other: 5 }, four, two, three] },
   ],
   [
-    'set the order with items of the server',
+    'set the order with server-only items',
     { list: named(1, 2, 7, 9, 8, 3, 4) },
     orderOf(2, 1, 4, 3),
     { list: named(2, 1, 7, 9, 8, 4, 3) },
@@ -317,4 +326,4 @@ const raw: readonly PatchCase[] = [
   ],
 ];
 
-export const strategicCases: readonly PatchCase[] = [...custom, ...created, ...raw];
+export const strategicCases: readonly PatchCase[] = [...customCases, ...threeWayCases, ...rawCases];

@@ -15,42 +15,51 @@ const unauthorized = 'throws ApiError 401 Unauthorized';
 
 /** Tests when a request is authenticated, anonymous or rejected with a 401 (rules 5 to 7). */
 export function testAnonymous(): void {
-  const door = (chain: Authenticator[], anonymous = true) =>
+  const authenticateWith = (chain: Authenticator[], anonymous = true) =>
     outcomeOf(() => authenticate(chain, noCredentials, anonymous, now));
 
   it('adds a recognized user to system:authenticated (rule 5)', () => {
     const ann = user('ann', 'dev', 'ops', 'system:authenticated');
-    expect(door([recognizes('ann', 'dev', 'ops')])).toEqual(ann);
-    expect(door([recognizes('ann', 'dev', 'ops')], false), 'with anonymous disabled').toEqual(ann);
-    expect(door([() => ann]), 'a user who is already in the group').toEqual(ann);
+    expect(authenticateWith([recognizes('ann', 'dev', 'ops')])).toEqual(ann);
+    expect(
+      authenticateWith([recognizes('ann', 'dev', 'ops')], false),
+      'with anonymous disabled',
+    ).toEqual(ann);
+    expect(authenticateWith([() => ann]), 'a user who is already in the group').toEqual(ann);
   });
 
   it("preserves the user's uid and extra (rule 5)", () => {
     const known = { name: 'ann', uid: 'u9', groups: ['dev'], extra: { a: ['b'] } };
     const knowing = () => known;
-    expect(door([knowing])).toEqual({ ...known, groups: ['dev', 'system:authenticated'] });
+    expect(authenticateWith([knowing])).toEqual({
+      ...known,
+      groups: ['dev', 'system:authenticated'],
+    });
   });
 
   it('treats a request with no credentials as system:anonymous (rule 6)', () => {
     const anonymous = user('system:anonymous', 'system:unauthenticated');
-    expect(door([silent])).toEqual(anonymous);
-    expect(door([]), 'no authenticators').toEqual(anonymous);
+    expect(authenticateWith([silent])).toEqual(anonymous);
+    expect(authenticateWith([]), 'no authenticators').toEqual(anonymous);
   });
 
   it('responds with 401 to a request with no credentials if anonymous is disabled (rule 6)', () => {
-    expect(door([silent], false)).toBe(unauthorized);
+    expect(authenticateWith([silent], false)).toBe(unauthorized);
   });
 
   it("doesn't treat a request with an invalid credential as anonymous (rule 7)", () => {
-    expect(door([rejects('forged')])).toBe(unauthorized);
-    expect(door([rejects('forged'), silent]), 'the next authenticator returns undefined').toBe(
+    expect(authenticateWith([rejects('forged')])).toBe(unauthorized);
+    expect(
+      authenticateWith([rejects('forged'), silent]),
+      'the next authenticator returns undefined',
+    ).toBe(unauthorized);
+    expect(authenticateWith([rejects('forged')], false), 'with anonymous disabled').toBe(
       unauthorized,
     );
-    expect(door([rejects('forged')], false), 'with anonymous disabled').toBe(unauthorized);
   });
 
   it('accepts a request with one valid credential (rules 2 and 5)', () => {
-    expect(door([rejects('forged'), recognizes('ann')])).toEqual(
+    expect(authenticateWith([rejects('forged'), recognizes('ann')])).toEqual(
       user('ann', 'system:authenticated'),
     );
   });

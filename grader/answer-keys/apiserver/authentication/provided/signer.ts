@@ -19,12 +19,16 @@ import {
   rejectWrites,
 } from './cluster.ts';
 
-export function signer(): void {
+/** Tests the provided controller that signs `cluster-info` with bootstrap tokens. */
+export function testBootstrapSigner(): void {
   const kubeconfig = 'server: https://api';
   const signed = detachedSignature(kubeconfig, tokenId, tokenSecret);
   const key = `jws-kubeconfig-${tokenId}`;
 
-  function signing(secrets: Parameters<typeof createTokenSecret>[], data?: Record<string, string>) {
+  function runSigner(
+    secrets: Parameters<typeof createTokenSecret>[],
+    data?: Record<string, string>,
+  ) {
     const info = data && clusterInfo(data);
     const cluster = createCluster(
       secrets.map((each) => createTokenSecret(...each)),
@@ -34,7 +38,7 @@ export function signer(): void {
     return { info: info && getClusterInfoData(cluster), writes: formatWrites(cluster) };
   }
 
-  it('signs with the secret half and leaves the content out', () => {
+  it('creates a detached signature with the token secret', () => {
     expect(signDetached(kubeconfig, tokenId, tokenSecret)).toBe(signed);
     expect(signDetached('', 'a', 'b')).toBe(detachedSignature('', 'a', 'b'));
     expect(signDetached('Grüße 🚀', tokenId, tokenSecret)).toBe(
@@ -42,9 +46,9 @@ export function signer(): void {
     );
   });
 
-  it('puts a signature of each usable token beside the kubeconfig', () => {
+  it('adds a signature for each usable token', () => {
     const second = { 'token-id': 'fedcba', 'token-secret': 'x' };
-    expect(signing([[{}], [second]], { kubeconfig, note: 'stays' }).info).toEqual({
+    expect(runSigner([[{}], [second]], { kubeconfig, note: 'stays' }).info).toEqual({
       kubeconfig,
       note: 'stays',
       [key]: signed,
@@ -52,62 +56,62 @@ export function signer(): void {
     });
   });
 
-  it('an empty kubeconfig is one', () => {
-    expect(signing([[{}]], { kubeconfig: '' }).info).toEqual({
+  it('signs an empty kubeconfig', () => {
+    expect(runSigner([[{}]], { kubeconfig: '' }).info).toEqual({
       kubeconfig: '',
       [key]: detachedSignature('', tokenId, tokenSecret),
     });
   });
 
-  it('does not sign with what is not for signing', () => {
+  it("ignores Secrets that aren't valid for signing", () => {
     const name = 'bootstrap-token-abcdef';
     const unusable: [why: string, ...Parameters<typeof createTokenSecret>][] = [
       ['no usage', { 'usage-bootstrap-signing': undefined }],
       ['another usage', { 'usage-bootstrap-signing': 'yes' }],
       ['another type', {}, { type: 'Opaque' }],
       ['expired', { expiration: formatTime(now) }],
-      ['an expiration that cannot be read', { expiration: 'soon' }],
-      ['no secret half', { 'token-secret': '' }],
-      ['another id than its name', { 'token-id': 'fedcba' }, { metadata: { name } }],
+      ['an invalid expiration', { expiration: 'soon' }],
+      ['no token secret', { 'token-secret': '' }],
+      ['an id that differs from the name', { 'token-id': 'fedcba' }, { metadata: { name } }],
       ['no id', { 'token-id': undefined }, { metadata: { name } }],
       ['another name', {}, { metadata: { name: 'abcdef' } }],
-      ['a name with more before it', {}, { metadata: { name: `x-${name}` } }],
-      ['a name with more after it', {}, { metadata: { name: `${name}g` } }],
-      ['an id that is none', { 'token-id': 'abc' }],
+      ['a name with a prefix', {}, { metadata: { name: `x-${name}` } }],
+      ['a name with a suffix', {}, { metadata: { name: `${name}g` } }],
+      ['an id that is too short', { 'token-id': 'abc' }],
       ['an id that is too long', { 'token-id': 'abcdefg' }],
       ['another namespace', {}, { metadata: { namespace: 'default' } }],
     ];
     for (const [why, ...secret] of unusable)
-      expect(signing([secret], { kubeconfig }).info, why).toEqual({ kubeconfig });
+      expect(runSigner([secret], { kubeconfig }).info, why).toEqual({ kubeconfig });
   });
 
-  it('signing does not ask whether a token may log in; a time to come is no end', () => {
-    const signs = {
+  it("signs with an unexpired token even if it can't be used for authentication", () => {
+    const signingOnly = {
       'usage-bootstrap-authentication': undefined,
       expiration: formatTime(now + 1000),
     };
-    expect(signing([[signs]], { kubeconfig }).info).toEqual({ kubeconfig, [key]: signed });
+    expect(runSigner([[signingOnly]], { kubeconfig }).info).toEqual({ kubeconfig, [key]: signed });
   });
 
-  it('takes away what no usable token stands for, and renews what is out of date', () => {
+  it('removes signatures that have no usable token, and updates stale ones', () => {
     const stale = {
       kubeconfig,
       [key]: 'old',
       'jws-kubeconfig-fedcba': 'x',
       'jws-kubeconfig-': 'y',
     };
-    expect(signing([[{}]], stale).info).toEqual({ kubeconfig, [key]: signed });
-    expect(signing([], { kubeconfig, [key]: signed }).info, 'no token left').toEqual({
+    expect(runSigner([[{}]], stale).info).toEqual({ kubeconfig, [key]: signed });
+    expect(runSigner([], { kubeconfig, [key]: signed }).info, 'no token left').toEqual({
       kubeconfig,
     });
   });
 
   it('writes nothing when nothing changes', () => {
-    expect(signing([[{}]], { [key]: signed, kubeconfig }).writes).toEqual([]);
-    expect(signing([], { kubeconfig }).writes, 'no tokens').toEqual([]);
+    expect(runSigner([[{}]], { [key]: signed, kubeconfig }).writes).toEqual([]);
+    expect(runSigner([], { kubeconfig }).writes, 'no tokens').toEqual([]);
   });
 
-  it('writes once, over the version that it has read', () => {
+  it('writes once, with the resourceVersion that it read', () => {
     const cluster = createCluster([createTokenSecret()], clusterInfo({ kubeconfig }));
     const { resourceVersion } = cluster.server.get(
       'configmaps',
@@ -119,15 +123,15 @@ export function signer(): void {
     expect(formatWrites(cluster)).toEqual([write]);
   });
 
-  it('has nothing to do without a ConfigMap or without a kubeconfig', () => {
-    expect(signing([[{}]]).writes, 'no ConfigMap').toEqual([]);
-    expect(signing([[{}]], { [key]: 'old' }).writes, 'no kubeconfig').toEqual([]);
-    const bare = createCluster([createTokenSecret()], clusterInfo(undefined));
-    signClusterInfo(bare.client, now);
-    expect(formatWrites(bare), 'no data').toEqual([]);
+  it('does nothing without a ConfigMap or a kubeconfig', () => {
+    expect(runSigner([[{}]]).writes, 'no ConfigMap').toEqual([]);
+    expect(runSigner([[{}]], { [key]: 'old' }).writes, 'no kubeconfig').toEqual([]);
+    const withoutData = createCluster([createTokenSecret()], clusterInfo(undefined));
+    signClusterInfo(withoutData.client, now);
+    expect(formatWrites(withoutData), 'no data').toEqual([]);
   });
 
-  it('an error of reading goes through, unless there is nothing', () => {
+  it('propagates read errors other than NotFound', () => {
     const cluster = createCluster([createTokenSecret()], clusterInfo({ kubeconfig }));
     const error = forbidden(apiResources.configmaps, 'cluster-info', 'no');
     const fails = () => {
@@ -137,16 +141,16 @@ export function signer(): void {
     expect(outcomeOf(() => signClusterInfo(client, now))).toBe('throws ApiError 403 Forbidden');
   });
 
-  it('leaves it to the next round when somebody was faster; other errors go through', () => {
-    const refused = (error: ApiError) => {
+  it('ignores Conflict and NotFound errors on write, and propagates others', () => {
+    const runWithWriteError = (error: ApiError) => {
       const cluster = createCluster([createTokenSecret()], clusterInfo({ kubeconfig }));
       rejectWrites(cluster, error);
       return outcomeOf(() => signClusterInfo(cluster.client, now));
     };
     const { configmaps } = apiResources;
-    expect(refused(conflict(configmaps, 'cluster-info')), 'a conflict').toBeUndefined();
-    expect(refused(notFound(configmaps, 'cluster-info')), 'not found').toBeUndefined();
-    expect(refused(forbidden(configmaps, 'cluster-info', 'no'))).toBe(
+    expect(runWithWriteError(conflict(configmaps, 'cluster-info')), 'a conflict').toBeUndefined();
+    expect(runWithWriteError(notFound(configmaps, 'cluster-info')), 'not found').toBeUndefined();
+    expect(runWithWriteError(forbidden(configmaps, 'cluster-info', 'no'))).toBe(
       'throws ApiError 403 Forbidden',
     );
   });

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { parseSelector } from '#exercise/apiserver/label-selectors';
-import { expectRefusals } from '../refusal.ts';
+import { expectSyntaxErrors } from '../refusal.ts';
 import { requirement } from '../requirement.ts';
 
-/** Rules 6 to 10. */
-export function readKeysAndValues(): void {
+/** Tests parsing requirements that have a key and at most one value (rules 6 to 10). */
+export function testKeysAndValues(): void {
   it('parses =, == and != with one value', () => {
-    const single = (text: string) => expect(parseSelector(text), `rule 7: ${text}`);
-    single('app=web').toEqual([requirement('app', '=', 'web')]);
-    single('app==web').toEqual([requirement('app', '==', 'web')]);
-    single('app!=web').toEqual([requirement('app', '!=', 'web')]);
+    const expectParsed = (text: string) => expect(parseSelector(text), `rule 7: ${text}`);
+    expectParsed('app=web').toEqual([requirement('app', '=', 'web')]);
+    expectParsed('app==web').toEqual([requirement('app', '==', 'web')]);
+    expectParsed('app!=web').toEqual([requirement('app', '!=', 'web')]);
   });
 
   it('parses > and < as gt and lt, keeping the number as a string', () => {
@@ -59,10 +59,10 @@ export function readKeysAndValues(): void {
   });
 
   it('treats in and notin as ordinary words where a key or value is expected', () => {
-    const read = (text: string) => expect(parseSelector(text), `rule 9: ${text}`);
-    read('in=notin').toEqual([requirement('in', '=', 'notin')]);
-    read('notin').toEqual([requirement('notin', 'exists')]);
-    read('a!=in,!in').toEqual([requirement('a', '!=', 'in'), requirement('in', '!')]);
+    const expectParsed = (text: string) => expect(parseSelector(text), `rule 9: ${text}`);
+    expectParsed('in=notin').toEqual([requirement('in', '=', 'notin')]);
+    expectParsed('notin').toEqual([requirement('notin', 'exists')]);
+    expectParsed('a!=in,!in').toEqual([requirement('a', '!=', 'in'), requirement('in', '!')]);
   });
 
   it('parses an empty string as no requirements', () => {
@@ -72,22 +72,31 @@ export function readKeysAndValues(): void {
   });
 
   it('rejects a requirement that has no key', () => {
-    expectRefusals('rule 10', '=a', '>1', '(a)', ',x', 'x,', 'x,,y', '!', '!,x', '!!x', '!=a');
+    expectSyntaxErrors('rule 10', '=a', '>1', '(a)', ',x', 'x,', 'x,,y', '!', '!,x', '!!x', '!=a');
   });
 
   it('rejects an unknown operator', () => {
-    expectRefusals('rule 10', 'x y', 'x IN (a)', 'x nott in (y)', 'x (a)', 'x!', 'x)', 'x exists');
+    expectSyntaxErrors(
+      'rule 10',
+      'x y',
+      'x IN (a)',
+      'x nott in (y)',
+      'x (a)',
+      'x!',
+      'x)',
+      'x exists',
+    );
   });
 
   it('rejects constructor as an operator, even though every object has it', () => {
-    expectRefusals('rule 10', 'x constructor', 'x constructor y', 'x toString');
+    expectSyntaxErrors('rule 10', 'x constructor', 'x constructor y', 'x toString');
   });
 
   it('rejects extra tokens between a requirement and the next comma', () => {
-    expectRefusals('rule 10', '!x=a', '!x>1', 'x=a b', 'x==a==b', 'x===a', 'x=(a)', 'x=a!y');
+    expectSyntaxErrors('rule 10', '!x=a', '!x>1', 'x=a b', 'x==a==b', 'x===a', 'x=(a)', 'x=a!y');
   });
 
   it('rejects > and < without an integer', () => {
-    expectRefusals('rule 10', 'x>', 'x<,y', 'x>a');
+    expectSyntaxErrors('rule 10', 'x>', 'x<,y', 'x>a');
   });
 }

@@ -5,8 +5,8 @@ import { casesOf } from '#cases';
 import { matches } from '#exercise/apiserver/label-selectors';
 import { namesLike } from '#lifelike';
 import { batch, callAll, copyBack } from '#suite';
-import { selected } from '../model.ts';
-import { objects, written } from '../random-selectors.ts';
+import { selectByRequirements } from '../model.ts';
+import { anyLabelSets, anySelector } from '../random-selectors.ts';
 import { requirement } from '../requirement.ts';
 
 type Labels = Record<string, string>;
@@ -16,16 +16,16 @@ const holds = (labels: Labels, key: string, operator: SelectorOperator, ...value
 
 type Case = readonly [why: string, labels: Labels, asked: SelectorRequirement, answer: boolean];
 
-/** Asks about many requirements in one crossing, and compares the answers one by one. */
-function expectAnswers(cases: readonly Case[]): void {
-  const answers = callAll(
-    cases.map(([, labels, asked]) => ({ on: matches, args: [[asked], labels] })),
+/** Evaluates all the cases in one round trip to the sandbox, then checks each result. */
+function expectMatches(cases: readonly Case[]): void {
+  const results = callAll(
+    cases.map(([, labels, input]) => ({ on: matches, args: [[input], labels] })),
   );
-  for (const [i, [why, , , answer]] of cases.entries()) expect(answers[i], why).toBe(answer);
+  for (const [i, [why, , , expected]] of cases.entries()) expect(results[i], why).toBe(expected);
 }
 
-/** Rules 1 to 5. */
-export function matchLabels(): void {
+/** Tests matching requirements against labels (rules 1 to 5). */
+export function testMatching(): void {
   it('matches = and == only on the exact value', () => {
     for (const operator of ['=', '=='] as const) {
       expect(holds({ app: 'web' }, 'app', operator, 'web'), 'rule 2: web').toBe(true);
@@ -111,7 +111,7 @@ export function matchLabels(): void {
   });
 
   it('compares an empty value like any other', () => {
-    expectAnswers([
+    expectMatches([
       ['rule 2: != with an empty label', { app: '' }, requirement('app', '!=', ''), false],
       [
         'rule 2: notin with an empty label',
@@ -126,7 +126,7 @@ export function matchLabels(): void {
   });
 
   it("doesn't confuse gt with lt, and ignores leading zeros", () => {
-    expectAnswers([
+    expectMatches([
       ['rule 4: 3 > 4', { cores: '3' }, requirement('cores', 'gt', '4'), false],
       ['rule 4: 016 > 15', { cores: '016' }, requirement('cores', 'gt', '15'), true],
       ['rule 4: 016 < 100', { cores: '016' }, requirement('cores', 'lt', '100'), true],
@@ -138,7 +138,7 @@ export function matchLabels(): void {
     const keys = [...namesLike('app').slice(1), 'App', 'example.com/app', `${long}.io/app`];
     const values = [...namesLike('web').slice(1), 'Web', 'web.', 'web_1'];
     const longKey = `${long}.example.com/a`;
-    expectAnswers([
+    expectMatches([
       ...keys.flatMap((key): Case[] => [
         [`rule 3: app, on ${key}`, { [key]: 'web' }, requirement('app', 'exists'), false],
         [`rule 3: ${key}, on app`, { app: 'web' }, requirement(key, 'exists'), false],
@@ -182,9 +182,9 @@ export function matchLabels(): void {
   });
 
   it("doesn't modify the requirements", () => {
-    const given = [requirement('b', 'in', 'y', 'x'), requirement('a', '!')];
-    const { args } = copyBack(matches, given, { b: 'x' });
-    expect(args[0], 'rule 1: the input array').toEqual(given);
+    const requirements = [requirement('b', 'in', 'y', 'x'), requirement('a', '!')];
+    const { args } = copyBack(matches, requirements, { b: 'x' });
+    expect(args[0], 'rule 1: the input array').toEqual(requirements);
   });
 
   it('finds the label "constructor" only if the object really has it', () => {
@@ -195,17 +195,17 @@ export function matchLabels(): void {
   });
 
   it('agrees with a set-based model on random selectors', () => {
-    const property = fc.property(casesOf(fc.tuple(objects, written), 60), (cases) => {
+    const property = fc.property(casesOf(fc.tuple(anyLabelSets, anySelector), 60), (cases) => {
       const calls = cases.flatMap(([all, { requirements }]) =>
         all.map((labels) => ({ all, requirements, labels })),
       );
-      const answers = batch(
+      const results = batch(
         matches,
         calls.map(({ requirements, labels }) => [requirements, labels] as const),
       );
       for (const [i, { all, requirements, labels }] of calls.entries())
-        expect(answers[i], JSON.stringify({ requirements, labels })).toEqual({
-          value: selected(all, requirements).includes(labels),
+        expect(results[i], JSON.stringify({ requirements, labels })).toEqual({
+          value: selectByRequirements(all, requirements).includes(labels),
         });
     });
     fc.assert(property, { numRuns: 1 });

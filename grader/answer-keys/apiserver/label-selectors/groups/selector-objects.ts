@@ -4,16 +4,16 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { fromLabelSelector, matchesSelector } from '#exercise/apiserver/label-selectors';
 import { batch, copyBack } from '#suite';
-import { found } from '../model.ts';
-import { selectorObjects } from '../random-selectors.ts';
+import { selectBySelector } from '../model.ts';
+import { anySelectorObject } from '../random-selectors.ts';
 import { requirement } from '../requirement.ts';
 
 const expressions = (...list: [key: string, operator: string, ...values: string[]][]) => ({
   matchExpressions: list.map(([key, operator, ...values]) => ({ key, operator, values })),
 });
 
-/** Rules 14 to 16. */
-export function readObjects(): void {
+/** Tests LabelSelector objects, with `matchLabels` and `matchExpressions` (rules 14 to 16). */
+export function testSelectorObjects(): void {
   it('converts each matchLabels entry to an = requirement', () => {
     const selector = { matchLabels: { tier: '', app: 'web' } };
     expect(fromLabelSelector(selector), 'rule 14: matchLabels').toEqual([
@@ -25,8 +25,8 @@ export function readObjects(): void {
   it('handles a dozen matchLabels entries', () => {
     const keys = 'abcdefghijkl'.split('');
     const matchLabels = Object.fromEntries(keys.map((key) => [key, '1']));
-    const read = fromLabelSelector({ matchLabels });
-    expect(read, 'rule 14: all entries').toEqual(keys.map((key) => requirement(key, '=', '1')));
+    const actual = fromLabelSelector({ matchLabels });
+    expect(actual, 'rule 14: all entries').toEqual(keys.map((key) => requirement(key, '=', '1')));
   });
 
   it('converts the four operators to in, notin, exists and !', () => {
@@ -42,8 +42,10 @@ export function readObjects(): void {
       requirement('c', 'notin', 'x'),
       requirement('d', 'in', 'y', 'x', 'y'),
     ]);
-    const bare = { matchExpressions: [{ key: 'b', operator: 'Exists' }] };
-    expect(fromLabelSelector(bare), 'rule 14: no values').toEqual([requirement('b', 'exists')]);
+    const withoutValues = { matchExpressions: [{ key: 'b', operator: 'Exists' }] };
+    expect(fromLabelSelector(withoutValues), 'rule 14: no values').toEqual([
+      requirement('b', 'exists'),
+    ]);
   });
 
   it('uses both parts, with matchLabels first for the same key', () => {
@@ -52,9 +54,9 @@ export function readObjects(): void {
       requirement('app', '=', 'web'),
       requirement('app', 'notin', 'db'),
     ]);
-    const never = { matchLabels: { app: 'web' }, ...expressions(['app', 'NotIn', 'web']) };
+    const contradictory = { matchLabels: { app: 'web' }, ...expressions(['app', 'NotIn', 'web']) };
     expect(matchesSelector(selector, { app: 'web' }), 'rule 14: both hold').toBe(true);
-    expect(matchesSelector(never, { app: 'web' }), 'rule 14: only one holds').toBe(false);
+    expect(matchesSelector(contradictory, { app: 'web' }), 'rule 14: only one holds').toBe(false);
   });
 
   it('sorts like sortRequirements: uppercase first, and stable for the same key', () => {
@@ -89,23 +91,23 @@ export function readObjects(): void {
 
   it('throws for a malformed selector, whatever the labels are', () => {
     const selector = { matchLabels: { app: 'web' }, ...expressions(['tier', 'In']) };
-    const wrong = ['matchExpressions[0].values'];
+    const expectedFields = ['matchExpressions[0].values'];
     expect(
-      badFields(() => fromLabelSelector(selector)),
+      invalidFields(() => fromLabelSelector(selector)),
       'rule 16: fromLabelSelector',
-    ).toEqual(wrong);
+    ).toEqual(expectedFields);
     for (const labels of [{ app: 'web' }, { app: 'db' }, undefined])
       expect(
-        badFields(() => matchesSelector(selector, labels)),
+        invalidFields(() => matchesSelector(selector, labels)),
         `rule 16: matchesSelector with the labels ${JSON.stringify(labels)}`,
-      ).toEqual(wrong);
-    const alone = { matchLabels: { app: 'no blanks' } };
+      ).toEqual(expectedFields);
+    const invalidValue = { matchLabels: { app: 'no blanks' } };
     expect(
-      badFields(() => fromLabelSelector(alone)),
+      invalidFields(() => fromLabelSelector(invalidValue)),
       'rule 16: an invalid label value in matchLabels',
     ).toEqual(['matchLabels']);
     expect(
-      badFields(() => matchesSelector(alone, { app: 'web' })),
+      invalidFields(() => matchesSelector(invalidValue, { app: 'web' })),
       'rule 16: matchesSelector with an invalid label value',
     ).toEqual(['matchLabels']);
   });
@@ -113,17 +115,17 @@ export function readObjects(): void {
   it('throws for an unknown operator instead of returning false', () => {
     for (const operator of ['Gt', 'in', '', 'constructor'])
       expect(
-        badFields(() => fromLabelSelector(expressions(['app', operator, '1']))),
+        invalidFields(() => fromLabelSelector(expressions(['app', operator, '1']))),
         `rule 16: the operator "${operator}"`,
       ).toEqual(['matchExpressions[0].operator']);
   });
 
   it("matches a Deployment's own Pods and no others", () => {
     const selector = { matchLabels: { app: 'web' }, ...expressions(['canary', 'DoesNotExist']) };
-    const finds = (labels: Record<string, string>) => matchesSelector(selector, labels);
-    expect(finds({ app: 'web', 'pod-template-hash': '5d4' }), 'its own Pod').toBe(true);
-    expect(finds({ app: 'web', canary: '' }), 'a Pod with the canary label').toBe(false);
-    expect(finds({ app: 'api' }), "another app's Pod").toBe(false);
+    const selects = (labels: Record<string, string>) => matchesSelector(selector, labels);
+    expect(selects({ app: 'web', 'pod-template-hash': '5d4' }), 'its own Pod').toBe(true);
+    expect(selects({ app: 'web', canary: '' }), 'a Pod with the canary label').toBe(false);
+    expect(selects({ app: 'api' }), "another app's Pod").toBe(false);
   });
 
   it('requires the label to exist when selecting an empty value', () => {
@@ -148,9 +150,9 @@ export function readObjects(): void {
       [{ matchLabels: { app: 'web', tier: 'db' } }, false],
       [{ matchLabels: { app: 'db' }, ...expressions(['app', 'In', 'web']) }, false],
     ];
-    for (const [selector, answer] of cases)
+    for (const [selector, expected] of cases)
       expect(matchesSelector(selector, { app: 'web', tier: '' }), 'rules 1 to 3 and 14').toBe(
-        answer,
+        expected,
       );
   });
 
@@ -160,14 +162,14 @@ export function readObjects(): void {
   });
 
   it('matches random selector objects against labels that satisfy every entry', () => {
-    const property = fc.property(casesOf(selectorObjects, 800), (cases) => {
-      const answers = batch(
+    const property = fc.property(casesOf(anySelectorObject, 800), (cases) => {
+      const results = batch(
         matchesSelector,
         cases.map(([labels, selector]) => [selector, labels]),
       );
       for (const [i, [labels, selector]] of cases.entries())
-        expect(answers[i], 'rules 2 and 14: each entry must hold').toEqual({
-          value: found([labels], selector).length === 1,
+        expect(results[i], 'rules 2 and 14: each entry must hold').toEqual({
+          value: selectBySelector([labels], selector).length === 1,
         });
     });
     fc.assert(property, { numRuns: 1 });
@@ -179,15 +181,18 @@ export function readObjects(): void {
       ...expressions(['d', 'Exists'], ['c', 'In', 'y', 'x']),
     };
     for (const selector of [both, { matchLabels: both.matchLabels }]) {
-      const given: [LabelSelector, Record<string, string>] = [selector, { b: '1' }];
-      const { args } = copyBack(matchesSelector, ...given);
-      expect(args, 'rule 14: the arguments').toEqual(structuredClone(given));
+      const input: [LabelSelector, Record<string, string>] = [selector, { b: '1' }];
+      const { args } = copyBack(matchesSelector, ...input);
+      expect(args, 'rule 14: the arguments').toEqual(structuredClone(input));
     }
   });
 }
 
-/** The fields that an InvalidSelectorError names; for a call that returns, what it returned. */
-function badFields(call: () => unknown): unknown {
+/**
+ * Returns the invalid fields from the InvalidSelectorError that a call throws, or the call's result
+ * if it doesn't throw.
+ */
+function invalidFields(call: () => unknown): unknown {
   try {
     return { returned: call() };
   } catch (error) {

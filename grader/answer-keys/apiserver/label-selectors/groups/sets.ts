@@ -3,64 +3,67 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { parseSelector } from '#exercise/apiserver/label-selectors';
 import { batch } from '#suite';
-import { unreadable, written } from '../random-selectors.ts';
-import { expectRefusals } from '../refusal.ts';
+import { anyInvalidSelector, anySelector } from '../random-selectors.ts';
+import { expectSyntaxErrors } from '../refusal.ts';
 import { requirement } from '../requirement.ts';
 
-const read = (rule: string, text: string) => expect(parseSelector(text), `${rule}: ${text}`);
+const expectParsed = (rule: string, text: string) =>
+  expect(parseSelector(text), `${rule}: ${text}`);
 
-/** Rules 11 to 13. */
-export function readSets(): void {
+/** Tests parsing the value sets after `in` and `notin` (rules 11 to 13). */
+export function testSets(): void {
   it('parses the parenthesized values after in and notin', () => {
-    read('rule 11', 'app in (api,web)').toEqual([requirement('app', 'in', 'api', 'web')]);
-    read('rule 11', 'app notin (web)').toEqual([requirement('app', 'notin', 'web')]);
+    expectParsed('rule 11', 'app in (api,web)').toEqual([requirement('app', 'in', 'api', 'web')]);
+    expectParsed('rule 11', 'app notin (web)').toEqual([requirement('app', 'notin', 'web')]);
   });
 
   it('sorts the values, uppercase first, and removes duplicates', () => {
-    read('rule 11', 'x in (b,a,C,b,10,9)').toEqual([
+    expectParsed('rule 11', 'x in (b,a,C,b,10,9)').toEqual([
       requirement('x', 'in', '10', '9', 'C', 'a', 'b'),
     ]);
   });
 
   it('accepts any word as a value, even constructor', () => {
-    read('rule 11', 'x in (constructor,a)').toEqual([requirement('x', 'in', 'a', 'constructor')]);
+    expectParsed('rule 11', 'x in (constructor,a)').toEqual([
+      requirement('x', 'in', 'a', 'constructor'),
+    ]);
   });
 
   it('handles a set with a dozen values', () => {
     const values = 'abcdefghijkl'.split('');
-    read('rule 11', `x in (${values.join()})`).toEqual([requirement('x', 'in', ...values)]);
+    expectParsed('rule 11', `x in (${values.join()})`).toEqual([requirement('x', 'in', ...values)]);
   });
 
   it('parses () as a set containing the empty value', () => {
-    read('rule 12', 'x in ()').toEqual([requirement('x', 'in', '')]);
-    read('rule 12', 'x notin ( )').toEqual([requirement('x', 'notin', '')]);
+    expectParsed('rule 12', 'x in ()').toEqual([requirement('x', 'in', '')]);
+    expectParsed('rule 12', 'x notin ( )').toEqual([requirement('x', 'notin', '')]);
   });
 
   it('treats an omitted value before, between or after commas as empty', () => {
     for (const text of ['x in (a,)', 'x in (,a)', 'x in (a,,a)'])
-      read('rule 12', text).toEqual([requirement('x', 'in', '', 'a')]);
+      expectParsed('rule 12', text).toEqual([requirement('x', 'in', '', 'a')]);
   });
 
   it("keeps each set's values separate, and keeps numbers as strings", () => {
-    read('rule 11', 'a in (4,016,16),b notin (y,x,y)').toEqual([
+    expectParsed('rule 11', 'a in (4,016,16),b notin (y,x,y)').toEqual([
       requirement('a', 'in', '016', '16', '4'),
       requirement('b', 'notin', 'x', 'y'),
     ]);
   });
 
   it('allows several omitted values', () => {
-    read('rule 12', 'x in (,)').toEqual([requirement('x', 'in', '')]);
-    read('rule 12', 'x in (,,a)').toEqual([requirement('x', 'in', '', 'a')]);
+    expectParsed('rule 12', 'x in (,)').toEqual([requirement('x', 'in', '')]);
+    expectParsed('rule 12', 'x in (,,a)').toEqual([requirement('x', 'in', '', 'a')]);
   });
 
   it("allows in and notin as a set's key or values", () => {
-    read('rule 9', 'a in (in,notin)').toEqual([requirement('a', 'in', 'in', 'notin')]);
-    read('rule 9', 'in in (in)').toEqual([requirement('in', 'in', 'in')]);
-    read('rule 9', 'notin notin (notin)').toEqual([requirement('notin', 'notin', 'notin')]);
+    expectParsed('rule 9', 'a in (in,notin)').toEqual([requirement('a', 'in', 'in', 'notin')]);
+    expectParsed('rule 9', 'in in (in)').toEqual([requirement('in', 'in', 'in')]);
+    expectParsed('rule 9', 'notin notin (notin)').toEqual([requirement('notin', 'notin', 'notin')]);
   });
 
   it('parses a set alongside other requirements', () => {
-    read('rule 11', 'x notin (b,,a),bar,z in (),w>1').toEqual([
+    expectParsed('rule 11', 'x notin (b,,a),bar,z in (),w>1').toEqual([
       requirement('bar', 'exists'),
       requirement('w', 'gt', '1'),
       requirement('x', 'notin', '', 'a', 'b'),
@@ -69,12 +72,12 @@ export function readSets(): void {
   });
 
   it('rejects a set with a missing parenthesis or comma', () => {
-    expectRefusals('rule 13', 'x in', 'x in a', 'x notin a)', 'x in,y', 'x in )', 'x in (');
-    expectRefusals('rule 13', 'x in (a', 'x in (a,', 'x in (a b)', 'x in ((a))', 'x in (a=b)');
+    expectSyntaxErrors('rule 13', 'x in', 'x in a', 'x notin a)', 'x in,y', 'x in )', 'x in (');
+    expectSyntaxErrors('rule 13', 'x in (a', 'x in (a,', 'x in (a b)', 'x in ((a))', 'x in (a=b)');
   });
 
   it('requires a comma or the end after a set or a negation', () => {
-    expectRefusals('rule 13', 'x in (a) b', 'x in (a))', 'a in (b)c notin (d)', '!x in (a)');
+    expectSyntaxErrors('rule 13', 'x in (a) b', 'x in (a))', 'a in (b)c notin (d)', '!x in (a)');
   });
 
   it('keeps no state from a rejected set', () => {
@@ -85,16 +88,19 @@ export function readSets(): void {
   });
 
   it('parses random selectors correctly, even after a rejected one', () => {
-    const property = fc.property(casesOf(fc.tuple(unreadable, written), 100), (cases) => {
-      const answers = batch(
-        parseSelector,
-        cases.flatMap(([refused, { text }]) => [[refused], [text]]),
-      );
-      for (const [i, [, { text, requirements }]] of cases.entries())
-        expect(answers[2 * i + 1], `the string ${JSON.stringify(text)}`).toEqual({
-          value: requirements,
-        });
-    });
+    const property = fc.property(
+      casesOf(fc.tuple(anyInvalidSelector, anySelector), 100),
+      (cases) => {
+        const results = batch(
+          parseSelector,
+          cases.flatMap(([invalid, { text }]) => [[invalid], [text]]),
+        );
+        for (const [i, [, { text, requirements }]] of cases.entries())
+          expect(results[2 * i + 1], `the string ${JSON.stringify(text)}`).toEqual({
+            value: requirements,
+          });
+      },
+    );
     fc.assert(property, { numRuns: 1 });
   });
 }

@@ -1,38 +1,38 @@
 import { type FieldError, InvalidSelectorError, SelectorSyntaxError } from 'course/kit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { unreadable, written } from '../random-selectors.ts';
+import { anyInvalidSelector, anySelector } from '../random-selectors.ts';
 import { formatSelector, fromLabelSelector, parseSelector } from '../reference.ts';
 import { requirement } from '../requirement.ts';
 
-// What the kit gives. The suite tests only what learners write.
+// Tests the code that the kit provides. The hidden suite covers only what learners write.
 
-describe('Texts', () => {
+describe('Parsing', () => {
   const keysOf = (text: string) => parseSelector(text).map(({ key }) => key);
 
-  const refused = (...texts: string[]) => {
+  const expectRejected = (...texts: string[]) => {
     for (const text of texts)
       expect(() => parseSelector(text), JSON.stringify(text)).toThrow(
         expect.objectContaining({ name: 'SelectorSyntaxError', text }),
       );
   };
 
-  it('a text of nothing but blanks has no requirements', () => {
+  it('parses a whitespace-only string as no requirements', () => {
     for (const text of ['', ' ', ' \t\r\n'])
       expect(parseSelector(text), JSON.stringify(text)).toEqual([]);
   });
 
-  it('blanks around signs and commas mean nothing', () => {
+  it('ignores spaces, tabs and newlines between tokens, but rejects other whitespace', () => {
     expect(parseSelector(' a = 1 ,\t! b ,\r\nc != , d\n')).toEqual([
       requirement('a', '=', '1'),
       requirement('b', '!'),
       requirement('c', '!=', ''),
       requirement('d', 'exists'),
     ]);
-    refused('a\u00a0', '\u00a0', 'a\vb', 'x in (a\u00a0,b)', 'x = a\f', 'a\u2003in (b)');
+    expectRejected('a\u00a0', '\u00a0', 'a\vb', 'x in (a\u00a0,b)', 'x = a\f', 'a\u2003in (b)');
   });
 
-  it('the result is sorted by key, capitals first; those on one key keep their order', () => {
+  it('sorts requirements by key, uppercase first, keeping the order for equal keys', () => {
     expect(keysOf('b=1,a=2,C=3,a.b/c,a-b')).toEqual(['C', 'a', 'a-b', 'a.b/c', 'b']);
     expect(parseSelector('b,a=2,a!=1,a')).toEqual([
       requirement('a', '=', '2'),
@@ -42,28 +42,28 @@ describe('Texts', () => {
     ]);
   });
 
-  it('the error quotes the whole text as given, blanks around it included', () => {
-    refused('  x,  ', '\tx in a\n');
+  it('quotes the whole input in the error, including surrounding whitespace', () => {
+    expectRejected('  x,  ', '\tx in a\n');
   });
 
-  it('a key must be a legal label key', () => {
-    refused('-x', 'x/y/z', '/x=a', 'x/', '!x.', 'Prefix/x', 'x~ in (a)', 'x=a||y=b');
-    refused('k'.repeat(64), `${'k'.repeat(254)}/x`);
+  it('rejects an invalid label key', () => {
+    expectRejected('-x', 'x/y/z', '/x=a', 'x/', '!x.', 'Prefix/x', 'x~ in (a)', 'x=a||y=b');
+    expectRejected('k'.repeat(64), `${'k'.repeat(254)}/x`);
     expect(keysOf(`${'k'.repeat(253)}/x`)).toEqual([`${'k'.repeat(253)}/x`]);
   });
 
-  it('every value must be a legal label value', () => {
-    refused('x=-a', 'x=a/b', 'x!=a.', 'x==*', 'x in (a,-b)', 'x notin (b_,a)', 'x="a"');
-    refused(`x=${'v'.repeat(64)}`);
+  it('rejects an invalid label value', () => {
+    expectRejected('x=-a', 'x=a/b', 'x!=a.', 'x==*', 'x in (a,-b)', 'x notin (b_,a)', 'x="a"');
+    expectRejected(`x=${'v'.repeat(64)}`);
   });
 
-  it('> and < take only an integer of 64 bits', () => {
-    refused('x>a', 'x<', 'x>,y', 'x>1.0', 'x<-1', 'x>0x8', 'x>1e1', 'x<9223372036854775808');
+  it('requires a 64-bit integer after > and <', () => {
+    expectRejected('x>a', 'x<', 'x>,y', 'x>1.0', 'x<-1', 'x>0x8', 'x>1e1', 'x<9223372036854775808');
     expect(keysOf('x<9223372036854775807')).toEqual(['x']);
   });
 
-  it('one flaw makes a text unreadable, whatever stands before it', () => {
-    const property = fc.property(unreadable, (text) => {
+  it('rejects a syntax error after any valid prefix', () => {
+    const property = fc.property(anyInvalidSelector, (text) => {
       expect(() => parseSelector(text)).toThrow(SelectorSyntaxError);
     });
     fc.assert(property, { seed: 1, numRuns: 300 });
@@ -84,7 +84,7 @@ describe('Selector objects', () => {
     }
   };
 
-  it('In and NotIn need values, Exists and DoesNotExist take none', () => {
+  it('requires values for In and NotIn, and forbids them for Exists and DoesNotExist', () => {
     for (const operator of ['In', 'NotIn'])
       for (const selector of [
         expressions(['app', operator]),
@@ -97,7 +97,7 @@ describe('Selector objects', () => {
       ]);
   });
 
-  it('every malformed entry is named, by its first bad part, and why', () => {
+  it('reports the first invalid field of every malformed entry, with a reason', () => {
     const selector = {
       matchLabels: { 'two words': 'a', app: 'web', tier: '-1' },
       ...expressions(
@@ -107,8 +107,8 @@ describe('Selector objects', () => {
         ['app', 'NotIn', 'a', '-1'],
       ),
     };
-    const because = expect.stringMatching(/\S/);
-    const invalid = (field: string) => ({ type: 'FieldValueInvalid', field, detail: because });
+    const anyReason = expect.stringMatching(/\S/);
+    const invalid = (field: string) => ({ type: 'FieldValueInvalid', field, detail: anyReason });
     expect(errorsOf(selector)).toEqual([
       invalid('matchLabels'),
       invalid('matchLabels'),
@@ -116,7 +116,7 @@ describe('Selector objects', () => {
         type: 'FieldValueNotSupported',
         field: 'matchExpressions[0].operator',
         badValue: 'Equals',
-        detail: because,
+        detail: anyReason,
       },
       invalid('matchExpressions[2].key'),
       invalid('matchExpressions[3].values'),
@@ -124,35 +124,35 @@ describe('Selector objects', () => {
   });
 });
 
-describe('Writing', () => {
-  it('no requirements are the empty text', () => {
+describe('Formatting', () => {
+  it('formats no requirements as an empty string', () => {
     expect(formatSelector([])).toBe('');
   });
 
-  it('every operator is written as it is read', () => {
+  it("formats every operator the way it's parsed", () => {
     for (const text of ['a=1', 'b==1', 'c!=1', 'd in (x)', 'e notin (x)', 'f', '!g', 'h>1', 'i<1'])
       expect(formatSelector(parseSelector(text)), text).toBe(text);
   });
 
-  it('commas without blanks stand between requirements, which keep their order', () => {
+  it('joins requirements with commas, in their original order', () => {
     const requirements = [requirement('b', '=', '1'), requirement('a', '!')];
     expect(formatSelector(requirements)).toBe('b=1,!a');
   });
 
-  it('an empty value is written as nothing', () => {
+  it('formats an empty value as an empty string', () => {
     expect(formatSelector([requirement('x', '!=', '')])).toBe('x!=');
     expect(formatSelector([requirement('x', 'in', '')])).toBe('x in ()');
     expect(formatSelector([requirement('x', 'notin', 'a', '')])).toBe('x notin (,a)');
   });
 
-  it('the values of a set are sorted, in the text and not in what was given', () => {
+  it('sorts the values of a set without modifying the input', () => {
     const requirements = [requirement('x', 'in', 'b', 'a', 'C')];
     expect(formatSelector(requirements)).toBe('x in (C,a,b)');
     expect(requirements).toEqual([requirement('x', 'in', 'b', 'a', 'C')]);
   });
 
-  it('what is written is read back as the same requirements', () => {
-    const property = fc.property(written, ({ requirements }) => {
+  it('round-trips random requirements through formatting and parsing', () => {
+    const property = fc.property(anySelector, ({ requirements }) => {
       expect(parseSelector(formatSelector(requirements))).toEqual(requirements);
     });
     fc.assert(property, { seed: 1, numRuns: 300 });

@@ -6,11 +6,13 @@ import { mergePatch, strategicMergePatch } from '#exercise/apiserver/patch';
 import { namesLike, oneOf, withGaps } from '#lifelike';
 import * as reference from '#reference/apiserver/patch';
 import { batch } from '#suite';
-import { listBy, makeSchema, objectOf, plainList, wholeList } from '../schemas.ts';
+import { createSchema, keyedList, objectOf, primitiveList, replacedList } from '../schemas.ts';
 
-const schema = makeSchema({
-  finalizers: plainList,
-  spec: objectOf({ containers: listBy('name', { ports: listBy('port'), args: wholeList }) }),
+const schema = createSchema({
+  finalizers: primitiveList,
+  spec: objectOf({
+    containers: keyedList('name', { ports: keyedList('port'), args: replacedList }),
+  }),
 });
 
 const name = oneOf([...namesLike('web'), 'constructor']);

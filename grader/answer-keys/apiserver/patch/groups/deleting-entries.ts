@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { strategicMergePatch } from '#exercise/apiserver/patch';
 import { copyBack } from '#suite';
-import { listBy, makeSchema, objectOf } from '../schemas.ts';
+import { createSchema, keyedList, objectOf } from '../schemas.ts';
 
-const schema = makeSchema({ containers: listBy('name') });
+const schema = createSchema({ containers: keyedList('name') });
 const web = { name: 'web', image: 'web:1' };
 const log = { name: 'log', image: 'log:1' };
 
@@ -32,7 +32,7 @@ export function deleteEntries(): void {
   });
 
   it("deletes by the list's merge key, even if it's a number", () => {
-    const ports = makeSchema({ ports: listBy('containerPort') });
+    const ports = createSchema({ ports: keyedList('containerPort') });
     const http = { containerPort: 80, name: 'http' };
     const admin = { containerPort: 8080, name: 'admin' };
     const patch = { ports: [{ containerPort: 8080, $patch: 'delete' }] };
@@ -137,8 +137,8 @@ export function deleteEntries(): void {
   });
 
   it('applies a kubectl apply patch that adds a variable and removes a container', () => {
-    const pod = makeSchema({
-      spec: objectOf({ containers: listBy('name', { env: listBy('name') }) }),
+    const pod = createSchema({
+      spec: objectOf({ containers: keyedList('name', { env: keyedList('name') }) }),
     });
     const object = {
       metadata: { name: 'shop' },

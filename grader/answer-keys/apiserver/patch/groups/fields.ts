@@ -2,7 +2,7 @@ import type { JsonObject } from 'course/kit';
 import { expect, it } from 'vitest';
 import { strategicMergePatch } from '#exercise/apiserver/patch';
 import { copyBack } from '#suite';
-import { makeSchema, objectOf, plainList, wholeList } from '../schemas.ts';
+import { createSchema, objectOf, primitiveList, replacedList } from '../schemas.ts';
 
 /** Rules 5 to 8. */
 export function mergeByFields(): void {
@@ -21,7 +21,7 @@ export function mergeByFields(): void {
   });
 
   it('merges objects at any depth', () => {
-    const schema = makeSchema({ spec: objectOf({ template: objectOf({}) }) });
+    const schema = createSchema({ spec: objectOf({ template: objectOf({}) }) });
     const object = { spec: { paused: true, template: { app: 'web', tier: 'test' } } };
     const patch = { spec: { template: { tier: null, team: 'a' } } };
     expect(strategicMergePatch(object, patch, schema), 'rule 6: objects').toEqual({
@@ -32,13 +32,13 @@ export function mergeByFields(): void {
   it("merges objects that aren't in the schema", () => {
     const object = { labels: { app: 'web' } };
     const patch = { labels: { team: 'a' } };
-    expect(strategicMergePatch(object, patch, makeSchema({})), 'rule 6: no schema').toEqual({
+    expect(strategicMergePatch(object, patch, createSchema({})), 'rule 6: no schema').toEqual({
       labels: { app: 'web', team: 'a' },
     });
     const inside = strategicMergePatch(
       { other: { finalizers: ['a'] } },
       { other: { finalizers: ['b'] } },
-      makeSchema({ finalizers: plainList }),
+      createSchema({ finalizers: primitiveList }),
     );
     expect(inside, 'rule 6: the schema has finalizers, but not other.finalizers').toEqual({
       other: { finalizers: ['b'] },
@@ -46,28 +46,28 @@ export function mergeByFields(): void {
   });
 
   it('adds an empty list or object like any other value', () => {
-    const schema = makeSchema({ args: wholeList });
+    const schema = createSchema({ args: replacedList });
     const patch = { args: [], emptyDir: {} };
     expect(strategicMergePatch({ args: ['a'] }, patch, schema), 'rule 8').toEqual(patch);
     expect(strategicMergePatch({}, patch, schema), 'rule 8: both are new').toEqual(patch);
   });
 
   it("replaces a list if its strategy is replace or it isn't in the schema", () => {
-    const schema = makeSchema({ args: wholeList });
+    const schema = createSchema({ args: replacedList });
     const object = { args: ['a', 'b'], other: ['x', 'y'] };
     const patch = { args: ['c'], other: ['y', 'z'] };
     expect(strategicMergePatch(object, patch, schema), 'rule 8: lists').toEqual(patch);
   });
 
   it('follows the strategy even if the list has a merge key', () => {
-    const schema = makeSchema({ containers: { strategy: 'replace', mergeKey: 'name' } });
+    const schema = createSchema({ containers: { strategy: 'replace', mergeKey: 'name' } });
     const patch = { containers: [{ name: 'web' }] };
     const after = strategicMergePatch({ containers: [{ name: 'log' }] }, patch, schema);
     expect(after, 'rule 8: the replace strategy').toEqual(patch);
   });
 
   it('merges lists of primitive values without duplicates', () => {
-    const schema = makeSchema({ finalizers: plainList });
+    const schema = createSchema({ finalizers: primitiveList });
     const after = strategicMergePatch(
       { finalizers: ['a', 'b'] },
       { finalizers: ['b', 'c', 'c'] },
@@ -80,15 +80,15 @@ export function mergeByFields(): void {
 
   it('removes nothing from a merged list when the patch has an empty one', () => {
     const object = { finalizers: ['a'] };
-    const schema = makeSchema({ finalizers: plainList });
+    const schema = createSchema({ finalizers: primitiveList });
     const after = strategicMergePatch(object, { finalizers: [] }, schema);
     expect(after, 'rule 7: an empty list in the patch').toEqual(object);
   });
 
   it('merges each object using its own part of the schema', () => {
-    const schema = makeSchema({
-      list: wholeList,
-      inner: objectOf({ list: plainList, inner: objectOf({ list: wholeList }) }),
+    const schema = createSchema({
+      list: replacedList,
+      inner: objectOf({ list: primitiveList, inner: objectOf({ list: replacedList }) }),
     });
     const object = { list: ['a'], inner: { list: ['a'], inner: { list: ['a'] } } };
     const patch = { list: ['b'], inner: { list: ['b'], inner: { list: ['b'] } } };
@@ -101,7 +101,7 @@ export function mergeByFields(): void {
   });
 
   it('strips null fields from a new value, at any depth', () => {
-    const schema = makeSchema({ rules: wholeList, finalizers: plainList });
+    const schema = createSchema({ rules: replacedList, finalizers: primitiveList });
     const patch = {
       strategy: { type: 'Recreate', rollingUpdate: null },
       rules: [{ host: 'a', path: null }],
@@ -118,7 +118,7 @@ export function mergeByFields(): void {
   });
 
   it('replaces an object with a primitive, and removes an object or list with null', () => {
-    const schema = makeSchema({ c: plainList });
+    const schema = createSchema({ c: primitiveList });
     const object = { a: { x: 1 }, b: { x: 1 }, c: ['x'], d: 0, e: '', f: true };
     const patch = { a: '', b: null, c: null, d: null, e: {}, f: false };
     expect(strategicMergePatch(object, patch, schema), 'rules 5 and 8').toEqual({
@@ -137,7 +137,7 @@ export function mergeByFields(): void {
   });
 
   it("doesn't merge a list with an object", () => {
-    const schema = makeSchema({ a: plainList });
+    const schema = createSchema({ a: primitiveList });
     expect(strategicMergePatch({ a: { b: 1 } }, { a: ['x'] }, schema), 'rule 8').toEqual({
       a: ['x'],
     });
@@ -147,7 +147,7 @@ export function mergeByFields(): void {
   });
 
   it("doesn't modify the object or the patch", () => {
-    const schema = makeSchema({ finalizers: plainList, inner: objectOf({}) });
+    const schema = createSchema({ finalizers: primitiveList, inner: objectOf({}) });
     const object = { finalizers: ['a'], inner: { a: 1, b: 2 }, c: 3 };
     const patch = { finalizers: ['b'], inner: { a: null }, c: null };
     const { args } = copyBack(strategicMergePatch, object, patch, schema);
@@ -157,7 +157,7 @@ export function mergeByFields(): void {
   it('allows any field name, even constructor and __proto__', () => {
     const read = (text: string): JsonObject => JSON.parse(text);
     const patch = read('{"__proto__":{"a":1},"constructor":"b"}');
-    const result = strategicMergePatch({ x: 1 }, patch, makeSchema({}));
+    const result = strategicMergePatch({ x: 1 }, patch, createSchema({}));
     const fields = new Map<string, unknown>([
       ['x', 1],
       ['__proto__', { a: 1 }],

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { strategicMergePatch } from '#exercise/apiserver/patch';
 import { copyBack } from '#suite';
-import { listBy, makeSchema, objectOf, wholeList } from '../schemas.ts';
+import { createSchema, keyedList, objectOf, replacedList } from '../schemas.ts';
 
-const containers = makeSchema({ containers: listBy('name') });
+const containers = createSchema({ containers: keyedList('name') });
 const web = { name: 'web', image: 'web:1' };
 const log = { name: 'log', image: 'log:1' };
 
@@ -77,7 +77,7 @@ export function mergeByKey(): void {
   });
 
   it("uses each list's own merge key, even if it's a number", () => {
-    const schema = makeSchema({ ports: listBy('containerPort') });
+    const schema = createSchema({ ports: keyedList('containerPort') });
     const http = { containerPort: 80, name: 'http' };
     const admin = { containerPort: 8080, name: 'admin' };
     const patch = { ports: [{ containerPort: 8080, name: 'http' }] };
@@ -96,7 +96,7 @@ export function mergeByKey(): void {
   });
 
   it('merges into the first of two old entries with the same key', () => {
-    const schema = makeSchema({ ports: listBy('port') });
+    const schema = createSchema({ ports: keyedList('port') });
     const udp = { port: 53, protocol: 'UDP' };
     const tcp = { port: 53, protocol: 'TCP' };
     const patch = { ports: [{ port: 53, name: 'dns' }] };
@@ -106,9 +106,9 @@ export function mergeByKey(): void {
   });
 
   it('merges lists inside an entry using their own part of the schema', () => {
-    const variables = listBy('name');
-    const entry = listBy('name', { env: variables, args: wholeList });
-    const schema = makeSchema({ spec: objectOf({ containers: entry }) });
+    const variables = keyedList('name');
+    const entry = keyedList('name', { env: variables, args: replacedList });
+    const schema = createSchema({ spec: objectOf({ containers: entry }) });
     const old = { ...web, args: ['a'], env: [{ name: 'A', value: '1' }, { name: 'B' }] };
     const change = { name: 'web', args: ['b'], env: [{ name: 'A', value: '2' }] };
     const patch = { spec: { containers: [change] } };
@@ -130,7 +130,7 @@ export function mergeByKey(): void {
   });
 
   it("doesn't merge lists inside an entry that isn't in the schema", () => {
-    const schema = makeSchema({ containers: listBy('name'), args: listBy('name') });
+    const schema = createSchema({ containers: keyedList('name'), args: keyedList('name') });
     const [old, change] = ['a', 'b'].map((name) => ({ name: 'web', args: [{ name }] }));
     const after = strategicMergePatch({ containers: [old] }, { containers: [change] }, schema);
     expect(after, "rule 9: the schema has args, but not web's args").toEqual({
