@@ -5,9 +5,9 @@ import { type PriorityLevel, seededRandom } from 'course/kit';
 import { describe, it } from 'vitest';
 import { FlowControl } from '#exercise/apiserver/flow-control';
 import { advise, attachCalls, findLeak } from '#suite';
+import { checkLoad } from './check-load.ts';
 import type { Load, Phase, Sender } from './load.ts';
 import { RuleViolation } from './rules.ts';
-import { checkLoad } from './story.ts';
 
 const level = (name: string, shares: number, maxWaiting = 400, maxWaitingPerFlow = 200) => ({
   name,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parseSelector } from '#exercise/apiserver/label-selectors';
-import { expectSyntaxErrors } from '../refusal.ts';
+import { expectSyntaxErrors } from '../expect-syntax-errors.ts';
 import { requirement } from '../requirement.ts';
 
 /** Tests parsing requirements that have a key and at most one value (rules 6 to 10). */

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { parseSelector } from '#exercise/apiserver/label-selectors';
 import { batch } from '#suite';
+import { expectSyntaxErrors } from '../expect-syntax-errors.ts';
 import { anyInvalidSelector, anySelector } from '../random-selectors.ts';
-import { expectSyntaxErrors } from '../refusal.ts';
 import { requirement } from '../requirement.ts';
 
 const expectParsed = (rule: string, text: string) =>
