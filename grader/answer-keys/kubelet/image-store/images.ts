@@ -1,16 +1,21 @@
 import type { EnsuredImage, ImageManifest, ResolveImage, StoredImage } from 'course/kit';
 
-/** The time of each request. */
+/** The current time in every request. */
 export const now = 900;
 
-/** `manifest('a1', { base: 60 })` is `sha256:a1` with one layer of 60 bytes. */
+/**
+ * Builds a manifest. For example, `manifest('a1', { base: 60 })` is `sha256:a1` with one 60-byte
+ * layer.
+ */
 export function manifest(id: string, sizes: Readonly<Record<string, number>>): ImageManifest {
   const layers = Object.entries(sizes).map(([digest, size]) => ({ digest, size }));
   return { digest: `sha256:${id}`, layers };
 }
 
-/** An image as a node has it after a pull of `repository:tag`. */
-export function stored(image: ImageManifest, name: string, lastUsed = 100): StoredImage {
+/**
+ * Returns the image as a node stores it after pulling `name`, which has the form `repository:tag`.
+ */
+export function storedImage(image: ImageManifest, name: string, lastUsed = 100): StoredImage {
   const repository = name.slice(0, name.lastIndexOf(':'));
   return { ...image, names: [name, `${repository}@${image.digest}`], lastUsed };
 }
@@ -18,31 +23,34 @@ export function stored(image: ImageManifest, name: string, lastUsed = 100): Stor
 export const shop = 'quay.io/shop:1';
 export const oldShop = manifest('a1', { base: 60, v1: 5 });
 export const newShop = manifest('b2', { base: 60, v2: 6 });
-export const database = stored(manifest('d4', { db: 30 }), 'quay.io/db:1', 200);
+export const database = storedImage(manifest('d4', { db: 30 }), 'quay.io/db:1', 200);
 
-/** A registry that gives this answer, and the names that it was asked for. */
-export function registryWith(answer?: ImageManifest): { resolve: ResolveImage; asked: string[] } {
-  const asked: string[] = [];
+/** Creates a fake registry that resolves every name to `image` and records the requested names. */
+export function createRegistry(image?: ImageManifest): { resolve: ResolveImage; asked: string[] } {
+  const requestedNames: string[] = [];
   const resolve = (name: string) => {
-    asked.push(name);
-    return answer;
+    requestedNames.push(name);
+    return image;
   };
-  return { resolve, asked };
+  return { resolve, asked: requestedNames };
 }
 
-/** A sorted copy. What is no list stays as it is, so that a failure shows it. */
+/**
+ * Returns a sorted copy. A value that isn't an array is returned unchanged, so that a failure shows
+ * it.
+ */
 export function sorted<T>(list: readonly T[], key: (item: T) => unknown = String): readonly T[] {
   if (!Array.isArray(list)) return list;
   return [...list].sort((a, b) => (String(key(a)) < String(key(b)) ? -1 : 1));
 }
 
-/** The answer with its lists in one order, because the brief allows any. */
-export function inOrder(answer: EnsuredImage): EnsuredImage {
-  if (!Array.isArray(answer?.images)) return answer;
-  const images = answer.images.map((image) => image && { ...image, names: sorted(image.names) });
+/** Sorts the arrays in a result, because the brief allows any order. */
+export function normalizeResult(result: EnsuredImage): EnsuredImage {
+  if (!Array.isArray(result?.images)) return result;
+  const images = result.images.map((image) => image && { ...image, names: sorted(image.names) });
   return {
-    ...answer,
-    downloads: sorted(answer.downloads),
+    ...result,
+    downloads: sorted(result.downloads),
     images: sorted(images, (image) => image?.digest),
   };
 }

@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with images, each as one change to the reference. */
+/** Common mistakes in the image store exercise, each a single change to the reference solution. */
 export const mutants: Mutant[] = [
   {
     name: 'takes-a-tag-for-a-registry',

@@ -1,13 +1,13 @@
-// The groups of the suite, in the order of the brief. Each file holds one of them.
+// The groups run in the order of the brief, with one file per group.
 // @seed 364687154
-import { fileSystemGroup } from './groups/file-system.ts';
-import { fullDiskGroup } from './groups/full-disk.ts';
-import { namesGroup } from './groups/names.ts';
-import { pullPolicyGroup } from './groups/pull-policy.ts';
-import { tagsAndLayersGroup } from './groups/tags-and-layers.ts';
+import { testMergingLayers } from './groups/file-system.ts';
+import { testGarbageCollection } from './groups/full-disk.ts';
+import { testNames } from './groups/names.ts';
+import { testPullPolicy } from './groups/pull-policy.ts';
+import { testTagsAndLayers } from './groups/tags-and-layers.ts';
 
-namesGroup();
-pullPolicyGroup();
-tagsAndLayersGroup();
-fileSystemGroup();
-fullDiskGroup();
+testNames();
+testPullPolicy();
+testTagsAndLayers();
+testMergingLayers();
+testGarbageCollection();

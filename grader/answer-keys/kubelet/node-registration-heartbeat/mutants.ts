@@ -1,6 +1,9 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with heartbeats, each as one change to the reference. */
+/**
+ * Common mistakes with node registration and heartbeats, each a single change to the reference
+ * solution.
+ */
 export const mutants: Mutant[] = [
   {
     name: 'every-heartbeat-is-a-transition',

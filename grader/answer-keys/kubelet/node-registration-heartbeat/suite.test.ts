@@ -1,15 +1,15 @@
-// The groups of the suite, in the order of the brief. Each file holds one of them.
+// The groups run in the order of the brief, with one file per group.
 // @seed 1556839915
-import { conditionsGroup } from './groups/conditions.ts';
-import { hasItChangedGroup } from './groups/has-it-changed.ts';
-import { leaseGroup } from './groups/lease.ts';
-import { pressureGroup } from './groups/pressure.ts';
-import { registeringGroup } from './groups/registering.ts';
-import { reportingGroup } from './groups/reporting.ts';
+import { testConditions } from './groups/conditions.ts';
+import { testDetectingChanges } from './groups/has-it-changed.ts';
+import { testLease } from './groups/lease.ts';
+import { testPressure } from './groups/pressure.ts';
+import { testRegistering } from './groups/registering.ts';
+import { testReporting } from './groups/reporting.ts';
 
-conditionsGroup();
-pressureGroup();
-hasItChangedGroup();
-registeringGroup();
-reportingGroup();
-leaseGroup();
+testConditions();
+testPressure();
+testDetectingChanges();
+testRegistering();
+testReporting();
+testLease();

@@ -1,22 +1,27 @@
 import { ApiError, apiResources, conflict, notFound } from 'course/kit';
 
 /**
- * Where a case comes from in kubernetes: file, test and what the case is about, in our words.
- * Not yet compared with the file itself: the tables of setters_test.go, TestNodeStatusHasChanged, and the rows of
- * TestTryRegisterWithApiServer about annotations. They were written from setters.go and from memory.
+ * The Kubernetes file and test that a case comes from, and our own description of it.
+ *
+ * Some cases were written from setters.go and from memory, and haven't been checked against the
+ * upstream tests: the tables in setters_test.go, TestNodeStatusHasChanged, and the annotation rows
+ * of TestTryRegisterWithApiServer.
  */
 export type Origin = readonly [file: string, test: string, about: string];
 
-const nodeStatus = 'pkg/kubelet/kubelet_node_status_test.go';
-const setters = 'pkg/kubelet/nodestatus/setters_test.go';
-const lease = 'staging/src/k8s.io/component-helpers/apimachinery/lease/controller_test.go';
+const nodeStatusTestFile = 'pkg/kubelet/kubelet_node_status_test.go';
+const settersTestFile = 'pkg/kubelet/nodestatus/setters_test.go';
+const leaseTestFile = 'staging/src/k8s.io/component-helpers/apimachinery/lease/controller_test.go';
 
 const timedOut = new ApiError({ code: 504, reason: 'Timeout', message: 'no answer' });
-const changed = conflict(apiResources.leases, 'foo');
+const conflictError = conflict(apiResources.leases, 'foo');
 
 type Labels = Record<string, string>;
 
-/** Labels of the kubelet and of the existing Node, and what the Node has afterwards; undefined: no update. */
+/**
+ * The kubelet's own labels, the existing Node's labels, and the Node's labels afterward (undefined
+ * if it isn't updated).
+ */
 export interface LabelCase {
   readonly origin: Origin;
   readonly own: Labels;
@@ -24,37 +29,60 @@ export interface LabelCase {
   readonly after?: Labels;
 }
 
-const all = (age: string): Labels =>
+const defaultLabels = (prefix: string): Labels =>
   Object.fromEntries(
     ['hostname', 'os', 'arch']
       .map((name) => `kubernetes.io/${name}`)
       .concat('topology.kubernetes.io/zone', 'topology.kubernetes.io/region')
       .concat('node.kubernetes.io/instance-type')
-      .map((name) => [name, `${age}-${name}`]),
+      .map((name) => [name, `${prefix}-${name}`]),
   );
-const labels = (about: string): Origin => [nodeStatus, 'TestUpdateDefaultLabels', about];
-
-/** Upstream's table; the beta names of zone, region and type are replaced by those of today. */
-export const labelCases: readonly LabelCase[] = [
-  { origin: labels('they come to exist'), own: all('new'), existing: {}, after: all('new') },
-  {
-    ...{ origin: labels('they become right'), own: all('new'), existing: all('old') },
-    after: all('new'),
-  },
-  {
-    origin: labels('others persist'),
-    own: all('new'),
-    existing: { ...all('new'), 'please-persist': 'foo' },
-  },
-  {
-    origin: labels('the kubelet has no opinion'),
-    own: {},
-    existing: { ...all('new'), 'please-persist': 'foo' },
-  },
-  { origin: labels('no update needed'), own: all('new'), existing: all('new') },
+const labelsOrigin = (description: string): Origin => [
+  nodeStatusTestFile,
+  'TestUpdateDefaultLabels',
+  description,
 ];
 
-/** The annotation about attaching volumes: what the kubelet has, what the existing Node has, whether it is updated. */
+/**
+ * Upstream's table, with the beta labels for zone, region and instance type replaced by their
+ * current names.
+ */
+export const labelCases: readonly LabelCase[] = [
+  {
+    origin: labelsOrigin('adds missing labels'),
+    own: defaultLabels('new'),
+    existing: {},
+    after: defaultLabels('new'),
+  },
+  {
+    ...{
+      origin: labelsOrigin('corrects outdated labels'),
+      own: defaultLabels('new'),
+      existing: defaultLabels('old'),
+    },
+    after: defaultLabels('new'),
+  },
+  {
+    origin: labelsOrigin('keeps other labels'),
+    own: defaultLabels('new'),
+    existing: { ...defaultLabels('new'), 'please-persist': 'foo' },
+  },
+  {
+    origin: labelsOrigin('keeps labels that the kubelet has no value for'),
+    own: {},
+    existing: { ...defaultLabels('new'), 'please-persist': 'foo' },
+  },
+  {
+    origin: labelsOrigin('no update needed'),
+    own: defaultLabels('new'),
+    existing: defaultLabels('new'),
+  },
+];
+
+/**
+ * The volume attachment annotation on the kubelet's Node and on the existing one, and whether the
+ * Node gets updated.
+ */
 export interface AttachCase {
   readonly origin: Origin;
   readonly own?: string;
@@ -62,39 +90,53 @@ export interface AttachCase {
   readonly updates: boolean;
 }
 
-const attach = (about: string): Origin => [nodeStatus, 'TestTryRegisterWithApiServer', about];
-
-/** The cases of that table in which the Node exists. */
-export const attachCases: readonly AttachCase[] = [
-  { origin: attach('no change of the annotation, both without'), updates: false },
-  { origin: attach('false becomes true'), own: 'true', updates: true },
-  { origin: attach('true becomes false'), existing: 'true', updates: true },
+const registerOrigin = (description: string): Origin => [
+  nodeStatusTestFile,
+  'TestTryRegisterWithApiServer',
+  description,
 ];
 
-/** Refusals at registration, and how many requests are made. */
-export interface RefusalCase {
+/** The cases of TestTryRegisterWithApiServer in which the Node already exists. */
+export const attachCases: readonly AttachCase[] = [
+  { origin: registerOrigin('neither has the annotation'), updates: false },
+  { origin: registerOrigin('false becomes true'), own: 'true', updates: true },
+  { origin: registerOrigin('true becomes false'), existing: 'true', updates: true },
+];
+
+/** A request that's rejected during registration, and the total number of requests made. */
+export interface RejectionCase {
   readonly origin: Origin;
   readonly exists: boolean;
-  readonly refused: 'create' | 'get' | 'update';
+  readonly rejectedVerb: 'create' | 'get' | 'update';
   readonly requests: number;
 }
 
-/** The cases of the same table in which something is refused. */
-export const refusalCases: readonly RefusalCase[] = [
-  { origin: attach('create failed'), exists: false, refused: 'create', requests: 1 },
-  { origin: attach('get existing node failed'), exists: true, refused: 'get', requests: 2 },
-  { origin: attach('update existing node failed'), exists: true, refused: 'update', requests: 3 },
+/** The cases of TestTryRegisterWithApiServer in which a request fails. */
+export const rejectionCases: readonly RejectionCase[] = [
+  { origin: registerOrigin('create failed'), exists: false, rejectedVerb: 'create', requests: 1 },
+  {
+    origin: registerOrigin('get existing node failed'),
+    exists: true,
+    rejectedVerb: 'get',
+    requests: 2,
+  },
+  {
+    origin: registerOrigin('update existing node failed'),
+    exists: true,
+    rejectedVerb: 'update',
+    requests: 3,
+  },
 ];
 
-const tests = {
+const conditionTests = {
   Ready: 'TestReadyCondition',
   MemoryPressure: 'TestMemoryPressureCondition',
   DiskPressure: 'TestDiskPressureCondition',
   PIDPressure: 'TestPIDPressureCondition',
 };
 
-/** The same six cases stand in the tables of all four conditions. */
-export const conditionCases = Object.entries(tests).flatMap(([type, test]) =>
+/** Upstream's tables for all four conditions contain the same six cases. */
+export const conditionCases = Object.entries(conditionTests).flatMap(([type, test]) =>
   (
     [
       ['new, False', undefined, 'False', true],
@@ -104,62 +146,62 @@ export const conditionCases = Object.entries(tests).flatMap(([type, test]) =>
       ['remains True', 'True', 'True', false],
       ['remains False', 'False', 'False', false],
     ] as const
-  ).map(([about, before, status, transits]) => ({
-    ...{ origin: [setters, test, about] as Origin, type, status, transits },
+  ).map(([description, before, status, hasTransition]) => ({
+    ...{ origin: [settersTestFile, test, description] as Origin, type, status, hasTransition },
     ...(before && { before }),
   })),
 );
 
-/** Does the status change? By what is done to the status of one Node. */
+/** Ways to modify a Node's status, and whether each counts as a change. */
 export const changeCases = [
   ['heartbeats and order of conditions differ', 'no'],
-  ["a condition's transition differs", 'yes'],
+  ["a condition's transition time differs", 'yes'],
   ['a condition is added', 'yes'],
-  ['a field outside of the conditions differs', 'yes'],
-].map(([about, changes]) => ({
-  origin: [nodeStatus, 'TestNodeStatusHasChanged', about] as Origin,
+  ['a field outside the conditions differs', 'yes'],
+].map(([description, changes]) => ({
+  origin: [nodeStatusTestFile, 'TestNodeStatusHasChanged', description] as Origin,
   changes: changes === 'yes',
 }));
 
-/** Refusals of a Lease's updates one after the other, and whether it is renewed in the end. */
+/** Errors returned by consecutive Lease updates, and whether the Lease is renewed in the end. */
 export const retryCases: readonly {
   readonly origin: Origin;
-  readonly refusals: readonly ApiError[];
+  readonly errors: readonly ApiError[];
   readonly renewed: boolean;
 }[] = [
-  { origin: [lease, 'TestRetryUpdateNodeLease', 'no errors'], refusals: [], renewed: true },
+  { origin: [leaseTestFile, 'TestRetryUpdateNodeLease', 'no errors'], errors: [], renewed: true },
   {
-    origin: [lease, 'TestRetryUpdateNodeLease', 'connection errors'],
-    refusals: Array(5).fill(timedOut),
+    origin: [leaseTestFile, 'TestRetryUpdateNodeLease', 'connection errors'],
+    errors: Array(5).fill(timedOut),
     renewed: false,
   },
   {
-    origin: [lease, 'TestRetryUpdateNodeLease', 'a connection error, then a lock error'],
-    refusals: [timedOut, changed],
+    origin: [leaseTestFile, 'TestRetryUpdateNodeLease', 'a connection error, then a lock error'],
+    errors: [timedOut, conflictError],
     renewed: true,
   },
   {
-    origin: [lease, 'TestUpdateUsingLatestLease', 'update with latest lease failed'],
-    refusals: [notFound(apiResources.leases, 'foo')],
+    origin: [leaseTestFile, 'TestUpdateUsingLatestLease', 'update with latest lease failed'],
+    errors: [notFound(apiResources.leases, 'foo')],
     renewed: true,
   },
 ];
 
-/** What is allocatable, in numbers. */
+/** A node's capacity and reserved resources, and the allocatable amounts that result. */
 export const allocatableCases: readonly {
   readonly origin: Origin;
   readonly capacity: Record<string, string>;
-  readonly kept: Record<string, string>;
-  readonly left: Record<string, number>;
+  readonly reserved: Record<string, string>;
+  readonly allocatable: Record<string, number>;
 }[] = [
   {
     origin: [
-      nodeStatus,
+      nodeStatusTestFile,
       'TestUpdateNewNodeStatusTooLargeReservation',
-      'more is kept than there is',
+      'the reservation exceeds the capacity',
     ],
     capacity: { cpu: '2', memory: '10e9', 'ephemeral-storage': '3000' },
-    kept: { cpu: '40', 'ephemeral-storage': '1000' },
-    left: { cpu: 0, memory: 10e9, 'ephemeral-storage': 2000 },
+    reserved: { cpu: '40', 'ephemeral-storage': '1000' },
+    allocatable: { cpu: 0, memory: 10e9, 'ephemeral-storage': 2000 },
   },
 ];

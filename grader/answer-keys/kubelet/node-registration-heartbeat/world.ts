@@ -6,7 +6,7 @@ import type {
 } from '#exercise/kubelet/node-registration-heartbeat';
 import { FakeCluster } from '#suite';
 
-/** 2025-01-01T00:00:00Z. */
+/** The fake clock's start time, 2025-01-01T00:00:00Z. */
 export const start = 1735689600000;
 
 interface Heartbeat {
@@ -15,49 +15,49 @@ interface Heartbeat {
   renewLease(): boolean;
 }
 
-type Make = new (parts: NodeHeartbeatParts) => Heartbeat;
+type HeartbeatClass = new (parts: NodeHeartbeatParts) => Heartbeat;
 
-/** The node as it describes itself. */
-export const own: Node = {
+/** The Node object that the kubelet registers. */
+export const kubeletNode: Node = {
   metadata: { name: 'n1', labels: { 'kubernetes.io/os': 'linux' } },
   spec: { taints: [{ key: 'new', effect: 'NoSchedule' }] },
 };
 
-const healthy: Machine = {
+const healthyMachine: Machine = {
   capacity: { cpu: '4', memory: '8Gi' },
   addresses: [{ type: 'InternalIP', address: '10.0.0.1' }],
   available: { 'memory.available': '2Gi' },
   errors: [],
 };
 
-const usual: Reservations = { evictionHard: { 'memory.available': '1Gi' } };
+const defaultReservations: Reservations = { evictionHard: { 'memory.available': '1Gi' } };
 
-/** A cluster and one NodeHeartbeat in it. */
+/** A fake cluster with one NodeHeartbeat, which records its requests and can make them fail. */
 export class World {
   readonly cluster = new FakeCluster();
   readonly heartbeat: Heartbeat;
-  /** What the machine says of itself from now on. */
-  machine: Machine = healthy;
-  /** How often the machine was looked at. */
-  looks = 0;
-  /** Reads of a resource that are refused from now on. */
-  readonly unreadable = new Map<string, ApiError>();
-  /** What another client does, once, right after the next read of the resource. */
+  /** The machine state that the heartbeat sees. Tests can replace it. */
+  machine: Machine = healthyMachine;
+  /** How many times the heartbeat has read the machine state. */
+  machineCallCount = 0;
+  /** The error that reads of a resource fail with, until it's removed. */
+  readonly readErrors = new Map<string, ApiError>();
+  /** Another client's action, which runs once right after the next read of the resource. */
   readonly afterRead = new Map<string, () => void>();
   #reads: string[] = [];
 
-  constructor(make: Make, given: Partial<NodeHeartbeatParts> = {}) {
-    this.heartbeat = new make({
+  constructor(heartbeatClass: HeartbeatClass, overrides: Partial<NodeHeartbeatParts> = {}) {
+    this.heartbeat = new heartbeatClass({
       client: this.#client(),
       clock: this.cluster.clock,
-      node: own,
+      node: kubeletNode,
       registerNode: true,
-      reservations: usual,
+      reservations: defaultReservations,
       machine: () => {
-        this.looks += 1;
+        this.machineCallCount += 1;
         return this.machine;
       },
-      ...given,
+      ...overrides,
     });
   }
 
@@ -67,36 +67,38 @@ export class World {
       ...client,
       get: (resource, namespace, name) => {
         this.#reads.push(`get ${resource}`);
-        const refusal = this.unreadable.get(resource);
-        if (refusal) throw refusal;
+        const error = this.readErrors.get(resource);
+        if (error) throw error;
         try {
           return client.get(resource, namespace, name);
         } finally {
-          const then = this.afterRead.get(resource);
+          const action = this.afterRead.get(resource);
           this.afterRead.delete(resource);
-          then?.();
+          action?.();
         }
       },
     };
   }
 
-  /** The Node exists already. */
-  place(node: Node = { metadata: { name: 'n1' } }): this {
+  /** Stores a Node, as if it already existed. */
+  placeNode(node: Node = { metadata: { name: 'n1' } }): this {
     this.cluster.server.place('nodes', node);
     return this;
   }
 
-  /** Time passes. */
   wait(seconds: number): void {
     this.cluster.clock.advance(seconds * 1000);
   }
 
-  /** Time passes, up to so many seconds after the start. */
+  /** Advances the clock to `seconds` after the start time. */
   waitUntil(seconds: number): void {
     this.cluster.clock.advance(start + seconds * 1000 - this.cluster.clock.now());
   }
 
-  /** The writes since the last question, as `create nodes` or `update leases, rejected with 409`. */
+  /**
+   * Returns the writes since the last call, such as `create nodes` or
+   * `update leases, rejected with 409`.
+   */
   writes(): string[] {
     return this.cluster
       .takeWrites()
@@ -106,14 +108,14 @@ export class World {
       );
   }
 
-  /** The reads since the last question. */
+  /** Returns the reads since the last call. */
   reads(): string[] {
     const reads = this.#reads;
     this.#reads = [];
     return reads;
   }
 
-  /** Both, since the last question. */
+  /** Returns the reads and writes since they were last retrieved. */
   requests(): { reads: string[]; writes: string[] } {
     return { reads: this.reads(), writes: this.writes() };
   }
@@ -126,10 +128,10 @@ export class World {
     return this.node().status ?? {};
   }
 
-  /** The status of each condition, by type. */
+  /** Returns the status of each condition, by type. */
   conditions(): Record<string, string> {
-    const told = this.status().conditions ?? [];
-    return Object.fromEntries(told.map(({ type, status }) => [type, status]));
+    const conditions = this.status().conditions ?? [];
+    return Object.fromEntries(conditions.map(({ type, status }) => [type, status]));
   }
 
   lease() {

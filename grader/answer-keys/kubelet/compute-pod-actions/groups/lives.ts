@@ -5,22 +5,27 @@ import { computePodActions } from '#exercise/kubelet/compute-pod-actions';
 import { attachTrace } from '#suite';
 import { FakeRuntime } from '../fake-runtime.ts';
 
-/** Containers of these names; those that begin with `side` are sidecars. */
-function podWith(inits: readonly string[], mains: readonly string[]): Pod {
-  const named = (name: string): Container => ({
+/**
+ * Builds a Pod with these init and regular containers. Names that start with `side` become
+ * sidecars.
+ */
+function buildPod(inits: readonly string[], mains: readonly string[]): Pod {
+  const buildContainer = (name: string): Container => ({
     name,
     image: `${name}:1`,
     ...(name.startsWith('side') && { restartPolicy: 'Always' }),
   });
-  return { spec: { initContainers: inits.map(named), containers: mains.map(named) } };
+  return {
+    spec: { initContainers: inits.map(buildContainer), containers: mains.map(buildContainer) },
+  };
 }
 
-/** One round of the kubelet. */
+/** Runs one iteration of the kubelet's sync loop. */
 function sync(runtime: FakeRuntime): void {
   runtime.applyActions(computePodActions(runtime.pod, runtime.status, runtime.results));
 }
 
-const happenings = [
+const eventKinds = [
   'exits',
   'is lost',
   'hangs',
@@ -29,13 +34,16 @@ const happenings = [
   'is looked after',
 ] as const;
 
-/** Something happens to the node, to the container with this number where it is about one. */
-interface Happening {
-  readonly what: (typeof happenings)[number];
+/**
+ * An event on the node. `which` selects the container, if the event affects one, and
+ * `is looked after` runs a sync.
+ */
+interface NodeEvent {
+  readonly what: (typeof eventKinds)[number];
   readonly which: number;
 }
 
-function happen(runtime: FakeRuntime, { what, which }: Happening): void {
+function applyEvent(runtime: FakeRuntime, { what, which }: NodeEvent): void {
   const { initContainers = [], containers } = runtime.pod.spec!;
   const all = [...initContainers, ...containers];
   const container = all[which % all.length]!;
@@ -47,29 +55,30 @@ function happen(runtime: FakeRuntime, { what, which }: Happening): void {
   if (what === 'is looked after') sync(runtime);
 }
 
-interface Life {
+/** A randomly generated Pod and the events that happen to it. */
+interface Lifecycle {
   readonly inits: readonly string[];
   readonly mains: readonly string[];
-  readonly happenings: readonly Happening[];
-  /** What came of it, in sentences, once it has been lived. A failure is told by them. */
+  readonly happenings: readonly NodeEvent[];
+  /** The trace of the run, which is printed if the test fails. */
   story: readonly string[];
 }
 
-const life: fc.Arbitrary<Life> = fc
+const anyLifecycle: fc.Arbitrary<Lifecycle> = fc
   .record({
     inits: fc.subarray(['one', 'side', 'two', 'sidekick']),
     mains: fc.subarray(['app', 'log'], { minLength: 1 }),
     happenings: fc.array(
-      fc.record({ what: fc.constantFrom(...happenings, 'is looked after'), which: fc.nat(7) }),
+      fc.record({ what: fc.constantFrom(...eventKinds, 'is looked after'), which: fc.nat(7) }),
       { maxLength: 12 },
     ),
   })
   .map((plan) => {
-    const lived: Life = { ...plan, story: [] };
-    return Object.assign(lived, { [fc.toStringMethod]: () => lived.story.join('\n') });
+    const lifecycle: Lifecycle = { ...plan, story: [] };
+    return Object.assign(lifecycle, { [fc.toStringMethod]: () => lifecycle.story.join('\n') });
   });
 
-const longLife = [
+const expectedTrace = [
   'The kubelet kills the Pod, creates sandbox 0, starts copy.',
   'The kubelet does nothing.',
   'copy exits with 0.',
@@ -85,10 +94,10 @@ const longLife = [
   'The kubelet kills the Pod, creates sandbox 1, starts copy.',
 ];
 
-/** The kubelet compares and acts, again and again. */
-export function testLives(): void {
+/** Runs the sync loop repeatedly against a fake runtime, through whole Pod lifecycles. */
+export function testLifecycles(): void {
   it('takes a Pod through a start, a crash, a new image and a reboot (rules 1 to 16)', () => {
-    const runtime = new FakeRuntime(podWith(['copy', 'side'], ['app']));
+    const runtime = new FakeRuntime(buildPod(['copy', 'side'], ['app']));
     attachTrace(() => runtime.trace);
     sync(runtime);
     sync(runtime);
@@ -101,28 +110,28 @@ export function testLives(): void {
     sync(runtime);
     runtime.reboot();
     sync(runtime);
-    const wrong = runtime.trace.findIndex((sentence, i) => sentence !== longLife[i]);
-    const before = runtime.trace[wrong - 1] ?? 'A new Pod.';
-    expect(runtime.trace, `The previous event: ${before}`).toEqual(longLife);
+    const firstMismatch = runtime.trace.findIndex((line, i) => line !== expectedTrace[i]);
+    const before = runtime.trace[firstMismatch - 1] ?? 'A new Pod.';
+    expect(runtime.trace, `The previous event: ${before}`).toEqual(expectedTrace);
   });
 
   it('converges on the desired state after any sequence of events (rules 1 to 16)', () => {
     fc.assert(
-      fc.property(life, (lived) => {
-        const { inits, mains, happenings: list } = lived;
-        const runtime = new FakeRuntime(podWith(inits, mains));
-        lived.story = runtime.trace;
-        for (const happening of list) happen(runtime, happening);
-        const isAtRest = () => runtime.trace.at(-1) === 'The kubelet does nothing.';
-        for (let i = 0; i < 8 && !(i > 0 && isAtRest()); i += 1) {
+      fc.property(anyLifecycle, (lifecycle) => {
+        const { inits, mains, happenings: events } = lifecycle;
+        const runtime = new FakeRuntime(buildPod(inits, mains));
+        lifecycle.story = runtime.trace;
+        for (const event of events) applyEvent(runtime, event);
+        const isIdle = () => runtime.trace.at(-1) === 'The kubelet does nothing.';
+        for (let i = 0; i < 8 && !(i > 0 && isIdle()); i += 1) {
           sync(runtime);
           for (const name of inits) if (!name.startsWith('side')) runtime.exit(name, 0);
         }
-        const wanted = [...inits.filter((name) => name.startsWith('side')), ...mains];
-        const states = wanted.map((name) => `${name} ${runtime.describeState(name)}`);
+        const longRunning = [...inits.filter((name) => name.startsWith('side')), ...mains];
+        const states = longRunning.map((name) => `${name} ${runtime.describeState(name)}`);
         expect(runtime.problems, 'Things that must never happen').toEqual([]);
-        expect(states, 'The final state').toEqual(wanted.map((name) => `${name} Running`));
-        expect(isAtRest(), 'The kubelet eventually has nothing left to do').toBe(true);
+        expect(states, 'The final state').toEqual(longRunning.map((name) => `${name} Running`));
+        expect(isIdle(), 'The kubelet eventually has nothing left to do').toBe(true);
       }),
       { numRuns: 30 },
     );

@@ -12,11 +12,14 @@ const runs: fc.Arbitrary<Runs> = fc.oneof(
   { weight: 2, arbitrary: fc.array(oneOf(allRuns), { minLength: 2, maxLength: 3 }) },
 );
 
-/** Some of these containers, each with its runs. */
-function containers(names: readonly string[], minLength: number): fc.Arbitrary<Scene['main'] & {}> {
+/** Generates a subset of these containers, each with random runs. */
+function anyContainers(
+  names: readonly string[],
+  minLength: number,
+): fc.Arbitrary<Scene['main'] & {}> {
   return fc
     .subarray([...names], { minLength })
-    .chain((some) => fc.record(Object.fromEntries(some.map((name) => [name, runs]))));
+    .chain((subset) => fc.record(Object.fromEntries(subset.map((name) => [name, runs]))));
 }
 
 const sandboxes = oneOf<readonly Sandbox[]>([
@@ -27,12 +30,12 @@ const scene: fc.Arbitrary<Scene> = fc.record({
   policy: oneOf([undefined, 'Always', 'OnFailure', 'Never'] as const),
   sandboxes,
   removed: oneOf([0, 0, 9]),
-  init: containers(['one', 'side', 'on', 'sidekick', 'side3'], 0),
-  main: containers(['app', 'app2', 'ap'], 1),
+  init: anyContainers(['one', 'side', 'on', 'sidekick', 'side3'], 0),
+  main: anyContainers(['app', 'app2', 'ap'], 1),
 });
 
-/** Where a run can be in a Pod, by the rules that decide there. */
-const places: Readonly<Record<string, (run: Runs) => Scene>> = {
+/** The positions that a container can have in a Pod, each governed by different rules. */
+const positions: Readonly<Record<string, (run: Runs) => Scene>> = {
   'the only container (rules 1 to 7)': (app) => ({ main: { app } }),
   'a container whose sandbox is lost (rules 9, 10)': (app) => ({
     sandboxes: ['not ready'],
@@ -56,21 +59,24 @@ const places: Readonly<Record<string, (run: Runs) => Scene>> = {
   }),
 };
 
-function expectAsReference(scenes: readonly Scene[]): void {
+function expectToMatchReference(scenes: readonly Scene[]): void {
   expectActions(scenes.map((one) => [one, reference(...buildArguments(one))]));
 }
 
-/** Finds what the cases of the other tests have missed. */
+/**
+ * Compares with the reference solution on generated scenes, to catch what the handwritten cases
+ * miss.
+ */
 export function testRandomScenes(): void {
-  for (const [place, sceneWith] of Object.entries(places))
-    it(`handles every state of ${place}`, () => {
+  for (const [position, sceneWith] of Object.entries(positions))
+    it(`handles every state of ${position}`, () => {
       const policies = ['OnFailure', 'Never'] as const;
-      expectAsReference(
+      expectToMatchReference(
         policies.flatMap((policy) => allRuns.map((run) => ({ ...sceneWith(run), policy }))),
       );
     });
 
   it('handles random Pods in any state (rules 1 to 16)', () => {
-    fc.assert(fc.property(casesOf(scene, 50), expectAsReference), { numRuns: 1 });
+    fc.assert(fc.property(casesOf(scene, 50), expectToMatchReference), { numRuns: 1 });
   });
 }

@@ -4,7 +4,7 @@ import { computePodActions } from '#exercise/kubelet/compute-pod-actions';
 import { attachCalls, copyBack } from '#suite';
 import { expectActions } from '../expect-actions.ts';
 import { buildArguments, describeScene, type Scene } from '../pods.ts';
-import { testLives } from './lives.ts';
+import { testLifecycles } from './lives.ts';
 import { testRandomScenes } from './random-scenes.ts';
 
 const main = { app: null };
@@ -33,13 +33,16 @@ export function testSidecars(): void {
     });
 
     it("restarts an exited sidecar under every policy, and doesn't count it as done (rule 15)", () => {
-      const lost = { kill: [{ id: 'side-new', reason: 'Unknown' }], start: ['side'] } as const;
+      const killAndRestart = {
+        kill: [{ id: 'side-new', reason: 'Unknown' }],
+        start: ['side'],
+      } as const;
       for (const policy of ['Always', 'OnFailure', 'Never'] as const)
         expectActions([
           [{ policy, init: { side: 'exited 0', two: null }, main }, { start: ['side'] }],
           [{ policy, init: { side: 'exited 1' }, main }, { start: ['side'] }],
           [{ policy, init: { side: 'exited 1' }, main: running }, { start: ['side'] }],
-          [{ policy, init: { side: 'unknown', two: null }, main }, lost],
+          [{ policy, init: { side: 'unknown', two: null }, main }, killAndRestart],
         ]);
     });
 
@@ -85,8 +88,8 @@ export function testSidecars(): void {
           ['running (not alive)', 'LivenessProbe'],
           ['running (startup failed)', 'StartupProbe'],
         ] as const) {
-          const again = { kill: [{ id: 'side-new', reason }], start: ['side'] };
-          expectActions([[{ policy, init: { side }, main: running }, again]]);
+          const killAndRestart = { kill: [{ id: 'side-new', reason }], start: ['side'] };
+          expectActions([[{ policy, init: { side }, main: running }, killAndRestart]]);
         }
     });
 
@@ -142,6 +145,6 @@ export function testSidecars(): void {
     });
 
     testRandomScenes();
-    testLives();
+    testLifecycles();
   });
 }

@@ -7,7 +7,10 @@ import { oneOf } from '#lifelike';
 import { mergeLayers as reference } from '#reference/kubelet/image-store';
 import { callAll, copyBack } from '#suite';
 
-/** The paths of each layer, and for each path that stays, the number of the layer that it comes from. */
+/**
+ * Each layer's space-separated paths, and for each visible path, the 1-based number of the layer it
+ * comes from.
+ */
 type Case = readonly [layers: readonly string[], seen: Readonly<Record<string, number>>];
 
 const cases: Readonly<Record<string, readonly Case[]>> = {
@@ -53,19 +56,21 @@ const cases: Readonly<Record<string, readonly Case[]>> = {
   ],
 };
 
-const textOf = (layer: number): string => `layer ${layer}`;
+const layerContent = (layer: number): string => `layer ${layer}`;
 
-/** Each file says which layer it is from. Whiteouts are empty. */
-function layersOf(paths: readonly (readonly string[])[]): ImageFiles[] {
+/** Builds layers in which each file's content names its layer. Whiteouts are empty. */
+function buildLayers(paths: readonly (readonly string[])[]): ImageFiles[] {
   return paths.map((layer, i) =>
-    Object.fromEntries(layer.map((path) => [path, path.includes('/.wh.') ? '' : textOf(i + 1)])),
+    Object.fromEntries(
+      layer.map((path) => [path, path.includes('/.wh.') ? '' : layerContent(i + 1)]),
+    ),
   );
 }
 
-function expectSeen([layers, seen]: Case): void {
+function expectVisibleFiles([layers, visible]: Case): void {
   const paths = layers.map((layer) => layer.split(' ').filter(Boolean));
-  const files = Object.entries(seen).map(([path, layer]) => [path, textOf(layer)]);
-  expect(mergeLayers(layersOf(paths))).toEqual(Object.fromEntries(files));
+  const files = Object.entries(visible).map(([path, layer]) => [path, layerContent(layer)]);
+  expect(mergeLayers(buildLayers(paths))).toEqual(Object.fromEntries(files));
 }
 
 const randomPath = fc
@@ -75,20 +80,21 @@ const randomPath = fc
   )
   .map(([folders, name]) => `/${[...folders, name].join('/')}`);
 
-/** Within one layer, no path is both a file and a folder. */
+/** Within one layer, a path can't be both a file and a directory. */
 const randomLayer = fc
   .array(randomPath, { maxLength: 5 })
   .map((paths) => paths.filter((path) => !paths.some((other) => other.startsWith(`${path}/`))));
 
-function expectAsReference(images: readonly ImageFiles[][]): void {
-  const found = callAll(images.map((layers) => ({ on: mergeLayers, args: [layers] })));
-  for (const [i, layers] of images.entries()) expect(found[i]).toEqual(reference(layers));
+function expectToMatchReference(images: readonly ImageFiles[][]): void {
+  const actual = callAll(images.map((layers) => ({ on: mergeLayers, args: [layers] })));
+  for (const [i, layers] of images.entries()) expect(actual[i]).toEqual(reference(layers));
 }
 
-/** The group of this part. */
-export function fileSystemGroup(): void {
+/** Tests `mergeLayers`, which builds a container's file system from an image's layers. */
+export function testMergingLayers(): void {
   describe('Merging layers', () => {
-    for (const [title, some] of Object.entries(cases)) it(title, () => some.forEach(expectSeen));
+    for (const [title, titleCases] of Object.entries(cases))
+      it(title, () => titleCases.forEach(expectVisibleFiles));
 
     it('keeps an empty file (rule 10)', () => {
       expect(mergeLayers([{ '/a': 'text', '/b': '' }, { '/a': '' }])).toEqual({
@@ -98,7 +104,7 @@ export function fileSystemGroup(): void {
     });
 
     it("doesn't modify the layers, which other images share (rules 10 and 11)", () => {
-      const layers = layersOf([
+      const layers = buildLayers([
         ['/a', '/b'],
         ['/.wh.a', '/c'],
       ]);
@@ -106,8 +112,8 @@ export function fileSystemGroup(): void {
     });
 
     it('merges random layers (rules 10 to 13)', () => {
-      const image = fc.array(randomLayer, { minLength: 2, maxLength: 4 }).map(layersOf);
-      fc.assert(fc.property(casesOf(image, 150), expectAsReference), { numRuns: 1 });
+      const image = fc.array(randomLayer, { minLength: 2, maxLength: 4 }).map(buildLayers);
+      fc.assert(fc.property(casesOf(image, 150), expectToMatchReference), { numRuns: 1 });
     });
   });
 }

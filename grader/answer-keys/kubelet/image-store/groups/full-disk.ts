@@ -24,18 +24,18 @@ function expectRemoved(
   expect(imagesToRemove(images, digests(inUse), { ...disk, ...changes })).toEqual(digests(removed));
 }
 
-/** The group of this part. */
-export function fullDiskGroup(): void {
+/** Tests disk usage and which images are removed when the disk fills up. */
+export function testGarbageCollection(): void {
   describe('Garbage collection', () => {
-    usageTests();
-    thresholdTests();
-    orderTests();
-    sharingTests();
-    randomTest();
+    testDiskUsage();
+    testThresholds();
+    testRemovalOrder();
+    testSharedLayers();
+    testRandomDisks();
   });
 }
 
-function usageTests(): void {
+function testDiskUsage(): void {
   it('adds up the sizes of the layers (rule 14)', () => {
     expect(diskUsage([image('a', 1, { one: 5, two: 5 }), image('b', 2, { db: 30 })])).toBe(40);
     expect(diskUsage([])).toBe(0);
@@ -48,7 +48,7 @@ function usageTests(): void {
   });
 }
 
-function thresholdTests(): void {
+function testThresholds(): void {
   const small = [image('a', 1, { one: 3 }), image('b', 2, { two: 3 }), image('c', 3, { three: 3 })];
 
   it('starts removing images at the high threshold, counting otherBytes (rule 15)', () => {
@@ -71,7 +71,7 @@ function thresholdTests(): void {
   });
 }
 
-function orderTests(): void {
+function testRemovalOrder(): void {
   const mixed = [
     image('a', 100, { one: 70 }),
     image('b', 9, { two: 6 }),
@@ -100,7 +100,7 @@ function orderTests(): void {
   });
 }
 
-function sharingTests(): void {
+function testSharedLayers(): void {
   const images = [
     image('a', 1, { base: 60, one: 2 }),
     image('b', 2, { base: 60 }),
@@ -126,7 +126,10 @@ type Node = [images: StoredImage[], inUse: string[], disk: ImageDisk];
 const sizes = Object.entries({ base: 30, libs: 17, tools: 11, one: 5, two: 3, three: 2 });
 const ids = ['a', 'b', 'c', 'd', 'e'];
 
-/** Its thresholds lie between whole bytes, so the last digit of a division decides nothing. */
+/**
+ * With a capacity of 101, the thresholds fall between whole bytes, so floating-point rounding can't
+ * change the result.
+ */
 const randomNode: fc.Arbitrary<Node> = fc
   .record({
     byAge: fc.shuffledSubarray(ids, { minLength: ids.length }),
@@ -139,17 +142,19 @@ const randomNode: fc.Arbitrary<Node> = fc
     lowPercent: fc.constantFrom(80, 65, 50),
   })
   .map(({ byAge, layers, inUse, ...changes }) => [
-    layers.map((some, i) => image(ids[i]!, byAge.indexOf(ids[i]!), Object.fromEntries(some))),
+    layers.map((imageLayers, i) =>
+      image(ids[i]!, byAge.indexOf(ids[i]!), Object.fromEntries(imageLayers)),
+    ),
     digests(inUse),
     { ...disk, capacity: 101, ...changes },
   ]);
 
-function randomTest(): void {
+function testRandomDisks(): void {
   it('handles random disks (rules 14 to 16)', () => {
-    const expectAsReference = (nodes: readonly Node[]) => {
-      const found = callAll(nodes.map((args) => ({ on: imagesToRemove, args })));
-      for (const [i, node] of nodes.entries()) expect(found[i]).toEqual(reference(...node));
+    const expectToMatchReference = (nodes: readonly Node[]) => {
+      const actual = callAll(nodes.map((args) => ({ on: imagesToRemove, args })));
+      for (const [i, node] of nodes.entries()) expect(actual[i]).toEqual(reference(...node));
     };
-    fc.assert(fc.property(casesOf(randomNode, 80), expectAsReference), { numRuns: 1 });
+    fc.assert(fc.property(casesOf(randomNode, 80), expectToMatchReference), { numRuns: 1 });
   });
 }

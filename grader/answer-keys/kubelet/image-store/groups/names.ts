@@ -46,8 +46,8 @@ const cases: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 };
 
-/** The group of this part. */
-export function namesGroup(): void {
+/** Tests `fullName`, which expands an image name to its canonical form. */
+export function testNames(): void {
   describe('Names', () => {
     for (const [title, names] of Object.entries(cases))
       it(title, () => {

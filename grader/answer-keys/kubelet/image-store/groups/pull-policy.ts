@@ -2,60 +2,69 @@ import type { ImagePullPolicy, StoredImage } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { ensureImage } from '#exercise/kubelet/image-store';
 import { copyBack } from '#suite';
-import { database, inOrder, newShop, now, oldShop, registryWith, shop, stored } from '../images.ts';
+import {
+  createRegistry,
+  database,
+  newShop,
+  normalizeResult,
+  now,
+  oldShop,
+  shop,
+  storedImage,
+} from '../images.ts';
 
-const old = stored(oldShop, shop);
+const old = storedImage(oldShop, shop);
 
-/** The group of this part. */
-export function pullPolicyGroup(): void {
+/** Tests when `ensureImage` pulls an image under each pull policy. */
+export function testPullPolicy(): void {
   describe('The pull policy', () => {
-    presentTests();
-    pullTests();
-    errorTests();
+    testPresentImages();
+    testPulls();
+    testErrors();
   });
 }
 
-function expectPresent(found: StoredImage, image: string, policy: ImagePullPolicy): void {
-  const { resolve, asked } = registryWith(newShop);
-  const answer = ensureImage([database, found], { image, policy }, resolve, now);
-  const images = [database, { ...found, lastUsed: now }];
-  expect(inOrder(answer)).toEqual(
-    inOrder({ outcome: 'Present', digest: found.digest, downloads: [], images }),
+function expectPresent(present: StoredImage, image: string, policy: ImagePullPolicy): void {
+  const { resolve, asked: requestedNames } = createRegistry(newShop);
+  const result = ensureImage([database, present], { image, policy }, resolve, now);
+  const images = [database, { ...present, lastUsed: now }];
+  expect(normalizeResult(result)).toEqual(
+    normalizeResult({ outcome: 'Present', digest: present.digest, downloads: [], images }),
   );
-  expect(asked, 'The names passed to resolve').toEqual([]);
+  expect(requestedNames, 'The names passed to resolve').toEqual([]);
 }
 
-/** What a pull stores belongs to the next step. */
+/** Checks only the outcome and digest. What a pull stores is tested in the next group. */
 function expectPulled(images: StoredImage[], image: string, policy: ImagePullPolicy, name = image) {
-  const { resolve, asked } = registryWith(newShop);
-  const answer = ensureImage(images, { image, policy }, resolve, now);
-  expect({ outcome: answer?.outcome, digest: answer?.digest }).toEqual({
+  const { resolve, asked: requestedNames } = createRegistry(newShop);
+  const result = ensureImage(images, { image, policy }, resolve, now);
+  expect({ outcome: result?.outcome, digest: result?.digest }).toEqual({
     outcome: 'Pulled',
     digest: newShop.digest,
   });
-  expect(asked, 'The names passed to resolve').toEqual([name]);
+  expect(requestedNames, 'The names passed to resolve').toEqual([name]);
 }
 
-function presentTests(): void {
+function testPresentImages(): void {
   it('uses an image that is present, even if its tag has moved (rule 4)', () => {
     expectPresent(old, shop, 'IfNotPresent');
-    expectPresent(stored(newShop, 'quay.io/shop:2'), 'quay.io/shop:2', 'Never');
+    expectPresent(storedImage(newShop, 'quay.io/shop:2'), 'quay.io/shop:2', 'Never');
   });
 
   it('finds an image by its short name or its digest (rule 4)', () => {
-    const nginx = stored(oldShop, 'docker.io/library/nginx:latest');
+    const nginx = storedImage(oldShop, 'docker.io/library/nginx:latest');
     expectPresent(nginx, 'nginx', 'IfNotPresent');
     expectPresent(nginx, 'nginx:other@sha256:a1', 'IfNotPresent');
   });
 
   it("doesn't modify lastUsed on the input image (rule 4)", () => {
     const request = { image: shop, policy: 'IfNotPresent' };
-    const { args } = copyBack(ensureImage, [old], request, registryWith().resolve, now);
+    const { args } = copyBack(ensureImage, [old], request, createRegistry().resolve, now);
     expect(args[0]).toEqual([old]);
   });
 }
 
-function pullTests(): void {
+function testPulls(): void {
   it('pulls a missing image by its full name (rule 6)', () => {
     expectPulled([], 'nginx', 'IfNotPresent', 'docker.io/library/nginx:latest');
     expectPulled([], shop, 'Always');
@@ -63,27 +72,27 @@ function pullTests(): void {
 
   it("doesn't match an image with a similar name (rules 4 and 6)", () => {
     for (const name of ['quay.io/shop:10', 'quay.io/shop:2', 'my.quay.io/shop:1'])
-      expectPulled([stored(oldShop, name)], shop, 'IfNotPresent');
-    expectPulled([stored(newShop, shop)], 'quay.io/other@sha256:b2', 'IfNotPresent');
+      expectPulled([storedImage(oldShop, name)], shop, 'IfNotPresent');
+    expectPulled([storedImage(newShop, shop)], 'quay.io/other@sha256:b2', 'IfNotPresent');
   });
 
   it('contacts the registry with Always, even if the image is present (rule 6)', () => {
     expectPulled([old], shop, 'Always');
-    expectPulled([stored(newShop, shop)], shop, 'Always');
-    expectPulled([stored(newShop, shop)], 'quay.io/shop@sha256:b2', 'Always');
+    expectPulled([storedImage(newShop, shop)], shop, 'Always');
+    expectPulled([storedImage(newShop, shop)], 'quay.io/shop@sha256:b2', 'Always');
   });
 }
 
-function errorTests(): void {
+function testErrors(): void {
   it("doesn't pull a missing image with Never (rules 5 and 6)", () => {
-    const { resolve, asked } = registryWith(newShop);
-    const answer = ensureImage([database], { image: shop, policy: 'Never' }, resolve, now);
-    expect(inOrder(answer)).toEqual({
+    const { resolve, asked: requestedNames } = createRegistry(newShop);
+    const result = ensureImage([database], { image: shop, policy: 'Never' }, resolve, now);
+    expect(normalizeResult(result)).toEqual({
       outcome: 'ErrImageNeverPull',
       downloads: [],
       images: [database],
     });
-    expect(asked, 'The names passed to resolve').toEqual([]);
+    expect(requestedNames, 'The names passed to resolve').toEqual([]);
   });
 
   for (const [title, policy, images] of [
@@ -95,9 +104,9 @@ function errorTests(): void {
     ],
   ] as const)
     it(`${title} (rule 6)`, () => {
-      const { resolve, asked } = registryWith();
-      const answer = ensureImage(images, { image: shop, policy }, resolve, now);
-      expect(inOrder(answer)).toEqual({ outcome: 'ErrImagePull', downloads: [], images });
-      expect(asked, 'The names passed to resolve').toEqual([shop]);
+      const { resolve, asked: requestedNames } = createRegistry();
+      const result = ensureImage(images, { image: shop, policy }, resolve, now);
+      expect(normalizeResult(result)).toEqual({ outcome: 'ErrImagePull', downloads: [], images });
+      expect(requestedNames, 'The names passed to resolve').toEqual([shop]);
     });
 }

@@ -5,15 +5,15 @@ import { copyBack } from '#suite';
 import { start } from '../world.ts';
 import { minute } from './set-up.ts';
 
-/** The group of this part. */
-export function conditionsGroup(): void {
-  describe('Conditions', conditionsTests);
+/** Tests `withCondition`, which adds or updates one of a Node's conditions. */
+export function testConditions(): void {
+  describe('Conditions', defineTests);
 }
 
-function conditionsTests(): void {
+function defineTests(): void {
   const early = formatTime(start - 10 * minute);
   const now = formatTime(start);
-  const makeOld = (status = 'True', type = 'Ready'): NodeCondition => ({
+  const oldCondition = (status = 'True', type = 'Ready'): NodeCondition => ({
     type,
     status,
     reason: 'Old',
@@ -21,10 +21,15 @@ function conditionsTests(): void {
     lastHeartbeatTime: early,
     lastTransitionTime: early,
   });
-  const makeFresh = (status: string) => ({ type: 'Ready', status, reason: 'New', message: 'new' });
-  /** The two times of Ready after it was told again. */
-  const findTimes = (before: NodeCondition, status: string) => {
-    const [after] = withCondition([before], makeFresh(status), start);
+  const newCondition = (status: string) => ({
+    type: 'Ready',
+    status,
+    reason: 'New',
+    message: 'new',
+  });
+  /** Reports Ready again with `status`, and returns its heartbeat and transition times. */
+  const getTimesAfterUpdate = (before: NodeCondition, status: string) => {
+    const [after] = withCondition([before], newCondition(status), start);
     return {
       lastHeartbeatTime: after?.lastHeartbeatTime,
       lastTransitionTime: after?.lastTransitionTime,
@@ -32,18 +37,18 @@ function conditionsTests(): void {
   };
 
   it('appends a new condition (rules 1 and 2)', () => {
-    const fresh = makeFresh('True');
+    const fresh = newCondition('True');
     const after = { ...fresh, lastHeartbeatTime: now, lastTransitionTime: now };
     expect(withCondition([], fresh, start)).toEqual([after]);
-    const other = makeOld('False', 'DiskPressure');
+    const other = oldCondition('False', 'DiskPressure');
     expect(withCondition([other], fresh, start)).toEqual([other, after]);
-    const alike = makeOld('True', 'ReadyForDisks');
+    const similarType = oldCondition('True', 'ReadyForDisks');
     const message = 'ReadyForDisks is a different type from Ready';
-    expect(withCondition([alike], fresh, start), message).toEqual([alike, after]);
+    expect(withCondition([similarType], fresh, start), message).toEqual([similarType, after]);
   });
 
   it('updates only the heartbeat time when the status is unchanged (rule 2)', () => {
-    expect(findTimes(makeOld(), 'True')).toEqual({
+    expect(getTimesAfterUpdate(oldCondition(), 'True')).toEqual({
       lastHeartbeatTime: now,
       lastTransitionTime: early,
     });
@@ -55,31 +60,34 @@ function conditionsTests(): void {
       ['Unknown', 'True'],
       ['Unknown', 'False'],
     ] as const)
-      expect(findTimes(makeOld(before), after), `${before} becomes ${after}`).toEqual({
+      expect(
+        getTimesAfterUpdate(oldCondition(before), after),
+        `${before} becomes ${after}`,
+      ).toEqual({
         lastHeartbeatTime: now,
         lastTransitionTime: now,
       });
   });
 
   it('leaves a missing transition time unset while the status is unchanged (rule 2)', () => {
-    const { lastTransitionTime: _, ...timeless } = makeOld();
-    expect(findTimes(timeless, 'True'), 'The same status').toEqual({
+    const { lastTransitionTime: _, ...withoutTransitionTime } = oldCondition();
+    expect(getTimesAfterUpdate(withoutTransitionTime, 'True'), 'The same status').toEqual({
       lastHeartbeatTime: now,
       lastTransitionTime: undefined,
     });
-    expect(findTimes(timeless, 'False'), 'A different status').toEqual({
+    expect(getTimesAfterUpdate(withoutTransitionTime, 'False'), 'A different status').toEqual({
       lastHeartbeatTime: now,
       lastTransitionTime: now,
     });
   });
 
   it('keeps the condition in its position and leaves the others alone (rule 1)', () => {
-    const [first, last] = [makeOld('True', 'A'), makeOld('False', 'Z')];
-    const after = withCondition([first, makeOld(), last], makeFresh('False'), start + 999);
+    const [first, last] = [oldCondition('True', 'A'), oldCondition('False', 'Z')];
+    const after = withCondition([first, oldCondition(), last], newCondition('False'), start + 999);
     expect(after.map(({ type }) => type)).toEqual(['A', 'Ready', 'Z']);
     expect([after[0], after[2]], 'The other conditions').toEqual([first, last]);
     expect(after[1]).toEqual({
-      ...makeFresh('False'),
+      ...newCondition('False'),
       lastHeartbeatTime: now,
       lastTransitionTime: now,
     });
@@ -87,8 +95,8 @@ function conditionsTests(): void {
 
   it("doesn't modify its argument (rule 1)", () => {
     for (const status of ['True', 'False']) {
-      const before = [makeOld('False', 'DiskPressure'), makeOld()];
-      const { args } = copyBack(withCondition, before, makeFresh(status), start);
+      const before = [oldCondition('False', 'DiskPressure'), oldCondition()];
+      const { args } = copyBack(withCondition, before, newCondition(status), start);
       expect(args[0], 'The input conditions after the call').toEqual(before);
     }
   });

@@ -5,12 +5,12 @@ import { copyBack } from '#suite';
 import { start } from '../world.ts';
 import { minute } from './set-up.ts';
 
-/** The group of this part. */
-export function hasItChangedGroup(): void {
-  describe('Detecting changes', hasItChangedTests);
+/** Tests `statusHasChanged`. */
+export function testDetectingChanges(): void {
+  describe('Detecting changes', defineTests);
 }
 
-function hasItChangedTests(): void {
+function defineTests(): void {
   const ready: NodeCondition = {
     type: 'Ready',
     status: 'True',
@@ -57,21 +57,25 @@ function hasItChangedTests(): void {
     ]);
     const theirs = { ...ready, type: 'NetworkUnavailable' };
     expect(hasChanged([ready], [ready, theirs]), "Another client's condition").toBe(true);
-    const one = { conditions: [ready] };
-    expect([statusHasChanged({}, one), statusHasChanged(one, {})]).toEqual([true, true]);
+    const withReady = { conditions: [ready] };
+    expect([statusHasChanged({}, withReady), statusHasChanged(withReady, {})]).toEqual([
+      true,
+      true,
+    ]);
   });
 
   it('detects a change in any field outside the conditions (rule 5)', () => {
     const before = { capacity: { cpu: '2' }, conditions: [ready] };
-    const hasNews = (more: NodeStatus) => statusHasChanged(before, { ...before, ...more });
-    expect(hasNews({ capacity: { cpu: '3' } }), 'A different capacity').toBe(true);
-    expect(hasNews({ phase: 'x' }), 'A phase').toBe(true);
+    const hasChangedWith = (fields: NodeStatus) =>
+      statusHasChanged(before, { ...before, ...fields });
+    expect(hasChangedWith({ capacity: { cpu: '3' } }), 'A different capacity').toBe(true);
+    expect(hasChangedWith({ phase: 'x' }), 'A phase').toBe(true);
     const addresses = [{ type: 'InternalIP', address: '10.0.0.1' }];
-    expect(hasNews({ addresses }), 'An address').toBe(true);
-    expect(hasNews({ images: [{ names: ['web'] }] }), 'An image').toBe(true);
-    const ofOthers: object = { volumesInUse: ['disk'], nodeInfo: { osImage: 'Linux' } };
-    for (const [field, value] of Object.entries(ofOthers))
-      expect(hasNews({ [field]: value }), `The field ${field}`).toBe(true);
+    expect(hasChangedWith({ addresses }), 'An address').toBe(true);
+    expect(hasChangedWith({ images: [{ names: ['web'] }] }), 'An image').toBe(true);
+    const otherFields: object = { volumesInUse: ['disk'], nodeInfo: { osImage: 'Linux' } };
+    for (const [field, value] of Object.entries(otherFields))
+      expect(hasChangedWith({ [field]: value }), `The field ${field}`).toBe(true);
   });
 
   it('treats empty and missing as equal, but no previous status as a change (rule 5)', () => {

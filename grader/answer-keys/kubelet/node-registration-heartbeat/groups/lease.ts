@@ -2,26 +2,26 @@ import { apiResources, conflict, formatMicroTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { advise } from '#suite';
 import { start, type World } from '../world.ts';
-import { down, world } from './set-up.ts';
+import { createWorld, etcdDownError } from './set-up.ts';
 
-/** The group of this part. */
-export function leaseGroup(): void {
+/** Tests `renewLease`. */
+export function testLease(): void {
   describe('The Lease', () => {
-    renewalTests();
-    refusalTests();
+    testRenewal();
+    testRejectedRequests();
   });
 }
 
 const metadata = { namespace: 'kube-node-lease', name: 'n1' };
-const findRenewTime = (w: World) => w.lease().spec?.renewTime;
+const getRenewTime = (world: World) => world.lease().spec?.renewTime;
 
-function renewalTests(): void {
+function testRenewal(): void {
   it('creates the Lease if there is none (rule 12)', () => {
-    const w = world().place();
-    expect(w.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
-    expect(w.writes()).toEqual(['create leases']);
-    const { uid } = w.node().metadata;
-    expect(w.lease()).toMatchObject({
+    const world = createWorld().placeNode();
+    expect(world.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
+    expect(world.writes()).toEqual(['create leases']);
+    const { uid } = world.node().metadata;
+    expect(world.lease()).toMatchObject({
       metadata: { ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: 'n1', uid }] },
       spec: {
         holderIdentity: 'n1',
@@ -32,38 +32,38 @@ function renewalTests(): void {
   });
 
   it('renews the Lease without reading it (rule 13)', () => {
-    const w = world().place();
-    w.heartbeat.renewLease();
-    w.requests();
+    const world = createWorld().placeNode();
+    world.heartbeat.renewLease();
+    world.requests();
     for (const seconds of [10, 10]) {
-      w.wait(seconds);
-      expect(w.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
+      world.wait(seconds);
+      expect(world.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
     }
-    expect(w.requests()).toEqual({ reads: [], writes: ['update leases', 'update leases'] });
-    expect(findRenewTime(w), "The Lease's renewTime").toBe(formatMicroTime(start + 20_000));
-    expect(w.lease().spec).toMatchObject({ holderIdentity: 'n1', leaseDurationSeconds: 40 });
-    expect(w.lease().metadata.ownerReferences).toHaveLength(1);
+    expect(world.requests()).toEqual({ reads: [], writes: ['update leases', 'update leases'] });
+    expect(getRenewTime(world), "The Lease's renewTime").toBe(formatMicroTime(start + 20_000));
+    expect(world.lease().spec).toMatchObject({ holderIdentity: 'n1', leaseDurationSeconds: 40 });
+    expect(world.lease().metadata.ownerReferences).toHaveLength(1);
   });
 
   it('updates an existing Lease, changing only renewTime (rules 12 and 13)', () => {
-    const w = world().place();
+    const world = createWorld().placeNode();
     const labels = { a: 'b' };
     const spec = { holderIdentity: 'n1-old', leaseDurationSeconds: 25 };
-    w.cluster.server.place('leases', { metadata: { ...metadata, labels }, spec });
-    expect(w.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
-    expect(w.requests()).toEqual({ reads: ['get leases'], writes: ['update leases'] });
-    expect(w.lease()).toMatchObject({ metadata: { labels }, spec });
-    expect(findRenewTime(w), "The Lease's renewTime").toBe(formatMicroTime(start));
+    world.cluster.server.place('leases', { metadata: { ...metadata, labels }, spec });
+    expect(world.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
+    expect(world.requests()).toEqual({ reads: ['get leases'], writes: ['update leases'] });
+    expect(world.lease()).toMatchObject({ metadata: { labels }, spec });
+    expect(getRenewTime(world), "The Lease's renewTime").toBe(formatMicroTime(start));
   });
 
   it('writes 90 Leases and 3 statuses in 15 quiet minutes (rules 10 and 13)', () => {
-    const w = world();
+    const world = createWorld();
     for (let i = 0; i < 90; i++) {
-      w.heartbeat.syncStatus();
-      w.heartbeat.renewLease();
-      w.wait(10);
+      world.heartbeat.syncStatus();
+      world.heartbeat.renewLease();
+      world.wait(10);
     }
-    const writes = w.writes();
+    const writes = world.writes();
     const count = (verb: string) => writes.filter((each) => each === verb).length;
     const expected = {
       'create nodes': 1,
@@ -76,115 +76,117 @@ function renewalTests(): void {
   });
 }
 
-function refusalTests(): void {
+function testRejectedRequests(): void {
   it('rereads the Lease if another client changed it (rule 14)', () => {
-    const w = world().place();
-    w.heartbeat.renewLease();
-    w.requests();
-    const theirs = { ...w.lease(), metadata: { ...metadata, labels: { a: 'b' } } };
-    w.cluster.server.update('leases', theirs);
-    w.wait(10);
-    expect(w.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
-    expect(w.requests()).toEqual({
+    const world = createWorld().placeNode();
+    world.heartbeat.renewLease();
+    world.requests();
+    const theirs = { ...world.lease(), metadata: { ...metadata, labels: { a: 'b' } } };
+    world.cluster.server.update('leases', theirs);
+    world.wait(10);
+    expect(world.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
+    expect(world.requests()).toEqual({
       reads: ['get leases'],
       writes: ['update leases, rejected with 409', 'update leases'],
     });
-    expect(w.lease().metadata.labels, 'What the other client wrote').toEqual({ a: 'b' });
-    expect(findRenewTime(w), "The Lease's renewTime").toBe(formatMicroTime(start + 10_000));
+    expect(world.lease().metadata.labels, 'What the other client wrote').toEqual({ a: 'b' });
+    expect(getRenewTime(world), "The Lease's renewTime").toBe(formatMicroTime(start + 10_000));
   });
 
   it('recreates the Lease if another client deleted it (rule 14)', () => {
-    const w = world().place();
-    w.heartbeat.renewLease();
-    w.cluster.server.delete('leases', 'kube-node-lease', 'n1');
-    w.writes();
-    expect(w.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
-    expect(w.writes()).toEqual(['update leases, rejected with 404', 'create leases']);
+    const world = createWorld().placeNode();
+    world.heartbeat.renewLease();
+    world.cluster.server.delete('leases', 'kube-node-lease', 'n1');
+    world.writes();
+    expect(world.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
+    expect(world.writes()).toEqual(['update leases, rejected with 404', 'create leases']);
   });
 
   it('makes the current Node the owner, even if it was recreated (rule 12)', () => {
-    const w = world();
-    w.heartbeat.register();
-    w.heartbeat.renewLease();
-    w.cluster.server.delete('leases', 'kube-node-lease', 'n1');
-    w.cluster.server.delete('nodes', '', 'n1');
-    w.place();
-    expect(w.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
-    const owners = w.lease().metadata.ownerReferences?.map(({ uid }) => uid);
+    const world = createWorld();
+    world.heartbeat.register();
+    world.heartbeat.renewLease();
+    world.cluster.server.delete('leases', 'kube-node-lease', 'n1');
+    world.cluster.server.delete('nodes', '', 'n1');
+    world.placeNode();
+    expect(world.heartbeat.renewLease(), 'What renewLease returns').toBe(true);
+    const owners = world.lease().metadata.ownerReferences?.map(({ uid }) => uid);
     const message = "The owner's uid after the Node was deleted and recreated";
-    expect(owners, message).toEqual([w.node().metadata.uid]);
+    expect(owners, message).toEqual([world.node().metadata.uid]);
   });
 
   it('gives up after five rejected updates, whatever the reason (rule 14)', () => {
-    for (const error of [down, conflict(apiResources.leases, 'n1')]) {
-      const w = world().place();
-      w.heartbeat.renewLease();
-      w.writes();
-      w.cluster.fail({ verb: 'update', resource: 'leases', error });
-      expect(w.heartbeat.renewLease(), `Every update is rejected: ${error.reason}`).toBe(false);
-      expect(w.writes()).toEqual(Array(5).fill(`update leases, rejected with ${error.code}`));
-      w.cluster.heal();
+    for (const error of [etcdDownError, conflict(apiResources.leases, 'n1')]) {
+      const world = createWorld().placeNode();
+      world.heartbeat.renewLease();
+      world.writes();
+      world.cluster.fail({ verb: 'update', resource: 'leases', error });
+      expect(world.heartbeat.renewLease(), `Every update is rejected: ${error.reason}`).toBe(false);
+      expect(world.writes()).toEqual(Array(5).fill(`update leases, rejected with ${error.code}`));
+      world.cluster.heal();
       for (const nth of [1, 2, 3, 4])
-        w.cluster.fail({ verb: 'update', resource: 'leases', nth, error });
-      expect(w.heartbeat.renewLease(), 'The fifth update succeeds').toBe(true);
-      w.wait(10);
-      expect(w.heartbeat.renewLease(), 'The next call').toBe(true);
-      expect(findRenewTime(w), "The Lease's renewTime").toBe(formatMicroTime(start + 10_000));
+        world.cluster.fail({ verb: 'update', resource: 'leases', nth, error });
+      expect(world.heartbeat.renewLease(), 'The fifth update succeeds').toBe(true);
+      world.wait(10);
+      expect(world.heartbeat.renewLease(), 'The next call').toBe(true);
+      expect(getRenewTime(world), "The Lease's renewTime").toBe(formatMicroTime(start + 10_000));
     }
   });
 
   it('reads before retrying a rejected create (rule 14)', () => {
-    const w = world().place();
-    w.afterRead.set('leases', () => w.cluster.server.place('leases', { metadata, spec: {} }));
-    w.heartbeat.renewLease();
-    w.heartbeat.renewLease();
-    const creates = w.writes().filter((write) => write.startsWith('create'));
+    const world = createWorld().placeNode();
+    world.afterRead.set('leases', () =>
+      world.cluster.server.place('leases', { metadata, spec: {} }),
+    );
+    world.heartbeat.renewLease();
+    world.heartbeat.renewLease();
+    const creates = world.writes().filter((write) => write.startsWith('create'));
     expect(creates, 'Another client created it after the first read').toEqual([
       'create leases, rejected with 409',
     ]);
-    expect(findRenewTime(w), 'After two calls').toBe(formatMicroTime(start));
+    expect(getRenewTime(world), 'After two calls').toBe(formatMicroTime(start));
   });
 
   it('retries a rejected create (rule 14)', () => {
-    const w = world().place();
-    w.cluster.fail({ verb: 'create', resource: 'leases', nth: 1, error: down });
-    // Released solutions wait for the next call, so this gets advice and passes.
-    if (w.heartbeat.renewLease()) return;
+    const world = createWorld().placeNode();
+    world.cluster.fail({ verb: 'create', resource: 'leases', nth: 1, error: etcdDownError });
+    // Some released solutions only retry on the next call, so they pass with advice.
+    if (world.heartbeat.renewLease()) return;
     advise(
       'Your renewLease gives up as soon as the apiserver rejects the create. Retry, starting with the read, for up to five attempts (rule 14).',
     );
-    expect(w.heartbeat.renewLease(), 'What the next call returns').toBe(true);
+    expect(world.heartbeat.renewLease(), 'What the next call returns').toBe(true);
   });
 
   it('returns false while the apiserver is failing, and recovers afterward (rules 12 and 14)', () => {
-    const w = world().place();
-    w.unreadable.set('leases', down);
+    const world = createWorld().placeNode();
+    world.readErrors.set('leases', etcdDownError);
     expect(
-      { renewLease: w.heartbeat.renewLease(), writes: w.writes() },
+      { renewLease: world.heartbeat.renewLease(), writes: world.writes() },
       'Reading the Lease fails',
     ).toEqual({ renewLease: false, writes: [] });
-    w.unreadable.clear();
-    w.cluster.fail({ verb: 'create', resource: 'leases', error: down });
+    world.readErrors.clear();
+    world.cluster.fail({ verb: 'create', resource: 'leases', error: etcdDownError });
     expect(
-      { renewLease: w.heartbeat.renewLease(), leaseExists: w.hasLease() },
+      { renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() },
       'Creating the Lease fails',
     ).toEqual({ renewLease: false, leaseExists: false });
-    w.cluster.heal();
-    w.unreadable.set('nodes', down);
+    world.cluster.heal();
+    world.readErrors.set('nodes', etcdDownError);
     expect(
-      { renewLease: w.heartbeat.renewLease(), leaseExists: w.hasLease() },
+      { renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() },
       'Reading the Node fails',
     ).toEqual({ renewLease: false, leaseExists: false });
-    w.unreadable.clear();
+    world.readErrors.clear();
     expect(
-      { renewLease: w.heartbeat.renewLease(), leaseExists: w.hasLease() },
+      { renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() },
       'The apiserver has recovered',
     ).toEqual({ renewLease: true, leaseExists: true });
   });
 
   it("creates no Lease if the Node doesn't exist (rule 12)", () => {
-    const w = world();
-    expect({ renewLease: w.heartbeat.renewLease(), leaseExists: w.hasLease() }).toEqual({
+    const world = createWorld();
+    expect({ renewLease: world.heartbeat.renewLease(), leaseExists: world.hasLease() }).toEqual({
       renewLease: false,
       leaseExists: false,
     });

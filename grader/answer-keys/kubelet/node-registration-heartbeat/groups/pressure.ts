@@ -8,12 +8,18 @@ import { copyBack } from '#suite';
 import { start } from '../world.ts';
 import { minute } from './set-up.ts';
 
-/** The group of this part. */
-export function pressureGroup(): void {
-  describe('Pressure', pressureTests);
+/**
+ * Tests `observePressures`, which keeps reporting a pressure for five minutes after it was last
+ * seen.
+ */
+export function testPressure(): void {
+  describe('Pressure', defineTests);
 }
 
-/** The pressures that are reported after each observation: what is seen, and when. */
+/**
+ * Applies each observation (the pressures seen, and the milliseconds since the start) and returns
+ * the pressures reported after each.
+ */
 function reportAll(...observations: [PressureType[], number][]): string[][] {
   let memory: PressureMemory = {};
   return observations.map(([seen, ms]) => {
@@ -23,7 +29,7 @@ function reportAll(...observations: [PressureType[], number][]): string[][] {
   });
 }
 
-function pressureTests(): void {
+function defineTests(): void {
   const memory: PressureType[] = ['MemoryPressure'];
 
   it('reports a pressure immediately, and clears it five minutes after it was last seen (rule 3)', () => {
@@ -37,11 +43,12 @@ function pressureTests(): void {
   });
 
   it('clears a pressure on any day of the year (rule 3)', () => {
-    // At the first moment, the last 32 bits of the time begin again at 0. At the second one, they become a negative number.
-    for (const moment of [415 * 2 ** 32, 415 * 2 ** 32 + 2 ** 31]) {
-      const { memory: before } = observePressures({}, memory, moment - minute);
-      const message = `Seen a minute before ${moment} ms, checked 5 minutes after it`;
-      expect(observePressures(before, [], moment + 5 * minute).pressures, message).toEqual([]);
+    // At the first timestamp the low 32 bits wrap to 0, and at the second they turn negative as a
+    // signed integer.
+    for (const timestamp of [415 * 2 ** 32, 415 * 2 ** 32 + 2 ** 31]) {
+      const { memory: before } = observePressures({}, memory, timestamp - minute);
+      const message = `Seen a minute before ${timestamp} ms, checked 5 minutes after it`;
+      expect(observePressures(before, [], timestamp + 5 * minute).pressures, message).toEqual([]);
     }
   });
 

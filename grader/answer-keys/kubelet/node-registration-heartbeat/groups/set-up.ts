@@ -7,10 +7,14 @@ import { World } from '../world.ts';
 
 export const minute = 60_000;
 
-/** The refusal of an apiserver that has lost its etcd. */
-export const down = new ApiError({ code: 500, reason: 'InternalError', message: 'etcd is down' });
+/** The error from an apiserver that can't reach etcd. */
+export const etcdDownError = new ApiError({
+  code: 500,
+  reason: 'InternalError',
+  message: 'etcd is down',
+});
 
-/** A cluster with the learner's NodeHeartbeat in it. */
-export function world(given?: Partial<NodeHeartbeatParts>): World {
-  return new World(NodeHeartbeat, given);
+/** Creates a fake cluster with the learner's NodeHeartbeat. */
+export function createWorld(overrides?: Partial<NodeHeartbeatParts>): World {
+  return new World(NodeHeartbeat, overrides);
 }
