@@ -1,7 +1,8 @@
 // The groups run in the order of the brief, with one file per group.
 // @seed 364687154
-import { testMergingLayers } from './groups/file-system.ts';
-import { testGarbageCollection } from './groups/full-disk.ts';
+
+import { testGarbageCollection } from './groups/garbage-collection.ts';
+import { testMergingLayers } from './groups/merging-layers.ts';
 import { testNames } from './groups/names.ts';
 import { testPullPolicy } from './groups/pull-policy.ts';
 import { testTagsAndLayers } from './groups/tags-and-layers.ts';

@@ -4,7 +4,7 @@ import { computePodActions } from '#exercise/kubelet/compute-pod-actions';
 import { attachCalls, copyBack } from '#suite';
 import { expectActions } from '../expect-actions.ts';
 import { buildArguments, describeScene, type Scene } from '../pods.ts';
-import { testLifecycles } from './lives.ts';
+import { testLifecycles } from './lifecycles.ts';
 import { testRandomScenes } from './random-scenes.ts';
 
 const main = { app: null };

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { withCondition } from '#exercise/kubelet/node-registration-heartbeat';
 import { copyBack } from '#suite';
 import { start } from '../world.ts';
-import { minute } from './set-up.ts';
+import { minute } from './harness.ts';
 
 /** Tests `withCondition`, which adds or updates one of a Node's conditions. */
 export function testConditions(): void {

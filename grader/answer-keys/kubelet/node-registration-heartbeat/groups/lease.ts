@@ -2,7 +2,7 @@ import { apiResources, conflict, formatMicroTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { advise } from '#suite';
 import { start, type World } from '../world.ts';
-import { createWorld, etcdDownError } from './set-up.ts';
+import { createWorld, etcdDownError } from './harness.ts';
 
 /** Tests `renewLease`. */
 export function testLease(): void {

@@ -6,7 +6,7 @@ import {
 } from '#exercise/kubelet/node-registration-heartbeat';
 import { copyBack } from '#suite';
 import { start } from '../world.ts';
-import { minute } from './set-up.ts';
+import { minute } from './harness.ts';
 
 /**
  * Tests `observePressures`, which keeps reporting a pressure for five minutes after it was last

@@ -1,6 +1,6 @@
 import { apiResources, conflict, forbidden } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { createWorld, etcdDownError } from './set-up.ts';
+import { createWorld, etcdDownError } from './harness.ts';
 
 /** Tests `register`. */
 export function testRegistering(): void {

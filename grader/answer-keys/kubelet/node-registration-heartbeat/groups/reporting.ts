@@ -1,7 +1,7 @@
 import { formatTime } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { start, type World } from '../world.ts';
-import { createWorld, etcdDownError } from './set-up.ts';
+import { createWorld, etcdDownError } from './harness.ts';
 
 /** Tests `syncStatus`: what it writes, when it writes, and how it handles errors. */
 export function testReporting(): void {

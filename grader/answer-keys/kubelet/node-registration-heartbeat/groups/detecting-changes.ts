@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { statusHasChanged } from '#exercise/kubelet/node-registration-heartbeat';
 import { copyBack } from '#suite';
 import { start } from '../world.ts';
-import { minute } from './set-up.ts';
+import { minute } from './harness.ts';
 
 /** Tests `statusHasChanged`. */
 export function testDetectingChanges(): void {
