@@ -13,7 +13,7 @@ export interface Core {
 /** The made-up machine of a node. */
 export interface Machine {
   carryOut(orders: readonly MachineOrder[]): void;
-  takeNews(): MachineNews[];
+  takeEvents(): MachineNews[];
   /** The ids of the containers that run, and what each uses. Without them nobody measures anything. */
   readonly running?: readonly string[];
   readonly memoryBytes?: number;
@@ -116,7 +116,7 @@ export class SimulatedBackend<M extends Machine> implements Backend {
     more: Record<string, readonly MachineNews[]> = {},
   ): Promise<Output> {
     const news = Object.entries(this.machines).map(([node, machine]) => {
-      return [node, [...machine.takeNews(), ...(more[node] ?? [])]] as const;
+      return [node, [...machine.takeEvents(), ...(more[node] ?? [])]] as const;
     });
     const heard = Object.fromEntries(news.filter(([, list]) => list.length > 0));
     const usage = Object.entries(this.machines).flatMap(([node, machine]) =>

@@ -90,7 +90,7 @@ export class ClusterMachines {
         network: this.#network,
         logs: own,
       });
-      machine.onNews = () => core().hear(node, machine.takeNews());
+      machine.onNews = () => core().hear(node, machine.takeEvents());
       this.#machines.set(node, machine);
     }
   }

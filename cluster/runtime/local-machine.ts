@@ -101,7 +101,7 @@ class LocalMachine implements Machine {
       }
   }
 
-  takeNews(): MachineNews[] {
+  takeEvents(): MachineNews[] {
     const news = this.#news;
     this.#news = [];
     return news;

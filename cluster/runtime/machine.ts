@@ -7,7 +7,7 @@ export interface Machine {
   /** Begins to do what the kubelet wants, in order. Never throws: what fails comes as news. */
   carryOut(orders: readonly MachineOrder[]): void;
   /** What happened since the last call. */
-  takeNews(): MachineNews[];
+  takeEvents(): MachineNews[];
   /** Called when there is news to take. */
   onNews: () => void;
   /** A container's log, as it was printed; ends at once unless it is followed. */

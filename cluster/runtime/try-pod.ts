@@ -34,7 +34,7 @@ export async function tryPod(folder: string): Promise<string | undefined> {
 
 async function runServer(machine: Machine, isOver: () => boolean): Promise<string | undefined> {
   const news = await new Promise<MachineNews[]>((resolve) => {
-    machine.onNews = () => setImmediate(() => resolve(machine.takeNews()));
+    machine.onNews = () => setImmediate(() => resolve(machine.takeEvents()));
     const start = { id: 'trial', sandbox, pod, container, restartCount: 0, files: [], shared: {} };
     machine.carryOut([
       { do: 'run-sandbox', sandbox, pod, ip: '127.244.1.1' },
@@ -48,7 +48,7 @@ async function runServer(machine: Machine, isOver: () => boolean): Promise<strin
   while (!isOver()) {
     const connection = await machine.dialPort(pod.uid, 80).catch(() => undefined);
     if (connection) return askPage(connection);
-    if (machine.takeNews().length > 0) break;
+    if (machine.takeEvents().length > 0) break;
     await pause(100);
   }
   return `its web server exited: ${await readLog(machine).catch(() => '')}`;

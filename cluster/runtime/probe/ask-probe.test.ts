@@ -25,7 +25,7 @@ async function ask(
     const found = computer.news.find((each) => 'question' in each && each.question === question);
     if (found?.news === 'answered') return found.message || found.result;
     await new Promise((resolve) => setTimeout(resolve, 10));
-    computer.news.push(...computer.machine.takeNews());
+    computer.news.push(...computer.machine.takeEvents());
   }
 }
 

@@ -72,7 +72,7 @@ export class TestMachine {
     id?: string,
   ): Promise<Extract<MachineNews, { news: Kind }>> {
     for (;;) {
-      this.news.push(...this.machine.takeNews());
+      this.news.push(...this.machine.takeEvents());
       const found = this.news.find(
         (each) => each.news === kind && (id === undefined || ('id' in each && each.id === id)),
       );

@@ -39,7 +39,7 @@ export class VillageMachine {
     for (const order of orders) this.#news.push(...this.#carryOut(order, this.clock.now()));
   }
 
-  takeNews(): MachineNews[] {
+  takeEvents(): MachineNews[] {
     for (const [id, ending] of this.#endings)
       if (ending.at <= this.clock.now()) this.#end(id, ending);
     const news = this.#news;

@@ -16,7 +16,7 @@ export class FakeMachine implements Machine {
   readonly killed: number[] = [];
 
   carryOut(): void {}
-  takeNews = () => [];
+  takeEvents = () => [];
   usage = async () => new Map();
   close = async () => {};
 
