@@ -1,4 +1,4 @@
-import { type ClusterPicture, drawCluster, tellCluster } from '#simulation';
+import { type ClusterPicture, drawCluster, narrateCluster } from '#simulation';
 import type { SceneEvent } from '../../cluster/index.ts';
 import { breakCommand } from '../../content/index.ts';
 import { indentLines, type Line, line, span, wrapLine } from '../../text/index.ts';
@@ -54,7 +54,7 @@ export interface PictureSetting {
 export function scenePictureLines(picture: ClusterPicture, setting: PictureSetting): Line[] {
   // Only the rows that change are read again, so each sentence begins its own.
   if (setting.spoken)
-    return tellCluster(picture).flatMap((told) => wrapLine(line(told), setting.columns));
+    return narrateCluster(picture).flatMap((told) => wrapLine(line(told), setting.columns));
   const { columns, rows, travel: callProgress } = setting;
   return pictureLines({ picture: drawCluster(picture, { columns, rows, callProgress }) });
 }

@@ -1,5 +1,5 @@
 import type { Clock } from 'course/kit';
-import type { MachineNews, MachineOrder } from '#small-cluster';
+import type { MachineCommand, MachineEvent } from '#small-cluster';
 import type { Answer, Fault, Input, Output, Request } from '../kubernetes/live/exchange.ts';
 import type { Beginning } from '../kubernetes/live/live-cluster.ts';
 import type { NewRequest } from '../supervisor/request-queue.ts';
@@ -12,8 +12,8 @@ export interface Core {
 
 /** The made-up machine of a node. */
 export interface Machine {
-  carryOut(orders: readonly MachineOrder[]): void;
-  takeEvents(): MachineNews[];
+  carryOut(orders: readonly MachineCommand[]): void;
+  takeEvents(): MachineEvent[];
   /** The ids of the containers that run, and what each uses. Without them nobody measures anything. */
   readonly running?: readonly string[];
   readonly memoryBytes?: number;
@@ -101,7 +101,7 @@ export class SimulatedBackend<M extends Machine> implements Backend {
   exchange(
     requests: readonly NewRequest[],
     turns: Input['turns'],
-    more: Record<string, readonly MachineNews[]> = {},
+    more: Record<string, readonly MachineEvent[]> = {},
   ): Promise<Output> {
     return this.#carry(this.#number(requests), turns, more);
   }
@@ -113,7 +113,7 @@ export class SimulatedBackend<M extends Machine> implements Backend {
   async #carry(
     requests: readonly Request[],
     turns: Input['turns'],
-    more: Record<string, readonly MachineNews[]> = {},
+    more: Record<string, readonly MachineEvent[]> = {},
   ): Promise<Output> {
     const news = Object.entries(this.machines).map(([node, machine]) => {
       return [node, [...machine.takeEvents(), ...(more[node] ?? [])]] as const;

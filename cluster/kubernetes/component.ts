@@ -12,7 +12,7 @@ import type {
   Subject,
   WorkQueue,
 } from 'course/kit';
-import type { Remark, Write } from '#small-cluster';
+import type { Write, WriteSummary } from '#small-cluster';
 import type { Discovery } from './manager/discovery.ts';
 import type { Metrics } from './node/metrics/metrics-server.ts';
 import type { ClusterParts, PartName } from './parts.ts';
@@ -35,7 +35,7 @@ export interface ComponentRole {
 }
 
 /** What is worth telling of a write; undefined for nothing. */
-export type Teller = (write: Write) => Remark | undefined;
+export type Teller = (write: Write) => WriteSummary | undefined;
 
 /**
  * All that others have to know of a component. Each folder of `components/` exports one of these as `component`; the build

@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Duplex, Readable } from 'node:stream';
-import type { MachineNews, MachineOrder } from '#small-cluster';
+import type { MachineCommand, MachineEvent } from '#small-cluster';
 import { builtFile } from '../../grader/hosting.ts';
 import type {
   ContainerPlace,
@@ -68,7 +68,7 @@ class LocalMachine implements Machine {
   /** The sandboxes that did not start, by the uid of their Pod. */
   readonly #failed = new Map<string, Order<'run-sandbox'>>();
   readonly #watch = setInterval(() => this.#endGreedy(), memoryWatchMs).unref();
-  #news: MachineNews[] = [];
+  #news: MachineEvent[] = [];
 
   constructor(options: MachineOptions) {
     const {
@@ -90,7 +90,7 @@ class LocalMachine implements Machine {
       options.disk === undefined ? undefined : { folder: options.disk, logs: this.#logs.path };
   }
 
-  carryOut(orders: readonly MachineOrder[]): void {
+  carryOut(orders: readonly MachineCommand[]): void {
     for (const order of orders)
       try {
         this.#carryOut(order);
@@ -101,7 +101,7 @@ class LocalMachine implements Machine {
       }
   }
 
-  takeEvents(): MachineNews[] {
+  takeEvents(): MachineEvent[] {
     const news = this.#news;
     this.#news = [];
     return news;
@@ -139,7 +139,7 @@ class LocalMachine implements Machine {
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
-  #carryOut(order: MachineOrder): void {
+  #carryOut(order: MachineCommand): void {
     if (order.do === 'run-sandbox') this.#runSandbox(order);
     else if (order.do === 'start-container') this.#startContainer(order);
     else if (order.do === 'refresh-files') this.#refreshFiles(order);
@@ -272,10 +272,10 @@ class LocalMachine implements Machine {
     return [...this.#pods.values()].flatMap(({ runs }) => runs).find((run) => run.id === id);
   }
 
-  #tell(news: MachineNews): void {
+  #tell(news: MachineEvent): void {
     this.#news.push(news);
     this.onNews();
   }
 }
 
-type Order<Do extends MachineOrder['do']> = Extract<MachineOrder, { do: Do }>;
+type Order<Do extends MachineCommand['do']> = Extract<MachineCommand, { do: Do }>;

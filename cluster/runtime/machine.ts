@@ -1,13 +1,13 @@
 import type { Duplex, Readable, Writable } from 'node:stream';
-import type { MachineNews, MachineOrder } from '#small-cluster';
+import type { MachineCommand, MachineEvent } from '#small-cluster';
 import type { LogConnection, TerminalConnection } from '../kubernetes/http/pod-connection.ts';
 
 /** A machine of the cluster: its Pods are processes of this computer. */
 export interface Machine {
   /** Begins to do what the kubelet wants, in order. Never throws: what fails comes as news. */
-  carryOut(orders: readonly MachineOrder[]): void;
+  carryOut(orders: readonly MachineCommand[]): void;
   /** What happened since the last call. */
-  takeEvents(): MachineNews[];
+  takeEvents(): MachineEvent[];
   /** Called when there is news to take. */
   onNews: () => void;
   /** A container's log, as it was printed; ends at once unless it is followed. */

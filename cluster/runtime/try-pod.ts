@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { MachineNews } from '#small-cluster';
+import type { MachineEvent } from '#small-cluster';
 import { openMachine } from './local-machine.ts';
 import type { Machine } from './machine.ts';
 import { PodNetwork } from './network/pod-network.ts';
@@ -33,7 +33,7 @@ export async function tryPod(folder: string): Promise<string | undefined> {
 }
 
 async function runServer(machine: Machine, isOver: () => boolean): Promise<string | undefined> {
-  const news = await new Promise<MachineNews[]>((resolve) => {
+  const news = await new Promise<MachineEvent[]>((resolve) => {
     machine.onNews = () => setImmediate(() => resolve(machine.takeEvents()));
     const start = { id: 'trial', sandbox, pod, container, restartCount: 0, files: [], shared: {} };
     machine.carryOut([

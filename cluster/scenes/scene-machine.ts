@@ -1,4 +1,4 @@
-import type { MachineNews } from '#small-cluster';
+import type { MachineEvent } from '#small-cluster';
 import { FakeMachine } from '../kubernetes/node/ordering/fake-machine.ts';
 
 /** It runs nothing, but a container whose script is `sleep 3; exit 1` ends as that says. */
@@ -12,7 +12,7 @@ export class SceneMachine extends FakeMachine {
     this.#clock = clock;
   }
 
-  override takeEvents(): MachineNews[] {
+  override takeEvents(): MachineEvent[] {
     const now = this.#clock.now();
     const ends = this.ordered('start-container').flatMap(({ id, container }) => {
       const [, seconds, code] =

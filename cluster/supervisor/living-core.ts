@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { MachineNews } from '#small-cluster';
+import type { MachineEvent } from '#small-cluster';
 import type { OutsideCall } from '../kubernetes/apiserver/admission/outside-calls.ts';
 import type { Input, Interference, Output } from '../kubernetes/live/exchange.ts';
 import type { ComponentParts } from '../kubernetes/live/live-cluster.ts';
@@ -47,7 +47,7 @@ const homes: Readonly<Record<string, string>> = {
 
 /** What goes into one exchange. */
 interface Batch extends Work {
-  readonly news: Record<string, readonly MachineNews[]>;
+  readonly news: Record<string, readonly MachineEvent[]>;
 }
 
 /**
@@ -64,7 +64,7 @@ export class LivingCore {
   readonly #starter: CoreStarter;
   /** The last thing that was done to each component, member and node. Each new core hears it again. */
   readonly #deeds = new Map<string, Interference>();
-  #news: Record<string, readonly MachineNews[]> = {};
+  #news: Record<string, readonly MachineEvent[]> = {};
   #usage: readonly UsageReport[] = [];
   #process!: CoreProcess;
   #turnAt = 0;
@@ -148,7 +148,7 @@ export class LivingCore {
     });
   }
 
-  hear(node: string, news: readonly MachineNews[]): void {
+  hear(node: string, news: readonly MachineEvent[]): void {
     this.#news[node] = [...(this.#news[node] ?? []), ...news];
     this.#turnAt = 0;
     this.#wake?.();

@@ -21,8 +21,8 @@ export type Act = (board: Board) => Promise<Mismatch | undefined>;
 export interface Comparison {
   /** Completes the sentence "The scene expected …". */
   readonly rule: string;
-  readonly wanted: readonly string[];
-  readonly came: readonly string[];
+  readonly expected: readonly string[];
+  readonly actual: readonly string[];
   readonly mine: boolean;
 }
 
@@ -82,10 +82,7 @@ export class Board {
    * Fills a row with the actual items and marks the differences. If an item is wrong or out of
    * order, adds a row with the expected ones.
    */
-  compare(
-    name: string,
-    { rule, wanted: expected, came: actual, mine }: Comparison,
-  ): Mismatch | undefined {
+  compare(name: string, { rule, expected, actual, mine }: Comparison): Mismatch | undefined {
     const isDuplicate = (text: string, index: number) => actual.indexOf(text) < index;
     const wrong = actual.find(
       (text, index) => !expected.includes(text) || isDuplicate(text, index),

@@ -4,7 +4,7 @@ import type { ClusterPicture, PodPicture } from './cluster-picture.ts';
 import { describeCluster } from './describe-cluster.ts';
 import { type DrawOptions, drawCluster } from './draw-cluster.ts';
 import { markCall } from './show-cluster.ts';
-import { tellCluster } from './tell-cluster.ts';
+import { narrateCluster } from './tell-cluster.ts';
 
 function draw(picture: ClusterPicture, options: Partial<DrawOptions> = {}): string[] {
   const lines = drawCluster(picture, { columns: 76, rows: 15, ...options });
@@ -58,7 +58,7 @@ it('draws components, nodes, unscheduled Pods, the call and a legend of the symb
 });
 
 it('describes the same picture in sentences', () => {
-  expect(tellCluster(busy)).toMatchInlineSnapshot(`
+  expect(narrateCluster(busy)).toMatchInlineSnapshot(`
     [
       "etcd: has a, b (new) and c (missing).",
       "scheduler is your code.",
@@ -161,7 +161,7 @@ it('builds a picture from API objects, counting sidecars and overhead in CPU req
   ];
   const isMine = ({ metadata }: Pod) => metadata?.name === 'd';
   expect(
-    tellCluster(describeCluster([node], all, { showsCpu: true, isMine })),
+    narrateCluster(describeCluster([node], all, { showsCpu: true, isMine })),
   ).toMatchInlineSnapshot(`
     [
       "n (2.5 of 2 CPUs, overloaded) has 3 Pods: a is running (2 CPUs), b is failing (0.5 CPUs, 3 restarts) and c is stopping (0.5 CPUs).",

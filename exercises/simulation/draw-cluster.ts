@@ -1,9 +1,9 @@
 import { Canvas } from './canvas.ts';
 import type { CallPicture, ClusterPicture, PodPicture } from './cluster-picture.ts';
-import { podSigns } from './draw-pods.ts';
+import { podSymbols } from './draw-pods.ts';
 import { drawNodes, drawPart, drawWaiting } from './draw-rows.ts';
 import { span } from './picture.ts';
-import { marked, padded, spaced, widest, widthOf } from './pieces.ts';
+import { highlight, joinLines, maxWidth, padLine, widthOf } from './pieces.ts';
 import type { Line } from './simulation.ts';
 
 /** The available size, and the state of the animation. */
@@ -65,7 +65,7 @@ function buildRows(
   const heads = [...parts, ...nodes].map((each) =>
     formatRowName(each.name, 'mine' in each && each.mine),
   );
-  const headColumns = Math.max(minNameColumns, widest(heads)) + 2;
+  const headColumns = Math.max(minNameColumns, maxWidth(heads)) + 2;
   const bodyColumns = columns - headColumns;
   const bodies = [
     ...parts.map((part) => drawPart(part, bodyColumns)),
@@ -73,7 +73,7 @@ function buildRows(
   ];
   const rowOf = (head: Line, body: Line, names: readonly string[]): Row => ({
     names,
-    line: [...padded(head, headColumns), ...body],
+    line: [...padLine(head, headColumns), ...body],
   });
   const rows = [...parts, ...nodes].map((each, at) =>
     rowOf(heads[at]!, bodies[at]!, [each.name, ...('pods' in each ? namesOf(each.pods) : [])]),
@@ -87,7 +87,7 @@ function buildRows(
 
 function formatRowName(name: string, mine?: boolean): Line {
   const truncated = name.length > maxNameColumns ? `…${name.slice(1 - maxNameColumns)}` : name;
-  return marked([span(truncated, 'strong')], mine);
+  return highlight([span(truncated, 'strong')], mine);
 }
 
 function namesOf(pods: readonly PodPicture[]): string[] {
@@ -119,7 +119,7 @@ function placeLabel(
   partCount: number,
   columns: number,
 ): [row: number, line: Line] {
-  const labelLine = marked([span(`“${label}”`, 'accent')], mine);
+  const labelLine = highlight([span(`“${label}”`, 'accent')], mine);
   if (endRows.every((at) => rows[at]?.names.some((name) => name === from || name === to)))
     for (const at of endRows) {
       const { line } = rows[at]!;
@@ -129,7 +129,7 @@ function placeLabel(
       const isUnambiguous = at === endRows[0] || hasOnlyName || at >= partCount;
       if (isUnambiguous && widthOf(combined) <= columns) return [at, combined];
     }
-  return [rows.length, spaced([[span(`${from} → ${to}`, 'strong')], labelLine], 2)];
+  return [rows.length, joinLines([[span(`${from} → ${to}`, 'strong')], labelLine], 2)];
 }
 
 function drawArrow(
@@ -160,7 +160,7 @@ function buildLegend({ parts, nodes, waiting, call }: ClusterPicture, columns: n
   const items = parts.flatMap((part) => part.items ?? []);
   const entry = (isUsed: boolean, symbol: Line, label: string): Line =>
     isUsed ? [...symbol, span(` ${label}`, 'dim')] : [];
-  const states = Object.entries(podSigns).filter(([state]) =>
+  const states = Object.entries(podSymbols).filter(([state]) =>
     pods.some((pod) => pod.state === state),
   );
   const isMine = [...parts, ...items, ...pods, call].some((each) => each?.mine);
@@ -172,9 +172,9 @@ function buildLegend({ parts, nodes, waiting, call }: ClusterPicture, columns: n
     ),
     entry(areCounted, [span('━', 'accent')], 'requests'),
     entry(hasNew, [span('+', 'good')], 'new'),
-    entry(isMine, marked([span(' ')], true), 'your code'),
+    entry(isMine, highlight([span(' ')], true), 'your code'),
   ];
-  return spaced(entries, widthOf(spaced(entries, 3)) <= columns ? 3 : 1);
+  return joinLines(entries, widthOf(joinLines(entries, 3)) <= columns ? 3 : 1);
 }
 
 /** Writes a line, truncating it with an ellipsis if it's too long. */

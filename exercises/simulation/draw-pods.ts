@@ -1,10 +1,13 @@
 import type { PodPicture } from './cluster-picture.ts';
 import { span } from './picture.ts';
-import { marked, spaced, widest, widthOf } from './pieces.ts';
+import { highlight, joinLines, maxWidth, widthOf } from './pieces.ts';
 import type { Line, Tone } from './simulation.ts';
 
-/** How each state of a Pod looks, and what a legend says of it. The signs differ in ASCII, too. */
-export const podSigns: Readonly<
+/**
+ * The symbol, tone and legend text of each Pod state. The symbols' ASCII fallbacks are distinct
+ * too.
+ */
+export const podSymbols: Readonly<
   Record<PodPicture['state'], { sign: string; tone: Tone; says: string }>
 > = {
   running: { sign: '■', tone: 'good', says: 'running' },
@@ -14,15 +17,15 @@ export const podSigns: Readonly<
   leaving: { sign: '◌', tone: 'dim', says: 'stopping' },
 };
 
-/** What is shown beside a Pod's sign. `bar` is the length of the longest bar of requests. */
-interface Detail {
+/** What to show next to a Pod's symbol. `bar` is the length of the longest request bar. */
+interface DetailLevel {
   readonly name?: (name: string) => string;
   readonly hasNote?: true;
   readonly bar: number;
 }
 
-/** From the most to the least. */
-const details: readonly Detail[] = [
+/** The levels of detail, from most to least detailed. */
+const detailLevels: readonly DetailLevel[] = [
   { name: (name) => name, hasNote: true, bar: 16 },
   { name: shortName, hasNote: true, bar: 16 },
   { name: shortName, hasNote: true, bar: 8 },
@@ -31,34 +34,39 @@ const details: readonly Detail[] = [
   { bar: 4 },
 ];
 
-/** A line for each group of Pods, all in the most detail that fits. A group for which even boxes are too wide is counted. */
+/**
+ * Draws one line per group of Pods, at the highest level of detail that fits all groups. If even
+ * the bare symbols don't fit, the group is shown as counts.
+ */
 export function drawPods(
   groups: readonly (readonly PodPicture[])[],
   columns: number,
   isBrief: boolean,
 ): Line[] {
-  const most = Math.max(1, ...groups.flat().map(({ requests = 0 }) => requests));
-  const tried = (isBrief ? details.slice(-1) : details).map((detail) =>
+  const maxRequests = Math.max(1, ...groups.flat().map(({ requests = 0 }) => requests));
+  const candidates = (isBrief ? detailLevels.slice(-1) : detailLevels).map((detail) =>
     groups.map((pods) => {
-      const drawn = pods.map((pod) => drawPod(pod, detail, most));
-      const areBoxes = drawn.every((pod) => pod.every(({ text }) => !text.includes(' ')));
-      return spaced(drawn, areBoxes ? 1 : 2);
+      const drawn = pods.map((pod) => drawPod(pod, detail, maxRequests));
+      const hasOnlySymbols = drawn.every((pod) => pod.every(({ text }) => !text.includes(' ')));
+      return joinLines(drawn, hasOnlySymbols ? 1 : 2);
     }),
   );
   return (
-    tried.find((lines) => widest(lines) <= columns) ??
-    tried.at(-1)!.map((line, at) => (widthOf(line) <= columns ? line : countPods(groups[at]!)))
+    candidates.find((lines) => maxWidth(lines) <= columns) ??
+    candidates
+      .at(-1)!
+      .map((line, at) => (widthOf(line) <= columns ? line : drawPodCounts(groups[at]!)))
   );
 }
 
-function drawPod(pod: PodPicture, { name, hasNote, bar }: Detail, most: number): Line {
-  const { sign, tone } = podSigns[pod.state];
+function drawPod(pod: PodPicture, { name, hasNote, bar }: DetailLevel, maxRequests: number): Line {
+  const { sign, tone } = podSymbols[pod.state];
   const { requests, note } = pod;
-  const named = spaced([[span(sign, tone)], [span(name?.(pod.name) ?? '')]], 1);
-  const length = Math.ceil((bar * (requests ?? 0)) / most);
-  return spaced(
+  const named = joinLines([[span(sign, tone)], [span(name?.(pod.name) ?? '')]], 1);
+  const length = Math.ceil((bar * (requests ?? 0)) / maxRequests);
+  return joinLines(
     [
-      marked(named, pod.mine),
+      highlight(named, pod.mine),
       [span('━'.repeat(length), 'accent')],
       requests === undefined ? [] : [span(String(requests), 'strong')],
       hasNote && note ? [span(`(${note})`, pod.state === 'failing' ? 'bad' : 'dim')] : [],
@@ -67,18 +75,21 @@ function drawPod(pod: PodPicture, { name, hasNote, bar }: Detail, most: number):
   );
 }
 
-/** `■ ×40  [◐ ×2]` */
-function countPods(pods: readonly PodPicture[]): Line {
-  const counts = Object.entries(podSigns).flatMap(([state, { sign, tone }]) =>
+/** Draws the number of Pods in each state, such as `■ ×40  [◐ ×2]`. */
+function drawPodCounts(pods: readonly PodPicture[]): Line {
+  const counts = Object.entries(podSymbols).flatMap(([state, { sign, tone }]) =>
     [false, true].map((mine) => {
       const { length } = pods.filter((pod) => pod.state === state && Boolean(pod.mine) === mine);
-      return length > 0 ? marked([span(sign, tone), span(` ×${length}`)], mine) : [];
+      return length > 0 ? highlight([span(sign, tone), span(` ×${length}`)], mine) : [];
     }),
   );
-  return spaced(counts, 2);
+  return joinLines(counts, 2);
 }
 
-/** The name of a Deployment's Pod without the hash in its middle, so that more of them fit: `web-x2k9p`. */
+/**
+ * Removes the template hash from the name of a Deployment's Pod, so that more names fit:
+ * `web-x2k9p`.
+ */
 export function shortName(name: string): string {
   return name.replace(/-[^-]+(?=-[^-]+$)/, '');
 }

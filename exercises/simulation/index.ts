@@ -1,4 +1,4 @@
-// What a simulation imports as `#simulation`.
+// The API that simulations import as `#simulation`.
 
 export * from '../../text/words.ts';
 export * from './canvas.ts';
@@ -6,7 +6,7 @@ export * from './choices.ts';
 export type * from './cluster-picture.ts';
 export * from './describe-cluster.ts';
 export * from './draw-cluster.ts';
-export { podSigns, shortName } from './draw-pods.ts';
+export { podSymbols, shortName } from './draw-pods.ts';
 export { isOverloaded } from './draw-rows.ts';
 export * from './picture.ts';
 export * from './show-cluster.ts';

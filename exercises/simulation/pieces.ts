@@ -1,29 +1,29 @@
 import { span } from './picture.ts';
 import type { Line } from './simulation.ts';
 
-/** Columns of a line whose characters are one column wide. */
+/** Returns a line's width in columns, assuming that every character is one column wide. */
 export function widthOf(line: Line): number {
   return line.reduce((sum, { text }) => sum + [...text].length, 0);
 }
 
-/** The width of the widest line; 0 for none. */
-export function widest(lines: readonly Line[]): number {
+/** Returns the width of the widest line, or 0 if there are none. */
+export function maxWidth(lines: readonly Line[]): number {
   return Math.max(0, ...lines.map(widthOf));
 }
 
-/** One line of those that are not empty, with so many spaces between them. */
-export function spaced(lines: readonly Line[], gap: number): Line {
+/** Joins the nonempty lines into one, with `gap` spaces between them. */
+export function joinLines(lines: readonly Line[], gap: number): Line {
   return lines
     .filter((line) => widthOf(line) > 0)
     .flatMap((line, index) => (index > 0 ? [span(' '.repeat(gap)), ...line] : line));
 }
 
-/** At least so wide. */
-export function padded(line: Line, columns: number): Line {
+/** Pads a line with spaces to at least `columns` wide. */
+export function padLine(line: Line, columns: number): Line {
   return [...line, span(' '.repeat(Math.max(0, columns - widthOf(line))))];
 }
 
-/** In brackets, if the learner's file decided it. */
-export function marked(line: Line, mine: boolean | undefined): Line {
+/** Wraps a line in brackets if it shows the learner's code or one of its decisions. */
+export function highlight(line: Line, mine: boolean | undefined): Line {
   return mine ? [span('[', 'accent'), ...line, span(']', 'accent')] : line;
 }

@@ -2,14 +2,14 @@ import type { ClusterPicture, PodPicture } from './cluster-picture.ts';
 import { drawCluster } from './draw-cluster.ts';
 import { type Frame, pictureSize } from './simulation.ts';
 
-/** What a frame needs to show this picture of the cluster. */
+/** Returns the Frame fields that display this cluster picture. */
 export function showCluster(cluster: ClusterPicture): Pick<Frame, 'cluster' | 'picture'> {
   return { cluster, picture: drawCluster(cluster, pictureSize) };
 }
 
 /**
- * The picture of a moment whose `part` is the learner's file: marks the call, and the Pod that it decides about.
- * What the apiserver tells a part is no decision.
+ * Highlights the call and its target Pod as the learner's decision. Use it when the frame's `part`
+ * is the learner's file. Calls from the apiserver aren't decisions, so they stay unmarked.
  */
 export function markCall(cluster: ClusterPicture): ClusterPicture {
   const { nodes, waiting, call } = cluster;

@@ -1,78 +1,96 @@
 import type { ClusterPicture } from './cluster-picture.ts';
 
 /**
- * A world in which a part of the cluster lives, to be watched and interfered with. It runs on the exercise's own interface:
- * `Part` is the module of the reference or of the learner's passing file.
+ * An interactive simulation of one cluster component, which the user can step through and disrupt.
+ * `Part` is the exercise's module: the reference solution, or the learner's file once it passes.
  *
- * A run is exactly its parts, its seed and the inputs given to it: no clock, no other chance than `seededRandom(seed)`,
- * nothing kept outside the run. So any moment of it can be had again by giving the same inputs to a fresh run.
+ * A run must depend only on its parts, its seed and its inputs. It can't read the clock, use
+ * randomness other than `seededRandom(seed)`, or keep state outside the run. That way, replaying
+ * the inputs on a new run reproduces any moment.
  */
 export interface Simulation<Part, Others = Record<string, never>> {
   readonly title: string;
-  /** What is to be seen and what to try, one or two sentences. */
+  /** One or two sentences on what the user will see and what to try. */
   readonly about: string;
-  /** Ids of other exercises whose parts it needs as well: `etcd/raft-leader-election`. */
+  /** The ids of other exercises whose modules it needs, such as `etcd/raft-leader-election`. */
   readonly uses?: readonly string[];
   /**
-   * True when its parts call each other too often for boxes of their own: as soon as one of them is the learner's, all of it is
-   * played in one box.
+   * Set if the parts call each other too often to run in separate sandboxes. If any part is the
+   * learner's, the whole simulation then runs in one sandbox.
    */
   readonly inOneBox?: true;
-  /** Begins a run. `others` holds every part by id, those named in `uses` too; each is the reference or the learner's. */
+  /**
+   * Starts a run. `others` holds every part by exercise id, including those in `uses`. Each is the
+   * reference solution or the learner's file.
+   */
   begin(part: Part, seed: number, others: Others): SimulationRun;
 }
 
-/** One run. An error that a part throws and the run does not expect ends it; who plays says so to the reader. */
+/**
+ * A run of a simulation. If a part throws an error that the run doesn't handle, the run ends and
+ * the player reports the error.
+ */
 export interface SimulationRun {
-  /** The world goes on by one step. */
+  /** Advances the simulation by one step. */
   step(): void;
-  /** What the reader may do now, always in the same order; what is impossible at the moment says why. */
+  /** Returns the user's choices, always in the same order. An unavailable choice has a `why`. */
   choices(): readonly Choice[];
-  /** Does what was chosen: one of `choices()` without a `why`. */
+  /** Applies a choice, which must be one of `choices()` and have no `why`. */
   choose(id: string): void;
-  /** The present moment as plain data. */
+  /** Returns the current state as plain data. */
   frame(): Frame;
 }
 
-/** Something that the reader may do. */
+/** An action that the user can take. */
 export interface Choice {
-  /** Lower-case words joined by `-`, without spaces; the same thing has the same id all along: `kill-2`. */
+  /** Lowercase words joined by `-`, such as `kill-2`. An action keeps its id throughout the run. */
   readonly id: string;
-  /** What it does, as a command: "kill node 2". */
+  /** The action as an imperative, such as "kill node 2". */
   readonly label: string;
-  /** Why it cannot be done now; absent when it can. */
+  /** Why the choice is unavailable. Absent if it's available. */
   readonly why?: string;
 }
 
-/** What is to be seen at one moment. */
+/** What the user sees at one moment. */
 export interface Frame {
-  /** What happened in the last step or choice, in full sentences that need no picture. Never empty. */
+  /**
+   * What happened in the last step or choice, in full sentences that make sense without the
+   * picture. Never empty.
+   */
   readonly sentences: readonly string[];
-  /** The heading under which a long simulation tells it. */
+  /** The current section's heading, in a long simulation. */
   readonly chapter?: string;
-  /** The id of the exercise whose part did it, where a simulation of many knows that. */
+  /** The id of the exercise whose part acted, if a simulation with several parts knows it. */
   readonly part?: string;
-  /** At most `pictureSize`. It shows nothing that sentences did not tell at some time. */
+  /**
+   * No larger than `pictureSize`. It shows nothing that the sentences haven't mentioned at some
+   * point.
+   */
   readonly picture: readonly Line[];
-  /** What `picture` shows, where that is the cluster: `showCluster` gives both. Who plays may draw it in their own way. */
+  /**
+   * The data behind `picture`, if it shows a cluster. `showCluster` returns both. A player can use
+   * this to draw the cluster itself.
+   */
   readonly cluster?: ClusterPicture;
-  /** Why nothing more happens; absent while the world can go on. */
+  /** Why the run has ended. Absent while it can continue. */
   readonly over?: string;
-  /** True when it is over because the parts did not bring the world to where they should. */
+  /** Set if the run ended because the parts failed to reach the expected state. */
   readonly broken?: true;
 }
 
-/** One line of a picture, from the left. */
+/** One line of a picture, from left to right. */
 export type Line = readonly Span[];
 
-/** A piece of a line in one tone. */
+/** A run of text in one tone. */
 export interface Span {
   readonly text: string;
   readonly tone: Tone;
 }
 
-/** How a text looks. Never the only thing that tells one state from another: some see no colors. */
+/**
+ * A text style. Never rely on it alone to distinguish states, because some users can't see colors.
+ */
 export type Tone = 'plain' | 'dim' | 'accent' | 'good' | 'bad' | 'warn' | 'strong';
 
-/** The largest picture, in columns and rows of a terminal. */
+/** The maximum size of a picture, in terminal columns and rows. */
 export const pictureSize = { columns: 76, rows: 15 } as const;

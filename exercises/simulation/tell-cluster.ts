@@ -7,77 +7,82 @@ import type {
   PartPicture,
   PodPicture,
 } from './cluster-picture.ts';
-import { podSigns } from './draw-pods.ts';
+import { podSymbols } from './draw-pods.ts';
 import { isOverloaded } from './draw-rows.ts';
 
-/** More Pods in one place are counted, because nobody wants to hear so many names. */
-const mostNamed = 6;
-const decided = 'by your code';
+/**
+ * Larger groups of Pods are counted instead of named, because a long list is tedious to listen to.
+ */
+const maxNamedPods = 6;
+const byLearner = 'by your code';
 
-/** What `drawCluster` shows, in sentences for people who listen: one for each row, and one for the call. */
-export function tellCluster({ parts, nodes, waiting, call }: ClusterPicture): string[] {
+/**
+ * Describes what `drawCluster` shows, for screen readers. Returns one sentence per row, and one for
+ * the call.
+ */
+export function narrateCluster({ parts, nodes, waiting, call }: ClusterPicture): string[] {
   const have = waiting.length === 1 ? 'has' : 'have';
   return [
-    ...parts.flatMap(tellPart),
-    ...nodes.map(tellNode),
+    ...parts.flatMap(narratePart),
+    ...nodes.map(narrateNode),
     ...(waiting.length > 0
-      ? [`${countNoun(waiting.length, 'Pod')} ${have} no node: ${tellPods(waiting)}.`]
+      ? [`${countNoun(waiting.length, 'Pod')} ${have} no node: ${narratePods(waiting)}.`]
       : []),
-    ...(call ? [tellCall(call)] : []),
+    ...(call ? [narrateCall(call)] : []),
   ];
 }
 
-function tellPart({ name, items = [], note, isWrong, mine }: PartPicture): string[] {
-  const facts = [
-    items.length > 0 && `has ${listNames(items.map(tellItem))}`,
+function narratePart({ name, items = [], note, isWrong, mine }: PartPicture): string[] {
+  const clauses = [
+    items.length > 0 && `has ${listNames(items.map(narrateItem))}`,
     note && (isWrong ? `${note}, which is wrong` : note),
   ].filter(Boolean);
-  if (facts.length === 0) return mine ? [`${name} is your code.`] : [];
-  return [`${name}${remarks(mine && 'your code')}: ${facts.join('; ')}.`];
+  if (clauses.length === 0) return mine ? [`${name} is your code.`] : [];
+  return [`${name}${parenthesize(mine && 'your code')}: ${clauses.join('; ')}.`];
 }
 
-function tellItem({ text, state, mine }: ItemPicture): string {
-  return `${text}${remarks(state, mine && decided)}`;
+function narrateItem({ text, state, mine }: ItemPicture): string {
+  return `${text}${parenthesize(state, mine && byLearner)}`;
 }
 
-function tellNode(node: NodePicture): string {
+function narrateNode(node: NodePicture): string {
   const { name, isReady, pods, load, note } = node;
-  const about = remarks(
+  const details = parenthesize(
     !isReady && 'not ready',
     load && `${load.used} of ${load.capacity} ${load.unit}`,
     isOverloaded(node) && 'overloaded',
     note,
   );
-  if (pods.length === 0) return `${name}${about} has no Pods.`;
-  return `${name}${about} has ${countNoun(pods.length, 'Pod')}: ${tellPods(pods)}.`;
+  if (pods.length === 0) return `${name}${details} has no Pods.`;
+  return `${name}${details} has ${countNoun(pods.length, 'Pod')}: ${narratePods(pods)}.`;
 }
 
-function tellPods(pods: readonly PodPicture[]): string {
-  if (pods.length <= mostNamed) return listNames(pods.map(tellPod));
-  const counts = Object.keys(podSigns).flatMap((state) => {
-    const same = pods.filter((pod) => pod.state === state);
-    const mine = same.filter((pod) => pod.mine).length;
-    const most = Math.max(0, ...same.map(({ requests = 0 }) => requests));
-    const about = remarks(
-      mine > 0 && `${mine} ${decided}`,
-      most > 0 && `the busiest with ${countNoun(most, 'request')}`,
+function narratePods(pods: readonly PodPicture[]): string {
+  if (pods.length <= maxNamedPods) return listNames(pods.map(narratePod));
+  const counts = Object.keys(podSymbols).flatMap((state) => {
+    const inState = pods.filter((pod) => pod.state === state);
+    const mine = inState.filter((pod) => pod.mine).length;
+    const maxRequests = Math.max(0, ...inState.map(({ requests = 0 }) => requests));
+    const details = parenthesize(
+      mine > 0 && `${mine} ${byLearner}`,
+      maxRequests > 0 && `the busiest with ${countNoun(maxRequests, 'request')}`,
     );
-    return same.length > 0 ? `${same.length} ${state}${about}` : [];
+    return inState.length > 0 ? `${inState.length} ${state}${details}` : [];
   });
   return listNames(counts);
 }
 
-function tellPod({ name, state, requests, note, mine }: PodPicture): string {
-  const answered = requests !== undefined && countNoun(requests, 'request');
-  return `${name} is ${podSigns[state].says}${remarks(answered, note, mine && decided)}`;
+function narratePod({ name, state, requests, note, mine }: PodPicture): string {
+  const requestsText = requests !== undefined && countNoun(requests, 'request');
+  return `${name} is ${podSymbols[state].says}${parenthesize(requestsText, note, mine && byLearner)}`;
 }
 
-function tellCall({ from, to, label, mine }: CallPicture): string {
-  return `From ${from} to ${to}: ${label}${remarks(mine && decided)}.`;
+function narrateCall({ from, to, label, mine }: CallPicture): string {
+  return `From ${from} to ${to}: ${label}${parenthesize(mine && byLearner)}.`;
 }
 
-/** ` (a, b)`, or nothing. */
-function remarks(...all: readonly (string | false | undefined)[]): string {
-  const said = all.filter(Boolean).join(', ');
-  return said && ` (${said})`;
+/** Formats the nonempty notes as ` (a, b)`, or returns '' if there are none. */
+function parenthesize(...notes: readonly (string | false | undefined)[]): string {
+  const text = notes.filter(Boolean).join(', ');
+  return text && ` (${text})`;
 }

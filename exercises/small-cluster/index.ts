@@ -1,6 +1,7 @@
-// What simulations and the suites of controllers import, as `#small-cluster`.
+// The API of the small cluster, an in-memory Kubernetes. Simulations and controller suites import
+// it as `#small-cluster`.
 
-export { askRemote } from './client/ask-remote.ts';
+export { callAsRemote } from './client/ask-remote.ts';
 export { findObject } from './client/find-object.ts';
 export * from './client/relay-client.ts';
 export * from './client/write-log.ts';
@@ -8,10 +9,14 @@ export * from './controller/small-queue.ts';
 export * from './controller/sync-key.ts';
 export type { InformerMove, InformerOutcome } from './informer-moves.ts';
 export * from './narration/names.ts';
-export { readiness, tellNode } from './narration/nodes.ts';
-export { tellPod, whyUnscheduled } from './narration/pods.ts';
-export { joins, phraseOf, type Remark } from './narration/remark.ts';
-export { imageOf, tellDeployment, tellReplicaSet } from './narration/workloads.ts';
+export { getReadyStatus, summarizeNodeWrite } from './narration/nodes.ts';
+export { getUnschedulableMessage, summarizePodWrite } from './narration/pods.ts';
+export { canMergeSummaries, formatSummaries, type WriteSummary } from './narration/remark.ts';
+export {
+  imageOf,
+  summarizeDeploymentWrite,
+  summarizeReplicaSetWrite,
+} from './narration/workloads.ts';
 export { areHostPortsTaken, noFreePorts } from './node/admission/host-ports.ts';
 export * from './node/container-runtime.ts';
 export * from './node/fake-runtime.ts';
@@ -20,14 +25,14 @@ export type { KubeletEvent, PodEvent } from './node/kubelet-event.ts';
 export type * from './node/kubelet-parts.ts';
 export {
   type ContainerFiles,
-  type DiskDemand,
   type HookType,
-  type MachineNews,
-  type MachineOrder,
+  type HostPathRequirement,
+  type MachineCommand,
+  type MachineEvent,
   type MountedFile,
-  mountFailure,
+  mountFailurePrefix,
   type PodIdentity,
-  type SandboxWishes,
+  type PodSandboxConfig,
   type SharedFolders,
 } from './node/machine.ts';
 export { completionIndex } from './node/mounts-and-environment/completion-index.ts';
@@ -49,7 +54,7 @@ export { containerStatus } from './node/pods/container-status.ts';
 export * from './node/pods/image-gate.ts';
 export * from './node/post-reports.ts';
 export { NotAnsweredYet, type ProbeAnswer } from './node/probes/probe-answer.ts';
-export { type Provisions, withAddresses } from './node/provisions.ts';
+export { type NodeOptions, withAddresses } from './node/provisions.ts';
 export * from './node/small-kubelet.ts';
 export * from './small-cluster.ts';
 export { bindPod } from './store/binding.ts';

@@ -1,24 +1,28 @@
-// What the informer's scene and its rig say to each other.
+// The messages between the informer exercise's scene and its rig, the test instance that wraps the
+// learner's code.
 import type { ObjectEvent, Pod, Stored } from 'course/kit';
 
-/** One thing that the scene does with the learner's file. */
+/** An operation that the scene performs on the learner's informer or queue. */
 export type InformerMove =
-  /** The first list, or a new one after lost events. */
+  /** The initial list, or a relist after lost events. */
   | { readonly do: 'list'; readonly pods: Stored<Pod>[] }
   | { readonly do: 'event'; readonly event: ObjectEvent<Pod> }
   | { readonly do: 'add' | 'done'; readonly key: string }
-  /** `join`: a late handler. `connect`: an empty queue, which `enqueueKeys` fills from now on. */
+  /**
+   * `join` adds a late handler. `connect` starts with an empty queue, which `enqueueKeys` fills
+   * from then on.
+   */
   | { readonly do: 'join' | 'get' | 'connect' }
   | { readonly do: 'work'; readonly fails: boolean };
 
-/** How things are after the last move. */
+/** The state after the last move. */
 export interface InformerOutcome {
-  /** `web-1 v2` */
+  /** The cached objects, such as `web-1 v2`. */
   cache: string[];
-  /** What handlers have heard in the last move: `add web-1`. */
+  /** The events that handlers received during the last move, such as `add web-1`. */
   heard: string[];
   /** The keys that workers would get now, in order. */
   queue: string[];
-  /** The keys that `get` has given in the last move, or that `sync` was called with. */
+  /** The keys that `get` returned, or that `sync` was called with, during the last move. */
   taken: string[];
 }

@@ -3,37 +3,37 @@ import { expect, it } from 'vitest';
 import { WriteLog } from './client/write-log.ts';
 import { SmallCluster } from './small-cluster.ts';
 
-const set = (replicas: number): ReplicaSet => ({
+const replicaSet = (replicas: number): ReplicaSet => ({
   metadata: { name: 'web' },
   spec: { replicas, selector: {} },
 });
 
-it('informers hear of changes when they are delivered, and not before', () => {
+it('informers receive changes only when they are delivered', () => {
   const cluster = new SmallCluster();
   const informer = cluster.informer('replicasets');
-  const heard: string[] = [];
+  const received: string[] = [];
   informer.addEventHandler({
-    onAdd: ({ metadata }) => heard.push(`add ${metadata.name}`),
+    onAdd: ({ metadata }) => received.push(`add ${metadata.name}`),
     onUpdate: (before, after) =>
-      heard.push(`update ${before.spec?.replicas} ${after.spec?.replicas}`),
-    onDelete: () => heard.push('delete'),
+      received.push(`update ${before.spec?.replicas} ${after.spec?.replicas}`),
+    onDelete: () => received.push('delete'),
   });
-  cluster.server.create('replicasets', set(1));
-  cluster.server.update('replicasets', set(2));
+  cluster.server.create('replicasets', replicaSet(1));
+  cluster.server.update('replicasets', replicaSet(2));
   cluster.server.delete('replicasets', 'default', 'web');
-  expect([heard, informer.list()]).toEqual([[], []]);
+  expect([received, informer.list()]).toEqual([[], []]);
   cluster.deliver();
-  expect(heard).toEqual(['add web', 'update 1 2', 'delete']);
+  expect(received).toEqual(['add web', 'update 1 2', 'delete']);
 });
 
-it('a log tells what was written through its clients, with the state before and after', () => {
+it('WriteLog records its clients’ writes with the state before and after', () => {
   const { server } = new SmallCluster();
   const log = new WriteLog(server, () => server.revision);
   const client = log.clientOf('a controller');
-  const made = client.create('replicasets', set(1));
-  client.update('replicasets', made);
-  server.update('replicasets', set(2));
-  client.update('replicasets', set(3));
+  const created = client.create('replicasets', replicaSet(1));
+  client.update('replicasets', created);
+  server.update('replicasets', replicaSet(2));
+  client.update('replicasets', replicaSet(3));
   client.delete('replicasets', 'default', 'web');
   const size = (object: unknown) => (object as ReplicaSet | undefined)?.spec?.replicas;
   expect(
@@ -48,14 +48,14 @@ it('a log tells what was written through its clients, with the state before and 
   expect(log.takeWrites()).toEqual([]);
 });
 
-it('a patch of the scale changes the size and nothing else', () => {
+it('patching the scale subresource changes only the replica count', () => {
   const { server } = new SmallCluster();
-  const made = server.create('replicasets', set(1));
+  const created = server.create('replicasets', replicaSet(1));
   const patch = { metadata: { labels: { a: 'b' } }, spec: { replicas: 3, minReadySeconds: 9 } };
   const args = ['replicasets', 'default', 'web'] as const;
   const scaled = server.patch(...args, { type: 'merge', patch }, 'scale');
-  expect(scaled.spec).toEqual({ ...made.spec, replicas: 3 });
+  expect(scaled.spec).toEqual({ ...created.spec, replicas: 3 });
   expect(scaled.metadata.labels).toBeUndefined();
-  const old = { metadata: { resourceVersion: made.metadata.resourceVersion } };
-  expect(() => server.patch(...args, { type: 'merge', patch: old }, 'scale')).toThrow();
+  const stale = { metadata: { resourceVersion: created.metadata.resourceVersion } };
+  expect(() => server.patch(...args, { type: 'merge', patch: stale }, 'scale')).toThrow();
 });

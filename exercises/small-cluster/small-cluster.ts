@@ -11,8 +11,9 @@ import { SmallQueue } from './controller/small-queue.ts';
 import { SmallServer } from './store/small-server.ts';
 
 /**
- * A cluster in memory for one controller at a time: an apiserver, informers whose caches lag until `deliver`, queues, a clock
- * that is moved by hand. `server` is for the world around the controller: users, kubelets, other controllers.
+ * An in-memory cluster for running one controller at a time. It has an apiserver, informers whose
+ * caches lag until `deliver`, work queues and a manual clock. Use `server` to act as everything
+ * else: users, kubelets and other controllers.
  */
 export class SmallCluster {
   readonly clock: ManualClock;
@@ -24,7 +25,7 @@ export class SmallCluster {
     this.server = new SmallServer(clock);
   }
 
-  /** The one informer of a resource; empty and not synced until the first `deliver`. */
+  /** Returns a resource's shared informer. It's empty and unsynced until the first `deliver`. */
   informer<R extends ResourceName>(resource: R): SmallInformer<ResourceTypes[R]> {
     const { server } = this;
     const source = {
@@ -44,7 +45,10 @@ export class SmallCluster {
     return new ControllerExpectations(this.clock);
   }
 
-  /** Lets all events arrive in the caches of these resources, of all when none is named. Gives how many arrived. */
+  /**
+   * Delivers the pending events to these resources' informers, or to all informers if none is
+   * named. Returns the number delivered.
+   */
   deliver(...resources: ResourceName[]): number {
     const names = resources.length > 0 ? resources : [...this.#informers.keys()];
     return names.reduce((sum, name) => sum + this.informer(name).deliver(), 0);

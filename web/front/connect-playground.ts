@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-import { tellCluster } from '#simulation';
+import { narrateCluster } from '#simulation';
 import { originalLanguage } from '../../text/index.ts';
 import { say } from '../frame/say.ts';
 import { PictureView } from '../picture/picture-view.ts';
@@ -27,7 +27,9 @@ export function connectPlayground(): void {
       element('trouble').textContent = moment.trouble ?? '';
     // A screen reader speaks only of what its user has set off.
     if (isTouched)
-      element('heard').textContent = isCalm ? tellCluster(moment.picture).join(' ') : moment.text;
+      element('heard').textContent = isCalm
+        ? narrateCluster(moment.picture).join(' ')
+        : moment.text;
     if (!playground.disabled) return;
     playground.disabled = false;
     if (isTouched || matchMedia('(prefers-reduced-motion: reduce)').matches) return;

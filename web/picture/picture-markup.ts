@@ -6,7 +6,7 @@ import {
   type NodePicture,
   type PartPicture,
   type PodPicture,
-  podSigns,
+  podSymbols,
   shortName,
 } from '#simulation';
 import { type Markup, markup } from '../../text/index.ts';
@@ -66,7 +66,7 @@ ${noteMarkup(note, isWrong)}
 
 function podMarkup(pod: PodPicture, mostRequests: number, controls?: Controls): Markup {
   const { name, state, requests, note, mine } = pod;
-  const { sign, says } = podSigns[state];
+  const { sign, says } = podSymbols[state];
   const [, stem = '', ending = ''] = /^(.*-)?(.*)$/.exec(shortName(name)) ?? [];
   const face = markup`<i aria-hidden="true">${sign}</i><span class="name"><span>${stem}</span>${ending}</span><span class="spoken"> ${says}</span>`;
   return markup`<li class="${classes('pod', state, mine && 'mine')}" id="pod-${name}" data-name="${name}">

@@ -10,7 +10,7 @@ import {
 } from 'course/kit';
 import type { MergePatches } from '#apimachinery';
 import {
-  askRemote,
+  callAsRemote,
   type Relay,
   RelayClient,
   readRevision,
@@ -237,12 +237,12 @@ export class ApiServer implements Component, ApiBackend {
     const token = tokenOf(by);
     const { client } = dryRun ? this.#dryRegistries : this.#registries;
     const relay: Relay = (request, carryOut) =>
-      askRemote(() => {
+      callAsRemote(() => {
         const user = this.guards.check(token, request);
         const { verb, resource, name } = request;
         if (verb === 'create' && !this.#hasRoom()) throw isFull(apiResources[resource], name);
         const write = () => this.admission.relay({ user, dryRun }, request, carryOut);
-        return dryRun ? write() : this.#log.follow(by, request, write);
+        return dryRun ? write() : this.#log.record(by, request, write);
       });
     return new RelayClient(client, this.#requestMetrics?.ofComponent(relay, dryRun) ?? relay);
   }

@@ -18,7 +18,7 @@ import {
   type WatchOptions,
   type WatchResponse,
 } from 'course/kit';
-import { askRemote } from '#small-cluster';
+import { callAsRemote } from '#small-cluster';
 import { type FilteredRangeOptions, filterRange } from './filter-range.ts';
 import { writeSnapshot } from './member.ts';
 import { type MemberStatus, statusOf } from './member-status.ts';
@@ -124,7 +124,7 @@ export class EtcdCluster implements KeyValueStore {
 
   range(key: string, options?: FilteredRangeOptions): RangeResponse {
     const { server } = this.#members.awaitLeader().state;
-    return askRemote(() => filterRange(server, key, options));
+    return callAsRemote(() => filterRange(server, key, options));
   }
 
   deleteRange(key: string, options?: DeleteRangeOptions): DeleteRangeResponse {

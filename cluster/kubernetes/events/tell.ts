@@ -1,5 +1,5 @@
 import type { Write } from '#small-cluster';
-import { joins, phraseOf, type Remark } from '#small-cluster';
+import { canMergeSummaries, formatSummaries, type WriteSummary } from '#small-cluster';
 import type { ComponentFacts } from '../component.ts';
 import type { PartName } from '../parts.ts';
 
@@ -23,7 +23,7 @@ interface Group {
   readonly by: string;
   readonly sender: ComponentFacts;
   readonly part: PartName;
-  readonly remarks: Remark[];
+  readonly remarks: WriteSummary[];
   readonly revisions: number[];
 }
 
@@ -38,7 +38,9 @@ export function tellWrites(writes: readonly Write[], findSender: FindSender): To
     const sender = findSender(by);
     const remark = sender?.tells[write.resource]?.(write);
     if (!sender || !remark) continue;
-    const same = groups.find((group) => group.by === by && joins(group.remarks[0]!, remark));
+    const same = groups.find(
+      (group) => group.by === by && canMergeSummaries(group.remarks[0]!, remark),
+    );
     if (same) {
       same.remarks.push(remark);
       same.revisions.push(revision);
@@ -53,7 +55,7 @@ export function tellWrites(writes: readonly Write[], findSender: FindSender): To
     revisions,
     revision: revisions.at(-1)!,
     label: remarks[0]!.label,
-    sentence: `The ${senderText(by, sender)} ${phraseOf(remarks)}.`,
+    sentence: `The ${senderText(by, sender)} ${formatSummaries(remarks)}.`,
   }));
 }
 

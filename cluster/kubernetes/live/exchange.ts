@@ -1,4 +1,4 @@
-import type { MachineNews, MachineOrder, Write } from '#small-cluster';
+import type { MachineCommand, MachineEvent, Write } from '#small-cluster';
 import type { OutsideAnswer, OutsideCall } from '../apiserver/admission/outside-calls.ts';
 import type { WebAnswer, WebRequest } from '../http/web-request.ts';
 import type { UsageReport } from '../node/metrics/metrics-server.ts';
@@ -79,7 +79,7 @@ export interface Input {
   /** False: flow control has no turn. Announced requests, renewals of leases and those that wait for a seat stay as they are. */
   readonly dispatches?: boolean;
   /** By node. */
-  readonly news: Readonly<Record<string, readonly MachineNews[]>>;
+  readonly news: Readonly<Record<string, readonly MachineEvent[]>>;
   /** What the containers of each node use, now and then. */
   readonly usage?: readonly UsageReport[];
   /** Who has a turn after the requests: everybody, nobody, or those named. */
@@ -148,7 +148,7 @@ export interface Output {
   /** Requests that have got a seat. They run when they are sent again. */
   readonly seated?: readonly number[];
   readonly pieces: readonly Piece[];
-  readonly orders: Readonly<Record<string, readonly MachineOrder[]>>;
+  readonly orders: Readonly<Record<string, readonly MachineCommand[]>>;
   /** What components want to know from outside. */
   readonly calls?: readonly OutsideCall[];
   /** What the kubelets know of containers, where it has changed: for the next core. */

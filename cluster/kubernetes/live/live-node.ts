@@ -1,5 +1,5 @@
 import type { Clock, Packet, PacketOutcome, Random } from 'course/kit';
-import type { MachineNews, MachineOrder } from '#small-cluster';
+import type { MachineCommand, MachineEvent } from '#small-cluster';
 import type { Access } from '../apiserver/access.ts';
 import type { Cluster } from '../cluster.ts';
 import { KubeProxy } from '../components/kube-proxy/kube-proxy.ts';
@@ -100,11 +100,11 @@ export class LiveNode {
     this.#kubelet.reconnect();
   }
 
-  hear(news: readonly MachineNews[]): void {
+  hear(news: readonly MachineEvent[]): void {
     this.#runtime.hear(news);
   }
 
-  takeOrders(): MachineOrder[] {
+  takeOrders(): MachineCommand[] {
     return this.#runtime.takeOrders();
   }
 

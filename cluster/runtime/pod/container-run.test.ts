@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { expect, it } from 'vitest';
-import type { MachineNews } from '../../../exercises/small-cluster/node/machine.ts';
+import type { MachineEvent } from '../../../exercises/small-cluster/node/machine.ts';
 import type { LogWriter } from '../log/log-writer.ts';
 import type { Command } from '../shim/messages.ts';
 import { ContainerRun } from './container-run.ts';
@@ -9,13 +9,13 @@ import type { PodProcess } from './pod-process.ts';
 const log = { take: async () => {}, close: () => {} } as unknown as LogWriter;
 
 /** Runs a container whose command ends at once, or after its start is told, and gives what is told, a list for each moment. */
-async function live(stdin: boolean, ends: 'at once' | 'later'): Promise<MachineNews['news'][][]> {
+async function live(stdin: boolean, ends: 'at once' | 'later'): Promise<MachineEvent['news'][][]> {
   let end = (_: number) => {};
   const exitCode = new Promise<number>((resolve) => {
     end = resolve;
   });
   if (ends === 'at once') end(0);
-  const moments: MachineNews['news'][][] = [];
+  const moments: MachineEvent['news'][][] = [];
   let isSameMoment = false;
   const streams = { stdin: new PassThrough(), stdout: new PassThrough() };
   const running = { ...streams, exitCode, lastWords: () => undefined };

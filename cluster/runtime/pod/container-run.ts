@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Container, parseQuantity } from 'course/kit';
-import type { MachineNews } from '#small-cluster';
+import type { MachineEvent } from '#small-cluster';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
 import { explainStartError } from '../images/find-image.ts';
 import type { LogWriter } from '../log/log-writer.ts';
@@ -21,7 +21,7 @@ const joinMs = 500;
 
 /** One run of a container, from its start to its end. */
 export class ContainerRun {
-  readonly #tell: (news: MachineNews) => void;
+  readonly #tell: (news: MachineEvent) => void;
   #command: Command | undefined;
   #running: RunningCommand | undefined;
   #grace: number | undefined;
@@ -33,7 +33,7 @@ export class ContainerRun {
     readonly id: string,
     readonly container: Container,
     readonly log: LogWriter,
-    tell: (news: MachineNews) => void,
+    tell: (news: MachineEvent) => void,
   ) {
     this.#tell = tell;
   }

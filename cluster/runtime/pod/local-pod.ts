@@ -1,10 +1,10 @@
 import type { Container } from 'course/kit';
 import type {
   ContainerFiles,
-  MachineNews,
-  MachineOrder,
+  MachineCommand,
+  MachineEvent,
   PodIdentity,
-  SandboxWishes,
+  PodSandboxConfig,
 } from '#small-cluster';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
 import { clientFiles } from '../images/client-files.ts';
@@ -20,7 +20,7 @@ import { ContainerRun } from './container-run.ts';
 import { readUser } from './container-user.ts';
 import { PodProcess, type PodStart } from './pod-process.ts';
 
-type Start = Extract<MachineOrder, { do: 'start-container' }>;
+type Start = Extract<MachineCommand, { do: 'start-container' }>;
 
 /** What a Pod has from its machine. */
 export interface PodOptions {
@@ -28,7 +28,7 @@ export interface PodOptions {
   readonly sandbox: string;
   readonly pod: PodIdentity;
   readonly ip: string;
-  readonly wishes: SandboxWishes;
+  readonly wishes: PodSandboxConfig;
   readonly world: PodWorld;
   /** The file with our program that runs in Pods. */
   readonly program: string;
@@ -38,7 +38,7 @@ export interface PodOptions {
   readonly partBytes: () => number;
   readonly onCall: PodStart['onCall'];
   readonly onDatagrams: PodStart['onDatagrams'];
-  readonly tell: (news: MachineNews) => void;
+  readonly tell: (news: MachineEvent) => void;
 }
 
 /** One Pod: its sandbox, and for each container the present run and the one before. */
@@ -65,7 +65,7 @@ export class LocalPod {
   }
 
   /** What its sandbox has besides its network. */
-  get wishes(): SandboxWishes {
+  get wishes(): PodSandboxConfig {
     return this.#options.wishes;
   }
 

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { Container } from 'course/kit';
 import type {
-  MachineNews,
-  MachineOrder,
-  SandboxWishes,
+  MachineCommand,
+  MachineEvent,
+  PodSandboxConfig,
 } from '../../../exercises/small-cluster/node/machine.ts';
 import { type MachineOptions, openMachine } from '../local-machine.ts';
 import type { Machine } from '../machine.ts';
@@ -16,7 +16,7 @@ import { PodNetwork } from '../network/pod-network.ts';
 export class TestMachine {
   readonly folder = mkdtempSync(join(tmpdir(), 'machine-'));
   readonly machine: Machine;
-  readonly news: MachineNews[] = [];
+  readonly news: MachineEvent[] = [];
   #pods = 0;
 
   readonly network: PodNetwork;
@@ -36,7 +36,7 @@ export class TestMachine {
   run(
     container: Partial<Container>,
     more: Partial<StartOrder> = {},
-    wishes: SandboxWishes = {},
+    wishes: PodSandboxConfig = {},
   ): string {
     const uid = `pod-${++this.#pods}`;
     const pod = { namespace: 'default', name: `web-${this.#pods}`, uid };
@@ -67,16 +67,16 @@ export class TestMachine {
   }
 
   /** Waits for news that fits. */
-  async hear<Kind extends MachineNews['news']>(
+  async hear<Kind extends MachineEvent['news']>(
     kind: Kind,
     id?: string,
-  ): Promise<Extract<MachineNews, { news: Kind }>> {
+  ): Promise<Extract<MachineEvent, { news: Kind }>> {
     for (;;) {
       this.news.push(...this.machine.takeEvents());
       const found = this.news.find(
         (each) => each.news === kind && (id === undefined || ('id' in each && each.id === id)),
       );
-      if (found) return found as Extract<MachineNews, { news: Kind }>;
+      if (found) return found as Extract<MachineEvent, { news: Kind }>;
       await new Promise<void>((resolve) => {
         this.machine.onNews = resolve;
       });
@@ -110,4 +110,4 @@ export class TestMachine {
   }
 }
 
-type StartOrder = Extract<MachineOrder, { do: 'start-container' }>;
+type StartOrder = Extract<MachineCommand, { do: 'start-container' }>;

@@ -1,5 +1,5 @@
 import { type Deployment, isPodReady, type Pod, type PodSpec } from 'course/kit';
-import { whyUnscheduled } from '#small-cluster';
+import { getUnschedulableMessage } from '#small-cluster';
 import type { StoryCluster } from '../story-cluster.ts';
 import type { Scene } from './scene.ts';
 
@@ -62,5 +62,5 @@ function places({ you }: StoryCluster): string[] {
 function placeOf(pod: Pod): string {
   const { nodeName } = pod.spec ?? {};
   if (nodeName) return `${isPodReady(pod) ? 'ready' : 'not ready'} on ${nodeName}`;
-  return whyUnscheduled(pod) ? 'unschedulable' : 'waiting for the scheduler';
+  return getUnschedulableMessage(pod) ? 'unschedulable' : 'waiting for the scheduler';
 }

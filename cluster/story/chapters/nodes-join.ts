@@ -1,4 +1,4 @@
-import { readiness } from '#small-cluster';
+import { getReadyStatus } from '#small-cluster';
 import type { Scene } from './scene.ts';
 
 export const nodesJoin: Scene = {
@@ -8,7 +8,7 @@ export const nodesJoin: Scene = {
     return ['You start a kubelet on each of two machines, node-1 and node-2.'];
   },
   missing({ you }) {
-    const ready = you.list('nodes').items.filter((node) => readiness(node) === 'True');
+    const ready = you.list('nodes').items.filter((node) => getReadyStatus(node) === 'True');
     if (ready.length < 2) return `${ready.length} of 2 nodes are ready`;
     const tainted = ready.find(({ spec }) => spec?.taints?.length);
     return tainted && `${tainted.metadata.name} is ready, but still has taints`;

@@ -1,5 +1,5 @@
 import { countNoun, listNames } from '#simulation';
-import { imageOf, readiness } from '#small-cluster';
+import { getReadyStatus, imageOf } from '#small-cluster';
 import type { StoryCluster } from '../story-cluster.ts';
 import { destinations } from './connections.ts';
 import { podsOf, readyPods, web } from './view.ts';
@@ -9,7 +9,7 @@ export function outcome(cluster: StoryCluster): string[] {
   const { you } = cluster;
   const nodes = you
     .list('nodes')
-    .items.map((node) => `${readiness(node)} for ${node.metadata.name}`);
+    .items.map((node) => `${getReadyStatus(node)} for ${node.metadata.name}`);
   const sets = you
     .list('replicasets')
     .items.map((set) => `${countNoun(set.spec?.replicas ?? 0, 'Pod')} running ${imageOf(set)}`)

@@ -142,24 +142,24 @@ async function watch(board: Board): Promise<Mismatch | undefined> {
   const [rule, remaining] = ['web to be deleted (step 2)', await readStored(board)];
   const storeMismatch = board.compare(storedPartName, {
     rule,
-    wanted: [],
-    came: remaining,
+    expected: [],
+    actual: remaining,
     mine: false,
   });
   const events = await board.call<WatchEvent<WebDeployment>[]>('watcher.drain');
-  const came = formatEach(events, ({ type, object }) => {
+  const actual = formatEach(events, ({ type, object }) => {
     const { name, resourceVersion } = (object as WebDeployment | undefined)?.metadata ?? {};
     return `${resourceVersion}: ${type} ${name}`;
   });
   const mismatch = board.compare('watcher', {
     rule: 'each change after version 5, once, with its version (step 4)',
-    wanted: ['6: MODIFIED web', '7: ADDED db', '8: DELETED web'],
-    came,
+    expected: ['6: MODIFIED web', '7: ADDED db', '8: DELETED web'],
+    actual,
     mine: events.mine,
   });
   await board.showCall(events, {
     asked: 'watch(after version 5).drain()',
-    answered: came.join(', ') || 'no events',
+    answered: actual.join(', ') || 'no events',
     meaning: '',
     arrow: { from: learnerPartName, to: 'watcher', label: 'events' },
   });
@@ -175,16 +175,16 @@ async function send(board: Board, request: Request): Promise<Mismatch | undefine
   board.remove('client 1', 'client 2', learnerPartName, storedPartName);
   const responseMismatch = board.compare(client, {
     rule,
-    wanted: [request.expectedResponse],
-    came: [answered],
+    expected: [request.expectedResponse],
+    actual: [answered],
     mine,
   });
   board.set({ name: learnerPartName, mine: true });
-  const came = await readStored(board);
+  const actual = await readStored(board);
   const storeMismatch = board.compare(storedPartName, {
     rule,
-    wanted: formatFields(expectedStored),
-    came,
+    expected: formatFields(expectedStored),
+    actual,
     mine,
   });
   const rejection = answer.refused && { to: client, label: answer.refused };

@@ -49,8 +49,8 @@ async function write(board: Board): Promise<Mismatch | undefined> {
     const mismatch =
       board.compare(key, {
         rule,
-        wanted: [`${value} since ${revision}`, ...counts],
-        came: kv
+        expected: [`${value} since ${revision}`, ...counts],
+        actual: kv
           ? [
               `${kv.value} since ${kv.modRevision}`,
               `version ${kv.version}`,
@@ -61,8 +61,8 @@ async function write(board: Board): Promise<Mismatch | undefined> {
       }) ??
       board.compare('answer', {
         rule,
-        wanted: [`revision ${revision}`],
-        came: [answered],
+        expected: [`revision ${revision}`],
+        actual: [answered],
         mine: put.mine,
       });
     if (mismatch === undefined) board.remove('answer');
@@ -135,8 +135,8 @@ async function compact(board: Board): Promise<Mismatch | undefined> {
     })) ??
     board.compare('history', {
       rule: 'the store to discard color = blue, which is no longer readable (step 4)',
-      wanted: ['3 changes'],
-      came: [`${count} changes`],
+      expected: ['3 changes'],
+      actual: [`${count} changes`],
       mine: response.mine,
     });
   await board.showCall(response, {
@@ -156,17 +156,17 @@ async function readChanges(board: Board): Promise<Mismatch | undefined> {
   const put = await board.call<PutResponse>('store.put', 'size', 'small');
   board.set({ name: learnerPartName, mine: true, note: `at ${formatRevision(put)}` });
   const changes = await board.call<KeyValueEvent[]>('store.changes', 5);
-  const came = formatEach(
+  const actual = formatEach(
     changes,
     (each) => `${each?.kv?.modRevision}: ${each?.type} ${each?.kv?.key}`,
   );
   board.remove('history');
   const rule = 'every change from revision 5 on, in order (step 5)';
-  const wanted = ['5: DELETE color', '6: PUT size'];
-  const mismatch = board.compare('watcher', { rule, wanted, came, mine: changes.mine });
+  const expected = ['5: DELETE color', '6: PUT size'];
+  const mismatch = board.compare('watcher', { rule, expected, actual, mine: changes.mine });
   await board.showCall(changes, {
     asked: 'changes(5)',
-    answered: came.join(', ') || '[]',
+    answered: actual.join(', ') || '[]',
     meaning: '',
     arrow: { from: learnerPartName, to: 'watcher', label: 'changes' },
   });
@@ -186,8 +186,8 @@ async function compareHistory(
     const actual: string[] = [];
     for (const index of values.keys())
       actual.push(formatValue(await board.call('store.range', key, { revision: index + 2 })));
-    const [wanted, came] = [values.map(withRevision), actual.map(withRevision)];
-    const mismatch = board.compare(formatRowName(key), { rule, wanted, came, mine });
+    const [expected, came] = [values.map(withRevision), actual.map(withRevision)];
+    const mismatch = board.compare(formatRowName(key), { rule, expected, actual: came, mine });
     firstMismatch ??= mismatch && { ...mismatch, actual: `for ${key}, ${mismatch.actual}` };
   }
   return firstMismatch;

@@ -138,10 +138,15 @@ class Watcher {
   async drain(rule: string, expectedEvents: readonly string[]): Promise<Mismatch | undefined> {
     const answer = await this.#board.call<WatchResponse[]>('hub.drain', this.id);
     const drained = formatEach(answer, formatResponse);
-    const wanted = [...this.#received, ...expectedEvents];
+    const expected = [...this.#received, ...expectedEvents];
     this.#received.push(...drained);
     const { mine } = answer;
-    const mismatch = this.#board.compare(this.#name, { rule, wanted, came: this.#received, mine });
+    const mismatch = this.#board.compare(this.#name, {
+      rule,
+      expected,
+      actual: this.#received,
+      mine,
+    });
     await this.#board.showCall(answer, {
       asked: `drain(${this.#name})`,
       answered: drained.join(', ') || 'no events',

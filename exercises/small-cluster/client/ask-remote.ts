@@ -1,12 +1,12 @@
 import { ApiError, EtcdError } from 'course/kit';
 
 /**
- * Asks a server that real clients reach over a network. There, a refusal comes without the server's lines: the server did what it
- * must. So if nobody handles the refusal, its stack begins with the code that asked.
+ * Calls an in-process server as if it were remote. Its errors are recreated without the server's
+ * stack frames, so the stack trace of an unhandled one starts at the caller.
  */
-export function askRemote<T>(ask: () => T): T {
+export function callAsRemote<T>(call: () => T): T {
   try {
-    return ask();
+    return call();
   } catch (error) {
     if (error instanceof EtcdError) throw new EtcdError(error.code);
     if (error instanceof ApiError) throw new ApiError(error.status);

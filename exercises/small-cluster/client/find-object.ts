@@ -1,6 +1,6 @@
 import { ApiError, type Client, type ResourceName, type StoredResource } from 'course/kit';
 
-/** Gets an object; undefined when there is none. */
+/** Returns an object, or undefined if it doesn't exist. */
 export function findObject<R extends ResourceName>(
   client: Pick<Client, 'get'>,
   resource: R,

@@ -12,24 +12,32 @@ import {
   type Watch,
 } from 'course/kit';
 
-/** A request that changes something. */
+/** The verb of a mutating request. */
 export type WriteVerb = 'create' | 'update' | 'updateStatus' | 'patch' | 'delete' | 'bind';
 
-/** A call of a Client as data. Namespace and name are what the caller said, which can be nothing. */
+/**
+ * A Client call as data. The namespace and name are as the caller passed them, so they may be
+ * missing.
+ */
 export interface ClientRequest {
   readonly verb: WriteVerb | 'get' | 'list' | 'watch';
   readonly resource: ResourceName;
   readonly namespace?: string | undefined;
   readonly name?: string | undefined;
   readonly subresource?: 'status' | 'scale' | undefined;
-  /** What a write hands in: the object, the patch, the options of a delete, the node of a binding. */
+  /**
+   * A write's payload: the object, the patch, the delete options, or the node name of a binding.
+   */
   readonly body?: unknown;
 }
 
-/** Stands between a client and its server: looks at a request, lets it through with `carryOut`, or throws. */
-export type Relay = <T>(request: ClientRequest, carryOut: () => T) => T;
+/**
+ * Middleware between a client and its server. It inspects a request, then either forwards it by
+ * calling `execute` or throws.
+ */
+export type Relay = <T>(request: ClientRequest, execute: () => T) => T;
 
-/** A Client whose every request passes a relay. */
+/** A Client that sends every request through a Relay. */
 export class RelayClient implements Client {
   readonly #server: Client;
   readonly #relay: Relay;
@@ -73,21 +81,21 @@ export class RelayClient implements Client {
 
   create<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R> {
     clientArguments.create(resource, object);
-    return this.#relay(requestAbout('create', resource, object), () =>
+    return this.#relay(toRequest('create', resource, object), () =>
       this.#server.create(resource, object),
     );
   }
 
   update<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R> {
     clientArguments.update(resource, object);
-    return this.#relay(requestAbout('update', resource, object), () =>
+    return this.#relay(toRequest('update', resource, object), () =>
       this.#server.update(resource, object),
     );
   }
 
   updateStatus<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R> {
     clientArguments.updateStatus(resource, object);
-    const request = requestAbout('updateStatus', resource, object);
+    const request = toRequest('updateStatus', resource, object);
     return this.#relay({ ...request, subresource: 'status' }, () =>
       this.#server.updateStatus(resource, object),
     );
@@ -121,7 +129,7 @@ export class RelayClient implements Client {
   }
 }
 
-function requestAbout<R extends ResourceName>(
+function toRequest<R extends ResourceName>(
   verb: WriteVerb,
   resource: R,
   object: ResourceTypes[R],

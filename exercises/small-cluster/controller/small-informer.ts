@@ -11,13 +11,16 @@ import {
 } from 'course/kit';
 import { copyObject } from '../store/copy-object.ts';
 
-/** An Informer whose cache moves only when a test says so. Every read gives copies: a careless reader spoils nothing. */
+/**
+ * An Informer whose cache updates only when a test delivers events. Reads return copies, so callers
+ * can't corrupt the cache.
+ */
 export class SmallInformer<T extends KubernetesObject> implements Informer<T> {
   readonly #source: ListWatcher<T>;
   readonly #cache = new Map<string, Stored<T>>();
   readonly #handlers: ResourceEventHandler<T>[] = [];
   #watch: Watch<T>;
-  #arrived: WatchEvent<T>[] = [];
+  #pendingEvents: WatchEvent<T>[] = [];
   #synced = false;
 
   constructor(source: ListWatcher<T>) {
@@ -48,30 +51,33 @@ export class SmallInformer<T extends KubernetesObject> implements Informer<T> {
     for (const object of this.list()) handler.onAdd?.(object, true);
   }
 
-  /** How many events are on their way. */
+  /** Returns the number of undelivered events. */
   pending(): number {
-    this.#arrived.push(...this.#watch.drain());
-    return this.#arrived.length;
+    this.#pendingEvents.push(...this.#watch.drain());
+    return this.#pendingEvents.length;
   }
 
-  /** Lets events arrive, oldest first: all of them, or at most so many. Gives how many arrived. */
-  deliver(most = Number.POSITIVE_INFINITY): number {
-    const count = Math.min(most, this.pending());
-    for (const event of this.#arrived.splice(0, count)) this.#apply(event);
+  /** Delivers up to `max` pending events, oldest first. Returns the number delivered. */
+  deliver(max = Number.POSITIVE_INFINITY): number {
+    const count = Math.min(max, this.pending());
+    for (const event of this.#pendingEvents.splice(0, count)) this.#apply(event);
     this.#synced = true;
     return count;
   }
 
-  /** The watch broke: what was on its way is lost, a new list shows what is. Deletions are told as tombstones. */
+  /**
+   * Simulates a broken watch: drops the pending events and lists again. Deletions are reported as
+   * tombstones.
+   */
   relist(): void {
     this.#watch.stop();
-    this.#arrived = [];
+    this.#pendingEvents = [];
     const { items, metadata } = this.#source.list();
     const { resourceVersion } = metadata;
     this.#watch = this.#source.watch({ resourceVersion });
-    const known = new Set(items.map(keyOf));
+    const listedKeys = new Set(items.map(keyOf));
     for (const [key, lastKnown] of this.#cache) {
-      if (known.has(key)) continue;
+      if (listedKeys.has(key)) continue;
       this.#cache.delete(key);
       for (const handler of this.#handlers) handler.onDelete?.({ key, lastKnown });
     }

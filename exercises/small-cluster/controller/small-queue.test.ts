@@ -2,7 +2,7 @@ import { manualClock } from 'course/kit';
 import { expect, it } from 'vitest';
 import { SmallQueue } from './small-queue.ts';
 
-it('a key is in it once, and comes back when it was added during the work', () => {
+it('deduplicates keys, and requeues one that was added while it was being processed', () => {
   const queue = new SmallQueue(manualClock());
   for (const key of ['a', 'b', 'a']) queue.add(key);
   expect([queue.length(), queue.get()]).toEqual([2, 'a']);
@@ -12,7 +12,7 @@ it('a key is in it once, and comes back when it was added during the work', () =
   expect(queue.get()).toBe('a');
 });
 
-it('a delayed key comes when its time has come; the earlier time counts', () => {
+it('releases a delayed key at the earliest of its due times', () => {
   const clock = manualClock();
   const queue = new SmallQueue(clock);
   queue.addAfter('a', 100);
@@ -23,7 +23,7 @@ it('a delayed key comes when its time has come; the earlier time counts', () => 
   expect([queue.length(), queue.get(), queue.nextDueInMs()]).toEqual([1, 'a', undefined]);
 });
 
-it('failures wait 5 ms, doubled each time, until they are forgotten', () => {
+it('backs off from 5 ms, doubling with each failure until the key is forgotten', () => {
   const clock = manualClock();
   const queue = new SmallQueue(clock);
   const waits = [1, 2, 3].map(() => {

@@ -1,16 +1,20 @@
 import { type Clock, queueArguments, type WorkQueue } from 'course/kit';
 
-const firstDelayMs = 5;
-const longestDelayMs = 1_000_000;
+const baseDelayMs = 5;
+const maxDelayMs = 1_000_000;
 
-/** A WorkQueue on a given clock. Upstream: client-go util/workqueue: 5 ms, doubled with each failure, 1000 s at most. */
+/**
+ * A WorkQueue driven by the given clock. The retry delay starts at 5 ms and doubles with each
+ * failure, up to 1000 s.
+ * Upstream: client-go util/workqueue.
+ */
 export class SmallQueue implements WorkQueue {
   readonly #clock: Clock;
   readonly #waiting: string[] = [];
-  readonly #inWork = new Set<string>();
-  /** Added while somebody worked on them. */
-  readonly #again = new Set<string>();
-  readonly #later = new Map<string, number>();
+  readonly #processing = new Set<string>();
+  /** Keys that were added while they were being processed. */
+  readonly #dirty = new Set<string>();
+  readonly #delayed = new Map<string, number>();
   readonly #failures = new Map<string, number>();
 
   constructor(clock: Clock) {
@@ -19,7 +23,7 @@ export class SmallQueue implements WorkQueue {
 
   add(key: string): void {
     queueArguments.add(key);
-    if (this.#inWork.has(key)) this.#again.add(key);
+    if (this.#processing.has(key)) this.#dirty.add(key);
     else if (!this.#waiting.includes(key)) this.#waiting.push(key);
   }
 
@@ -27,14 +31,14 @@ export class SmallQueue implements WorkQueue {
     queueArguments.addAfter(key, ms);
     const due = this.#clock.now() + ms;
     if (ms <= 0) this.add(key);
-    else this.#later.set(key, Math.min(due, this.#later.get(key) ?? due));
+    else this.#delayed.set(key, Math.min(due, this.#delayed.get(key) ?? due));
   }
 
   addRateLimited(key: string): void {
     queueArguments.addRateLimited(key);
     const failures = this.numRequeues(key);
     this.#failures.set(key, failures + 1);
-    this.addAfter(key, Math.min(firstDelayMs * 2 ** failures, longestDelayMs));
+    this.addAfter(key, Math.min(baseDelayMs * 2 ** failures, maxDelayMs));
   }
 
   forget(key: string): void {
@@ -46,35 +50,35 @@ export class SmallQueue implements WorkQueue {
   }
 
   get(): string | undefined {
-    this.#wake();
+    this.#enqueueDueKeys();
     const key = this.#waiting.shift();
-    if (key !== undefined) this.#inWork.add(key);
+    if (key !== undefined) this.#processing.add(key);
     return key;
   }
 
   done(key: string): void {
     queueArguments.done(key);
-    this.#inWork.delete(key);
-    if (this.#again.delete(key)) this.add(key);
+    this.#processing.delete(key);
+    if (this.#dirty.delete(key)) this.add(key);
   }
 
   length(): number {
-    this.#wake();
+    this.#enqueueDueKeys();
     return this.#waiting.length;
   }
 
-  /** When the next delayed key is due, in milliseconds from now; undefined when none is delayed. */
+  /** Returns the milliseconds until the next delayed key is due, or undefined if there is none. */
   nextDueInMs(): number | undefined {
-    this.#wake();
-    if (this.#later.size === 0) return undefined;
-    return Math.min(...this.#later.values()) - this.#clock.now();
+    this.#enqueueDueKeys();
+    if (this.#delayed.size === 0) return undefined;
+    return Math.min(...this.#delayed.values()) - this.#clock.now();
   }
 
-  #wake(): void {
+  #enqueueDueKeys(): void {
     const now = this.#clock.now();
-    const due = [...this.#later].filter(([, at]) => at <= now).sort(([, a], [, b]) => a - b);
+    const due = [...this.#delayed].filter(([, at]) => at <= now).sort(([, a], [, b]) => a - b);
     for (const [key] of due) {
-      this.#later.delete(key);
+      this.#delayed.delete(key);
       this.add(key);
     }
   }

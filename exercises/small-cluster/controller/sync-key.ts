@@ -1,6 +1,9 @@
 import { ApiError, type Controller, type WorkQueue } from 'course/kit';
 
-/** Has the controller work on a key, as its runner does. Gives the error that sends the key back, if there was one. */
+/**
+ * Syncs one key as a controller's worker loop would. Returns the ApiError that caused a retry, if
+ * any.
+ */
 export function syncKey(
   controller: Controller,
   queue: WorkQueue,
@@ -12,7 +15,7 @@ export function syncKey(
     if (result) queue.addAfter(key, result.requeueAfterMs);
     return undefined;
   } catch (error) {
-    // Anything else is a mistake of the controller's own: whoever runs it has to see it.
+    // Any other error is a bug in the controller, so the caller must see it.
     if (!(error instanceof ApiError)) throw error;
     queue.addRateLimited(key);
     return error;

@@ -1,12 +1,15 @@
 import type { KubernetesObject } from 'course/kit';
 
-/** A Pod by the end of its name, which no other has: `x7k2p` of `web-ab8af13699-x7k2p`. A Pod with an ordinal keeps its whole name: `store-0`. */
+/**
+ * Shortens a Pod name to its unique suffix: `web-ab8af13699-x7k2p` becomes `x7k2p`. A name that
+ * ends in an ordinal, such as `store-0`, stays whole.
+ */
 export function shortName(name: string): string {
-  const end = name.slice(name.lastIndexOf('-') + 1);
-  return /^\d{1,4}$/.test(end) ? name : end;
+  const suffix = name.slice(name.lastIndexOf('-') + 1);
+  return /^\d{1,4}$/.test(suffix) ? name : suffix;
 }
 
-/** The end of an object's own name. */
+/** Returns the `shortName` of an object. */
 export function shortNameOf({ metadata }: KubernetesObject): string {
   return shortName(metadata?.name ?? '');
 }

@@ -1,10 +1,10 @@
 import { type ContainerStatus, isPodReady, type Pod } from 'course/kit';
 import type { Write } from '../client/write-log.ts';
 import { shortNameOf } from './names.ts';
-import type { Remark } from './remark.ts';
+import type { WriteSummary } from './remark.ts';
 
-/** What is worth telling of a write of a Pod. */
-export function tellPod({ verb, before, after }: Write): Remark | undefined {
+/** Summarizes a write to a Pod. Returns undefined for an uninteresting one. */
+export function summarizePodWrite({ verb, before, after }: Write): WriteSummary | undefined {
   const [old, pod] = [before as Pod | undefined, after as Pod | undefined];
   const subject = shortNameOf(pod ?? old ?? {});
   if (!pod)
@@ -21,13 +21,13 @@ export function tellPod({ verb, before, after }: Write): Remark | undefined {
       one: 'creates Pod %',
       many: 'creates Pods %',
     };
-  if (verb === 'bind') return tellBinding(subject, pod);
-  const why = whyUnscheduled(pod);
-  if (why && why !== whyUnscheduled(old))
+  if (verb === 'bind') return summarizeBinding(subject, pod);
+  const message = getUnschedulableMessage(pod);
+  if (message && message !== getUnschedulableMessage(old))
     return {
       subject,
       label: 'status pods',
-      one: `finds no node for %: ${why.replace(/\.$/, '')}`,
+      one: `finds no node for %: ${message.replace(/\.$/, '')}`,
     };
   if (pod.metadata?.deletionTimestamp && !old.metadata?.deletionTimestamp)
     return {
@@ -36,10 +36,10 @@ export function tellPod({ verb, before, after }: Write): Remark | undefined {
       one: 'deletes %, which has 30 seconds to shut down',
       many: 'deletes %, which have 30 seconds to shut down',
     };
-  return tellStatus(subject, old, pod);
+  return summarizeStatus(subject, old, pod);
 }
 
-function tellBinding(subject: string, { spec }: Pod): Remark {
+function summarizeBinding(subject: string, { spec }: Pod): WriteSummary {
   return {
     subject: `${subject} to ${spec?.nodeName}`,
     label: 'bind pods',
@@ -48,16 +48,16 @@ function tellBinding(subject: string, { spec }: Pod): Remark {
   };
 }
 
-/** Why the scheduler has found no node, undefined when it has, or has not tried. */
-export function whyUnscheduled({ status }: Pod): string | undefined {
-  const found = status?.conditions?.find(({ type }) => type === 'PodScheduled');
-  return found?.status === 'False' ? found.message : undefined;
+/** Returns why the scheduler found no node, or undefined if it found one or hasn't tried. */
+export function getUnschedulableMessage({ status }: Pod): string | undefined {
+  const condition = status?.conditions?.find(({ type }) => type === 'PodScheduled');
+  return condition?.status === 'False' ? condition.message : undefined;
 }
 
-function tellStatus(subject: string, old: Pod, pod: Pod): Remark | undefined {
-  const news = [...containerNews(old, pod), ...conditionNews(old, pod)];
-  if (news.length === 0) return undefined;
-  const [one, many] = [0, 1].map((i) => news.map((each) => each[i]).join(' and '));
+function summarizeStatus(subject: string, old: Pod, pod: Pod): WriteSummary | undefined {
+  const changes = [...describeContainerChange(old, pod), ...describeReadinessChange(old, pod)];
+  if (changes.length === 0) return undefined;
+  const [one, many] = [0, 1].map((i) => changes.map((each) => each[i]).join(' and '));
   return {
     subject,
     label: 'status pods',
@@ -66,32 +66,32 @@ function tellStatus(subject: string, old: Pod, pod: Pod): Remark | undefined {
   };
 }
 
-/** A predicate for one Pod and for several. */
-type Predicate = readonly [one: string, many: string];
+/** The end of a sentence, in singular and plural form. */
+type VerbPhrase = readonly [one: string, many: string];
 
-function containerNews(old: Pod, pod: Pod): Predicate[] {
-  const [before, now] = [containerOf(old), containerOf(pod)];
-  const reason = now?.state?.waiting?.reason;
+function describeContainerChange(old: Pod, pod: Pod): VerbPhrase[] {
+  const [before, after] = [firstContainerStatus(old), firstContainerStatus(pod)];
+  const reason = after?.state?.waiting?.reason;
   if (reason && reason !== 'ContainerCreating' && reason !== before?.state?.waiting?.reason)
     return [[`is waiting to start (${reason})`, `are waiting to start (${reason})`]];
-  if (now?.state?.terminated && !before?.state?.terminated) {
-    const code = now.state.terminated.exitCode;
+  if (after?.state?.terminated && !before?.state?.terminated) {
+    const code = after.state.terminated.exitCode;
     return [[`has exited with code ${code}`, `have exited with code ${code}`]];
   }
-  if (!now?.state?.running || before?.state?.running?.startedAt === now.state.running.startedAt)
+  if (!after?.state?.running || before?.state?.running?.startedAt === after.state.running.startedAt)
     return [];
-  const restarts = now.restartCount;
+  const restarts = after.restartCount;
   return restarts > 0
     ? [[`is running again (restart ${restarts})`, `are running again (restart ${restarts})`]]
     : [['is running', 'are running']];
 }
 
-function containerOf({ status }: Pod): ContainerStatus | undefined {
+function firstContainerStatus({ status }: Pod): ContainerStatus | undefined {
   return status?.containerStatuses?.[0];
 }
 
-function conditionNews(old: Pod, pod: Pod): Predicate[] {
-  const [before, now] = [isPodReady(old), isPodReady(pod)];
-  if (before === now) return [];
-  return now ? [['is ready', 'are ready']] : [['is no longer ready', 'are no longer ready']];
+function describeReadinessChange(old: Pod, pod: Pod): VerbPhrase[] {
+  const [before, after] = [isPodReady(old), isPodReady(pod)];
+  if (before === after) return [];
+  return after ? [['is ready', 'are ready']] : [['is no longer ready', 'are no longer ready']];
 }

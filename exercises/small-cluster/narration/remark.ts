@@ -1,26 +1,27 @@
 import { listNames } from '../../../text/words.ts';
 
 /**
- * What is worth telling of one write, as the rest of a sentence that begins with the sender. `%` stands for the subject.
- * What one sender does to several subjects in a row, and is told with the same `one`, becomes one sentence with `many`.
+ * Describes one write, as the rest of a sentence that starts with the client's name. `one` is the
+ * singular form, and `%` stands for the subject. Consecutive writes by one client that have the
+ * same `one` are merged into one sentence using `many`.
  */
-export interface Remark {
+export interface WriteSummary {
   readonly one: string;
-  /** Absent where it is told of each subject alone. */
+  /** The plural form. Absent if each subject needs its own sentence. */
   readonly many?: string;
   readonly subject: string;
-  /** The same for the picture, in few words: `create pods`. */
+  /** A short label for the picture, such as `create pods`. */
   readonly label: string;
 }
 
-/** The rest of a sentence about these remarks, which have the same `one`. */
-export function phraseOf(remarks: readonly Remark[]): string {
-  const { one, many = one } = remarks[0]!;
-  const subjects = listNames(remarks.map(({ subject }) => subject));
-  return (remarks.length === 1 ? one : many).replace('%', subjects);
+/** Formats summaries that have the same `one` as the rest of a single sentence. */
+export function formatSummaries(summaries: readonly WriteSummary[]): string {
+  const { one, many = one } = summaries[0]!;
+  const subjects = listNames(summaries.map(({ subject }) => subject));
+  return (summaries.length === 1 ? one : many).replace('%', subjects);
 }
 
-/** Whether `next` goes into one sentence with `before`. */
-export function joins(before: Remark, next: Remark): boolean {
+/** Reports whether `next` can be merged into the same sentence as `before`. */
+export function canMergeSummaries(before: WriteSummary, next: WriteSummary): boolean {
   return next.many !== undefined && next.one === before.one;
 }

@@ -1,10 +1,10 @@
 import type { Deployment, ReplicaSet } from 'course/kit';
 import { countNoun } from '../../../text/words.ts';
 import type { Write } from '../client/write-log.ts';
-import type { Remark } from './remark.ts';
+import type { WriteSummary } from './remark.ts';
 
-/** What is worth telling of a write of a ReplicaSet: its size. */
-export function tellReplicaSet({ before, after }: Write): Remark | undefined {
+/** Summarizes a write that creates, deletes or scales a ReplicaSet. */
+export function summarizeReplicaSetWrite({ before, after }: Write): WriteSummary | undefined {
   const [old, set] = [before as ReplicaSet | undefined, after as ReplicaSet | undefined];
   const subject = set?.metadata?.name ?? old?.metadata?.name ?? '';
   if (!set) return { subject, label: 'delete replicasets', one: 'deletes ReplicaSet %' };
@@ -16,34 +16,34 @@ export function tellReplicaSet({ before, after }: Write): Remark | undefined {
       label: 'create replicasets',
       one: `creates ReplicaSet %, which wants ${countNoun(size, 'Pod')} with the image ${image}`,
     };
-  const former = old.spec?.replicas ?? 0;
-  if (former === size) return undefined;
+  const oldSize = old.spec?.replicas ?? 0;
+  if (oldSize === size) return undefined;
   return {
     subject,
     label: 'scale replicasets',
-    one: `scales the ReplicaSet for ${image} from ${former} to ${size}`,
+    one: `scales the ReplicaSet for ${image} from ${oldSize} to ${size}`,
   };
 }
 
-/** What is worth telling of the status of a Deployment: that its rollout is complete, or stuck. */
-export function tellDeployment({ before, after, verb }: Write): Remark | undefined {
+/** Summarizes a Deployment status update that shows its rollout has completed or stalled. */
+export function summarizeDeploymentWrite({ before, after, verb }: Write): WriteSummary | undefined {
   const [old, deployment] = [before as Deployment | undefined, after as Deployment | undefined];
   if (verb !== 'updateStatus' || !old || !deployment) return undefined;
   const subject = deployment.metadata?.name ?? '';
-  const [was, is] = [progress(old), progress(deployment)];
+  const [oldReason, newReason] = [getProgressReason(old), getProgressReason(deployment)];
   const label = 'status deployments';
-  if (is === 'NewReplicaSetAvailable' && was !== is)
+  if (newReason === 'NewReplicaSetAvailable' && oldReason !== newReason)
     return { subject, label, one: `reports that the rollout of % is complete` };
-  if (is === 'ProgressDeadlineExceeded' && was !== is)
+  if (newReason === 'ProgressDeadlineExceeded' && oldReason !== newReason)
     return { subject, label, one: `reports that the rollout of % is not progressing` };
   return undefined;
 }
 
-/** The image of the first container. */
+/** Returns the image of the template's first container. */
 export function imageOf({ spec }: Deployment | ReplicaSet): string {
   return spec?.template?.spec?.containers[0]?.image ?? '';
 }
 
-function progress({ status }: Deployment): string | undefined {
+function getProgressReason({ status }: Deployment): string | undefined {
   return status?.conditions?.find(({ type }) => type === 'Progressing')?.reason;
 }

@@ -8,11 +8,17 @@ import type {
 } from 'course/kit';
 import type { ContainerFiles, SharedFolders } from './machine.ts';
 
-/** What a container finds when it starts, besides its image. Its environment stands in the container, as plain values. */
+/**
+ * The files and directories to mount into a container. Its environment variables are in the
+ * Container itself, already resolved.
+ */
 export interface Mounts extends ContainerFiles, SharedFolders {}
 
-/** As RuntimePodStatus, with what ended containers have said, and the images of those that have started. */
-export interface SeenPod extends RuntimePodStatus {
+/**
+ * A RuntimePodStatus with the termination messages of exited containers and the image IDs of
+ * started ones.
+ */
+export interface DetailedPodStatus extends RuntimePodStatus {
   readonly containers: readonly (RuntimeContainer & {
     readonly message?: string;
     readonly imageID?: string;
@@ -20,28 +26,43 @@ export interface SeenPod extends RuntimePodStatus {
 }
 
 /**
- * What a kubelet asks of the container runtime of its node. Calls return at once: what takes time has begun, and `podStatus`
- * tells how far it is. Upstream: cri-api runtime/v1, RuntimeService, as far as the course needs it.
+ * The interface between a kubelet and its node's container runtime. Calls return immediately. Slow
+ * operations continue in the background, and `podStatus` reports their progress.
+ * Upstream: the subset of cri-api runtime/v1, RuntimeService, that the course needs.
  */
 export interface ContainerRuntime {
-  /** The uids of all Pods of which it knows anything. */
+  /** Returns the uids of all known Pods. */
   pods(): string[];
-  /** What it knows of a Pod at this moment; nothing of one that it never had. */
-  podStatus(uid: string): SeenPod;
-  /** Its ephemeral containers, which no other call tells of. A runtime without real containers has none. */
-  guests?(uid: string): SeenPod['containers'];
-  /** Makes a sandbox for a Pod. Init containers that ran in the one before are forgotten, so that they run again. */
+  /** Returns a Pod's current status, which is empty for an unknown Pod. */
+  podStatus(uid: string): DetailedPodStatus;
+  /**
+   * Returns a Pod's ephemeral containers, which no other call reports. A runtime without real
+   * containers doesn't implement this.
+   */
+  ephemeralContainers?(uid: string): DetailedPodStatus['containers'];
+  /**
+   * Creates a sandbox for a Pod. Init containers from the previous sandbox are forgotten, so that
+   * they rerun.
+   */
   runSandbox(pod: Stored<Pod>, attempt: number): RuntimeSandbox;
-  /** Starts a new run of a container in the newest sandbox. It can be `Created` for a while. */
-  startContainer(pod: Stored<Pod>, container: Container, outfit?: Mounts): RuntimeContainer;
-  /** Why a run that was `Created` never came to be: its image does not exist, or a volume is not as it must be. A runtime that always has the image need not say. */
-  refusal?(id: string): string | undefined;
-  /** Gives a container that runs other files. A runtime without real containers has none. */
+  /** Starts a new run of a container in the newest sandbox. It may stay `Created` for a while. */
+  startContainer(pod: Stored<Pod>, container: Container, mounts?: Mounts): RuntimeContainer;
+  /**
+   * Returns why a `Created` run never started: its image doesn't exist, or a volume is invalid.
+   * Optional for a runtime that always has the image.
+   */
+  startFailure?(id: string): string | undefined;
+  /**
+   * Updates the files mounted in a running container. A runtime without real containers doesn't
+   * implement this.
+   */
   refreshFiles?(id: string, files: ContainerFiles): void;
-  /** Tells a container to end, and kills it when the grace period is over. Telling it again changes nothing. */
+  /**
+   * Asks a container to stop, and kills it after the grace period. Repeated calls have no effect.
+   */
   stopContainer(id: string, gracePeriodSeconds: number): void;
-  /** Takes down the network of a Pod. What runs in it was stopped before. */
+  /** Tears down a Pod's network. Its containers must already be stopped. */
   stopSandboxes(uid: string): void;
-  /** Ends and forgets a Pod with all that runs in it. */
+  /** Stops everything in a Pod and forgets it. */
   removePod(uid: string): void;
 }

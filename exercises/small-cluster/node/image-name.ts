@@ -1,4 +1,7 @@
-/** What an image is called without its registry, folders, tag and digest: `nginx` of `docker.io/library/nginx:1.27`. */
+/**
+ * Returns an image's name without its registry, path, tag and digest.
+ * `docker.io/library/nginx:1.27` becomes `nginx`.
+ */
 export function imageName(reference: string): string {
   return reference.split('/').at(-1)!.split(/[:@]/)[0]!;
 }

@@ -2,14 +2,17 @@ import type { Container, KillReason, Pod, ProbeType, Stored } from 'course/kit';
 import type { Rejection } from './admission/rejection.ts';
 import { explainRefusal, type ImageRefusal } from './pods/image-gate.ts';
 
-/** An Event as a real kubelet makes it; `kubectl describe pod` shows it. */
+/** A Kubernetes Event from the kubelet, as shown by `kubectl describe pod`. */
 export interface PodEvent {
   readonly type: 'Normal' | 'Warning';
   readonly reason: string;
   readonly message: string;
 }
 
-/** What a kubelet did or noticed. The reasons are those of a real one's Events, as far as it has them. */
+/**
+ * Something that the kubelet did or observed. The reasons match a real kubelet's Events where it
+ * has an equivalent.
+ */
 export interface KubeletEvent {
   readonly reason:
     | 'SandboxCreated'
@@ -23,13 +26,13 @@ export interface KubeletEvent {
     | 'Failed'
     | 'FailedMount'
     | 'Rejected';
-  /** A full sentence. */
+  /** A full sentence, for narration. */
   readonly message: string;
-  /** What people are told of it; nothing where the Pod's status tells it. */
-  readonly shown: readonly PodEvent[];
+  /** The Kubernetes Events to record. Empty if the Pod's status already conveys it. */
+  readonly apiEvents: readonly PodEvent[];
 }
 
-const why: Readonly<Record<KillReason, readonly [tale: string, shown: string]>> = {
+const killReasonTexts: Readonly<Record<KillReason, readonly [tale: string, shown: string]>> = {
   LivenessProbe: ['its liveness probe failed', 'failed liveness probe'],
   StartupProbe: ['its startup probe failed', 'failed startup probe'],
   SpecChanged: ['its spec changed', 'definition changed'],
@@ -43,97 +46,102 @@ const warning = (reason: string, message: string): PodEvent => ({
   message,
 });
 
-/** The words of a kubelet. What is shown has those of kubernetes v1.32: pkg/kubelet/kuberuntime, images, prober. */
+/**
+ * Creates the kubelet's events. The text of the Kubernetes Events matches upstream.
+ * Upstream: kubernetes v1.32, pkg/kubelet/kuberuntime, images and prober.
+ */
 export const kubeletEvents = {
   sandboxCreated: (attempt: number, ip: string): KubeletEvent => ({
     reason: 'SandboxCreated',
     message: `Sandbox ${attempt} is created${ip && ` with IP address ${ip}`}.`,
-    shown: [],
+    apiEvents: [],
   }),
   sandboxChanged: (): KubeletEvent => ({
     reason: 'SandboxChanged',
     message: 'The sandbox is no longer usable, so everything in it is stopped and restarted.',
-    shown: [normal('SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.')],
+    apiEvents: [normal('SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.')],
   }),
-  podStopped: (why: string, containers: readonly string[]): KubeletEvent => ({
+  podStopped: (cause: string, containers: readonly string[]): KubeletEvent => ({
     reason: 'Killing',
-    message: `The kubelet stops everything still running: ${why}.`,
-    shown: containers.map((name) => normal('Killing', `Stopping container ${name}`)),
+    message: `The kubelet stops everything still running: ${cause}.`,
+    apiEvents: containers.map((name) => normal('Killing', `Stopping container ${name}`)),
   }),
   created: ({ name, image = '' }: Container): KubeletEvent => ({
     reason: 'Created',
     message: `${name} is created from the image ${image}.`,
-    shown: [normal('Created', `Created container: ${name}`)],
+    apiEvents: [normal('Created', `Created container: ${name}`)],
   }),
   started: (container: string, restartCount: number): KubeletEvent => ({
     reason: 'Started',
     message: `${container} starts${restartCount > 0 ? ` again (restart ${restartCount})` : ''}.`,
-    shown: [normal('Started', `Started container ${container}`)],
+    apiEvents: [normal('Started', `Started container ${container}`)],
   }),
   exited: (container: string, exitCode: number): KubeletEvent => ({
     reason: 'Exited',
     message: `${container} has exited with code ${exitCode}.`,
-    shown: [],
+    apiEvents: [],
   }),
   killing: (container: string, reason: KillReason): KubeletEvent => ({
     reason: 'Killing',
-    message: `The kubelet stops ${container}: ${why[reason][0]}.`,
-    shown: [normal('Killing', `Container ${container} ${why[reason][1]}, will be restarted`)],
+    message: `The kubelet stops ${container}: ${killReasonTexts[reason][0]}.`,
+    apiEvents: [
+      normal('Killing', `Container ${container} ${killReasonTexts[reason][1]}, will be restarted`),
+    ],
   }),
-  unhealthy: (container: string, type: ProbeType, said: string): KubeletEvent => ({
+  unhealthy: (container: string, type: ProbeType, detail: string): KubeletEvent => ({
     reason: 'Unhealthy',
     message: `The ${type} probe for ${container} fails.`,
-    shown: [warning('Unhealthy', `${capitalize(type)} probe failed: ${said}`)],
+    apiEvents: [warning('Unhealthy', `${capitalize(type)} probe failed: ${detail}`)],
   }),
   backOff: (pod: Stored<Pod>, container: string, ms: number): KubeletEvent => ({
     reason: 'BackOff',
     message: `${container} keeps exiting, so the kubelet waits ${Math.ceil(ms / 1000)} s before restarting it.`,
-    shown: [
+    apiEvents: [
       warning(
         'BackOff',
-        `Back-off restarting failed container ${container} in pod ${longName(pod)}`,
+        `Back-off restarting failed container ${container} in pod ${formatPod(pod)}`,
       ),
     ],
   }),
-  noImage: ({ name, image = '' }: Container, said: string): KubeletEvent => ({
+  noImage: ({ name, image = '' }: Container, detail: string): KubeletEvent => ({
     reason: 'Failed',
     message: `${name} cannot start, because the image ${image} was not found.`,
-    shown: [
+    apiEvents: [
       normal('Pulling', `Pulling image "${image}"`),
-      warning('Failed', `Failed to pull image "${image}": ${said}`),
+      warning('Failed', `Failed to pull image "${image}": ${detail}`),
       warning('Failed', 'Error: ErrImagePull'),
     ],
   }),
-  imageRefused: ({ name, image = '' }: Container, refusal: ImageRefusal): KubeletEvent => {
-    const { reason, message } = explainRefusal(refusal, image);
+  imageFailed: ({ name, image = '' }: Container, imageError: ImageRefusal): KubeletEvent => {
+    const { reason, message } = explainRefusal(imageError, image);
     return {
       reason: 'Failed',
       message: `${name} cannot start: ${message}.`,
-      shown: [warning(reason, message), warning('Failed', `Error: ${refusal}`)],
+      apiEvents: [warning(reason, message), warning('Failed', `Error: ${imageError}`)],
     };
   },
   imageBackOff: ({ name, image = '' }: Container, ms: number): KubeletEvent => ({
     reason: 'BackOff',
     message: `The kubelet waits ${Math.ceil(ms / 1000)} s before retrying the image pull for ${name}.`,
-    shown: [
+    apiEvents: [
       normal('BackOff', `Back-off pulling image "${image}"`),
       warning('Failed', 'Error: ImagePullBackOff'),
     ],
   }),
-  cannotStart: (container: string, said: string): KubeletEvent => ({
+  cannotStart: (container: string, detail: string): KubeletEvent => ({
     reason: 'Failed',
-    message: `${container} cannot start: ${said}.`,
-    shown: [warning('Failed', `Error: ${said}`)],
+    message: `${container} cannot start: ${detail}.`,
+    apiEvents: [warning('Failed', `Error: ${detail}`)],
   }),
   rejected: ({ reason, message }: Rejection): KubeletEvent => ({
     reason: 'Rejected',
     message: `The kubelet rejects the Pod: ${message}.`,
-    shown: [warning(reason, message)],
+    apiEvents: [warning(reason, message)],
   }),
-  failedMount: (said: string): KubeletEvent => ({
+  failedMount: (detail: string): KubeletEvent => ({
     reason: 'FailedMount',
-    message: `A volume cannot be set up: ${said}.`,
-    shown: [warning('FailedMount', said)],
+    message: `A volume cannot be set up: ${detail}.`,
+    apiEvents: [warning('FailedMount', detail)],
   }),
 };
 
@@ -141,7 +149,7 @@ function capitalize(word: string): string {
   return word.slice(0, 1).toUpperCase() + word.slice(1);
 }
 
-/** As a real kubelet names a Pod in its messages: `web_default(1f0c...)`. */
-function longName({ metadata }: Stored<Pod>): string {
+/** Formats a Pod's name as a real kubelet does in its messages: `web_default(1f0c...)`. */
+function formatPod({ metadata }: Stored<Pod>): string {
   return `${metadata.name}_${metadata.namespace ?? 'default'}(${metadata.uid})`;
 }

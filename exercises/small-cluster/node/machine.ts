@@ -1,123 +1,136 @@
+// The protocol between a kubelet and its machine, which runs the node's containers.
 import type { Container, HostAlias, PodDNSConfig, Probe, ProbeType } from 'course/kit';
 
-/** What a container wants to be done after its start, or before it is told to end. */
+/** A container lifecycle hook, which runs after the container starts or before it's stopped. */
 export type HookType = 'postStart' | 'preStop';
 
-/** The Pod that a sandbox is for. */
+/** Identifies the Pod that a sandbox belongs to. */
 export interface PodIdentity {
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
 }
 
-/** What a Pod's sandbox has besides its network. */
-export interface SandboxWishes {
-  /** What its processes call their computer; the Pod's name if absent. */
+/** A Pod sandbox's settings, other than its IP address. */
+export interface PodSandboxConfig {
+  /** The hostname that its processes see. Defaults to the Pod's name. */
   readonly hostname?: string;
-  /** The name of a group of Pods, which is a part of its long name. */
+  /** The name of a group of Pods, which becomes part of the fully qualified hostname. */
   readonly subdomain?: string;
-  /** More lines for its /etc/hosts. */
+  /** Extra entries for /etc/hosts. */
   readonly hostAliases?: readonly HostAlias[];
-  /** How its programs look up names; as usual in a cluster if absent. */
+  /** How its processes resolve names. Defaults to the usual cluster DNS. */
   readonly dnsPolicy?: string;
   readonly dnsConfig?: PodDNSConfig;
-  /** Whether its containers see something of the machine's disk. */
+  /** Whether its containers mount anything from the machine's disk. */
   readonly disk?: true;
 }
 
-/** A file that a container finds, from a ConfigMap, a Secret or the Pod's own fields. */
+/** A file mounted into a container, from a ConfigMap, a Secret or the Pod's own fields. */
 export interface MountedFile {
-  /** Absolute, as the container sees it. */
+  /** The absolute path inside the container. */
   readonly path: string;
   readonly text: string;
-  /** The text stands for these bytes. */
+  /** Set if `text` is encoded binary data. */
   readonly encoding?: 'base64';
-  /** What may be done with it; 0o644 if absent. */
+  /** The file's permissions. Defaults to 0o644. */
   readonly mode?: number;
-  /** It is mounted without the rest of its volume, so it does not follow changes. */
+  /**
+   * Set if it's mounted without the rest of its volume (`subPath`), so it doesn't receive updates.
+   */
   readonly isAlone?: true;
 }
 
-/** What a container finds besides its image. */
+/** The files to mount into a container. */
 export interface ContainerFiles {
   readonly files: readonly MountedFile[];
-  /** Folders that only have such files. The container cannot change them. */
+  /** Read-only directories that contain only such files. */
   readonly folders?: readonly string[];
 }
 
-/** How a machine begins to say that a volume is not as it must be, so that a container has to wait. */
-export const mountFailure = 'MountVolume.SetUp failed';
+/** The prefix of a machine's error message when a volume is invalid and a container has to wait. */
+export const mountFailurePrefix = 'MountVolume.SetUp failed';
 
-/** What a volume wants to find on the machine's disk: `Directory`, or another type of a `hostPath`. */
-export interface DiskDemand {
+/**
+ * A requirement that a path on the machine's disk has a certain `hostPath` type, such as
+ * `Directory`.
+ */
+export interface HostPathRequirement {
   readonly volume: string;
   readonly path: string;
   readonly type: string;
 }
 
-/** What of a volume its containers fill. */
+/** The volumes whose contents are written by containers. */
 export interface SharedFolders {
-  /** Folders by the path in this container: the name of a volume that the Pod's containers share, or `/` and a path on the disk. */
+  /**
+   * Maps each mount path to the name of a volume that the Pod's containers share, or to a path on
+   * the disk that starts with `/`.
+   */
   readonly shared: Readonly<Record<string, string>>;
-  /** Those of them that this container cannot change. */
+  /** The mount paths that are read-only in this container. */
   readonly readOnly?: readonly string[];
-  readonly demands?: readonly DiskDemand[];
+  readonly demands?: readonly HostPathRequirement[];
 }
 
-/** What a kubelet wants of its machine. It is carried out later; what becomes of it comes back as MachineNews. */
-export type MachineOrder =
+/**
+ * A command from a kubelet to its machine. It runs asynchronously, and the result comes back as a
+ * MachineEvent.
+ */
+export type MachineCommand =
   | ({
       readonly do: 'run-sandbox';
       readonly sandbox: string;
       readonly pod: PodIdentity;
-      /** Its address, which nobody else has; '' if it uses that of its node (`hostNetwork`). */
+      /** The sandbox's unique IP address, or '' if it uses the node's (`hostNetwork`). */
       readonly ip: string;
-    } & SandboxWishes)
+    } & PodSandboxConfig)
   | ({
       readonly do: 'start-container';
       readonly id: string;
       readonly sandbox: string;
       readonly pod: PodIdentity;
-      /** As in the Pod's spec, with `env` resolved to plain values. */
+      /** As in the Pod's spec, with `env` resolved to literal values. */
       readonly container: Container;
-      /** 0 for its first run. */
+      /** 0 for the first run. */
       readonly restartCount: number;
     } & ContainerFiles &
       SharedFolders)
-  /** The ConfigMap or Secret behind the files of a container that runs has changed. */
+  /** Sent when the ConfigMap or Secret behind a running container's files changes. */
   | ({ readonly do: 'refresh-files'; readonly id: string } & ContainerFiles)
   | { readonly do: 'stop-container'; readonly id: string; readonly gracePeriodSeconds: number }
   | { readonly do: 'stop-sandbox'; readonly sandbox: string }
-  /** Ends all that still runs of it, and removes its files and logs. */
+  /** Stops whatever still runs in the Pod, and removes its files and logs. */
   | { readonly do: 'remove-pod'; readonly uid: string }
   | {
       readonly do: 'probe';
-      /** Comes back in the answer. */
+      /** A request ID, which is echoed in the response. */
       readonly question: string;
       readonly container: string;
-      /** Hooks are asked as probes are: the answer is a success when they have done their work. */
+      /** Hooks run like probes, and succeed once they complete. */
       readonly type: ProbeType | HookType;
       readonly probe: Probe;
-      /** The container's ports, by which a probe can name them. */
+      /** The container's ports, so that a probe can refer to one by name. */
       readonly ports: Container['ports'];
     };
 
 /**
- * What a machine tells its kubelet. Times are milliseconds since 1970. A container that was to be started has `started` and then
- * `ended`, or `ended` alone (also if it was stopped before it could start), or `no-image`.
+ * An event from a machine to its kubelet, with its type in `news`. Times are in milliseconds since
+ * 1970. Starting a container results in `started` and then `ended`, only `ended` (including when
+ * it's stopped before it can start), or `no-image`.
  */
-export type MachineNews =
+export type MachineEvent =
   | { readonly news: 'started'; readonly id: string; readonly at: number }
   | {
       readonly news: 'ended';
       readonly id: string;
       readonly at: number;
       readonly exitCode: number;
-      /** `Completed`, `Error`, `OOMKilled`, `StartError`. */
+      /** `Completed`, `Error`, `OOMKilled` or `StartError`. */
       readonly reason: string;
       readonly message?: string;
     }
-  /** There is no such image here; the message names those that there are. */
+  /** The image doesn't exist on this machine. The message lists the ones that do. */
   | {
       readonly news: 'no-image';
       readonly id: string;
@@ -128,6 +141,6 @@ export type MachineNews =
       readonly news: 'answered';
       readonly question: string;
       readonly result: 'success' | 'failure';
-      /** What a failed probe said: `connection refused`. */
+      /** A failed probe's output, such as `connection refused`. */
       readonly message: string;
     };

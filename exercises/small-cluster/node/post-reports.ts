@@ -2,8 +2,9 @@ import { ApiError, type Client, deepEqual } from 'course/kit';
 import type { PodReport } from './small-kubelet.ts';
 
 /**
- * Writes to the apiserver what is new in a kubelet's reports, and lets go of Pods that have ended. What was changed meanwhile has
- * to wait for the next round. Upstream: pkg/kubelet/status/status_manager.go.
+ * Writes the changed statuses in a kubelet's reports to the apiserver, and removes deleted Pods
+ * that have stopped. A write that conflicts has to wait for the next round.
+ * Upstream: pkg/kubelet/status/status_manager.go.
  */
 export function postReports(
   client: Pick<Client, 'updateStatus' | 'delete'>,
@@ -12,7 +13,7 @@ export function postReports(
   for (const { pod, status, gone } of reports) {
     const { namespace = 'default', name, uid } = pod.metadata;
     try {
-      // Most rounds change nothing, and the apiserver would only find out the same with more work.
+      // Most rounds change nothing, and comparing here is cheaper than letting the apiserver do it.
       if (!deepEqual(pod.status, status)) client.updateStatus('pods', { ...pod, status });
       if (gone)
         client.delete('pods', namespace, name, { gracePeriodSeconds: 0, preconditions: { uid } });

@@ -2,23 +2,28 @@ import type { Pod, Quantity, Stored } from 'course/kit';
 import type { ContainerPreparer } from './mounts-and-environment/container-preparer.ts';
 import type { ImageGate } from './pods/image-gate.ts';
 
-/** What a node has for its Pods besides a runtime. Without it, any Pod may run, and gets nothing but its spec. */
-export interface Provisions {
-  readonly outfitter?: ContainerPreparer;
+/**
+ * A node's optional features. Without them, every Pod is admitted and gets nothing beyond its spec.
+ */
+export interface NodeOptions {
+  readonly preparer?: ContainerPreparer;
   readonly images?: ImageGate;
-  /** The node's own address. */
+  /** The node's IP address. */
   readonly hostIP?: string;
-  /** What its Pods may use together; more of them are refused. */
+  /** The total resources available to Pods. Pods that don't fit are rejected. */
   readonly allocatable?: Readonly<Record<string, Quantity>>;
 }
 
-/** The Pod with its addresses in its status, as far as they are known. One without its own has that of its node. */
+/**
+ * Returns the Pod with its known IP addresses in its status. A `hostNetwork` Pod gets the node's
+ * address.
+ */
 export function withAddresses<P extends Pod | Stored<Pod>>(
   pod: P,
-  ownIP: string | undefined,
-  { hostIP }: Provisions,
+  sandboxIP: string | undefined,
+  { hostIP }: NodeOptions,
 ): P {
-  const podIP = ownIP || (pod.spec?.hostNetwork && hostIP);
+  const podIP = sandboxIP || (pod.spec?.hostNetwork && hostIP);
   const addresses = {
     ...(hostIP && { hostIP, hostIPs: [{ ip: hostIP }] }),
     ...(podIP && { podIP, podIPs: [{ ip: podIP }] }),

@@ -8,8 +8,8 @@ import { type ContainerPlan, FakeRuntime } from './fake-runtime.ts';
 import { postReports } from './post-reports.ts';
 import { SmallKubelet } from './small-kubelet.ts';
 
-/** One node with one Pod, `web`, and what is seen of it. */
-class Node {
+/** A test harness: one node with one Pod, `web`. */
+class TestNode {
   readonly cluster = new SmallCluster();
   readonly runtime: FakeRuntime;
   readonly failing = new Set<ProbeType>();
@@ -18,7 +18,7 @@ class Node {
   constructor(spec: Partial<PodSpec>, plans: Record<string, ContainerPlan> = {}) {
     const { cluster } = this;
     this.runtime = new FakeRuntime(cluster.clock, (_pod, { name }) => plans[name] ?? {});
-    this.kubelet = this.start();
+    this.kubelet = this.startKubelet();
     const containers = [{ name: 'app' }];
     cluster.server.place('pods', {
       metadata: { name: 'web' },
@@ -26,21 +26,21 @@ class Node {
     });
   }
 
-  /** A kubelet that knows nothing but what the runtime and the apiserver tell it. */
-  start(): SmallKubelet {
-    const answers = (_pod: Pod, _container: unknown, type: ProbeType) =>
+  /** Starts a new kubelet, which knows only what the runtime and the apiserver report. */
+  startKubelet(): SmallKubelet {
+    const runProbe = (_pod: Pod, _container: unknown, type: ProbeType) =>
       this.failing.has(type) ? 'failure' : 'success';
     this.kubelet = new SmallKubelet(
       { actions, status, probes },
       this.cluster.clock,
       this.runtime,
-      answers,
+      runProbe,
     );
     return this.kubelet;
   }
 
-  /** Lets seconds pass, one round in each. Gives what happened. */
-  pass(seconds: number): string[] {
+  /** Advances the clock, running one round per second. Returns the event messages. */
+  advance(seconds: number): string[] {
     return Array.from({ length: seconds }, () => {
       this.cluster.clock.advance(1000);
       const reports = this.kubelet.work(this.cluster.server.list('pods').items);
@@ -53,13 +53,13 @@ class Node {
     return this.cluster.server.get('pods', 'default', 'web');
   }
 
-  /** As `kubectl get pods` tells it: `Running true`. */
+  /** The Pod's phase and Ready status, such as `Running True`. */
   get state(): string {
     const { phase, conditions } = this.pod.status ?? {};
     return `${phase} ${conditions?.find(({ type }) => type === 'Ready')?.status}`;
   }
 
-  get runs(): string[] {
+  get runningContainers(): string[] {
     return this.runtime
       .podStatus(this.pod.metadata.uid)
       .containers.filter(({ state }) => state === 'Running')
@@ -67,21 +67,21 @@ class Node {
   }
 }
 
-describe('a Pod on its node', () => {
-  it('gets a sandbox, then its init containers and sidecars in turn, then its containers', () => {
-    const node = new Node(
+describe('a Pod’s lifecycle', () => {
+  it('creates a sandbox, starts init containers and sidecars in order, then starts the containers', () => {
+    const node = new TestNode(
       {
         initContainers: [{ name: 'init' }, { name: 'proxy', restartPolicy: 'Always' }],
         containers: [{ name: 'app' }, { name: 'log' }],
       },
       { init: { endsAfterMs: 2000 } },
     );
-    expect(node.pass(1)).toEqual([
+    expect(node.advance(1)).toEqual([
       'Sandbox 0 is created with IP address 10.244.1.1.',
       'init starts.',
     ]);
     expect(node.state).toBe('Pending False');
-    expect(node.pass(10)).toEqual([
+    expect(node.advance(10)).toEqual([
       'init has exited with code 0.',
       'proxy starts.',
       'app starts.',
@@ -91,54 +91,57 @@ describe('a Pod on its node', () => {
     expect(node.pod.status).toMatchObject({ podIP: '10.244.1.1' });
   });
 
-  it('is ready when its readiness probe says so, and runs on when it does not', () => {
+  it('follows the readiness probe, and keeps the container running when it fails', () => {
     const readinessProbe = { periodSeconds: 5 };
-    const node = new Node({ containers: [{ name: 'app', readinessProbe }] });
-    node.pass(3);
+    const node = new TestNode({ containers: [{ name: 'app', readinessProbe }] });
+    node.advance(3);
     expect(node.state).toBe('Running True');
     node.failing.add('readiness');
-    node.pass(15);
-    expect([node.state, node.runs]).toEqual(['Running False', ['app 0']]);
+    node.advance(15);
+    expect([node.state, node.runningContainers]).toEqual(['Running False', ['app 0']]);
   });
 
-  it('ends when its deadline is over, and does not fail if it was done before', () => {
-    const late = new Node({ activeDeadlineSeconds: 5, restartPolicy: 'Always' });
-    late.pass(4);
+  it('fails a Pod at its active deadline, unless it has already finished', () => {
+    const late = new TestNode({ activeDeadlineSeconds: 5, restartPolicy: 'Always' });
+    late.advance(4);
     expect(late.state).toBe('Running True');
-    late.pass(4);
+    late.advance(4);
     const reason = 'DeadlineExceeded';
-    expect([late.pod.status, late.runs]).toMatchObject([{ phase: 'Failed', reason }, []]);
-    late.pass(5);
+    expect([late.pod.status, late.runningContainers]).toMatchObject([
+      { phase: 'Failed', reason },
+      [],
+    ]);
+    late.advance(5);
     expect(late.pod.status).toMatchObject({ phase: 'Failed', reason });
-    const done = new Node(
+    const done = new TestNode(
       { activeDeadlineSeconds: 5, restartPolicy: 'Never' },
       { app: { endsAfterMs: 2000 } },
     );
-    done.pass(10);
+    done.advance(10);
     expect(done.state).toBe('Succeeded False');
   });
 
-  it('has a container started again whose liveness probe fails, once it has stopped', () => {
+  it('restarts a container that fails its liveness probe, once it has stopped', () => {
     const livenessProbe = { periodSeconds: 1, failureThreshold: 2 };
-    const node = new Node(
+    const node = new TestNode(
       { containers: [{ name: 'app', livenessProbe }] },
       { app: { stopsAfterMs: 3000 } },
     );
-    node.pass(3);
+    node.advance(3);
     node.failing.add('liveness');
-    expect(node.pass(3).at(-1)).toBe('The kubelet stops app: its liveness probe failed.');
+    expect(node.advance(3).at(-1)).toBe('The kubelet stops app: its liveness probe failed.');
     node.failing.clear();
-    expect(node.runs).toEqual(['app 0']);
-    expect(node.pass(3)).toEqual([
+    expect(node.runningContainers).toEqual(['app 0']);
+    expect(node.advance(3)).toEqual([
       'app has exited with code 143.',
       'app starts again (restart 1).',
     ]);
   });
 
-  it('waits longer and longer before a container that keeps ending', () => {
-    const node = new Node({}, { app: { endsAfterMs: 1000, exitCode: 1 } });
-    const told = node.pass(30);
-    expect(told.filter((line) => line.includes('waits'))).toEqual([
+  it('backs off exponentially for a container that keeps exiting', () => {
+    const node = new TestNode({}, { app: { endsAfterMs: 1000, exitCode: 1 } });
+    const messages = node.advance(30);
+    expect(messages.filter((line) => line.includes('waits'))).toEqual([
       'app keeps exiting, so the kubelet waits 10 s before restarting it.',
       'app keeps exiting, so the kubelet waits 20 s before restarting it.',
     ]);
@@ -151,12 +154,15 @@ describe('a Pod on its node', () => {
     expect(node.state).toBe('Running False');
   });
 
-  it('begins anew with another address after its node was rebooted', () => {
-    const node = new Node({ initContainers: [{ name: 'init' }] }, { init: { endsAfterMs: 1000 } });
-    node.pass(5);
+  it('restarts the Pod with a new IP address after a node reboot', () => {
+    const node = new TestNode(
+      { initContainers: [{ name: 'init' }] },
+      { init: { endsAfterMs: 1000 } },
+    );
+    node.advance(5);
     node.runtime.reboot();
-    node.start();
-    expect(node.pass(5)).toEqual([
+    node.startKubelet();
+    expect(node.advance(5)).toEqual([
       'The sandbox is no longer usable, so everything in it is stopped and restarted.',
       'Sandbox 1 is created with IP address 10.244.1.2.',
       'init starts.',
@@ -165,17 +171,17 @@ describe('a Pod on its node', () => {
     ]);
   });
 
-  it('has its work done: nothing is started again, sidecars stop', () => {
-    const node = new Node(
+  it('stops the sidecars and restarts nothing once the Pod has succeeded', () => {
+    const node = new TestNode(
       { restartPolicy: 'Never', initContainers: [{ name: 'proxy', restartPolicy: 'Always' }] },
       { app: { endsAfterMs: 2000 } },
     );
-    node.pass(20);
-    expect([node.state, node.runs]).toEqual(['Succeeded False', []]);
+    node.advance(20);
+    expect([node.state, node.runningContainers]).toEqual(['Succeeded False', []]);
   });
 
-  it('that is deleted may end in peace, within its grace period', () => {
-    const node = new Node(
+  it('shuts a deleted Pod down gracefully, and kills what remains after the grace period', () => {
+    const node = new TestNode(
       {
         initContainers: [{ name: 'proxy', restartPolicy: 'Always' }],
         containers: [{ name: 'app' }, { name: 'stubborn' }],
@@ -183,52 +189,52 @@ describe('a Pod on its node', () => {
       },
       { app: { stopsAfterMs: 2000 }, stubborn: { stopsAfterMs: 60_000 } },
     );
-    node.pass(3);
+    node.advance(3);
     node.cluster.server.delete('pods', 'default', 'web');
-    expect(node.pass(1)).toEqual([
+    expect(node.advance(1)).toEqual([
       'The kubelet stops everything still running: the Pod is being deleted.',
     ]);
-    expect(node.pass(4)).toEqual(['app has exited with code 143.']);
-    expect(node.pass(1)).toEqual([
+    expect(node.advance(4)).toEqual(['app has exited with code 143.']);
+    expect(node.advance(1)).toEqual([
       'stubborn has exited with code 137.',
       'proxy has exited with code 143.',
     ]);
     expect(node.cluster.server.list('pods').items).toEqual([]);
-    node.pass(1);
+    node.advance(1);
     expect(node.runtime.pods()).toEqual([]);
   });
 });
 
-it('a container that ends by itself is started again at once, the first time', () => {
-  const node = new Node({});
-  node.pass(3);
+it('restarts a container immediately after its first exit', () => {
+  const node = new TestNode({});
+  node.advance(3);
   node.runtime.exit(node.pod.metadata.uid, 'app', 1);
-  expect(node.pass(1)).toEqual(['app has exited with code 1.', 'app starts again (restart 1).']);
+  expect(node.advance(1)).toEqual(['app has exited with code 1.', 'app starts again (restart 1).']);
 });
 
-it('a Pod that is never restarted goes on when its image changes', () => {
-  const node = new Node({ restartPolicy: 'Never' });
-  node.pass(3);
+it('keeps a Pod with restartPolicy Never running when its image changes', () => {
+  const node = new TestNode({ restartPolicy: 'Never' });
+  node.advance(3);
   const { podStatus } = node.runtime;
-  // As with real containers, a start takes a moment.
+  // Make a start take a moment, as it does with real containers.
   vi.spyOn(node.runtime, 'podStatus').mockImplementation((uid) => {
     const { sandboxes, containers } = podStatus.call(node.runtime, uid);
-    const isYoung = (createdAt: number) => createdAt === node.cluster.clock.now();
-    const seen = containers.map((each) =>
-      isYoung(each.createdAt) ? { ...each, state: 'Created' as const } : each,
+    const isJustCreated = (createdAt: number) => createdAt === node.cluster.clock.now();
+    const delayed = containers.map((each) =>
+      isJustCreated(each.createdAt) ? { ...each, state: 'Created' as const } : each,
     );
-    return { sandboxes, containers: seen };
+    return { sandboxes, containers: delayed };
   });
   const changed = { ...node.pod.spec, containers: [{ name: 'app', image: 'nginx:2' }] };
   node.cluster.server.update('pods', { ...node.pod, spec: changed });
-  const phases = [1, 2, 3].map(() => node.pass(1) && node.pod.status?.phase);
-  expect([phases, node.runs]).toEqual([['Running', 'Running', 'Running'], ['app 1']]);
+  const phases = [1, 2, 3].map(() => node.advance(1) && node.pod.status?.phase);
+  expect([phases, node.runningContainers]).toEqual([['Running', 'Running', 'Running'], ['app 1']]);
 });
 
-it('a kubelet that was restarted leaves alone what runs', () => {
-  const node = new Node({});
-  node.pass(3);
-  node.start();
-  expect(node.pass(5)).toEqual([]);
-  expect(node.runs).toEqual(['app 0']);
+it('leaves running containers alone after a kubelet restart', () => {
+  const node = new TestNode({});
+  node.advance(3);
+  node.startKubelet();
+  expect(node.advance(5)).toEqual([]);
+  expect(node.runningContainers).toEqual(['app 0']);
 });

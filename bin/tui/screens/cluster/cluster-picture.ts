@@ -1,4 +1,4 @@
-import { drawCluster, tellCluster } from '../../../../exercises/simulation/index.ts';
+import { drawCluster, narrateCluster } from '../../../../exercises/simulation/index.ts';
 import {
   fillBlock,
   fillLine,
@@ -122,7 +122,7 @@ function drawLive(state: ClusterState, columns: number, rows: number): Line[] {
 function tellLive(state: ClusterState, columns: number): Line[] {
   if (!state.view || state.pane !== 'machines') return [];
   const { nodes, waiting } = livePicture(state.view, state);
-  return tellCluster({ parts: [], nodes, waiting }).flatMap((text) =>
+  return narrateCluster({ parts: [], nodes, waiting }).flatMap((text) =>
     wrapLine([span(text)], columns),
   );
 }

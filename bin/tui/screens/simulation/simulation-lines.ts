@@ -1,4 +1,4 @@
-import { tellCluster } from '../../../../exercises/simulation/index.ts';
+import { narrateCluster } from '../../../../exercises/simulation/index.ts';
 import {
   fillLine,
   indentLines,
@@ -68,7 +68,7 @@ function presentLines(state: SimulationState, columns: number, numbered: boolean
 function toldNodes(state: SimulationState): string[] {
   const cluster = momentNow(state)?.cluster;
   if (!cluster || cluster.isBrief) return [];
-  return tellCluster({ parts: [], nodes: cluster.nodes, waiting: cluster.waiting });
+  return narrateCluster({ parts: [], nodes: cluster.nodes, waiting: cluster.waiting });
 }
 
 /** The sentences of one moment behind its number; a reader hears each sentence with a number of its own. */

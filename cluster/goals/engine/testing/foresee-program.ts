@@ -1,10 +1,10 @@
 // What the program of a container would do, as far as its image and its command line tell it.
 import { posix } from 'node:path';
 import { type Container, parseQuantity } from 'course/kit';
-import type { MachineOrder } from '../../../../exercises/small-cluster/node/machine.ts';
+import type { MachineCommand } from '../../../../exercises/small-cluster/node/machine.ts';
 import { findImage } from '../../../runtime/images/find-image.ts';
 
-export type Start = Extract<MachineOrder, { do: 'start-container' }>;
+export type Start = Extract<MachineCommand, { do: 'start-container' }>;
 
 /** How a container ends by itself. */
 export interface Ending {

@@ -1,12 +1,12 @@
 import type { Clock, Container, Probe } from 'course/kit';
 import type {
-  MachineNews,
-  MachineOrder,
+  MachineCommand,
+  MachineEvent,
 } from '../../../../exercises/small-cluster/node/machine.ts';
 import type { InsideAnswer, InsideRequest } from '../goal-cluster.ts';
 import { type Ending, foreseeEnding, foreseeLog, hasPage, type Start } from './foresee-program.ts';
 
-type Question = Extract<MachineOrder, { do: 'probe' }>;
+type Question = Extract<MachineCommand, { do: 'probe' }>;
 
 /** The images that there are, with the port on which they listen. */
 const images: Readonly<Record<string, number>> = {
@@ -25,7 +25,7 @@ export class VillageMachine {
   readonly #started: Start[] = [];
   readonly #addresses = new Map<string, string>();
   readonly #endings = new Map<string, Ending & { readonly at: number }>();
-  #news: MachineNews[] = [];
+  #news: MachineEvent[] = [];
   /** What each container uses. Without it, an autoscaler gets no numbers. */
   readonly memoryBytes = 2 ** 20;
 
@@ -35,11 +35,11 @@ export class VillageMachine {
     return [...this.#running.keys()];
   }
 
-  carryOut(orders: readonly MachineOrder[]): void {
+  carryOut(orders: readonly MachineCommand[]): void {
     for (const order of orders) this.#news.push(...this.#carryOut(order, this.clock.now()));
   }
 
-  takeEvents(): MachineNews[] {
+  takeEvents(): MachineEvent[] {
     for (const [id, ending] of this.#endings)
       if (ending.at <= this.clock.now()) this.#end(id, ending);
     const news = this.#news;
@@ -91,7 +91,7 @@ export class VillageMachine {
       this.#news.push({ news: 'ended', id, at: this.clock.now(), ...ending });
   }
 
-  #carryOut(order: MachineOrder, at: number): MachineNews[] {
+  #carryOut(order: MachineCommand, at: number): MachineEvent[] {
     switch (order.do) {
       case 'run-sandbox':
         this.#addresses.set(order.sandbox, order.ip);
@@ -108,7 +108,7 @@ export class VillageMachine {
     }
   }
 
-  #start(order: Start, at: number): MachineNews {
+  #start(order: Start, at: number): MachineEvent {
     const { id, container } = order;
     const [name = ''] = (container.image ?? '').split(':');
     if (!(name in images)) return { news: 'no-image', id, at, message: `no image ${name}` };
@@ -120,7 +120,7 @@ export class VillageMachine {
     return { news: 'started', id, at };
   }
 
-  #answer({ question, container, probe }: Question): MachineNews {
+  #answer({ question, container, probe }: Question): MachineEvent {
     const message = this.#findFailure(this.#running.get(container), probe);
     return { news: 'answered', question, result: message ? 'failure' : 'success', message };
   }

@@ -13,7 +13,7 @@ export function logRegistry(
   const follow = <T>(verb: WriteVerb, object: Unstructured, carryOut: () => T) => {
     const name = object.metadata?.name;
     const namespace = type.namespaced ? object.metadata?.namespace : '';
-    return log.follow(by, { verb, resource, namespace, name, body: object }, carryOut);
+    return log.record(by, { verb, resource, namespace, name, body: object }, carryOut);
   };
   return {
     get: (...args) => registry.get(...args),

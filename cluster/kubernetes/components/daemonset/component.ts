@@ -1,5 +1,5 @@
 import { keyOf } from 'course/kit';
-import { follow, followOwners, tellPod } from '#small-cluster';
+import { follow, followOwners, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { DaemonSetController } from './daemonset-controller.ts';
@@ -18,7 +18,7 @@ export const component = defineController({
     allow([...read, 'create', 'delete', 'patch'], '', 'pods'),
     allow(read, '', 'nodes'),
   ),
-  tells: { pods: tellPod },
+  tells: { pods: summarizePodWrite },
   start({ parts, client, clock, events, queue, informer }) {
     const sets = informer('daemonsets');
     followOwners(queue, 'DaemonSet', sets, informer('pods'));

@@ -1,5 +1,11 @@
 import { controllerOf, keyOf, splitKey } from 'course/kit';
-import { claim, follow, isMeant, tellDeployment, tellReplicaSet } from '#small-cluster';
+import {
+  claim,
+  follow,
+  isMeant,
+  summarizeDeploymentWrite,
+  summarizeReplicaSetWrite,
+} from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 
@@ -14,7 +20,7 @@ export const component = defineController({
     allow(['update'], 'apps', 'deployments/status'),
     allow([...read, 'create', 'delete', 'patch', 'update'], 'apps', 'replicasets'),
   ),
-  tells: { deployments: tellDeployment, replicasets: tellReplicaSet },
+  tells: { deployments: summarizeDeploymentWrite, replicasets: summarizeReplicaSetWrite },
   start({ parts, informer, ...given }) {
     const [deployments, sets] = [informer('deployments'), informer('replicasets')];
     const { DeploymentController } = parts['controllers/deployment-rollout'];

@@ -1,10 +1,10 @@
 import type { EndpointSlice } from 'course/kit';
-import type { Remark, Write } from '#small-cluster';
+import type { Write, WriteSummary } from '#small-cluster';
 import { shortName } from '#small-cluster';
 import { listNames } from '../../../../text/words.ts';
 
 /** What is worth telling of a write of an EndpointSlice: who is ready in it now, and who no longer is. */
-export function tellSlice({ before, after }: Write): Remark | undefined {
+export function tellSlice({ before, after }: Write): WriteSummary | undefined {
   const [old, slice] = [before as EndpointSlice | undefined, after as EndpointSlice | undefined];
   const label = `${old ? (slice ? 'update' : 'delete') : 'create'} slices`;
   const subject = slice?.metadata?.name ?? old?.metadata?.name ?? '';

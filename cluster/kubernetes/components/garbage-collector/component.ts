@@ -1,5 +1,5 @@
 import { apiResources, type Informer, type ResourceName } from 'course/kit';
-import { tellPod, tellReplicaSet } from '#small-cluster';
+import { summarizePodWrite, summarizeReplicaSetWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole } from '../roles.ts';
 
@@ -15,7 +15,7 @@ export const component = defineController({
     'generic-garbage-collector',
     allow(['delete', 'get', 'list', 'patch', 'update', 'watch'], '*', '*'),
   ),
-  tells: { pods: tellPod, replicasets: tellReplicaSet },
+  tells: { pods: summarizePodWrite, replicasets: summarizeReplicaSetWrite },
   start({ parts, client, queue, informer, discovery: defined }) {
     const { GarbageCollector } = parts['controllers/garbage-collector'];
     const open = (name: ResourceName) => [name, informer(name) as unknown as Informer] as const;

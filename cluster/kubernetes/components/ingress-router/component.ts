@@ -1,5 +1,5 @@
 import { type Ingress, keyOf } from 'course/kit';
-import type { Remark, Write } from '#small-cluster';
+import type { Write, WriteSummary } from '#small-cluster';
 import { follow } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
@@ -55,7 +55,7 @@ export const component = defineController({
   },
 });
 
-function tellIngress({ key: subject, after }: Write): Remark | undefined {
+function tellIngress({ key: subject, after }: Write): WriteSummary | undefined {
   const places = (after as Ingress | undefined)?.status?.loadBalancer?.ingress ?? [];
   const one =
     places.length > 0 ? 'starts routing requests for the Ingress %' : 'stops serving the Ingress %';

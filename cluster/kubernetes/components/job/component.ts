@@ -1,5 +1,5 @@
 import { JobControl } from 'course/kit';
-import { claim, follow, followOwners, isMeant, tellPod } from '#small-cluster';
+import { claim, follow, followOwners, isMeant, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { applyFailurePolicy } from './apply-failure-policy.ts';
@@ -24,7 +24,7 @@ export const component = defineController({
     allow(['update'], 'batch', 'jobs/status'),
     allow([...read, 'create', 'delete', 'patch'], '', 'pods'),
   ),
-  tells: { jobs: tellJob, pods: tellPod },
+  tells: { jobs: tellJob, pods: summarizePodWrite },
   start({ parts, client, clock, events, queue, informer }) {
     const [jobs, pods] = [informer('jobs'), informer('pods')];
     const server = new LeavingPods(client);

@@ -1,8 +1,8 @@
 import type { Job } from 'course/kit';
-import type { Remark, Write } from '#small-cluster';
+import type { Write, WriteSummary } from '#small-cluster';
 
 /** What is worth telling of a write of a Job: how many Pods are counted, and its end. */
-export function tellJob({ before, after }: Write): Remark | undefined {
+export function tellJob({ before, after }: Write): WriteSummary | undefined {
   const [old, job] = [before as Job | undefined, after as Job | undefined];
   const subject = job?.metadata?.name ?? '';
   const label = 'status jobs';

@@ -1,4 +1,4 @@
-import { tellNode, tellPod } from '#small-cluster';
+import { summarizeNodeWrite, summarizePodWrite } from '#small-cluster';
 import type { ComponentFacts } from '../../component.ts';
 import { allow, groupSubject, read } from '../roles.ts';
 import { tellLease } from './tell-lease.ts';
@@ -35,5 +35,5 @@ export const component: ComponentFacts = {
       allow([...read, 'create', 'update'], 'coordination.k8s.io', 'leases'),
     ],
   },
-  tells: { leases: tellLease, nodes: tellNode, pods: tellPod },
+  tells: { leases: tellLease, nodes: summarizeNodeWrite, pods: summarizePodWrite },
 };

@@ -1,6 +1,6 @@
 import type { Clock, Pod, Stored } from 'course/kit';
 import type { ContainerPreparer, ContainerRuntime } from '#small-cluster';
-import { type Provisions, withAddresses } from '#small-cluster';
+import { type NodeOptions, withAddresses } from '#small-cluster';
 import { accountVolume } from '../../apiserver/admission/accounts/mount-account.ts';
 
 /** A real kubelet takes up to a minute. */
@@ -9,7 +9,7 @@ const everyMs = 5000;
 /** Gives containers that run what has changed in their ConfigMaps and Secrets, and in the labels of their Pod. */
 export class FileRefresher {
   readonly #runtime: ContainerRuntime;
-  readonly #provisions: Provisions & { readonly outfitter: ContainerPreparer };
+  readonly #provisions: NodeOptions & { readonly preparer: ContainerPreparer };
   readonly #clock: Clock;
   /** What each run has been given, as text. */
   readonly #given = new Map<string, string>();
@@ -17,7 +17,7 @@ export class FileRefresher {
 
   constructor(
     runtime: ContainerRuntime,
-    provisions: Provisions & { readonly outfitter: ContainerPreparer },
+    provisions: NodeOptions & { readonly preparer: ContainerPreparer },
     clock: Clock,
   ) {
     this.#runtime = runtime;
@@ -47,7 +47,7 @@ export class FileRefresher {
     const { containers = [], initContainers = [] } = pod.spec ?? {};
     const container = [...containers, ...initContainers].find((each) => each.name === name);
     if (!container) return;
-    const given = this.#provisions.outfitter.refill(pod, container);
+    const given = this.#provisions.preparer.refill(pod, container);
     const text = JSON.stringify(given);
     if (given.folders?.length && this.#given.get(id) !== text)
       this.#runtime.refreshFiles?.(id, given);

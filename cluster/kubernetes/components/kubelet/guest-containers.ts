@@ -4,7 +4,7 @@ import {
   containerStatus,
   explainRefusal,
   MissingSource,
-  type Provisions,
+  type NodeOptions,
   withAddresses,
 } from '#small-cluster';
 
@@ -14,14 +14,14 @@ import {
  */
 export class GuestContainers {
   readonly #runtime: ContainerRuntime;
-  readonly #provisions: Provisions & { readonly outfitter: ContainerPreparer };
+  readonly #provisions: NodeOptions & { readonly preparer: ContainerPreparer };
 
   /** Their runs, by Pod and name: one without an image leaves no other trace. */
   readonly #started = new Map<string, string>();
 
   constructor(
     runtime: ContainerRuntime,
-    provisions: Provisions & { readonly outfitter: ContainerPreparer },
+    provisions: NodeOptions & { readonly preparer: ContainerPreparer },
   ) {
     this.#runtime = runtime;
     this.#provisions = provisions;
@@ -34,7 +34,7 @@ export class GuestContainers {
     const known = status.ephemeralContainerStatuses ?? [];
     if (status.phase === 'Running' && pod.metadata.deletionTimestamp === undefined)
       for (const guest of guests) if (!this.#isStarted(pod, guest, known)) this.#start(pod, guest);
-    const containers = this.#runtime.guests?.(pod.metadata.uid) ?? [];
+    const containers = this.#runtime.ephemeralContainers?.(pod.metadata.uid) ?? [];
     const tell = (guest: Container) => {
       const seen = { sandboxes: [], containers };
       return containerStatus(pod, guest, seen, this.#findObstacle(pod, guest, known));
@@ -44,7 +44,7 @@ export class GuestContainers {
 
   /** What keeps it from its image: the node before the start, or the machine after it. */
   #findObstacle(pod: Stored<Pod>, guest: Container, known: readonly ContainerStatus[]) {
-    const message = this.#runtime.refusal?.(this.#started.get(keyOfGuest(pod, guest)) ?? '');
+    const message = this.#runtime.startFailure?.(this.#started.get(keyOfGuest(pod, guest)) ?? '');
     if (message !== undefined) return { reason: 'ErrImagePull', message, until: 0 } as const;
     const reason = !this.#isStarted(pod, guest, known) && this.#provisions.images?.refusal(guest);
     if (!reason) return undefined;
@@ -52,7 +52,7 @@ export class GuestContainers {
   }
 
   #isStarted({ metadata }: Stored<Pod>, { name }: Container, known: readonly ContainerStatus[]) {
-    const runs = this.#runtime.guests?.(metadata.uid) ?? [];
+    const runs = this.#runtime.ephemeralContainers?.(metadata.uid) ?? [];
     return (
       this.#started.has(keyOfGuest({ metadata }, { name })) ||
       runs.some((run) => run.name === name) ||
@@ -65,7 +65,7 @@ export class GuestContainers {
     const [sandbox] = this.#runtime.podStatus(pod.metadata.uid).sandboxes;
     const placed = withAddresses(pod, sandbox?.ip, this.#provisions);
     try {
-      const { container, outfit } = this.#provisions.outfitter.dress(placed, guest);
+      const { container, outfit } = this.#provisions.preparer.dress(placed, guest);
       const { id } = this.#runtime.startContainer(pod, container, outfit);
       this.#started.set(keyOfGuest(pod, guest), id);
     } catch (error) {

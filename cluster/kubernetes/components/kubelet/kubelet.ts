@@ -1,6 +1,6 @@
 import type { Client, Clock, Container, EventRecorder, Pod, Stored } from 'course/kit';
-import type { ContainerRuntime, PodEvent, Provisions, Sources } from '#small-cluster';
-import { ContainerPreparer, type ProbeAnswers, postReports, SmallKubelet } from '#small-cluster';
+import type { ContainerRuntime, NodeOptions, PodEvent, Sources } from '#small-cluster';
+import { ContainerPreparer, type ProbeRunner, postReports, SmallKubelet } from '#small-cluster';
 import type { Component } from '../../component.ts';
 import type { Caches } from '../../manager/caches.ts';
 import { ImageManager } from '../../node/images/image-manager.ts';
@@ -33,7 +33,7 @@ export interface KubeletSurroundings {
   readonly clock: Clock;
   readonly events: EventRecorder;
   readonly runtime: ContainerRuntime;
-  readonly answers: ProbeAnswers;
+  readonly answers: ProbeRunner;
   readonly machine: () => MachineFacts;
   /** For real containers: what they are given. Then the node also refuses Pods for which it has no room. */
   readonly sources?: Sources;
@@ -68,13 +68,13 @@ export class Kubelet implements Component {
     };
     this.#images =
       given.books && new ImageManager(parts['kubelet/image-store'], given.books, clock);
-    const provisions: Provisions = {
+    const provisions: NodeOptions = {
       ...(given.sources && provide(given.sources, machine())),
       ...(this.#images && { images: this.#images }),
     };
-    const { outfitter } = provisions;
-    this.#refresher = outfitter && new FileRefresher(runtime, { ...provisions, outfitter }, clock);
-    this.#guests = outfitter && new GuestContainers(runtime, { ...provisions, outfitter });
+    const { preparer } = provisions;
+    this.#refresher = preparer && new FileRefresher(runtime, { ...provisions, preparer }, clock);
+    this.#guests = preparer && new GuestContainers(runtime, { ...provisions, preparer });
     this.#pods = new SmallKubelet(own, clock, runtime, answers, provisions);
     this.#heartbeat = new parts['kubelet/node-registration-heartbeat'].NodeHeartbeat({
       client,
@@ -101,7 +101,7 @@ export class Kubelet implements Component {
     for (const { pod, events } of reports)
       this.#tellEvents(
         pod,
-        events.flatMap(({ shown }) => shown),
+        events.flatMap(({ apiEvents }) => apiEvents),
       );
     const told = reports.map((report) => ({
       ...report,
@@ -137,8 +137,8 @@ export class Kubelet implements Component {
   }
 }
 
-function provide(sources: Sources, { addresses, capacity }: MachineFacts): Provisions {
+function provide(sources: Sources, { addresses, capacity }: MachineFacts): NodeOptions {
   const hostIP = addresses.find(({ type }) => type === 'InternalIP')?.address;
-  const outfitter = new ContainerPreparer(sources);
-  return { outfitter, allocatable: capacity, ...(hostIP !== undefined && { hostIP }) };
+  const preparer = new ContainerPreparer(sources);
+  return { preparer, allocatable: capacity, ...(hostIP !== undefined && { hostIP }) };
 }

@@ -1,7 +1,7 @@
-import type { Remark, Write } from '#small-cluster';
+import type { Write, WriteSummary } from '#small-cluster';
 
 /** A Lease is renewed every 10 seconds: only its beginning is told. */
-export function tellLease({ key, before }: Write): Remark | undefined {
+export function tellLease({ key, before }: Write): WriteSummary | undefined {
   if (before) return undefined;
   const subject = key.split('/').at(-1)!;
   return {

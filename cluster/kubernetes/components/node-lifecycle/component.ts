@@ -1,4 +1,4 @@
-import { tellNode, tellPod } from '#small-cluster';
+import { summarizeNodeWrite, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 
@@ -13,7 +13,7 @@ export const component = defineController({
     allow([...read, 'delete'], '', 'pods'),
     allow(['patch', 'update'], '', 'nodes/status', 'pods/status'),
   ),
-  tells: { nodes: tellNode, pods: tellPod },
+  tells: { nodes: summarizeNodeWrite, pods: summarizePodWrite },
   start({ parts, client, queue, clock, informer }) {
     const controller = new parts['controllers/node-lifecycle'].NodeLifecycleController({
       client,

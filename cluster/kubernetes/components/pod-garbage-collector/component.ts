@@ -1,5 +1,5 @@
 import { keyOf } from 'course/kit';
-import { follow, tellPod } from '#small-cluster';
+import { follow, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { isOutOfService, LostPods, unscheduledKey } from './lost-pods.ts';
@@ -14,7 +14,7 @@ export const component = defineController({
     allow(['update'], '', 'pods/status'),
     allow(read, '', 'nodes'),
   ),
-  tells: { pods: tellPod },
+  tells: { pods: summarizePodWrite },
   start({ client, clock, queue, informer }) {
     const [nodes, pods] = [informer('nodes'), informer('pods')];
     follow(nodes, (node) => queue.add(keyOf(node)));

@@ -1,4 +1,4 @@
-import { tellPod } from '#small-cluster';
+import { summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 
@@ -13,7 +13,7 @@ export const component = defineController({
     allow(['update'], 'apps', 'replicasets/status'),
     allow([...read, 'create', 'delete', 'patch'], '', 'pods'),
   ),
-  tells: { pods: tellPod },
+  tells: { pods: summarizePodWrite },
   start({ parts, informer, expectations, ...given }) {
     const controller = new parts['controllers/replicaset'].ReplicaSetController({
       ...given,

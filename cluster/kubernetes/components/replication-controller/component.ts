@@ -1,4 +1,4 @@
-import { followOwners, tellPod } from '#small-cluster';
+import { followOwners, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { ReplicationManager } from './replication-manager.ts';
@@ -14,7 +14,7 @@ export const component = defineController({
     allow(['update'], '', 'replicationcontrollers/status'),
     allow([...read, 'create', 'delete', 'patch'], '', 'pods'),
   ),
-  tells: { pods: tellPod },
+  tells: { pods: summarizePodWrite },
   start({ client, clock, events, queue, informer }) {
     followOwners(
       queue,

@@ -1,4 +1,4 @@
-import { tellPod } from '#small-cluster';
+import { summarizePodWrite } from '#small-cluster';
 import type { ComponentFacts } from '../../component.ts';
 import { allow, read, userSubject } from '../roles.ts';
 
@@ -26,5 +26,5 @@ export const component: ComponentFacts = {
       allow(['get'], 'storage.k8s.io', 'storageclasses'),
     ],
   },
-  tells: { pods: tellPod },
+  tells: { pods: summarizePodWrite },
 };

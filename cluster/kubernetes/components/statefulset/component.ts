@@ -1,5 +1,5 @@
 import { keyOf, splitKey } from 'course/kit';
-import { findObject, StatefulSetController, tellPod } from '#small-cluster';
+import { findObject, StatefulSetController, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { adoptRevisions } from '../adopt-revisions.ts';
 import { allow, controllerRole, read } from '../roles.ts';
@@ -18,7 +18,7 @@ export const component = defineController({
     allow([...read, 'create', 'delete', 'patch', 'update'], '', 'pods'),
     allow(['create', 'get'], '', 'persistentvolumeclaims'),
   ),
-  tells: { pods: tellPod },
+  tells: { pods: summarizePodWrite },
   start({ parts, client, clock, events, queue, informer }) {
     const statefulSets = informer('statefulsets');
     informer('persistentvolumeclaims').addEventHandler({

@@ -1,4 +1,4 @@
-import { tellPod } from '#small-cluster';
+import { summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 
@@ -14,7 +14,7 @@ export const component = defineController({
     allow([...read, 'delete'], '', 'pods'),
     allow(['patch', 'update'], '', 'pods/status'),
   ),
-  tells: { pods: tellPod },
+  tells: { pods: summarizePodWrite },
   start({ parts, client, queue, clock, informer }) {
     const controller = new parts['controllers/node-lifecycle'].TaintEvictionController({
       client,

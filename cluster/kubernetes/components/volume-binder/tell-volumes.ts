@@ -1,8 +1,8 @@
 import type { PersistentVolume, PersistentVolumeClaim } from 'course/kit';
-import type { Remark, Write } from '#small-cluster';
+import type { Write, WriteSummary } from '#small-cluster';
 
 /** What is worth telling of a write of a PersistentVolume. */
-export function tellVolume({ key: subject, before, after }: Write): Remark | undefined {
+export function tellVolume({ key: subject, before, after }: Write): WriteSummary | undefined {
   const [old, volume] = [
     before as PersistentVolume | undefined,
     after as PersistentVolume | undefined,
@@ -26,7 +26,7 @@ export function tellVolume({ key: subject, before, after }: Write): Remark | und
 }
 
 /** What is worth telling of a write of a PersistentVolumeClaim. */
-export function tellClaim({ before, after }: Write): Remark | undefined {
+export function tellClaim({ before, after }: Write): WriteSummary | undefined {
   const [old, claim] = [
     before as PersistentVolumeClaim | undefined,
     after as PersistentVolumeClaim | undefined,

@@ -1,7 +1,7 @@
 import type { Clock } from 'course/kit';
-import type { MachineNews, MachineOrder } from '#small-cluster';
+import type { MachineCommand, MachineEvent } from '#small-cluster';
 
-type Order<Do extends MachineOrder['do']> = Extract<MachineOrder, { do: Do }>;
+type Order<Do extends MachineCommand['do']> = Extract<MachineCommand, { do: Do }>;
 
 /**
  * A machine that runs no processes. It completes pending commands the next time it's polled for
@@ -9,7 +9,7 @@ type Order<Do extends MachineOrder['do']> = Extract<MachineOrder, { do: Do }>;
  */
 export class FakeMachine {
   readonly images = new Set(['web']);
-  readonly orders: MachineOrder[] = [];
+  readonly orders: MachineCommand[] = [];
   /** What containers say to probes; '' is a success. */
   probeFailure = '';
   /** While it is true, nothing that was ordered is done. */
@@ -18,18 +18,18 @@ export class FakeMachine {
   memoryBytes = 0;
   readonly #clock: Clock;
   readonly #running = new Set<string>();
-  #waiting: MachineOrder[] = [];
+  #waiting: MachineCommand[] = [];
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  carryOut(orders: readonly MachineOrder[]): void {
+  carryOut(orders: readonly MachineCommand[]): void {
     this.orders.push(...orders);
     this.#waiting.push(...orders);
   }
 
-  takeEvents(): MachineNews[] {
+  takeEvents(): MachineEvent[] {
     if (this.isStalled) return [];
     const orders = this.#waiting;
     this.#waiting = [];
@@ -42,22 +42,22 @@ export class FakeMachine {
   }
 
   /** The orders of one kind that were given so far. */
-  ordered<Do extends MachineOrder['do']>(what: Do): Order<Do>[] {
+  ordered<Do extends MachineCommand['do']>(what: Do): Order<Do>[] {
     return this.orders.filter((order): order is Order<Do> => order.do === what);
   }
 
   /** A container ends by itself. */
-  end(id: string, exitCode: number): MachineNews {
+  end(id: string, exitCode: number): MachineEvent {
     this.#running.delete(id);
     const reason = exitCode === 0 ? 'Completed' : 'Error';
     return { news: 'ended', id, at: this.#clock.now(), exitCode, reason };
   }
 
-  crash(id: string): MachineNews {
+  crash(id: string): MachineEvent {
     return this.end(id, 1);
   }
 
-  #carryOut(order: MachineOrder): MachineNews[] {
+  #carryOut(order: MachineCommand): MachineEvent[] {
     const at = this.#clock.now();
     if (order.do === 'start-container') {
       const { id, container } = order;

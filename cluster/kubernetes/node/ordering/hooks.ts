@@ -1,4 +1,4 @@
-import type { MachineOrder } from '#small-cluster';
+import type { MachineCommand } from '#small-cluster';
 import type { Run, RunningHook } from './pod-record.ts';
 
 /** Whoever has a preStop hook has at least so long to end after it. Upstream: kuberuntime_container.go, killContainer. */
@@ -9,7 +9,7 @@ const longestStartSeconds = 3600;
 /** A hook that begins, and what the machine has to do for it; nothing for one that only waits. */
 export interface BegunHook {
   readonly hook: RunningHook;
-  readonly order?: MachineOrder;
+  readonly order?: MachineCommand;
 }
 
 /** Begins a hook, if the container has one of this type. `seconds`: how long it can take at most. */

@@ -54,9 +54,9 @@ it('a container without an image never was there, and the runtime tells why', ()
   const message = 'there are busybox and web';
   runtime.hear([{ news: 'no-image', id: run.id, at: 2000, message }]);
   expect(runtime.podStatus('web').containers).toEqual([]);
-  expect(runtime.refusal(run.id)).toBe(message);
+  expect(runtime.startFailure(run.id)).toBe(message);
   expect(runtime.startContainer(web, app).restartCount).toBe(0);
-  expect(runtime.refusal(run.id)).toBeUndefined();
+  expect(runtime.startFailure(run.id)).toBeUndefined();
 });
 
 it('a container is told to end once, and again only to hurry', () => {

@@ -12,10 +12,10 @@ import {
 import type {
   ContainerFiles,
   ContainerRuntime,
-  MachineNews,
-  MachineOrder,
+  DetailedPodStatus,
+  MachineCommand,
+  MachineEvent,
   Mounts,
-  SeenPod,
 } from '#small-cluster';
 import { NotAnsweredYet, type ProbeAnswer } from '#small-cluster';
 import { nextAddress } from './address-pool.ts';
@@ -55,7 +55,7 @@ export class OrderingRuntime implements ContainerRuntime {
   readonly #settings: OrderingRuntimeSettings;
   readonly #books: RuntimeState;
   readonly #questions = new ProbeQuestions();
-  #orders: MachineOrder[] = [];
+  #orders: MachineCommand[] = [];
 
   constructor(settings: OrderingRuntimeSettings) {
     this.#settings = settings;
@@ -68,7 +68,7 @@ export class OrderingRuntime implements ContainerRuntime {
   }
 
   /** What the machine has to do, in this order. Each order is given once. */
-  takeOrders(): MachineOrder[] {
+  takeOrders(): MachineCommand[] {
     this.#endLateHooks();
     const orders = this.#orders;
     this.#orders = [];
@@ -76,7 +76,7 @@ export class OrderingRuntime implements ContainerRuntime {
   }
 
   /** What the machine has done, and what happened to it. The same news twice change nothing. */
-  hear(news: readonly MachineNews[]): void {
+  hear(news: readonly MachineEvent[]): void {
     for (const each of news)
       if (each.news !== 'answered') this.#hearOfRun(each);
       else if (!this.#hearOfHook(each)) this.#questions.hear(each);
@@ -97,12 +97,12 @@ export class OrderingRuntime implements ContainerRuntime {
     return this.#books.pods.map(({ pod }) => pod.uid);
   }
 
-  podStatus(uid: string): SeenPod {
+  podStatus(uid: string): DetailedPodStatus {
     const { sandboxes = [], runs = [] } = this.#books.find(uid) ?? {};
     return { sandboxes, containers: runs.filter(({ isGuest }) => !isGuest) };
   }
 
-  guests(uid: string): SeenPod['containers'] {
+  ephemeralContainers(uid: string): DetailedPodStatus['containers'] {
     return this.#books.find(uid)?.runs.filter(({ isGuest }) => isGuest) ?? [];
   }
 
@@ -162,7 +162,7 @@ export class OrderingRuntime implements ContainerRuntime {
     this.#orders.push({ do: 'refresh-files', id, ...files });
   }
 
-  refusal(id: string): string | undefined {
+  startFailure(id: string): string | undefined {
     const refusals = this.#books.pods.flatMap((room) => Object.values(room.refusals));
     return refusals.find((each) => each.id === id)?.message;
   }
@@ -201,7 +201,7 @@ export class OrderingRuntime implements ContainerRuntime {
     return said.result === 'success' ? 'success' : { failure: said.message };
   };
 
-  #hearOfRun(news: Exclude<MachineNews, { news: 'answered' }>): void {
+  #hearOfRun(news: Exclude<MachineEvent, { news: 'answered' }>): void {
     const found = this.#books.findRun(({ id }) => id === news.id);
     if (!found || !isAlive(found.run)) return;
     const { record, run } = found;
@@ -227,7 +227,7 @@ export class OrderingRuntime implements ContainerRuntime {
   }
 
   /** False when the answer is not that of a hook. */
-  #hearOfHook({ question, result, message }: Extract<MachineNews, { news: 'answered' }>): boolean {
+  #hearOfHook({ question, result, message }: Extract<MachineEvent, { news: 'answered' }>): boolean {
     const run = this.#books.findRun(({ hook }) => hook?.question === question)?.run;
     if (run?.hook) this.#endHook(run, run.hook, result === 'success' ? undefined : message);
     return run !== undefined;

@@ -6,7 +6,12 @@ import type {
   RuntimeSandbox,
   Stored,
 } from 'course/kit';
-import { type HookType, type MachineNews, mountFailure, type PodIdentity } from '#small-cluster';
+import {
+  type HookType,
+  type MachineEvent,
+  mountFailurePrefix,
+  type PodIdentity,
+} from '#small-cluster';
 
 /** One run of a container, as the books have it. */
 export interface Run extends RuntimeContainer {
@@ -45,7 +50,7 @@ export interface PodRecord {
   readonly refusals: Readonly<Record<string, Refusal>>;
 }
 
-type End = Extract<MachineNews, { news: 'ended' }>;
+type End = Extract<MachineEvent, { news: 'ended' }>;
 
 /** Why a run never came to be. */
 export interface Refusal {
@@ -72,7 +77,7 @@ export function refuseRun(room: PodRecord, { id, name }: Run, message: string): 
 
 /** Whether a run never came to be because the machine could not mount a volume. */
 export function lacksVolume({ reason, message = '' }: End): boolean {
-  return reason === 'StartError' && message.startsWith(mountFailure);
+  return reason === 'StartError' && message.startsWith(mountFailurePrefix);
 }
 
 /** What changes about a run that has ended. */

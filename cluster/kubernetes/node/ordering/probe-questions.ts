@@ -1,8 +1,8 @@
 import type { Container, Probe, ProbeType } from 'course/kit';
-import type { MachineNews, MachineOrder } from '#small-cluster';
+import type { MachineCommand, MachineEvent } from '#small-cluster';
 
-type ProbeOrder = Extract<MachineOrder, { do: 'probe' }>;
-type ProbeNews = Extract<MachineNews, { news: 'answered' }>;
+type ProbeOrder = Extract<MachineCommand, { do: 'probe' }>;
+type ProbeNews = Extract<MachineEvent, { news: 'answered' }>;
 
 const probeOf = {
   startup: 'startupProbe',

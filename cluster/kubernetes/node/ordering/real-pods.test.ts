@@ -40,7 +40,7 @@ class Node {
       const reports = this.kubelet.work(this.cluster.server.list('pods').items);
       postReports(this.cluster.server, reports);
       this.machine.carryOut(this.runtime.takeOrders());
-      const shown = reports.flatMap(({ events }) => events.flatMap((event) => event.shown));
+      const shown = reports.flatMap(({ events }) => events.flatMap((event) => event.apiEvents));
       return shown.map(({ reason, message }) => `${reason}: ${message}`);
     }).flat();
   }

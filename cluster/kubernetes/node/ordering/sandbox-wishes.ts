@@ -1,8 +1,8 @@
 import type { Pod } from 'course/kit';
-import type { SandboxWishes } from '#small-cluster';
+import type { PodSandboxConfig } from '#small-cluster';
 
 /** What a Pod's spec says of its sandbox. */
-export function readWishes({ metadata, spec }: Pod): SandboxWishes {
+export function readWishes({ metadata, spec }: Pod): PodSandboxConfig {
   const { hostname, subdomain, hostAliases, dnsPolicy, dnsConfig, volumes = [] } = spec ?? {};
   return {
     hostname: cutHostname(hostname || metadata!.name!),

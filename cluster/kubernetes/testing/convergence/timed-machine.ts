@@ -1,5 +1,5 @@
 import type { Clock } from 'course/kit';
-import type { MachineNews, MachineOrder } from '#small-cluster';
+import type { MachineCommand, MachineEvent } from '#small-cluster';
 import { FakeMachine } from '../../node/ordering/fake-machine.ts';
 
 /**
@@ -18,11 +18,11 @@ export class TimedMachine extends FakeMachine {
     this.#clock = clock;
   }
 
-  override carryOut(orders: readonly MachineOrder[]): void {
+  override carryOut(orders: readonly MachineCommand[]): void {
     for (const order of orders) if (!this.#scheduleExit(order)) super.carryOut([order]);
   }
 
-  override takeEvents(): MachineNews[] {
+  override takeEvents(): MachineEvent[] {
     this.#measure();
     const news = super.takeEvents();
     if (this.isStalled) return news;
@@ -41,7 +41,7 @@ export class TimedMachine extends FakeMachine {
   }
 
   /** Returns true if the scheduled exit replaces the order. */
-  #scheduleExit(order: MachineOrder): boolean {
+  #scheduleExit(order: MachineCommand): boolean {
     const exitIn = (id: string, seconds: number, code?: number) =>
       this.#exits.set(id, {
         at: this.#clock.now() + seconds * 1000,

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, realpathSync, type Stats, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { type DiskDemand, mountFailure } from '#small-cluster';
+import { type HostPathRequirement, mountFailurePrefix } from '#small-cluster';
 
 /** What a `hostPath` can ask for: how messages call it, and whether it is there. */
 const kinds: Readonly<Record<string, readonly [called: string, is: (stats: Stats) => boolean]>> = {
@@ -21,7 +21,7 @@ const makers: Readonly<Record<string, (place: string) => void>> = {
  * Throws, with the words of a kubelet, unless the disk has at this place what the volume asks for.
  * Upstream: kubernetes pkg/volume/hostpath/host_path.go, checkTypeInternal.
  */
-export function checkDisk(disk: string, { volume, path, type }: DiskDemand): void {
+export function checkDisk(disk: string, { volume, path, type }: HostPathRequirement): void {
   const place = join(disk, 'host', path);
   const kind = kinds[type.replace('OrCreate', '')];
   if (!kind) return;
@@ -29,7 +29,7 @@ export function checkDisk(disk: string, { volume, path, type }: DiskDemand): voi
   const [called, is] = kind;
   if (existsSync(place) && is(statSync(place))) return;
   const why = `hostPath type check failed: ${path} is not a ${called}`;
-  throw new Error(`${mountFailure} for volume "${volume}" : ${why}`);
+  throw new Error(`${mountFailurePrefix} for volume "${volume}" : ${why}`);
 }
 
 /** A container can have put a link there that leads elsewhere. */

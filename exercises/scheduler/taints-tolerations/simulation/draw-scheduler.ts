@@ -7,7 +7,7 @@ import type { Workload } from './workload.ts';
 export interface ClusterView {
   readonly machines: readonly Machine[];
   readonly queue: readonly Workload[];
-  readonly aside: readonly Workload[];
+  readonly unschedulable: readonly Workload[];
   readonly weights: Readonly<Record<ScorerName, number>>;
   /** The Pod of the last scheduling attempt. `verdicts` and `chosen` hold the result. */
   readonly lastAttempt?: { readonly workload: Workload; readonly size: string };
@@ -33,7 +33,12 @@ export function drawScheduler(view: ClusterView): Line[] {
   canvas.put(1, 0, 'queue', 'dim');
   canvas.put(7, 0, truncate(formatNames(view.queue)));
   canvas.put(1, 1, 'aside', 'dim');
-  canvas.put(7, 1, truncate(formatNames(view.aside)), view.aside.length > 0 ? 'warn' : 'dim');
+  canvas.put(
+    7,
+    1,
+    truncate(formatNames(view.unschedulable)),
+    view.unschedulable.length > 0 ? 'warn' : 'dim',
+  );
   drawHeading(canvas, view);
   for (const [i, verdict] of view.verdicts.entries()) drawVerdictRow(canvas, 5 + i, verdict, view);
   canvas.put(1, 10, 'zone  node  cpu requested       memory requested   disk taints', 'dim');

@@ -26,7 +26,7 @@ const maxUnschedulable = 4;
 export class SchedulerWorld implements SimulationRun, ClusterView {
   readonly machines: readonly Machine[];
   readonly queue: Workload[] = [];
-  readonly aside: Workload[] = [];
+  readonly unschedulable: Workload[] = [];
   readonly weights: Record<ScorerName, number> = { taints: 3, affinity: 2, room: 1 };
   lastAttempt?: ClusterView['lastAttempt'];
   verdicts: readonly Verdict[] = [];
@@ -56,7 +56,7 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
     if (workload) this.schedule(workload);
     else
       this.narration.push(
-        `The queue is empty, with ${this.aside.length} set aside until something changes.`,
+        `The queue is empty, with ${this.unschedulable.length} set aside until something changes.`,
       );
     this.fillQueue();
   }
@@ -88,7 +88,7 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
   }
 
   private fillQueue(): void {
-    while (this.queue.length < targetQueueLength && this.aside.length < maxUnschedulable)
+    while (this.queue.length < targetQueueLength && this.unschedulable.length < maxUnschedulable)
       this.queue.push(randomWorkload(++this.created, this.random));
   }
 
@@ -121,7 +121,7 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
   private markUnschedulable(workload: Workload): void {
     delete this.chosen;
     workload.rejectedBy = new Set(this.verdicts.map(({ rejectedBy }) => rejectedBy!));
-    this.aside.push(workload);
+    this.unschedulable.push(workload);
     this.narration.push(
       `No node is feasible, so Pod ${workload.name} is set aside until something changes for ${[...workload.rejectedBy].join(' or ')}.`,
     );
@@ -194,9 +194,13 @@ export class SchedulerWorld implements SimulationRun, ClusterView {
 
   /** Requeues the Pods that this plugin rejected. */
   private requeueRejectedBy(plugin: PluginName): void {
-    const requeued = this.aside.filter(({ rejectedBy }) => rejectedBy.has(plugin));
+    const requeued = this.unschedulable.filter(({ rejectedBy }) => rejectedBy.has(plugin));
     if (requeued.length === 0) return;
-    this.aside.splice(0, Infinity, ...this.aside.filter((each) => !requeued.includes(each)));
+    this.unschedulable.splice(
+      0,
+      Infinity,
+      ...this.unschedulable.filter((each) => !requeued.includes(each)),
+    );
     this.queue.push(...requeued);
     const names = requeued.map(({ name }) => name).join(', ');
     this.narration.push(`That might help, so these Pods are requeued: ${names}.`);

@@ -2,9 +2,9 @@ import type { Container, Pod, VolumeMount } from 'course/kit';
 import type { Mounts } from '../container-runtime.ts';
 import {
   type ContainerFiles,
-  type DiskDemand,
+  type HostPathRequirement,
   type MountedFile,
-  mountFailure,
+  mountFailurePrefix,
 } from '../machine.ts';
 import { chooseUser } from './choose-user.ts';
 import { makeEnvironment } from './environment.ts';
@@ -36,7 +36,7 @@ export class ContainerPreparer {
         fillVolume(pod, volume, this.#sources);
       } catch (error) {
         if (!(error instanceof MissingSource)) throw error;
-        const what = `${mountFailure} for volume "${volume.name}"`;
+        const what = `${mountFailurePrefix} for volume "${volume.name}"`;
         throw new MissingSource(`${what} : ${error.message}`);
       }
   }
@@ -125,7 +125,7 @@ export class ContainerPreparer {
   }
 }
 
-function listDemands({ spec }: Pod, mounts: readonly VolumeMount[]): DiskDemand[] {
+function listDemands({ spec }: Pod, mounts: readonly VolumeMount[]): HostPathRequirement[] {
   return (spec?.volumes ?? []).flatMap(({ name: volume, hostPath }) => {
     const { path = '', type } = hostPath ?? {};
     return type && mounts.some(({ name }) => name === volume) ? [{ volume, path, type }] : [];

@@ -2,10 +2,10 @@ import type { Container, Pod, Stored } from 'course/kit';
 import type { ContainerRuntime } from '../container-runtime.ts';
 import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { PodActionsPart } from '../kubelet-parts.ts';
-import { mountFailure } from '../machine.ts';
+import { mountFailurePrefix } from '../machine.ts';
 import type { DressedContainer } from '../mounts-and-environment/container-preparer.ts';
 import { MissingSource } from '../mounts-and-environment/sources.ts';
-import { type Provisions, withAddresses } from '../provisions.ts';
+import { type NodeOptions, withAddresses } from '../provisions.ts';
 import { ImageBackOff } from './image-back-off.ts';
 import { explainRefusal } from './image-gate.ts';
 import type { Obstacle } from './obstacle.ts';
@@ -20,7 +20,7 @@ export class ContainerStarter {
   readonly #runtime: ContainerRuntime;
   readonly #backOff: InstanceType<PodActionsPart['CrashLoopBackOff']>;
   readonly #images = new ImageBackOff();
-  readonly #provisions: Provisions;
+  readonly #provisions: NodeOptions;
   /** Runs that are `Created`, by id. */
   #awaited = new Map<string, string>();
   /** What a volume lacked when it was last tried to fill. */
@@ -29,7 +29,7 @@ export class ContainerStarter {
   constructor(
     runtime: ContainerRuntime,
     backOff: InstanceType<PodActionsPart['CrashLoopBackOff']>,
-    provisions: Provisions,
+    provisions: NodeOptions,
   ) {
     this.#runtime = runtime;
     this.#backOff = backOff;
@@ -75,7 +75,7 @@ export class ContainerStarter {
   lacksVolume(pod: Pod, now: number, told: KubeletEvent[]): boolean {
     const before = this.#lack?.message;
     this.#lack = undefined;
-    const message = tryTo(() => this.#provisions.outfitter?.checkVolumes(pod));
+    const message = tryTo(() => this.#provisions.preparer?.checkVolumes(pod));
     if (message === undefined) return false;
     this.#lack = { message, until: now + lookAgainMs };
     if (message !== before) told.push(kubeletEvents.failedMount(message));
@@ -121,14 +121,14 @@ export class ContainerStarter {
     if (!reason) return undefined;
     const { message } = explainRefusal(reason, image);
     const obstacle = { reason, message, until: now + lookAgainMs };
-    return this.#hinder(name, obstacle, kubeletEvents.imageRefused(container, reason));
+    return this.#hinder(name, obstacle, kubeletEvents.imageFailed(container, reason));
   }
 
   #dress(pod: Stored<Pod>, container: Container): DressedContainer {
-    const { outfitter } = this.#provisions;
-    if (!outfitter) return { container, outfit: { files: [], shared: {} } };
+    const { preparer } = this.#provisions;
+    if (!preparer) return { container, outfit: { files: [], shared: {} } };
     const [sandbox] = this.#runtime.podStatus(pod.metadata.uid).sandboxes;
-    return outfitter.dress(withAddresses(pod, sandbox?.ip, this.#provisions), container);
+    return preparer.dress(withAddresses(pod, sandbox?.ip, this.#provisions), container);
   }
 
   /** The container waits. People are told of it once. */
@@ -147,9 +147,9 @@ export class ContainerStarter {
       return [kubeletEvents.created(container), kubeletEvents.cannotStart(name, run.message ?? '')];
     if (run)
       return [kubeletEvents.created(container), kubeletEvents.started(name, run.restartCount)];
-    const message = this.#runtime.refusal?.(id);
+    const message = this.#runtime.startFailure?.(id);
     if (message === undefined) return [];
-    if (message.startsWith(mountFailure)) return this.#awaitVolume(name, message, now);
+    if (message.startsWith(mountFailurePrefix)) return this.#awaitVolume(name, message, now);
     this.obstacles.set(name, this.#images.refuse(container, message, now));
     return [kubeletEvents.noImage(container, message)];
   }

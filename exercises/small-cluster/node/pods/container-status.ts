@@ -8,7 +8,7 @@ import {
   type Pod,
   type RuntimeContainer,
 } from 'course/kit';
-import type { SeenPod } from '../container-runtime.ts';
+import type { DetailedPodStatus } from '../container-runtime.ts';
 import type { Obstacle } from './obstacle.ts';
 
 /**
@@ -18,7 +18,7 @@ import type { Obstacle } from './obstacle.ts';
 export function containerStatus(
   pod: Pod,
   { name, image = '' }: Container,
-  { containers }: SeenPod,
+  { containers }: DetailedPodStatus,
   obstacle: Obstacle | undefined,
 ): ContainerStatus {
   // One that is on its way has no state of its own yet.
@@ -57,7 +57,9 @@ function running({ startedAt = 0 }: RuntimeContainer): ContainerState {
   return { running: { startedAt: formatTime(startedAt) } };
 }
 
-function terminated(run: SeenPod['containers'][number]): ContainerStateTerminated | undefined {
+function terminated(
+  run: DetailedPodStatus['containers'][number],
+): ContainerStateTerminated | undefined {
   if (run.state !== 'Exited') return undefined;
   const { id, startedAt = 0, finishedAt = 0, exitCode = 0, reason, message } = run;
   return {

@@ -6,20 +6,20 @@ import {
   type ProbeResults,
   type Stored,
 } from 'course/kit';
-import type { SeenPod } from '../container-runtime.ts';
+import type { DetailedPodStatus } from '../container-runtime.ts';
 import type { ProbesPart } from '../kubelet-parts.ts';
-import { type Provisions, withAddresses } from '../provisions.ts';
+import { type NodeOptions, withAddresses } from '../provisions.ts';
 import { containerStatus } from './container-status.ts';
 import type { Obstacle } from './obstacle.ts';
 
 /** What is known of a Pod's containers at one moment. */
 export interface Observation {
   readonly now: number;
-  readonly runtime: SeenPod;
+  readonly runtime: DetailedPodStatus;
   /** Why containers wait, by name. */
   readonly obstacles: ReadonlyMap<string, Obstacle>;
   readonly results: ProbeResults;
-  readonly provisions: Provisions;
+  readonly provisions: NodeOptions;
 }
 
 /** The Pod with its containers as they are now. Phase and conditions are still those of before. */

@@ -4,7 +4,7 @@ import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { KubeletParts, PodActionsPart } from '../kubelet-parts.ts';
 import { PodProbes } from '../probes/pod-probes.ts';
 import type { ProbeAnswer } from '../probes/probe-answer.ts';
-import type { Provisions } from '../provisions.ts';
+import type { NodeOptions } from '../provisions.ts';
 import { ContainerStarter } from './container-starter.ts';
 import { failLate, findDeadline, hasFailedLate } from './deadline.ts';
 import { observedPod } from './observed-pod.ts';
@@ -33,7 +33,7 @@ export class PodWorker {
   readonly #probes: PodProbes;
   readonly #starter: ContainerStarter;
   readonly #sync: PodSync;
-  readonly #provisions: Provisions;
+  readonly #provisions: NodeOptions;
   #pod: { readonly object: Pod; readonly text: string } | undefined;
   #seen = { pod: '', runtime: '' };
   #last: Round | undefined;
@@ -43,7 +43,7 @@ export class PodWorker {
     runtime: ContainerRuntime,
     parts: KubeletParts,
     backOff: InstanceType<PodActionsPart['CrashLoopBackOff']>,
-    provisions: Provisions,
+    provisions: NodeOptions,
   ) {
     this.#provisions = provisions;
     this.#runtime = runtime;

@@ -1,6 +1,6 @@
 import type { Node, Pod, Stored } from 'course/kit';
 import type { NodeLoad } from '#exercise/start/warm-up';
-import { readiness, SmallCluster } from '#small-cluster';
+import { getReadyStatus, SmallCluster } from '#small-cluster';
 
 /** Three nodes and their Pods, as the apiserver of a small cluster stores them. A Pod runs while its node is ready. */
 export class SmallNodes {
@@ -18,7 +18,7 @@ export class SmallNodes {
     return this.#server.list('nodes').items.map((node) => {
       const { name } = node.metadata;
       const own = pods.filter(({ spec }) => spec?.nodeName === name);
-      return { name, pods: own.length, ready: readiness(node) === 'True' };
+      return { name, pods: own.length, ready: getReadyStatus(node) === 'True' };
     });
   }
 
