@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import type { ClusterPicture, PodPicture } from './cluster-picture.ts';
 import { describeCluster } from './describe-cluster.ts';
 import { type DrawOptions, drawCluster } from './draw-cluster.ts';
+import { narrateCluster } from './narrate-cluster.ts';
 import { markCall } from './show-cluster.ts';
-import { narrateCluster } from './tell-cluster.ts';
 
 function draw(picture: ClusterPicture, options: Partial<DrawOptions> = {}): string[] {
   const lines = drawCluster(picture, { columns: 76, rows: 15, ...options });

@@ -2,8 +2,8 @@ import { Canvas } from './canvas.ts';
 import type { CallPicture, ClusterPicture, PodPicture } from './cluster-picture.ts';
 import { podSymbols } from './draw-pods.ts';
 import { drawNodes, drawPart, drawWaiting } from './draw-rows.ts';
+import { highlight, joinLines, maxWidth, padLine, widthOf } from './line-layout.ts';
 import { span } from './picture.ts';
-import { highlight, joinLines, maxWidth, padLine, widthOf } from './pieces.ts';
 import type { Line } from './simulation.ts';
 
 /** The available size, and the state of the animation. */

@@ -1,6 +1,6 @@
 import type { PodPicture } from './cluster-picture.ts';
+import { highlight, joinLines, maxWidth, widthOf } from './line-layout.ts';
 import { span } from './picture.ts';
-import { highlight, joinLines, maxWidth, widthOf } from './pieces.ts';
 import type { Line, Tone } from './simulation.ts';
 
 /**

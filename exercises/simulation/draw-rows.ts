@@ -1,8 +1,8 @@
 import { countNoun } from '../../text/words.ts';
 import type { ItemPicture, NodePicture, PartPicture, PodPicture } from './cluster-picture.ts';
 import { drawPods } from './draw-pods.ts';
+import { highlight, joinLines, maxWidth, padLine, widthOf } from './line-layout.ts';
 import { span } from './picture.ts';
-import { highlight, joinLines, maxWidth, padLine, widthOf } from './pieces.ts';
 import type { Line, Tone } from './simulation.ts';
 
 /**

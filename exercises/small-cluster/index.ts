@@ -1,7 +1,7 @@
 // The API of the small cluster, an in-memory Kubernetes. Simulations and controller suites import
 // it as `#small-cluster`.
 
-export { callAsRemote } from './client/ask-remote.ts';
+export { callAsRemote } from './client/call-as-remote.ts';
 export { findObject } from './client/find-object.ts';
 export * from './client/relay-client.ts';
 export * from './client/write-log.ts';
@@ -11,12 +11,16 @@ export type { InformerMove, InformerOutcome } from './informer-moves.ts';
 export * from './narration/names.ts';
 export { getReadyStatus, summarizeNodeWrite } from './narration/nodes.ts';
 export { getUnschedulableMessage, summarizePodWrite } from './narration/pods.ts';
-export { canMergeSummaries, formatSummaries, type WriteSummary } from './narration/remark.ts';
 export {
   imageOf,
   summarizeDeploymentWrite,
   summarizeReplicaSetWrite,
 } from './narration/workloads.ts';
+export {
+  canMergeSummaries,
+  formatSummaries,
+  type WriteSummary,
+} from './narration/write-summary.ts';
 export { areHostPortsTaken, noFreePorts } from './node/admission/host-ports.ts';
 export * from './node/container-runtime.ts';
 export * from './node/fake-runtime.ts';
@@ -50,11 +54,11 @@ export {
   MissingSource,
   type Sources,
 } from './node/mounts-and-environment/sources.ts';
+export { type NodeOptions, withAddresses } from './node/node-options.ts';
 export { containerStatus } from './node/pods/container-status.ts';
 export * from './node/pods/image-gate.ts';
 export * from './node/post-reports.ts';
 export { NotAnsweredYet, type ProbeAnswer } from './node/probes/probe-answer.ts';
-export { type NodeOptions, withAddresses } from './node/provisions.ts';
 export * from './node/small-kubelet.ts';
 export * from './small-cluster.ts';
 export { bindPod } from './store/binding.ts';

@@ -1,7 +1,7 @@
 import type { Node, Taint } from 'course/kit';
 import { listNames } from '../../../text/words.ts';
 import type { Write } from '../client/write-log.ts';
-import type { WriteSummary } from './remark.ts';
+import type { WriteSummary } from './write-summary.ts';
 
 /**
  * Summarizes a write to a Node. Returns undefined for an uninteresting one, such as a heartbeat.

@@ -1,7 +1,7 @@
 import { type ContainerStatus, isPodReady, type Pod } from 'course/kit';
 import type { Write } from '../client/write-log.ts';
 import { shortNameOf } from './names.ts';
-import type { WriteSummary } from './remark.ts';
+import type { WriteSummary } from './write-summary.ts';
 
 /** Summarizes a write to a Pod. Returns undefined for an uninteresting one. */
 export function summarizePodWrite({ verb, before, after }: Write): WriteSummary | undefined {

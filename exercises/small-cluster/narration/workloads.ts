@@ -1,7 +1,7 @@
 import type { Deployment, ReplicaSet } from 'course/kit';
 import { countNoun } from '../../../text/words.ts';
 import type { Write } from '../client/write-log.ts';
-import type { WriteSummary } from './remark.ts';
+import type { WriteSummary } from './write-summary.ts';
 
 /** Summarizes a write that creates, deletes or scales a ReplicaSet. */
 export function summarizeReplicaSetWrite({ before, after }: Write): WriteSummary | undefined {

@@ -4,9 +4,9 @@ import { isRejected, rejectedStatus } from './admission/rejection.ts';
 import type { ContainerRuntime } from './container-runtime.ts';
 import { kubeletEvents } from './kubelet-event.ts';
 import type { KubeletParts, PodActionsPart } from './kubelet-parts.ts';
+import type { NodeOptions } from './node-options.ts';
 import { PodWorker, type Round } from './pods/pod-worker.ts';
 import type { ProbeAnswer } from './probes/probe-answer.ts';
-import type { NodeOptions } from './provisions.ts';
 
 /** Runs a probe against a container. Throws if the probe couldn't be run at all. */
 export type ProbeRunner = (pod: Stored<Pod>, container: Container, type: ProbeType) => ProbeAnswer;

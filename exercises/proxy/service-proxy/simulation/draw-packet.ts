@@ -4,7 +4,7 @@ import { type Connection, destinations, formatDestination, senders } from './clu
 import { endpointOf } from './cluster/web-pods.ts';
 import { modes, type SearchCost } from './search-cost.ts';
 import type { Tally } from './tally.ts';
-import type { TraceEntry } from './walk/trace-entry.ts';
+import type { TraceEntry } from './trace/trace-entry.ts';
 
 /** The state that the picture shows. */
 export interface PacketView {

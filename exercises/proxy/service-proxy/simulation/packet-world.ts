@@ -22,9 +22,9 @@ import { getEndpoint, KubeProxy } from './kube-proxy.ts';
 import type { IpvsPart, ProxyPart } from './parts.ts';
 import { SearchCosts } from './search-cost.ts';
 import { describeBurst, Tally } from './tally.ts';
-import { buildTrace } from './walk/build-trace.ts';
-import { describeDelivery, describeIpvsDelivery } from './walk/describe-delivery.ts';
-import type { TraceEntry } from './walk/trace-entry.ts';
+import { buildTrace } from './trace/build-trace.ts';
+import { describeDelivery, describeIpvsDelivery } from './trace/describe-delivery.ts';
+import type { TraceEntry } from './trace/trace-entry.ts';
 
 /**
  * A simulated node whose rules route connections to the web Service. Each step reveals more of a

@@ -5,7 +5,7 @@ import type { PodActionsPart } from '../kubelet-parts.ts';
 import { mountFailurePrefix } from '../machine.ts';
 import type { DressedContainer } from '../mounts-and-environment/container-preparer.ts';
 import { MissingSource } from '../mounts-and-environment/sources.ts';
-import { type NodeOptions, withAddresses } from '../provisions.ts';
+import { type NodeOptions, withAddresses } from '../node-options.ts';
 import { ImageBackOff } from './image-back-off.ts';
 import { explainRefusal } from './image-gate.ts';
 import type { Obstacle } from './obstacle.ts';

@@ -8,7 +8,7 @@ import {
 } from 'course/kit';
 import type { DetailedPodStatus } from '../container-runtime.ts';
 import type { ProbesPart } from '../kubelet-parts.ts';
-import { type NodeOptions, withAddresses } from '../provisions.ts';
+import { type NodeOptions, withAddresses } from '../node-options.ts';
 import { containerStatus } from './container-status.ts';
 import type { Obstacle } from './obstacle.ts';
 
