@@ -31,7 +31,7 @@ describe('the reference solution passes the upstream client-go tests', () => {
       const result = runInformer(responses);
       if (requests) expect(result.requests).toEqual(requests);
       if (cache) expect(result.cache).toEqual(cache);
-      if (handlerCalls) expect(result.told).toEqual(handlerCalls);
+      if (handlerCalls) expect(result.handlerCalls).toEqual(handlerCalls);
       if (synced !== undefined) expect(result.synced).toBe(synced);
     });
 
@@ -120,7 +120,7 @@ function runInformer(responses: readonly ServerResponse[]) {
   const synced = informer.hasSynced();
   const afterInitialList = handlerCalls.filter((line) => !line.endsWith(', true)')).sort();
   const cache = describePods(informer.list()).map((pod) => pod.replace(' version ', '@'));
-  return { requests, told: afterInitialList, synced, cache };
+  return { requests, handlerCalls: afterInitialList, synced, cache };
 }
 
 function tryToPoll(informer: SharedInformer<Pod>): void {

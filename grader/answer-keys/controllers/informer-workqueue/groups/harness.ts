@@ -18,14 +18,14 @@ export function createInformer(...keys: string[]) {
   const handlerCalls: string[] = [];
   informer.addEventHandler(recordCalls(handlerCalls));
   const server = shown(unloggedServer, 'server', informer);
-  return { informer, server, heard: handlerCalls };
+  return { informer, server, handlerCalls };
 }
 
 /** Creates an informer that has finished its initial list, with `handlerCalls` cleared. */
 export function createSyncedInformer(...keys: string[]) {
   const harness = createInformer(...keys);
   harness.informer.poll();
-  harness.heard.length = 0;
+  harness.handlerCalls.length = 0;
   return harness;
 }
 

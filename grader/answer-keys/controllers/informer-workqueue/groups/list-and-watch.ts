@@ -9,7 +9,7 @@ import { createInformer, createSyncedInformer } from './harness.ts';
 /** Tests how the informer handles its initial list. */
 export function testFirstList(): void {
   it('calls onAdd for every object, marked as part of the initial list', () => {
-    const { informer, heard: handlerCalls } = createInformer('d/a', 'd/b');
+    const { informer, handlerCalls } = createInformer('d/a', 'd/b');
     informer.poll();
     expect(handlerCalls.sort(), 'Calls to the handler, rule 1').toEqual([
       'onAdd(d/a version 1, true)',
@@ -43,7 +43,7 @@ export function testFirstList(): void {
   });
 
   it('immediately notifies a late handler of everything in the cache', () => {
-    const { informer, heard: handlerCalls } = createSyncedInformer('d/a', 'd/b');
+    const { informer, handlerCalls } = createSyncedInformer('d/a', 'd/b');
     const late: string[] = [];
     informer.addEventHandler(recordCalls(late));
     expect(late.sort(), 'Calls to the late handler, rule 3').toEqual([
@@ -56,12 +56,12 @@ export function testFirstList(): void {
   it('lets a handler use `this`', () => {
     const { informer } = createInformer('d/a', 'd/b');
     const counter = runBeside(informer, () => ({
-      heard: 0,
+      calls: 0,
       onAdd() {
-        this.heard += 1;
+        this.calls += 1;
       },
       count() {
-        return this.heard;
+        return this.calls;
       },
     }));
     attachCalls(() => ['informer.addEventHandler(handler)', 'informer.poll()']);
@@ -71,7 +71,7 @@ export function testFirstList(): void {
   });
 
   it('notifies every handler of the list, and skips one without onAdd', () => {
-    const { informer, heard: handlerCalls } = createInformer('d/a');
+    const { informer, handlerCalls } = createInformer('d/a');
     const second: string[] = [];
     informer.addEventHandler({});
     informer.addEventHandler(recordCalls(second));
@@ -87,7 +87,7 @@ export function testFirstList(): void {
 /** Tests how the informer applies watch events. */
 export function testWatch(): void {
   it('applies events to the cache and notifies the handler', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a', 'd/b');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a', 'd/b');
     server.put('d/c');
     server.put('d/a');
     server.remove('d/b');
@@ -104,7 +104,7 @@ export function testWatch(): void {
   });
 
   it('treats ADDED as an update if the object is already cached', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a');
     server.tell({ type: 'ADDED', object: createPod('d/a', 4) });
     informer.poll();
     expect(handlerCalls, 'Calls to the handler, rule 5').toEqual([
@@ -113,7 +113,7 @@ export function testWatch(): void {
   });
 
   it('treats an object that comes back after its deletion as an add', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a');
     server.remove('d/a');
     server.put('d/a');
     informer.poll();
@@ -124,7 +124,7 @@ export function testWatch(): void {
   });
 
   it('applies an event only to the object with that exact key', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a', 'd/a2');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a', 'd/a2');
     server.put('d2/a');
     server.put('constructor');
     server.remove('d/a');
@@ -142,7 +142,7 @@ export function testWatch(): void {
   });
 
   it("treats MODIFIED as an add if the object isn't cached", () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer();
+    const { informer, server, handlerCalls } = createSyncedInformer();
     server.tell({ type: 'MODIFIED', object: createPod('d/x', 4) });
     informer.poll();
     expect(handlerCalls, 'Calls to the handler, rule 5').toEqual(['onAdd(d/x version 4, false)']);
@@ -150,7 +150,7 @@ export function testWatch(): void {
   });
 
   it('treats a duplicate event as an update to the same state', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a');
     const event = { type: 'MODIFIED', object: createPod('d/a', 4) } as const;
     server.tell(event, event);
     informer.poll();
@@ -161,7 +161,7 @@ export function testWatch(): void {
   });
 
   it('ignores a duplicate deletion, and the deletion of an unknown object', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a');
     for (const key of ['d/a', 'd/a', 'd/x'])
       server.tell({ type: 'DELETED', object: createPod(key, 4) });
     informer.poll();
@@ -169,7 +169,7 @@ export function testWatch(): void {
   });
 
   it('treats a new uid under the same key as an update if no deletion was seen', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer();
+    const { informer, server, handlerCalls } = createSyncedInformer();
     server.put('d/a', 'u1');
     server.tell({ type: 'ADDED', object: createPod('d/a', 4, 'u2') });
     informer.poll();
@@ -180,7 +180,7 @@ export function testWatch(): void {
   });
 
   it('applies a deletion even if it never saw that uid created', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer();
+    const { informer, server, handlerCalls } = createSyncedInformer();
     server.put('d/a', 'u1');
     server.tell({ type: 'DELETED', object: createPod('d/a', 4, 'u2') });
     informer.poll();
@@ -221,7 +221,7 @@ export function testWatch(): void {
   });
 
   it('calls only the methods that a handler has', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a');
     const deleted: string[] = [];
     informer.addEventHandler({ onDelete: (object) => void deleted.push(describeDeleted(object)) });
     informer.addEventHandler({});

@@ -8,7 +8,7 @@ import { createInformer, createSyncedInformer, pollAfterDisconnect } from './har
 
 export function testOpaqueList(): void {
   it('treats an object that is being deleted like any other, and keeps all its fields', () => {
-    const { informer, server, heard: handlerCalls } = createInformer();
+    const { informer, server, handlerCalls } = createInformer();
     const pod = createTerminatingPod('d/a', 1);
     attachCalls(() => [
       'informer.poll(), with a list containing d/a, which has a deletionTimestamp',
@@ -28,7 +28,7 @@ export function testOpaqueList(): void {
 /** Tests that watch events are applied regardless of the object's contents. */
 export function testOpaqueEvents(): void {
   it('keeps an object that is being deleted until the DELETED event', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer();
+    const { informer, server, handlerCalls } = createSyncedInformer();
     attachCalls(() => [
       'the watch delivers ADDED for d/a version 1',
       'the watch delivers MODIFIED for d/a version 2, with a deletionTimestamp and a finalizer',
@@ -64,7 +64,7 @@ export function testOpaqueEvents(): void {
   });
 
   it('applies the last event, whatever its resourceVersion', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer();
+    const { informer, server, handlerCalls } = createSyncedInformer();
     for (const revision of [9, 10, 4])
       server.tell({ type: 'MODIFIED', object: createPod('d/a', revision) });
     informer.poll();

@@ -28,7 +28,7 @@ export function testRandomHistories(): void {
       attachCalls(() => (cases.length === 1 ? describeHistory(cases[0]!) : []));
       const results = runHistories(plans.map(({ polls }) => polls));
       for (const [i, { description, objects }] of plans.entries()) {
-        const { cache, heard: handlerCalls } = results[i]!;
+        const { cache, handlerCalls } = results[i]!;
         attachCalls(() => [
           ...description,
           ['The handler received:', ...handlerCalls].join('\n  '),

@@ -12,7 +12,7 @@ function changeWhileDisconnected(server: FakeServer, ...changes: (() => void)[])
 /** Tests how the informer reconciles its cache with a new list after missing events. */
 export function testRelist(): void {
   it('reports an object missing from the list as a Tombstone with its last known state', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a', 'd/b');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a', 'd/b');
     changeWhileDisconnected(
       server,
       () => server.put('d/a'),
@@ -30,7 +30,7 @@ export function testRelist(): void {
   });
 
   it('reports known objects as updates, changed or not, and new ones as non-initial adds', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a', 'd/b');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a', 'd/b');
     changeWhileDisconnected(
       server,
       () => server.put('d/b'),
@@ -53,7 +53,7 @@ export function testRelist(): void {
   });
 
   it('sends a Tombstone for every object if the new list is empty', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a', 'd/b');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a', 'd/b');
     changeWhileDisconnected(
       server,
       () => server.remove('d/a'),
@@ -68,14 +68,14 @@ export function testRelist(): void {
   });
 
   it("doesn't treat a relist as the initial list, even if the cache is empty", () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer();
+    const { informer, server, handlerCalls } = createSyncedInformer();
     changeWhileDisconnected(server, () => server.put('d/a'));
     pollAfterDisconnect(informer);
     expect(handlerCalls, 'Calls to the handler, rule 7').toEqual(['onAdd(d/a version 1, false)']);
   });
 
   it('detects different objects, with any names, in a list the same size as the cache', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('constructor');
+    const { informer, server, handlerCalls } = createSyncedInformer('constructor');
     changeWhileDisconnected(
       server,
       () => server.remove('constructor'),
@@ -89,7 +89,7 @@ export function testRelist(): void {
   });
 
   it('compares the new list with everything the watch has delivered', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a', 'd/b');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a', 'd/b');
     server.remove('d/a');
     server.put('d/b');
     server.put('d/c');
@@ -108,7 +108,7 @@ export function testRelist(): void {
   });
 
   it('reports an object that was recreated during the outage as an update', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer();
+    const { informer, server, handlerCalls } = createSyncedInformer();
     server.put('d/a', 'u1');
     informer.poll();
     handlerCalls.length = 0;
@@ -124,7 +124,7 @@ export function testRelist(): void {
   });
 
   it('distinguishes objects with the same name in different namespaces', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a', 'e/a');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a', 'e/a');
     changeWhileDisconnected(server, () => server.remove('d/a'));
     pollAfterDisconnect(informer);
     expect(
@@ -164,7 +164,7 @@ export function testRelist(): void {
   });
 
   it('calls only the methods that a handler has', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a', 'd/b');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a', 'd/b');
     informer.addEventHandler({});
     changeWhileDisconnected(
       server,
@@ -180,7 +180,7 @@ export function testRelist(): void {
   });
 
   it('compares later events with the new list', () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a');
     changeWhileDisconnected(
       server,
       () => server.remove('d/a'),
@@ -198,7 +198,7 @@ export function testRelist(): void {
   });
 
   it("doesn't report a deletion again on the next relist", () => {
-    const { informer, server, heard: handlerCalls } = createSyncedInformer('d/a', 'd/b');
+    const { informer, server, handlerCalls } = createSyncedInformer('d/a', 'd/b');
     changeWhileDisconnected(server, () => server.remove('d/a'));
     pollAfterDisconnect(informer);
     handlerCalls.length = 0;

@@ -16,7 +16,7 @@ export interface PollStep {
 /** The final cache and the handler calls, as formatted by `describePods` and `recordCalls`. */
 export interface HistoryResult {
   readonly cache: string[];
-  readonly heard: string[];
+  readonly handlerCalls: string[];
 }
 
 type Method = 'onAdd' | 'onUpdate' | 'onDelete';
@@ -32,7 +32,7 @@ export function runHistories(histories: readonly (readonly PollStep[])[]): Histo
     const handlerCalls: string[] = [];
     const handler = recordCalls(handlerCalls);
     for (const [method, ...args] of calls) Reflect.apply(handler[method]!, handler, args);
-    return { cache: describePods(objects), heard: handlerCalls };
+    return { cache: describePods(objects), handlerCalls };
   });
 }
 

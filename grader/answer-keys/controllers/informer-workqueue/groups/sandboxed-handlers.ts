@@ -40,7 +40,7 @@ export function testLargeRelist(): void {
         { list: { metadata: { resourceVersion: '2' }, items: [] }, events: [expired] },
       ],
     ]);
-    const tombstones = result!.heard.filter((line) => line.includes('lastKnown')).sort();
+    const tombstones = result!.handlerCalls.filter((line) => line.includes('lastKnown')).sort();
     expect(tombstones.length, 'How many Tombstones the handler received, rule 8').toBe(600);
     expect(tombstones[0], 'The Tombstone for n0, rule 8').toBe(
       'onDelete({ key: n0, lastKnown: n0 version 1 })',
