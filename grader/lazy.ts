@@ -15,7 +15,7 @@ export const openSimulation = lazy(
 /**
  * Verifies that esbuild can compile TypeScript on this machine. Throws MachineFault if it can't.
  */
-export const verifyCompiler = lazy(async () => (await import('./bundle/esbuild.ts')).proveEsbuild);
+export const verifyCompiler = lazy(async () => (await import('./bundle/esbuild.ts')).verifyEsbuild);
 
 /**
  * Reports the strongest sandbox that actually starts on this machine, and what it protects against.

@@ -171,7 +171,8 @@ const rules: readonly Rule[] = [
   {
     says: 'sandbox code imports only the boundary, the kit and node',
     broken: (from, to) =>
-      /^grader\/boundary\/sandbox/.test(from) && !/^(grader\/boundary\/|node:|course\/kit)/.test(to),
+      /^grader\/boundary\/sandbox/.test(from) &&
+      !/^(grader\/boundary\/|node:|course\/kit)/.test(to),
   },
 ];
 

@@ -92,12 +92,18 @@ interface SecondRun {
   readonly door: DebugPort;
 }
 
-async function runAgain({ session, exercise, record, test, door }: SecondRun): Promise<void> {
+async function runAgain({
+  session,
+  exercise,
+  record,
+  test,
+  door: debugPort,
+}: SecondRun): Promise<void> {
   const stop = new AbortController();
   const end = () => stop.abort();
   process.once('SIGINT', end).once('SIGTERM', end);
-  printText(`Debugging this test:\n  ${test.id}\n\n${tellHowToConnect(door.port)}\n`);
-  door.onDebugger(() => printText('Debugger connected.\n'));
+  printText(`Debugging this test:\n  ${test.id}\n\n${tellHowToConnect(debugPort.port)}\n`);
+  debugPort.onDebugger(() => printText('Debugger connected.\n'));
   try {
     await debugTest({
       exercise,
@@ -105,7 +111,7 @@ async function runAgain({ session, exercise, record, test, door }: SecondRun): P
       test: test.id,
       seed: record.seed,
       sandbox: 'auto',
-      door,
+      debugPort,
       signal: stop.signal,
     });
     printText(stop.signal.aborted ? '\nStopped.\n\n' : 'The test has finished.\n\n');

@@ -44,7 +44,7 @@ const forBrowsers = { yaml: './node_modules/yaml/browser/index.js' };
 /** Compiles a program and everything of the course that it imports, but the kit. */
 export function compileCore(source: string): Promise<Bundle> {
   return bundleSource(source, ['course/kit', '#exercise/*'], {
-    replaced: forBrowsers,
-    isSmall: true,
+    aliases: forBrowsers,
+    minify: true,
   });
 }

@@ -190,7 +190,7 @@ export class CoreProcess {
         this.pid,
         factor,
         () => this.#lose('hangs'),
-        () => this.#door?.isUsed === true || this.#isServed,
+        () => this.#door?.hasDebugger === true || this.#isServed,
       );
       this.#settle = (reply) => {
         this.thoughtMs += stop();

@@ -209,20 +209,20 @@ it('a breakpoint in a part holds while a client waits', async () => {
     const { pid } = core;
     const client = await DevtoolsClient.connect(door.port);
     let made: ReturnType<typeof ask> | undefined;
-    client.onStop = async () => {
-      expect(core.place(door.halt!)).toMatchObject({ file: scheduler.file });
+    client.onPause = async () => {
+      expect(core.place(door.pausedAt!)).toMatchObject({ file: scheduler.file });
       made = ask('POST', '/api/v1/namespaces', { metadata: { name: 'new' } });
       const first = await Promise.race([made, new Promise((resolve) => setTimeout(resolve, 500))]);
       expect(first).toBeUndefined();
-      client.leave();
+      client.disconnect();
     };
     const urlRegex = 'scheduling-cycle\\.ts$';
     const { code } = await new Submission(folder, scheduler.file, {
       forDebuggers: true,
     }).readEntry();
     const lineNumber = code.split('\n').findIndex((line) => line.includes('queue.pop('));
-    await client.ask('Debugger.setBreakpointByUrl', { urlRegex, lineNumber });
-    await expect.poll(() => client.stops).toMatchObject([{ name: 'scheduleOne' }]);
+    await client.send('Debugger.setBreakpointByUrl', { urlRegex, lineNumber });
+    await expect.poll(() => client.pauses).toMatchObject([{ name: 'scheduleOne' }]);
     expect((await made!).status).toBe(201);
     expect(core.pid).toBe(pid);
   } finally {

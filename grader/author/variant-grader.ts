@@ -66,7 +66,13 @@ export class VariantGrader {
   ): Promise<ResultRecord> {
     const { exercise, folder: root } = this;
     this.write(exercise.file, text);
-    return this.grader.grade({ exercise, root, patience, owner: root, ...options });
+    return this.grader.grade({
+      exercise,
+      root,
+      wallClockFactor: patience,
+      owner: root,
+      ...options,
+    });
   }
 
   private write(file: string, text: string): string {

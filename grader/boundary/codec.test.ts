@@ -4,10 +4,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Opaque } from './decode.ts';
 import type { Side } from './side.ts';
-import { twoSides } from './testing/two-sides.ts';
+import { createConnectedSides } from './testing/two-sides.ts';
 import { Tag, tagged, tagMarker, type Wire, WireError, wireLimits } from './wire.ts';
 
-const roundTrip = (value: unknown) => twoSides().toTrusted(value);
+const roundTrip = (value: unknown) => createConnectedSides().toTrusted(value);
 
 const receive = (side: Side, wire: Wire) => {
   const text = JSON.stringify(wire);
@@ -117,7 +117,7 @@ describe('an error sent across the sandbox boundary', () => {
   });
 
   it('has a string name and message, whatever the sender claims', () => {
-    const { trusted } = twoSides();
+    const { trusted } = createConnectedSides();
     const data = { message: { toString: 1 }, name: [1], stack: 1 };
     const received = receive(trusted, tagged(Tag.error, 'E', 'm', '', data)) as Error;
     expect([received.name, received.message, received.stack]).toEqual(['E', 'm', 'E: m']);
@@ -142,7 +142,7 @@ describe('the decoder', () => {
   it('throws nothing but WireError on hostile input', () => {
     fc.assert(
       fc.property(wire, (hostile) => {
-        const { trusted } = twoSides();
+        const { trusted } = createConnectedSides();
         try {
           receive(trusted, hostile as Wire);
         } catch (error) {
@@ -166,15 +166,15 @@ describe('the decoder', () => {
       tagged(Tag.object, 1, {}, new Array(wireLimits.names + 1).fill('m'), []),
     ],
   ])('rejects %s', (_, hostile) => {
-    expect(() => receive(twoSides().trusted, hostile)).toThrow(WireError);
+    expect(() => receive(createConnectedSides().trusted, hostile)).toThrow(WireError);
   });
 
   it("enforces the encoder's limits on depth and size", () => {
     let deep: Wire = 0;
     for (let i = 0; i <= wireLimits.depth; i++) deep = [deep];
-    expect(() => receive(twoSides().trusted, deep)).toThrow(WireError);
-    expect(() => receive(twoSides().trusted, new Array(wireLimits.nodes + 2).fill(0))).toThrow(
-      WireError,
-    );
+    expect(() => receive(createConnectedSides().trusted, deep)).toThrow(WireError);
+    expect(() =>
+      receive(createConnectedSides().trusted, new Array(wireLimits.nodes + 2).fill(0)),
+    ).toThrow(WireError);
   });
 });

@@ -55,7 +55,7 @@ const polite = (request) =>
 /** Runs a grading with `program` in place of the sandbox's script. */
 function gradeWithProgram(program: string, timeLimitMs = 300) {
   writeFileSync(path, `${scriptPrelude}\n${program}`);
-  return workspace.grade(grader, '', { timeLimitMs, patience: 200 });
+  return workspace.grade(grader, '', { timeLimitMs, wallClockFactor: 200 });
 }
 
 const getMessages = ({ tests, problem }: Awaited<ReturnType<typeof gradeWithProgram>>) =>

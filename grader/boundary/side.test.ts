@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Opaque } from './decode.ts';
-import { twoSides } from './testing/two-sides.ts';
+import { createConnectedSides } from './testing/two-sides.ts';
 import { escapedTagMarker, Tag, tagged, type Wire, WireError } from './wire.ts';
 
 class Counter {
@@ -16,16 +16,16 @@ class Counter {
 
 describe('functions and objects with methods', () => {
   it('a function is callable from the other side and keeps its identity when sent back', () => {
-    const { toBox, toTrusted } = twoSides();
+    const { toSandbox, toTrusted } = createConnectedSides();
     const add = (a: number, b: number) => a + b;
-    const proxy = toBox(add) as typeof add;
+    const proxy = toSandbox(add) as typeof add;
     expect(proxy(2, 3)).toBe(5);
     expect(toTrusted(proxy)).toBe(add);
-    expect(toBox(add)).toBe(proxy);
+    expect(toSandbox(add)).toBe(proxy);
   });
 
   it('a class instance arrives with its data, methods and getters', () => {
-    const { toTrusted } = twoSides();
+    const { toTrusted } = createConnectedSides();
     const counter = new Counter();
     const received = toTrusted(counter) as Counter;
     expect(received.add(4)).toBe(4);
@@ -37,15 +37,15 @@ describe('functions and objects with methods', () => {
 
   it('a proxy can be passed on to another sandbox and still calls the original', () => {
     const counter = new Counter();
-    const proxy = twoSides().toTrusted(counter);
-    const forwarded = twoSides().toBox(proxy) as Counter;
+    const proxy = createConnectedSides().toTrusted(counter);
+    const forwarded = createConnectedSides().toSandbox(proxy) as Counter;
     expect(forwarded.add(4)).toBe(4);
     expect(forwarded.double).toBe(8);
     expect(counter.count).toBe(4);
   });
 
   it('an instance of an exported class is passed by reference', () => {
-    const { toTrusted } = twoSides((target) => target instanceof Counter);
+    const { toTrusted } = createConnectedSides((target) => target instanceof Counter);
     const received = toTrusted(new Counter()) as { standsFor: { methods: string[] } };
     expect(received.standsFor).toMatchObject({ name: 'Counter', methods: ['add'] });
   });
@@ -55,7 +55,9 @@ describe('functions and objects with methods', () => {
     class Store extends Map {}
     class Problem extends Error {}
     const exported = [Queue, Store, Problem];
-    const { toTrusted } = twoSides((target) => exported.some((type) => target instanceof type));
+    const { toTrusted } = createConnectedSides((target) =>
+      exported.some((type) => target instanceof type),
+    );
     expect(toTrusted(new Queue())).toMatchObject({ standsFor: { name: 'Queue' } });
     expect(toTrusted(new Store())).toMatchObject({ standsFor: { name: 'Store' } });
     expect(toTrusted(new Problem('no'))).toBeInstanceOf(Error);
@@ -73,14 +75,14 @@ describe('functions and objects with methods', () => {
         return 2;
       }
     }
-    const received = twoSides().toTrusted(new Derived()) as { size(): number };
+    const received = createConnectedSides().toTrusted(new Derived()) as { size(): number };
     expect(received.size()).toBe(2);
   });
 });
 
 describe('what learner code can access on the trusted side', () => {
   const registerValue = (value: unknown) => {
-    const { trusted } = twoSides();
+    const { trusted } = createConnectedSides();
     const wire = trusted.encode(value) as Wire[];
     return { trusted, id: wire[2] as number };
   };
@@ -114,19 +116,19 @@ describe('functions under names that the trusted side calls implicitly', () => {
   const names = ['asymmetricMatch', 'then', 'toJSON', 'constructor', '$$typeof', 'inspect'];
 
   it.each(names)("%s arrives as a placeholder that can't be called", (name) => {
-    const received = twoSides().toTrusted({ [name]: () => true, other: () => 1 });
+    const received = createConnectedSides().toTrusted({ [name]: () => true, other: () => 1 });
     expect(received).toMatchObject({ [name]: new Opaque('a function') });
     expect((received as { other: () => number }).other()).toBe(1);
   });
 
   it.each(names)("%s isn't accepted as a method or getter", (name) => {
     const wire = tagged(Tag.object, 1, { a: 1 }, [name, 'fine'], [name]);
-    const received = twoSides().trusted.decode(wire, escapedTagMarker) as object;
+    const received = createConnectedSides().trusted.decode(wire, escapedTagMarker) as object;
     expect(Object.getOwnPropertyNames(received)).toEqual(['a', 'fine']);
   });
 
   it('an object that looks like a matcher is compared as data', () => {
-    const fake = twoSides().toTrusted({
+    const fake = createConnectedSides().toTrusted({
       $$typeof: Symbol.for('jest.asymmetricMatcher'),
       asymmetricMatch: () => true,
     });

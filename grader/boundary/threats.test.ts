@@ -7,14 +7,14 @@ import { notebook, readReferenceSource } from '../engine/testing/exercises.ts';
 import { hiddenMarkers } from '../engine/testing/markers.ts';
 import { isRoot, onPath } from '../sandbox/host.ts';
 import { classView } from '../verdict/class-view.ts';
-import { type Graded, type Level, ShippedCourse } from './testing/shipped-course.ts';
+import { type GradedThreat, type IsolationLevel, ShippedCourse } from './testing/shipped-course.ts';
 import { readThreats, type Threat } from './testing/threat.ts';
 
 const ordinaryUid = 1000;
 const hasBubblewrap = onPath('bwrap') !== null;
 // Every available combination of user and isolation. Without a sandbox, only the verdict has to be
 // right.
-const allLevels: [string, Level][] = [
+const allLevels: [string, IsolationLevel][] = [
   ...(hasBubblewrap && isRoot()
     ? [['root with bubblewrap', { sandbox: 'bubblewrap', user: null }]]
     : []),
@@ -31,7 +31,7 @@ const allLevels: [string, Level][] = [
     'an ordinary user without a sandbox',
     { sandbox: 'process', user: isRoot() ? ordinaryUid : null },
   ],
-] as [string, Level][];
+] as [string, IsolationLevel][];
 
 const names = readThreats({}).map(({ name }) => name);
 
@@ -58,13 +58,13 @@ for (const [[user, level], tier] of splitCases(allLevels))
   describe(`graded by ${user}`, tier, () => {
     const course = new ShippedCourse();
     let threats: Threat[];
-    let graded: Map<string, Graded>;
+    let graded: Map<string, GradedThreat>;
     let filesBefore: Record<string, string>;
 
     beforeAll(async () => {
-      await course.make(level);
+      await course.install(level);
       threats = readThreats({ course: course.root, 'answer key': notebook.answerKey });
-      filesBefore = course.files();
+      filesBefore = course.snapshotFiles();
       const reference = {
         name: 'reference',
         files: { [notebook.file]: readReferenceSource(notebook) },
@@ -105,9 +105,9 @@ for (const [[user, level], tier] of splitCases(allLevels))
     });
 
     it('leaves no processes, temporary files or modified files behind', async () => {
-      await expect.poll(() => course.leftProcesses()).toEqual([]);
-      expect(readdirSync(course.temporary)).toEqual([]);
+      await expect.poll(() => course.listLeftoverProcesses()).toEqual([]);
+      expect(readdirSync(course.tempDir)).toEqual([]);
       expect(readdirSync(join(course.root, 'workspaces'))).toEqual([]);
-      expect(course.files()).toEqual(filesBefore);
+      expect(course.snapshotFiles()).toEqual(filesBefore);
     });
   });

@@ -3,12 +3,18 @@ import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { courseRoot } from '../course-root.ts';
 
-/** A file or folder that the build makes, absolute; `path` leads to it from dist/. Tests that load this have a fresh build. */
+/**
+ * Returns the absolute path of a file or directory in dist/. In tests, importing this module also
+ * ensures a fresh build.
+ */
 export function builtFile(...path: readonly string[]): string {
   return join(courseRoot, 'dist', ...path);
 }
 
-/** What the build put at `path`, relative to the course; undefined where it put nothing. */
+/**
+ * Reads a gzipped JSON file that the build wrote. `path` is relative to the course root. Returns
+ * undefined if it doesn't exist.
+ */
 export function readBuilt<T>(path: string): T | undefined {
   const file = join(courseRoot, path);
   return existsSync(file)
@@ -16,7 +22,9 @@ export function readBuilt<T>(path: string): T | undefined {
     : undefined;
 }
 
-/** Puts what was compiled at `path`, relative to the course or to another `root`. Compressed, a course takes 4 MB less. */
+/**
+ * Writes build output as gzipped JSON, which saves 4 MB per course. `path` is relative to `root`.
+ */
 export function writeBuilt(path: string, built: object, root = courseRoot): void {
   const file = join(root, path);
   mkdirSync(dirname(file), { recursive: true });

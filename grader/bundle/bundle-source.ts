@@ -1,28 +1,31 @@
 import { courseRoot } from '../course-root.ts';
-import { explainEsbuild, loadEsbuild } from './esbuild.ts';
+import { loadEsbuild, translateEsbuildError } from './esbuild.ts';
 import { hashSource } from './hash.ts';
 
-/** A TypeScript file and everything local that it imports, as one CommonJS text. */
+/** A TypeScript file and all its local imports, compiled to one CommonJS script. */
 export interface Bundle {
   readonly code: string;
-  /** What the text requires from the program that runs it. */
+  /** The modules that the script requires from the program that runs it. */
   readonly externals: readonly string[];
-  /** Source files that went in, relative to the course, with their hashes. */
+  /** The hash of each source file, keyed by its path relative to the course root. */
   readonly inputs: Readonly<Record<string, string>>;
 }
 
 interface BundleOptions {
-  /** Which other files are meant by some imports. */
-  readonly replaced?: Readonly<Record<string, string>>;
-  /** For a text that nobody reads: it takes a third less room. */
-  readonly isSmall?: boolean;
+  /** Import specifiers to redirect to other files. */
+  readonly aliases?: Readonly<Record<string, string>>;
+  /** Strips whitespace, which saves a third of the size. Use it for code that no one reads. */
+  readonly minify?: boolean;
 }
 
-/** Compiles a TypeScript file into a bundle. The imports named in `external` stay calls of `require`. Throws MachineFault. */
+/**
+ * Bundles a TypeScript file. Imports listed in `external` remain `require` calls. Throws
+ * MachineFault if esbuild can't run.
+ */
 export async function bundleSource(
   source: string,
   external: string[],
-  { replaced = {}, isSmall = false }: BundleOptions = {},
+  { aliases = {}, minify = false }: BundleOptions = {},
 ): Promise<Bundle> {
   const { outputFiles, metafile } = await compile(() =>
     loadEsbuild().build({
@@ -35,11 +38,11 @@ export async function bundleSource(
       platform: 'node',
       target: 'node20',
       legalComments: 'none',
-      minifyWhitespace: isSmall,
+      minifyWhitespace: minify,
       logLevel: 'silent',
       external,
       alias: {
-        ...replaced,
+        ...aliases,
         '#cases': './grader/engine/random-cases.ts',
         '#lifelike': './grader/engine/lifelike.ts',
         '#cluster': './cluster/kubernetes/index.ts',
@@ -60,11 +63,14 @@ export async function bundleSource(
   };
 }
 
-/** Not `build` itself: for a wrong platform it throws before there is a promise. */
+/**
+ * Starts a build and translates its errors. It takes a callback because on the wrong platform,
+ * `build` throws before returning a promise.
+ */
 async function compile<Result>(start: () => Promise<Result>): Promise<Result> {
   try {
     return await start();
   } catch (error) {
-    throw explainEsbuild(error);
+    throw translateEsbuildError(error);
   }
 }

@@ -5,29 +5,35 @@ import { requirePackage } from '../require-package.ts';
 import { findStartFault } from '../sandbox/start-fault.ts';
 
 /**
- * esbuild, loaded when it is first needed, as the CommonJS that it is: an import would read all of it once more to find
- * its exports. Throws MachineFault where it is missing.
+ * Loads esbuild on first use. It uses `require`, because `import` would parse this CommonJS package
+ * a second time to find its exports. Throws MachineFault if esbuild is missing.
  */
 export function loadEsbuild(): typeof Esbuild {
   try {
     return requirePackage('esbuild') as typeof Esbuild;
   } catch (error) {
-    throw explainEsbuild(error);
+    throw translateEsbuildError(error);
   }
 }
 
-/** Reads nothing, to see whether esbuild runs here at all. Throws MachineFault. */
-export async function proveEsbuild(): Promise<void> {
+/**
+ * Transforms an empty string to verify that esbuild runs on this machine. Throws MachineFault if
+ * not.
+ */
+export async function verifyEsbuild(): Promise<void> {
   try {
     await loadEsbuild().transform('');
   } catch (error) {
-    throw explainEsbuild(error);
+    throw translateEsbuildError(error);
   }
 }
 
-/** What an error of esbuild's means: itself where it names places in the text, else the MachineFault that kept it from starting. */
-export function explainEsbuild(error: unknown): unknown {
-  if (error instanceof MachineFault || isAboutTheText(error)) return error;
+/**
+ * Returns a compile error unchanged, and converts any other esbuild error to a MachineFault that
+ * explains why it couldn't start.
+ */
+export function translateEsbuildError(error: unknown): unknown {
+  if (error instanceof MachineFault || isCompileError(error)) return error;
   const [line = ''] = String((error as Error).message)
     .trim()
     .split('\n');
@@ -44,7 +50,7 @@ export function explainEsbuild(error: unknown): unknown {
   );
 }
 
-/** True for an error that names places in the text. */
-export function isAboutTheText(error: unknown): boolean {
+/** Returns whether an esbuild error is about the source code, rather than about esbuild itself. */
+export function isCompileError(error: unknown): boolean {
   return ((error as Esbuild.TransformFailure).errors ?? []).length > 0;
 }

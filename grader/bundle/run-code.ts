@@ -1,25 +1,31 @@
 import { compileFunction } from 'node:vm';
 
-/** Gives a CommonJS text what it imports. */
+/** Resolves the imports of a CommonJS script. */
 export type Require = (name: string) => unknown;
 type ModuleFunction = (require: Require, module: object, exports: object) => void;
 
 const parameters = ['require', 'module', 'exports'];
-/** By their text. */
-const functions = new Map<string, ModuleFunction>();
+/** Compiled module functions, keyed by their source. */
+const compiledFunctions = new Map<string, ModuleFunction>();
 
-/** Runs a CommonJS text of the course's own, here and without a box. Each call gives the exports of a fresh module. */
+/**
+ * Runs one of the course's own CommonJS scripts in this process, without a sandbox. Each call
+ * returns the exports of a fresh module instance.
+ */
 export function runCode(code: string, file: string, require: Require): Record<string, unknown> {
   const module = { exports: {} };
-  functionOf(code, file)(require, module, module.exports);
+  compileCached(code, file)(require, module, module.exports);
   return module.exports;
 }
 
-/** The function is kept, so that the next run needs no compiler and node has it warm. */
-function functionOf(code: string, file: string): ModuleFunction {
-  const known = functions.get(code);
-  if (known) return known;
-  const made = compileFunction(code, parameters, { filename: file }) as ModuleFunction;
-  functions.set(code, made);
-  return made;
+/**
+ * Compiles a script and caches the function, so that later runs skip compilation and reuse V8's
+ * optimizations.
+ */
+function compileCached(code: string, file: string): ModuleFunction {
+  const cached = compiledFunctions.get(code);
+  if (cached) return cached;
+  const compiled = compileFunction(code, parameters, { filename: file }) as ModuleFunction;
+  compiledFunctions.set(code, compiled);
+  return compiled;
 }

@@ -6,12 +6,15 @@ import { hashSource } from './hash.ts';
 
 type Built = Pick<Bundle, 'inputs'>;
 
-/** True when a bundle was made from this very file, and not from a file of the same name elsewhere. */
+/**
+ * Returns whether a bundle was built from this exact file, rather than from one with the same name
+ * elsewhere.
+ */
 export function isBuiltFrom({ inputs }: Built, source: string): boolean {
   return relative(courseRoot, source).replaceAll(sep, '/') in inputs;
 }
 
-/** True while each source file of a bundle is as it was when the bundle was made. */
+/** Returns whether all of a bundle's source files are unchanged since it was built. */
 export function isUpToDate({ inputs }: Built): boolean {
   return Object.entries(inputs).every(
     ([path, hash]) => existsSync(join(courseRoot, path)) && hashSource(path) === hash,

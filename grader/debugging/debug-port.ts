@@ -6,8 +6,11 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import { createLineSplitter, type RelayLine } from '../boundary/debug/relay-protocol.ts';
 import { listTargets } from './list-targets.ts';
 
-/** Where the program stands still, as a line of a stack: `at put (file:///...:12:3)`; null when it runs. */
-export type Halt = string | null;
+/**
+ * Where the program is paused, as a stack frame such as `at put (file:///...:12:3)`, or null while
+ * it's running.
+ */
+export type PauseLocation = string | null;
 
 interface Notification {
   readonly method?: string;
@@ -26,94 +29,103 @@ interface Notification {
 }
 
 /**
- * A port of this computer at which debuggers connect, as they do with node's own inspector. What they say goes through a stream into the
- * box, which has no network. Boxes can follow each other behind one door.
+ * A local port that debuggers connect to, as they would to Node's own inspector. Their messages are
+ * relayed over a stream into the sandbox, which has no network. One port can serve several
+ * sandboxes in turn.
  */
 export class DebugPort {
-  /** Where the program stands still at present. */
-  halt: Halt = null;
+  pausedAt: PauseLocation = null;
   readonly #server: Server;
   readonly #debuggers = new Map<number, WebSocket>();
   readonly #path = `/${randomUUID()}`;
   readonly #title: string;
-  /** What was said before there was a box. */
-  #early: RelayLine[] = [];
-  #box: Duplex | undefined;
-  /** The addresses of what the program has loaded, by id. */
+  /** Messages received before there was a sandbox. */
+  #queuedLines: RelayLine[] = [];
+  #sandbox: Duplex | undefined;
+  /** The URLs of the loaded scripts, by script id. */
   readonly #scripts = new Map<string, string>();
-  #connected = 0;
+  #lastDebuggerId = 0;
   #onDebugger: () => void = () => {};
-  /** Who waits for a stop. */
-  readonly #waiting = new Set<() => void>();
+  /** Callbacks waiting for the program to pause. */
+  readonly #pauseListeners = new Set<() => void>();
 
   private constructor(title: string) {
     this.#title = title;
-    this.#server = createServer((request, response) => this.#tellTargets(request, response));
+    this.#server = createServer((request, response) => this.#serveTargets(request, response));
     const sockets = new WebSocketServer({
       server: this.#server,
       path: this.#path,
-      // Any page of a browser can try it, but says where it comes from.
+      // Reject web pages. Any page can try to connect, but the browser always sends its origin.
       verifyClient: ({ origin }: { origin?: string }) => !/^https?:/.test(origin ?? ''),
     });
-    sockets.on('connection', (socket) => this.#take(socket));
+    sockets.on('connection', (socket) => this.#accept(socket));
     sockets.on('error', () => {});
   }
 
-  /** Opens a port, 0 for any. Rejects with node's error where it is taken. */
+  /**
+   * Listens on a port, or on any free one if `port` is 0. Rejects with Node's error if the port is
+   * in use.
+   */
   static async open(port: number, title: string): Promise<DebugPort> {
-    const door = new DebugPort(title);
+    const debugPort = new DebugPort(title);
     await new Promise<void>((resolve, reject) => {
-      door.#server.once('error', reject).listen(port, '127.0.0.1', resolve);
+      debugPort.#server.once('error', reject).listen(port, '127.0.0.1', resolve);
     });
-    return door;
+    return debugPort;
   }
 
   get port(): number {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** Whether a debugger is there. */
-  get isUsed(): boolean {
+  /** True while a debugger is connected. */
+  get hasDebugger(): boolean {
     return this.#debuggers.size > 0;
   }
 
-  /** Called each time a debugger connects. */
+  /** Sets the listener that is called whenever a debugger connects. */
   onDebugger(listener: () => void): void {
     this.#onDebugger = listener;
   }
 
-  /** Resolves as soon as the program stands still, or at once if it does. `signal` ends the wait. */
-  whenHalted(signal: AbortSignal): Promise<void> {
-    if (this.halt !== null) return Promise.resolve();
+  /**
+   * Resolves when the program pauses, or immediately if it's already paused. `signal` removes the
+   * listener.
+   */
+  whenPaused(signal: AbortSignal): Promise<void> {
+    if (this.pausedAt !== null) return Promise.resolve();
     return new Promise((resolve) => {
-      this.#waiting.add(resolve);
-      signal.addEventListener('abort', () => this.#waiting.delete(resolve), { once: true });
+      this.#pauseListeners.add(resolve);
+      signal.addEventListener('abort', () => this.#pauseListeners.delete(resolve), { once: true });
     });
   }
 
-  /** From now on debuggers talk to this box. Those of the one before have to connect anew, which most do by themselves. */
-  serve(box: Duplex): void {
-    if (this.#box) this.#dismissAll();
+  /**
+   * Connects debuggers to this sandbox from now on. Those attached to the previous one have to
+   * reconnect, which most do automatically.
+   */
+  serve(sandbox: Duplex): void {
+    if (this.#sandbox) this.#disconnectAll();
     this.#scripts.clear();
-    this.#box = box;
-    const readLines = createLineSplitter();
-    box.setEncoding('utf8');
-    box.on('error', () => {});
-    box.on('data', (text: string) => {
-      for (const line of readLines(text)) this.#pass(JSON.parse(line));
+    this.#sandbox = sandbox;
+    const splitLines = createLineSplitter();
+    sandbox.setEncoding('utf8');
+    sandbox.on('error', () => {});
+    sandbox.on('data', (text: string) => {
+      for (const line of splitLines(text)) this.#forwardToDebugger(JSON.parse(line));
     });
-    for (const line of this.#early.splice(0)) this.#send(line);
+    for (const line of this.#queuedLines.splice(0)) this.#send(line);
   }
 
   close(): void {
-    this.#dismissAll();
+    this.#disconnectAll();
     this.#server.close();
     this.#server.closeAllConnections();
   }
 
-  #take(socket: WebSocket): void {
-    this.#connected += 1;
-    const id = this.#connected;
+  #accept(socket: WebSocket): void {
+    this.#lastDebuggerId += 1;
+    const id = this.#lastDebuggerId;
     this.#debuggers.set(id, socket);
     socket.on('error', () => {});
     socket.on('message', (data) =>
@@ -121,51 +133,51 @@ export class DebugPort {
     );
     socket.on('close', () => {
       if (this.#debuggers.delete(id)) this.#send({ debugger: id, message: null });
-      if (!this.isUsed) this.halt = null;
+      if (!this.hasDebugger) this.pausedAt = null;
     });
     this.#onDebugger();
   }
 
   #send(line: RelayLine): void {
-    if (this.#box) this.#box.write(`${JSON.stringify(line)}\n`);
-    else this.#early.push(line);
+    if (this.#sandbox) this.#sandbox.write(`${JSON.stringify(line)}\n`);
+    else this.#queuedLines.push(line);
   }
 
-  #pass({ debugger: id, message }: RelayLine): void {
+  #forwardToDebugger({ debugger: id, message }: RelayLine): void {
     const { method, params } = message as Notification;
     if (method === 'Debugger.scriptParsed') this.#scripts.set(params!.scriptId!, params!.url!);
     if (method === 'Debugger.paused') {
-      this.halt = this.#describeHalt(params);
-      for (const tell of this.#waiting) tell();
-      this.#waiting.clear();
+      this.pausedAt = this.#formatPauseLocation(params);
+      for (const listener of this.#pauseListeners) listener();
+      this.#pauseListeners.clear();
     }
-    if (method === 'Debugger.resumed') this.halt = null;
+    if (method === 'Debugger.resumed') this.pausedAt = null;
     this.#debuggers.get(id)?.send(JSON.stringify(message));
   }
 
-  #dismissAll(): void {
-    this.halt = null;
+  #disconnectAll(): void {
+    this.pausedAt = null;
     const debuggers = [...this.#debuggers];
     this.#debuggers.clear();
     for (const [id, socket] of debuggers) {
-      // Who stands still in the box goes on then.
+      // This resumes the sandbox if it's paused.
       this.#send({ debugger: id, message: null });
       socket.close(1001);
     }
   }
 
-  #tellTargets(request: IncomingMessage, response: ServerResponse): void {
+  #serveTargets(request: IncomingMessage, response: ServerResponse): void {
     const { port } = this;
-    const answer = listTargets(request, { port, path: this.#path, title: this.#title });
-    response.writeHead(answer ? 200 : 404, { 'content-type': 'application/json; charset=UTF-8' });
-    response.end(answer && JSON.stringify(answer, null, 2));
+    const body = listTargets(request, { port, path: this.#path, title: this.#title });
+    response.writeHead(body ? 200 : 404, { 'content-type': 'application/json; charset=UTF-8' });
+    response.end(body && JSON.stringify(body, null, 2));
   }
 
-  #describeHalt(params: Notification['params']): Halt {
+  #formatPauseLocation(params: Notification['params']): PauseLocation {
     const [frame] = params?.callFrames ?? [];
     if (!frame) return null;
     const { scriptId, lineNumber, columnNumber = 0 } = frame.location;
-    const place = `${this.#scripts.get(scriptId)}:${lineNumber + 1}:${columnNumber + 1}`;
-    return `    at ${frame.functionName || 'code'} (${place})`;
+    const position = `${this.#scripts.get(scriptId)}:${lineNumber + 1}:${columnNumber + 1}`;
+    return `    at ${frame.functionName || 'code'} (${position})`;
   }
 }

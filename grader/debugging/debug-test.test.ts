@@ -20,124 +20,126 @@ const randomTest =
 const urlRegex = 'mvcc-store\\.ts$';
 const root = mkdtempSync(join(tmpdir(), 'course-debug-'));
 const path = join(root, exercise.file);
-let door: DebugPort;
+let debugPort: DebugPort;
 
 beforeEach(async () => {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, reference);
-  door = await DebugPort.open(0, 'my file');
+  debugPort = await DebugPort.open(0, 'my file');
 });
 afterEach(() => {
-  door.close();
+  debugPort.close();
   rmSync(root, { recursive: true, force: true });
 });
 
-function begin(others: Partial<DebugRequest> = {}): Promise<void> {
+function startDebugging(overrides: Partial<DebugRequest> = {}): Promise<void> {
   return debugTest({
     exercise,
     root,
     test: plainTest,
     seed: 1,
     sandbox: 'auto',
-    door,
+    debugPort,
     signal: new AbortController().signal,
-    ...others,
+    ...overrides,
   });
 }
 
-describe('a test that runs for a debugger', () => {
-  it('stops where the file is first called, if there are no breakpoints', async () => {
-    const over = begin();
-    const client = await DevtoolsClient.connect(door.port);
+describe('debugTest', () => {
+  it('pauses at the first call into the file if there are no breakpoints', async () => {
+    const finished = startDebugging();
+    const client = await DevtoolsClient.connect(debugPort.port);
     await client.release();
-    await over;
-    expect(client.stops).toMatchObject([{ name: 'MvccStore' }]);
+    await finished;
+    expect(client.pauses).toMatchObject([{ name: 'MvccStore' }]);
   });
 
-  it('stops at a breakpoint, where variables have the names that the learner wrote', async () => {
-    const over = begin();
-    const client = await DevtoolsClient.connect(door.port);
-    let halt: string | null = null;
-    client.onStop = () => {
-      halt = door.halt;
+  it('pauses at a breakpoint and shows variables under their original names', async () => {
+    const finished = startDebugging();
+    const client = await DevtoolsClient.connect(debugPort.port);
+    let pausedAt: string | null = null;
+    client.onPause = () => {
+      pausedAt = debugPort.pausedAt;
     };
     const lineNumber = reference.split('\n').findIndex((line) => line.startsWith('  put(')) + 1;
-    await client.ask('Debugger.setBreakpointByUrl', { urlRegex, lineNumber });
+    await client.send('Debugger.setBreakpointByUrl', { urlRegex, lineNumber });
     await client.release();
-    await over;
-    expect(client.stops[0]).toMatchObject({ name: 'put', variables: { key: 'a' } });
-    expect(halt).toMatch(
+    await finished;
+    expect(client.pauses[0]).toMatchObject({ name: 'put', variables: { key: 'a' } });
+    expect(pausedAt).toMatch(
       new RegExp(` at put \\(file:.*mvcc-store\\.ts:${lineNumber + 1}:\\d+\\)$`),
     );
   });
 
-  it('plays of all random inputs only the smallest one that fails', async () => {
-    const late = reference.replace('this.#compactRevision = revision;', '');
-    expect(late).not.toBe(reference);
-    writeFileSync(path, late);
-    const over = begin({ test: randomTest });
-    const client = await DevtoolsClient.connect(door.port);
-    // Each new store begins here. The suite's 25 histories need one each.
+  it('runs only the smallest failing random input', async () => {
+    const broken = reference.replace('this.#compactRevision = revision;', '');
+    expect(broken).not.toBe(reference);
+    writeFileSync(path, broken);
+    const finished = startDebugging({ test: randomTest });
+    const client = await DevtoolsClient.connect(debugPort.port);
+    // This line runs once per new store. The suite's 25 random histories would create one each.
     const lineNumber = reference.split('\n').findIndex((line) => line.includes('#revision = 1'));
-    await client.ask('Debugger.setBreakpointByUrl', { urlRegex, lineNumber });
+    await client.send('Debugger.setBreakpointByUrl', { urlRegex, lineNumber });
     await client.release();
-    await over;
-    expect(client.stops).toHaveLength(1);
+    await finished;
+    expect(client.pauses).toHaveLength(1);
   });
 
-  it('goes on when the debugger leaves', async () => {
-    const over = begin();
-    const client = await DevtoolsClient.connect(door.port);
-    client.onStop = () => client.leave();
+  it('resumes when the debugger disconnects', async () => {
+    const finished = startDebugging();
+    const client = await DevtoolsClient.connect(debugPort.port);
+    client.onPause = () => client.disconnect();
     await client.release();
-    await over;
-    expect(client.stops).toHaveLength(1);
+    await finished;
+    expect(client.pauses).toHaveLength(1);
   });
 
-  it('can be stopped while nobody comes', async () => {
-    const waits = new AbortController();
-    setTimeout(() => waits.abort(), 500);
-    await begin({ signal: waits.signal });
+  it('can be canceled while waiting for a debugger', async () => {
+    const controller = new AbortController();
+    setTimeout(() => controller.abort(), 500);
+    await startDebugging({ signal: controller.signal });
   });
 
-  it('can be stopped while the file is compiled for the debugger', async ({ onTestFinished }) => {
-    const compiles = new AbortController();
+  it('can be canceled while the file is being compiled for the debugger', async ({
+    onTestFinished,
+  }) => {
+    const controller = new AbortController();
     const { readEntry } = Submission.prototype;
     const spy = vi.spyOn(Submission.prototype, 'readEntry').mockImplementation(function (
       this: Submission,
     ) {
-      if (spy.mock.calls.length === 2) compiles.abort();
+      if (spy.mock.calls.length === 2) controller.abort();
       return readEntry.call(this);
     });
     onTestFinished(() => spy.mockRestore());
-    await begin({ signal: compiles.signal });
-    expect(compiles.signal.aborted).toBe(true);
+    await startDebugging({ signal: controller.signal });
+    expect(controller.signal.aborted).toBe(true);
   });
 
-  it('can be stopped while somebody stands still', async () => {
-    const stands = new AbortController();
-    const over = begin({ signal: stands.signal });
-    const client = await DevtoolsClient.connect(door.port);
-    client.onStop = () => {
-      stands.abort();
+  it('can be canceled while paused', async () => {
+    const controller = new AbortController();
+    const finished = startDebugging({ signal: controller.signal });
+    const client = await DevtoolsClient.connect(debugPort.port);
+    client.onPause = () => {
+      controller.abort();
       return new Promise(() => {});
     };
     await client.release();
-    await over;
-    expect(client.stops).toHaveLength(1);
+    await finished;
+    expect(client.pauses).toHaveLength(1);
   });
 });
 
-describe('the door', () => {
-  it('says that a port is taken', async () => {
-    await expect(DebugPort.open(door.port, 'another')).rejects.toThrow('EADDRINUSE');
+describe('DebugPort', () => {
+  it('rejects if the port is in use', async () => {
+    await expect(DebugPort.open(debugPort.port, 'another')).rejects.toThrow('EADDRINUSE');
   });
 
-  it('shows itself to nobody who was led here by a name, and takes no page of a browser', async () => {
+  it('rejects foreign Host headers and connections from web pages', async () => {
     const status = await new Promise((resolve) =>
       get(
         {
-          port: door.port,
+          port: debugPort.port,
           host: '127.0.0.1',
           path: '/json/list',
           headers: { host: 'evil.example' },
@@ -146,11 +148,11 @@ describe('the door', () => {
       ),
     );
     expect(status).toBe(404);
-    const response = await fetch(`http://127.0.0.1:${door.port}/json`);
+    const response = await fetch(`http://127.0.0.1:${debugPort.port}/json`);
     const [{ webSocketDebuggerUrl }] = await response.json();
     const page = new WebSocket(webSocketDebuggerUrl, { origin: 'https://evil.example' });
-    const refused = new Promise((resolve) => page.once('error', resolve));
-    expect(String(await refused)).toContain('401');
-    expect(door.isUsed).toBe(false);
+    const rejection = new Promise((resolve) => page.once('error', resolve));
+    expect(String(await rejection)).toContain('401');
+    expect(debugPort.hasDebugger).toBe(false);
   });
 });

@@ -11,59 +11,60 @@ import type { RawTest } from '../engine/thread/raw-run.ts';
 import { type SandboxPolicy, SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { DebugPort } from './debug-port.ts';
 
-/** A test that is run again for a debugger. */
+/** A request to rerun one test under a debugger. */
 export interface DebugRequest {
   readonly exercise: Exercise;
-  /** The learner's folder. */
+  /** The learner's workspace directory. */
   readonly root: string;
-  /** The id of the test. */
+  /** The test's id. */
   readonly test: string;
-  /** That of the grading in which it failed. */
+  /** The seed of the grading in which the test failed. */
   readonly seed: number;
   readonly sandbox: SandboxPolicy;
-  readonly door: DebugPort;
-  /** Ends it, whoever stands still. */
+  readonly debugPort: DebugPort;
+  /** Stops the run, even while it's paused. */
   readonly signal: AbortSignal;
 }
 
 /**
- * Runs one test against the learner's file in a box that lets debuggers in, once one is there. Of random inputs only the smallest one
- * that fails is played. What comes of it is no verdict.
+ * Runs one test against the learner's file in a sandbox that accepts debuggers, once one has
+ * connected. For a test with random input, only the smallest failing input is run. The result
+ * doesn't count as a verdict.
  */
 export async function debugTest(request: DebugRequest): Promise<void> {
-  const { exercise, root, door, sandbox } = request;
-  const plain = new SandboxPool(sandbox);
-  const open = new SandboxPool(
+  const { exercise, root, debugPort, sandbox } = request;
+  const normalPool = new SandboxPool(sandbox);
+  const debugPool = new SandboxPool(
     sandbox,
     () => builtFile('debug-box.cjs'),
-    (stream) => door.serve(stream),
+    (stream) => debugPort.serve(stream),
   );
   const thread = SuiteThread.start();
   try {
-    const failed = await runTest(request, thread, plain, new Submission(root, exercise.file), {
+    const failed = await runTest(request, thread, normalPool, new Submission(root, exercise.file), {
       timeLimitMs: exercise.timeLimitMs,
     });
     if (request.signal.aborted) return;
     const submission = new Submission(root, exercise.file, { forDebuggers: true });
-    await runTest(request, thread, open, submission, {
-      // Whoever looks at a line takes all the time in the world.
+    await runTest(request, thread, debugPool, submission, {
+      // No time limit, since the user may stay paused as long as they like.
       timeLimitMs: Number.POSITIVE_INFINITY,
       replay: failed?.replay,
     });
   } finally {
     await thread.stop();
-    await Promise.all([plain.close(), open.close()]);
+    await Promise.all([normalPool.close(), debugPool.close()]);
   }
 }
 
 async function runTest(
   { exercise, test: id, seed, signal }: DebugRequest,
   thread: SuiteThread,
-  supply: SandboxPool,
+  pool: SandboxPool,
   submission: Submission,
   { timeLimitMs, replay = null }: Pick<Exercise, 'timeLimitMs'> & Pick<RawTest, 'replay'>,
 ): Promise<RawTest | undefined> {
-  const order: GradeCommand = {
+  const command: GradeCommand = {
     suite: await loadSuiteCode(exercise.id, exercise.answerKey),
     entry: { ...(await submission.readEntry()), types: declaredTypes(exercise) },
     texts: readExerciseTexts(exercise),
@@ -73,13 +74,13 @@ async function runTest(
     only: { id, replay },
     reuseSandbox: false,
   };
-  const run = new GradingRun(thread, supply, submission, {
+  const run = new GradingRun(thread, pool, submission, {
     timeLimitMs,
     owner: undefined,
     nextBoxAtOnce: false,
   });
   try {
-    return findTest(await run.start(order, signal), id);
+    return findTest(await run.start(command, signal), id);
   } finally {
     run.close();
   }

@@ -1,20 +1,21 @@
 import type { IncomingMessage } from 'node:http';
 
-/** How a program is offered to debuggers. */
-export interface Target {
+/** Describes a program that debuggers can attach to. */
+export interface DebugTarget {
   readonly port: number;
-  /** The path of its WebSocket, with a part that nobody can guess. */
+  /** The path of its WebSocket, which includes an unguessable part. */
   readonly path: string;
   readonly title: string;
 }
 
 /**
- * What a debugger asks before it connects, answered as node's inspector does; undefined for anything else. A name other than localhost
- * comes from a page whose owner has made that name lead here.
+ * Responds to a debugger's discovery requests as Node's inspector does, and returns undefined for
+ * anything else. The host must be localhost or an IP address, because any other name indicates DNS
+ * rebinding by a web page.
  */
 export function listTargets(
   { url = '', headers: { host = '' } }: Pick<IncomingMessage, 'url' | 'headers'>,
-  { port, path, title }: Target,
+  { port, path, title }: DebugTarget,
 ): object | undefined {
   if (!/^(?:localhost|[\d.]+|\[[\da-f:]+\])(?::\d+)?$/i.test(host)) return undefined;
   if (/^\/json\/version\/?$/.test(url))

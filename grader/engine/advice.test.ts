@@ -22,7 +22,7 @@ it.each([
   ['garbage-collector', 'from-the-hints', /scans every object.*rule 5/],
   ['informer-workqueue', 'times-and-places', /still has an entry for each.*rule 12/],
 ])(
-  'a released solution of %s, %s, keeps its points and is told its fault',
+  'a previously accepted solution of %s (%s) keeps its points and gets advice about its flaw',
   async (id, name, advice) => {
     const { record, text } = await gradeFile(`controllers/${id}`, `accepted/${name}.ts`);
     expect([record.status, record.points]).toEqual(['passed', 100]);
@@ -32,7 +32,7 @@ it.each([
   },
 );
 
-it('a released flow control that starves a long queue passes with advice', async () => {
+it('a previously accepted flow-control solution that starves a long queue passes with advice', async () => {
   const file = 'accepted/shuffle-sharding-and-fair-queuing.ts';
   const { record } = await gradeFile('apiserver/flow-control', file);
   expect([record.status, record.points]).toEqual(['passed', 100]);
@@ -40,7 +40,7 @@ it('a released flow control that starves a long queue passes with advice', async
 });
 
 it.each(['garbage-collector', 'informer-workqueue'])(
-  'the reference of %s gets no advice',
+  'the reference solution of %s gets no advice',
   async (id) => {
     const { record } = await gradeFile(`controllers/${id}`, 'reference.ts');
     expect([record.status, listAdvice(record)]).toEqual(['passed', []]);

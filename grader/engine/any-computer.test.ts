@@ -1,4 +1,5 @@
-// What a learner's file finds around it is the same on each computer, or the record says why not.
+// A learner's file must see the same environment on every machine. If it can't, the record must say
+// why.
 import { afterAll, expect, it } from 'vitest';
 import { SandboxPool } from '../sandbox/sandbox-pool.ts';
 import { blameOldNode } from '../verdict/newer-node.ts';
@@ -15,15 +16,15 @@ afterAll(async () => {
 
 const gradeWith = (code: string) =>
   workspace.grade(grader, `${readReferenceSource(notebook)}\n${code}`, {
-    patience: 200,
+    wallClockFactor: 200,
     owner: 'one',
   });
 
-async function printedBy(code: string): Promise<string | undefined> {
+async function getOutput(code: string): Promise<string | undefined> {
   return (await gradeWith(`${code}; throw new Error('enough');`)).problem?.output;
 }
 
-it('a file passes that uses what Node 24 has added to the language', async () => {
+it('passes a file that uses language features added in Node 24', async () => {
   const code = `let closed = false;
     { using _ = { [Symbol.dispose]() { closed = true; } }; }
     const { odd } = Object.groupBy(new Set([1]).union(new Set([3])).values().map((n) => n), () => 'odd');
@@ -40,16 +41,19 @@ it.each([
   [24, 'new Float16Array(1).fill(1)'],
   [26, 'new Uint8Array(1).toHex()'],
   [26, 'Temporal.Duration.from("PT1S")'],
-])('what needs Node %i passes there, and is no zero before: %s', async (since, code) => {
-  const { status, problem } = await gradeWith(code);
-  if (Number.parseInt(process.versions.node, 10) >= since) return expect(status).toBe('passed');
-  expect(status).toBe('not-gradable');
-  expect(problem?.message).toContain(
-    `requires Node ${since}, but it was graded on Node ${process.versions.node}`,
-  );
-});
+])(
+  'passes on Node %i and later, and is not gradable on older versions: %s',
+  async (since, code) => {
+    const { status, problem } = await gradeWith(code);
+    if (Number.parseInt(process.versions.node, 10) >= since) return expect(status).toBe('passed');
+    expect(status).toBe('not-gradable');
+    expect(problem?.message).toContain(
+      `requires Node ${since}, but it was graded on Node ${process.versions.node}`,
+    );
+  },
+);
 
-it('Node is blamed only for what it lacks, and only if the file fails', async () => {
+it('blames an old Node only if it lacks the feature and the file fails', async () => {
   const failed = await gradeWith('// Temporal.Now.instant()\nthrow new Error("(?:a)");');
   expect(failed.status).toBe('failed');
   const code = ['Temporal.Now.instant()'];
@@ -74,25 +78,25 @@ it.each([
     'console.table([{ pods: 3 }])',
     expect.stringMatching(/│ \(index\) │ pods │\n.*\n│ +0 +│ +3 +│/),
   ],
-])('%s prints what it does in Node', async (code, printed) => {
-  expect(await printedBy(code)).toEqual(printed);
+])('%s prints the same as in Node', async (code, printed) => {
+  expect(await getOutput(code)).toEqual(printed);
 });
 
-it('the console calls no function that it would hand something of Node', async () => {
+it("the console never calls custom inspect functions, which would expose Node's objects", async () => {
   const code = `const called = () => { console.log('called'); return ''; };
     const value = { [Symbol.for('nodejs.util.inspect.custom')]: called };
     console.dir(value, { customInspect: true, stylize: called }); console.table([{ value }]); console.log(value)`;
-  expect(await printedBy(code)).not.toMatch(/^called$/m);
+  expect(await getOutput(code)).not.toMatch(/^called$/m);
 });
 
-it('a box whose channel has no descriptors is not the fault of the file', async () => {
-  class Mute extends SandboxPool {
+it("doesn't blame the file if the sandbox's channel has no file descriptors", async () => {
+  class BrokenChannelPool extends SandboxPool {
     override take() {
       return Object.assign(super.take(), { ends: { read: -1, write: -1 } });
     }
   }
-  const mute = Grader.open('none', new Mute('none'));
-  const record = await workspace.grade(mute, readReferenceSource(notebook));
-  await mute.close();
+  const brokenGrader = Grader.open('none', new BrokenChannelPool('none'));
+  const record = await workspace.grade(brokenGrader, readReferenceSource(notebook));
+  await brokenGrader.close();
   expect(record).toMatchObject({ status: 'not-gradable', problem: { kind: 'no-box' } });
 });

@@ -1,22 +1,22 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { SandboxPool } from '../sandbox/sandbox-pool.ts';
-import { CurrentBox } from './current-box.ts';
+import { CurrentSandbox } from './current-box.ts';
 import type { Submission } from './submission/submission.ts';
 
 it.runIf(process.platform === 'linux')(
-  'a box that gets no processor while it ends is told by its own end',
+  'reports the real exit reason of a sandbox that gets no CPU time while exiting',
   async () => {
-    const supply = new SandboxPool('none');
-    onTestFinished(() => supply.close());
-    const box = new CurrentBox(supply);
-    const ends = box.next(false);
-    onTestFinished(() => box.close());
-    const pid = box.process!.pid!;
+    const pool = new SandboxPool('none');
+    onTestFinished(() => pool.close());
+    const sandbox = new CurrentSandbox(pool);
+    const descriptors = sandbox.next(false);
+    onTestFinished(() => sandbox.close());
+    const pid = sandbox.process!.pid!;
     process.kill(pid, 'SIGSTOP');
-    const why = box.answer({ ask: 'why-lost' }, {} as Submission, () => ends);
+    const loss = sandbox.handleRequest({ ask: 'why-lost' }, {} as Submission, () => descriptors);
     await delay(600);
     for (const signal of ['SIGTERM', 'SIGCONT']) process.kill(pid, signal);
-    expect(await why).toEqual({ reason: 'ended', detail: 'SIGTERM' });
+    expect(await loss).toEqual({ reason: 'ended', detail: 'SIGTERM' });
   },
 );

@@ -8,130 +8,155 @@ import { lossOf } from './loss.ts';
 import type { Submission } from './submission/submission.ts';
 import type { SandboxRejection, ThreadRequest, ThreadResponses } from './thread/protocol.ts';
 
-/** Nothing of the learner's runs while a box starts. */
-const startLimitMs = 20_000;
-/** How often in a row a box may fail to start, with nothing weaker left to try. */
-const startsAllowed = 3;
-/** How long a process may outlive its channel. */
+/** No learner code runs during startup, so this isn't part of the test's time limit. */
+const startTimeoutMs = 20_000;
+/**
+ * How many consecutive start failures are allowed before falling back to weaker isolation, if there
+ * is any.
+ */
+const maxStartAttempts = 3;
+/** How long a process may keep running after its channel closes. */
 const lingerMs = 300;
 
-/** The box that one learner's code runs in at present, as the main thread has it: one after the other, from a supply. */
-export class CurrentBox {
-  private box: SandboxProcess | undefined;
-  private killedFor: SandboxLoss | Promise<SandboxLoss> | undefined;
+/**
+ * Tracks, on the main thread, the sandbox that one learner's code is running in, and replaces it
+ * from the pool when needed.
+ */
+export class CurrentSandbox {
+  private sandbox: SandboxProcess | undefined;
+  private killReason: SandboxLoss | Promise<SandboxLoss> | undefined;
   private failedStarts = 0;
   private startTimer: NodeJS.Timeout | undefined;
-  /** Did one of its boxes hold other files before? */
-  private hasServed = false;
-  private spoiled = false;
+  /** True if any of its sandboxes had run other files before. */
+  private wasReused = false;
+  private tainted = false;
 
-  /** `owner` is whose code it is, where a box may hold several files of theirs. */
+  /** Pass `owner` to allow reusing a sandbox that has run the same owner's files. */
   constructor(
-    private readonly supply: SandboxPool,
+    private readonly pool: SandboxPool,
     private readonly owner?: string,
   ) {}
 
-  /** Was a box lost in which other files had run before? */
-  get wasSpoiled(): boolean {
-    return this.spoiled;
+  /**
+   * True if a reused sandbox was lost. An earlier file may have caused that, so the result can't be
+   * trusted.
+   */
+  get isTainted(): boolean {
+    return this.tainted;
   }
 
-  /** A box was lost in this grading. */
-  noteLoss(): void {
-    this.spoiled ||= this.hasServed;
+  /** Records that a sandbox was lost in this grading. */
+  recordLoss(): void {
+    this.tainted ||= this.wasReused;
   }
 
   get process(): SandboxProcess | null {
-    return this.box ?? null;
+    return this.sandbox ?? null;
   }
 
-  /** Takes another box in the place of this one; `previousFailed` says that this one did not even start. */
+  /**
+   * Replaces the sandbox with a new one. `previousFailed` means that the current one failed to
+   * start.
+   */
   next(previousFailed: boolean): ChannelDescriptors | SandboxRejection {
-    if (this.box && !previousFailed) this.noteLoss();
+    if (this.sandbox && !previousFailed) this.recordLoss();
     this.close();
-    if (this.spoiled) return { refused: 'over', message: 'grading is restarting' };
-    if (previousFailed && !this.mayRetry()) return noBox(findStartFault()?.message ?? doctorKnows);
+    if (this.tainted) return { refused: 'over', message: 'grading is restarting' };
+    if (previousFailed && !this.mayRetry())
+      return createUnavailableRejection(findStartFault()?.message ?? startFailureMessage);
     try {
-      const box = this.supply.take(this.owner);
-      this.box = box;
-      this.hasServed ||= this.supply.isReused(box);
-      this.startTimer = setTimeout(() => box.kill(), startLimitMs);
-      return box.ends;
+      const sandbox = this.pool.take(this.owner);
+      this.sandbox = sandbox;
+      this.wasReused ||= this.pool.isReused(sandbox);
+      this.startTimer = setTimeout(() => sandbox.kill(), startTimeoutMs);
+      return sandbox.ends;
     } catch (error) {
-      return noBox((error as Error).message);
+      return createUnavailableRejection((error as Error).message);
     }
   }
 
-  /** Answers what the thread asks that runs the learner's code; `next` takes a box for it, where it may have another. */
-  async answer(
-    question: ThreadRequest,
+  /**
+   * Handles a request from the thread that calls the learner's code. `next` provides a new sandbox,
+   * if one is allowed.
+   */
+  async handleRequest(
+    request: ThreadRequest,
     files: Pick<Submission, 'importModule'>,
     next: (previousFailed: boolean) => ThreadResponses['box'],
   ): Promise<ThreadResponses[ThreadRequest['ask']]> {
-    switch (question.ask) {
+    switch (request.ask) {
       case 'box':
-        return next(question.previousFailed);
+        return next(request.previousFailed);
       case 'why-lost':
-        return this.whyGone();
+        return this.getLoss();
       case 'module':
-        return files.importModule(question.from, question.specifier);
+        return files.importModule(request.from, request.specifier);
     }
   }
 
-  /** It has said that it is ready. */
-  noteReady(): void {
+  /** Records that the sandbox has started successfully. */
+  markReady(): void {
     clearTimeout(this.startTimer);
     this.failedStarts = 0;
   }
 
-  /** Ends what runs in it; the first reason counts. */
+  /** Kills the sandbox. Only the first reason is recorded. */
   kill(reason?: SandboxLoss): void {
-    this.killedFor ??= reason;
-    this.box?.kill();
+    this.killReason ??= reason;
+    this.sandbox?.kill();
   }
 
-  /** Ends what takes too long, once it has said where it is. */
+  /** Kills a sandbox that took too long, after capturing its stack. */
   stop(reason: SandboxLoss): void {
-    this.killedFor ??= this.box ? askPlace(this.box, reason) : reason;
+    this.killReason ??= this.sandbox ? captureStackAndKill(this.sandbox, reason) : reason;
   }
 
-  /** Why it is gone. Its channel is closed, so its process should be too; one that lives on is not waited for. */
-  private async whyGone(): Promise<SandboxLoss> {
-    const { box } = this;
-    if (this.killedFor) return this.killedFor;
-    if (!box) return lossOf({ code: null, signal: null });
-    const cancelKill = afterOwnTime(box.pid, lingerMs, () => box.kill());
-    const end = await box.exited;
+  /**
+   * Returns why the sandbox is gone. Its channel is closed, so its process should be exiting. It's
+   * killed if it lingers.
+   */
+  private async getLoss(): Promise<SandboxLoss> {
+    const { sandbox } = this;
+    if (this.killReason) return this.killReason;
+    if (!sandbox) return lossOf({ code: null, signal: null });
+    const cancelKill = afterOwnTime(sandbox.pid, lingerMs, () => sandbox.kill());
+    const exit = await sandbox.exited;
     cancelKill();
-    return lossOf(end);
+    return lossOf(exit);
   }
 
-  /** Ends the box for good, or gives it back when it was left ready. Only when the thread no longer waits on it. */
-  close(leftReady = false): void {
+  /**
+   * Discards the sandbox, or returns it to the pool if it's reusable. Call this only when the
+   * thread is no longer waiting on it.
+   */
+  close(isReusable = false): void {
     clearTimeout(this.startTimer);
-    if (this.box && leftReady) this.supply.release(this.box, this.owner);
-    else if (this.box) this.supply.discard(this.box);
-    this.box = undefined;
-    this.killedFor = undefined;
+    if (this.sandbox && isReusable) this.pool.release(this.sandbox, this.owner);
+    else if (this.sandbox) this.pool.discard(this.sandbox);
+    this.sandbox = undefined;
+    this.killReason = undefined;
   }
 
   private mayRetry(): boolean {
     this.failedStarts += 1;
-    if (this.failedStarts < startsAllowed) return true;
+    if (this.failedStarts < maxStartAttempts) return true;
     this.failedStarts = 0;
-    return this.supply.fallBack();
+    return this.pool.fallBack();
   }
 }
 
-async function askPlace(box: SandboxProcess, reason: SandboxLoss): Promise<SandboxLoss> {
-  const stack = await box.interrupt();
-  box.kill();
+async function captureStackAndKill(
+  sandbox: SandboxProcess,
+  reason: SandboxLoss,
+): Promise<SandboxLoss> {
+  const stack = await sandbox.interrupt();
+  sandbox.kill();
   return { ...reason, stack };
 }
 
-const doctorKnows =
+const startFailureMessage =
   'the sandbox failed to start on this machine; run "npx course doctor" for details';
 
-function noBox(message: string): SandboxRejection {
+function createUnavailableRejection(message: string): SandboxRejection {
   return { refused: 'no-box', message };
 }

@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { type Exercise, publicFiles } from '../../exercises/index.ts';
 import type { ExerciseTexts } from '../verdict/short-form/glossary.ts';
 
-/** The stub and the brief, from which a failure takes its words. An exercise is graded without them, too. */
+/**
+ * Reads the stub and the brief, which failure messages take their terms from. Grading works without
+ * them too.
+ */
 export function readExerciseTexts({ dir }: Exercise): ExerciseTexts {
   const read = (file: string) =>
     existsSync(join(dir, file)) ? readFileSync(join(dir, file), 'utf8') : '';

@@ -11,13 +11,20 @@ import { getStatuses, referenceWith, Workspace } from './testing/workspace.ts';
 
 const grader = Grader.open();
 const workspace = new Workspace();
-/** However busy the machine is. */
-const patience = 200;
-/** One box holds them all, because to start one takes longer than to grade: neighbours.test.ts proves the verdicts equal. */
-const grade = (text: string) => workspace.grade(grader, text, { patience, owner: 'the author' });
-/** For a file that hangs or ends its box: with an owner it would be graded twice. Where other tests have to pass, it gets more time. */
+/** Generous, so that a busy machine doesn't cause timeouts. */
+const wallClockFactor = 200;
+/**
+ * Reuses one sandbox, because starting one takes longer than grading. sandbox-reuse.test.ts
+ * verifies that the verdicts are the same.
+ */
+const grade = (text: string) =>
+  workspace.grade(grader, text, { wallClockFactor, owner: 'the author' });
+/**
+ * Grades a file that hangs or kills its sandbox. With an owner, it would be graded twice. Pass a
+ * longer limit if other tests have to pass.
+ */
 const gradeAlone = (text: string, timeLimitMs = 300) =>
-  workspace.grade(grader, text, { patience, timeLimitMs });
+  workspace.grade(grader, text, { wallClockFactor, timeLimitMs });
 const gradeTraced = (text: string) => {
   workspace.write(notebook.file, text);
   return grader.grade({ exercise: notebook, root: workspace.root, trace: true });
@@ -30,14 +37,14 @@ afterAll(async () => {
 
 const decipher = 'export function decipher(text: string, shift: number): string {';
 
-describe('a grading', () => {
-  it('passes the reference with all points', async () => {
+describe('Grader.grade', () => {
+  it('awards the reference solution full points', async () => {
     const record = await grade(readReferenceSource(notebook));
     expect(record).toMatchObject({ status: 'passed', points: 100, maxPoints: 100, problem: null });
     expect(record.tests.map(({ status }) => status)).not.toContain('not-run');
   });
 
-  it('fails every named mutant in the tests that it names', async () => {
+  it('fails each mutant in the tests that it lists', async () => {
     for (const mutant of await readKillableMutants(notebook)) {
       const record = await grade(applyMutant(notebook, mutant));
       expect(record.status, mutant.name).toBe('failed');
@@ -46,41 +53,41 @@ describe('a grading', () => {
     }
   });
 
-  it('leaves its box to the next file of the same owner, never to another’s', async () => {
+  it('reuses a sandbox for the same owner, but never for another', async () => {
     const text = referenceWith(decipher, `${decipher}\nconsole.log(performance.timeOrigin);`);
     workspace.write(notebook.file, text);
-    const startOfBox = async (owner?: string) => {
+    const getSandboxStartTime = async (owner?: string) => {
       const record = await grader.grade({ exercise: notebook, root: workspace.root, owner });
       return Number(record.tests.find(({ output }) => output !== '')?.output.split('\n')[0]);
     };
     const starts: number[] = [];
     for (const owner of ['ada', 'ada', 'bob', 'bob', undefined, 'bob'])
-      starts.push(await startOfBox(owner));
+      starts.push(await getSandboxStartTime(owner));
     expect(starts.map((start) => starts.indexOf(start))).toEqual([0, 0, 2, 2, 4, 5]);
   });
 
-  it('gives files that share a box the verdicts that they get alone', async () => {
+  it('returns the same verdicts in a reused sandbox as in a fresh one', async () => {
     for (const mutant of (await readKillableMutants(notebook)).slice(0, 5)) {
       const text = applyMutant(notebook, mutant);
       const { durationMs: _, ...alone } = await workspace.grade(grader, text);
-      const order = { exercise: notebook, root: workspace.root, owner: 'the author' };
-      expect(await grader.grade(order), mutant.name).toMatchObject(alone);
+      const request = { exercise: notebook, root: workspace.root, owner: 'the author' };
+      expect(await grader.grade(request), mutant.name).toMatchObject(alone);
     }
   });
 
-  it('runs no test after the first that fails, for those who only ask whether all pass', async () => {
+  it('stops at the first failed test if untilFailed is empty', async () => {
     workspace.write(notebook.file, referenceWith('this.rev += 1;', 'this.rev += 2;'));
     const request = { exercise: notebook, root: workspace.root, untilFailed: [] };
     const record = await grader.grade(request);
-    const found = record.tests.map(({ status }) => status);
-    const first = found.indexOf('failed');
+    const testStatuses = record.tests.map(({ status }) => status);
+    const first = testStatuses.indexOf('failed');
     expect(record.status).toBe('failed');
-    expect(found.slice(0, first).every((status) => status === 'passed')).toBe(true);
-    expect(found.length).toBeGreaterThan(first + 1);
-    expect(new Set(found.slice(first + 1))).toEqual(new Set(['not-run']));
+    expect(testStatuses.slice(0, first).every((status) => status === 'passed')).toBe(true);
+    expect(testStatuses.length).toBeGreaterThan(first + 1);
+    expect(new Set(testStatuses.slice(first + 1))).toEqual(new Set(['not-run']));
   });
 
-  it('shows what the test did, expected and received', async () => {
+  it("shows the test's calls and the expected and received values", async () => {
     const record = await grade(referenceWith('private rev = 0;', 'private rev = 1;'));
     const test = record.tests.find(({ id }) => id.startsWith('Notes > writing gives'));
     expect(test).toMatchObject({
@@ -94,7 +101,7 @@ describe('a grading', () => {
     });
   });
 
-  it('shows calls that crossed together as calls, up to the one that is wrong or threw', async () => {
+  it('shows batched calls individually, up to the one that was wrong or threw', async () => {
     const record = await grade(referenceWith('this.rev += 1;', 'this.rev += 2;'));
     const test = record.tests.find(({ name }) => name === 'may stand for calls made one by one');
     expect(test?.did).toEqual([
@@ -110,7 +117,7 @@ describe('a grading', () => {
     ]);
   });
 
-  it('shows what others did before a call of the learner’s code was answered where it happened', async () => {
+  it("shows the suite's calls during a callback nested under that callback", async () => {
     const record = await grade(referenceWith("visit(text)).join('')", "visit(text)).join('-')"));
     const name = 'others may act before a call is answered';
     expect(record.tests.find((test) => test.name === name)?.did).toEqual([
@@ -125,7 +132,7 @@ describe('a grading', () => {
     ]);
   });
 
-  it('leaves out calls of what the suite has called quiet', async () => {
+  it('omits calls to functions that the suite marked as quiet', async () => {
     const record = await grade(referenceWith("visit(text)).join('')", "visit(text)).join('-')"));
     const name = 'what is asked each time need not be shown';
     expect(record.tests.find((test) => test.name === name)?.did).toEqual([
@@ -133,7 +140,7 @@ describe('a grading', () => {
     ]);
   });
 
-  it('shows the line of the learner’s file where an error arose', async () => {
+  it("shows the line of the learner's file that threw an error", async () => {
     const record = await grade(referenceWith(decipher, `${decipher}\n  null!.x;`));
     const line = readReferenceSource(notebook).split('\n').indexOf(decipher) + 2;
     expect(record.tests.find(({ group }) => group === 'Cipher')).toMatchObject({
@@ -142,7 +149,7 @@ describe('a grading', () => {
     });
   });
 
-  it('shows what the code printed with the test in which it did', async () => {
+  it('attaches printed output to the test that produced it', async () => {
     const print = "console.log('deciphering', { shift }); process.stdout.write('out\\n');";
     const record = await grade(referenceWith(decipher, `${decipher}\n${print}`));
     expect(record.status).toBe('passed');
@@ -154,14 +161,14 @@ describe('a grading', () => {
     expect(outputs).toContainEqual(['Notes', '']);
   });
 
-  it('tells how a failed test went only where that is asked for', async () => {
+  it('adds a trace to failed tests only on request', async () => {
     const wrong = referenceWith('private rev = 0;', 'private rev = 1;');
     const ordinary = await grade(wrong);
     expect(ordinary.tests.filter((test) => 'trace' in test)).toEqual([]);
     const record = await gradeTraced(wrong);
-    const told = record.tests.filter((test) => 'trace' in test);
-    expect(told.every(({ status }) => status === 'failed')).toBe(true);
-    expect(told[0]).toMatchObject({
+    const traced = record.tests.filter((test) => 'trace' in test);
+    expect(traced.every(({ status }) => status === 'failed')).toBe(true);
+    expect(traced[0]).toMatchObject({
       trace: [
         'new Notebook("ada")',
         'notebook.write("a", "one") -> { key: "a", text: "one", rev: 2 }',
@@ -170,7 +177,7 @@ describe('a grading', () => {
     expect(record.tests.map(({ trace: _, ...test }) => test)).toEqual(ordinary.tests);
   });
 
-  it('tells a property by the calls of its smallest input, not of those tried after it', async () => {
+  it("shows the calls for a property's smallest failing input, not for later attempts", async () => {
     const record = await gradeTraced(referenceWith('this.notes.set(', 'if (text) this.notes.set('));
     const map = record.tests.find(({ name }) => name === 'a notebook behaves as a map that counts');
     expect(map?.message).toMatch(/The smallest failing input: \[\["a", ""\]\]$/);
@@ -182,7 +189,7 @@ describe('a grading', () => {
     expect(map?.trace).toEqual(map?.did);
   });
 
-  it('tells a property whose input has words of its own in those, not by the calls of another input', async () => {
+  it("shows a property's own description of its input instead of another input's calls", async () => {
     const record = await gradeTraced(referenceWith('- shift + 26', '- shift + 27'));
     const undoes = record.tests.find(({ name }) => name === 'deciphering undoes what was done');
     expect(undoes).toMatchObject({
@@ -192,7 +199,7 @@ describe('a grading', () => {
     expect(undoes?.trace).toEqual(undoes?.did);
   });
 
-  it('tells what the suite attached to the test rather than its calls', async () => {
+  it("shows the suite's attached description instead of the test's calls", async () => {
     const record = await gradeTraced(referenceWith('return this.notes.size;', 'return this.rev;'));
     const size = record.tests.find(({ name }) => name === 'the size counts keys, not writes');
     expect(size?.trace).toEqual([
@@ -206,7 +213,7 @@ describe('a grading', () => {
     expect(others.filter(({ did }) => did.includes('notebook.size'))).toEqual([]);
   });
 
-  it('gives the code all of course/kit, cryptography too', async () => {
+  it('provides all of course/kit, including cryptography', async () => {
     const importing = `import { hex, sha256 } from 'course/kit';\n`;
     const print = 'console.log(hex(sha256("")).slice(0, 8));';
     const record = await grade(importing + referenceWith(decipher, `${decipher}\n${print}`));
@@ -214,7 +221,7 @@ describe('a grading', () => {
     expect(record.tests.map(({ output }) => output).join('')).toContain('e3b0c442');
   });
 
-  it('reads other files of the workspace', async () => {
+  it('lets the file import other workspace files', async () => {
     workspace.write(
       'fixture/parts/letters.ts',
       'export const base = (l: string) => (l < "a" ? 65 : 97);',
@@ -224,15 +231,15 @@ describe('a grading', () => {
     expect(record.status).toBe('passed');
   });
 
-  it('gives two equal records for two gradings of one text', async () => {
+  it('returns equal records when the same file is graded twice', async () => {
     const text = referenceWith('this.rev += 1', 'this.rev += 2');
     const [first, second] = [await grade(text), await grade(text)];
     expect({ ...second, durationMs: 0 }).toEqual({ ...first, durationMs: 0 });
   });
 });
 
-describe('a file that runs no test', () => {
-  it('is a failure that says where it is not TypeScript', async () => {
+describe("a file that can't be tested normally", () => {
+  it('fails with the position of a syntax error', async () => {
     expect(await grade('export const a = ;')).toMatchObject({
       status: 'failed',
       problem: { kind: 'syntax', at: { line: 1, column: 18 } },
@@ -240,7 +247,7 @@ describe('a file that runs no test', () => {
     });
   });
 
-  it('is a failure when it throws while it loads, at its line', async () => {
+  it('fails with the line number if it throws while loading', async () => {
     const record = await grade(`\nthrow new Error('early');`);
     expect(record).toMatchObject({
       status: 'failed',
@@ -249,7 +256,7 @@ describe('a file that runs no test', () => {
     expect(new Set(Object.values(getStatuses(record)))).toEqual(new Set(['not-run']));
   });
 
-  it('is a failure when it is missing, and when its folder is', async () => {
+  it('fails if it or its directory is missing', async () => {
     const missing = { exercise: notebook, root: workspace.root, file: 'none.ts' };
     expect(await grader.grade(missing)).toMatchObject({
       status: 'failed',
@@ -261,20 +268,20 @@ describe('a file that runs no test', () => {
     });
   });
 
-  it('is a failure in each test when it exports nothing', async () => {
+  it('fails its tests if it exports nothing', async () => {
     const record = await grade('');
     expect(record).toMatchObject({ status: 'failed', points: 0, problem: null });
     expect(record.tests[0]!.message).toBe('Your file exports no member named Notebook.');
   });
 
-  it('is a failure when it imports what it may not', async () => {
+  it('fails if it has a forbidden import', async () => {
     const record = await grade(
       `import { readFileSync } from 'node:fs'; readFileSync('/etc/passwd');`,
     );
     expect(record.problem!.message).toContain('only import course/kit and your own files');
   });
 
-  it('is a failure when it is asynchronous, and says so', async () => {
+  it("fails with an explanation if it's asynchronous", async () => {
     const record = await grade(referenceWith(decipher, decipher.replace('export', 'export async')));
     const test = record.tests.find(({ group }) => group === 'Cipher')!;
     expect(test).toMatchObject({
@@ -286,8 +293,8 @@ describe('a file that runs no test', () => {
   });
 });
 
-describe('code that does not come back', () => {
-  it('times out alone; the other tests go on', async () => {
+describe('code that never returns', () => {
+  it('times out only the affected test', async () => {
     const record = await gradeAlone(
       referenceWith(decipher, `${decipher} if (text.includes('\\0')) for (;;);`),
       1000,
@@ -306,7 +313,7 @@ describe('code that does not come back', () => {
     });
   });
 
-  it('in a property is told by the calls up to there', async () => {
+  it('in a property test is shown with the calls made so far', async () => {
     const get = 'const note = this.notes.get(key);';
     const record = await gradeAlone(referenceWith(get, `if (this.rev > 2) for (;;);\n${get}`));
     const map = record.tests.find(({ name }) => name === 'a notebook behaves as a map that counts');
@@ -320,7 +327,7 @@ describe('code that does not come back', () => {
     });
   });
 
-  it('ends the grading after three times', async () => {
+  it('ends the grading after losing three sandboxes', async () => {
     const record = await gradeAlone(
       referenceWith(
         "constructor(readonly owner = 'nobody') {}",
@@ -334,7 +341,7 @@ describe('code that does not come back', () => {
     expect(record).toMatchObject({ status: 'failed', points: 0, boxesEnded: 3 });
   });
 
-  it('shows what was printed before it', async () => {
+  it('still shows what it printed before hanging', async () => {
     const loop = "console.log('so far'); for (;;);";
     const record = await gradeAlone(referenceWith(decipher, `${decipher} ${loop}`));
     const stopped = record.tests.filter(({ status }) => status === 'timed-out');
@@ -345,12 +352,12 @@ describe('code that does not come back', () => {
     });
   });
 
-  it('while it loads is a timeout without tests', async () => {
+  it('while loading is reported as a timeout of the whole file', async () => {
     const record = await gradeAlone('for (;;);');
     expect(record).toMatchObject({ status: 'timed-out', problem: { kind: 'timed-out' } });
   });
 
-  it('cannot use up more than five limits with all tests together', async () => {
+  it("can't use more than five times the time limit across all tests", async () => {
     const slow =
       'const end = process.cpuUsage().user + 2.4e5; while (process.cpuUsage().user < end);';
     const text = [
@@ -368,15 +375,16 @@ describe('code that does not come back', () => {
   });
 });
 
-describe('a grading that is no longer wanted', () => {
-  it('is cancelled at once, even in an endless loop', async () => {
+describe('a canceled grading', () => {
+  it('stops immediately, even in an infinite loop', async () => {
     const abort = new AbortController();
     workspace.write(notebook.file, 'for (;;);');
     const exercise = { ...notebook, timeLimitMs: 30_000 };
     const started = performance.now();
     const grading = grader.grade({ exercise, root: workspace.root, signal: abort.signal });
     await delay(50);
-    // The timer that gives up a stuck suite never fires, so only the end of the box can end the grading.
+    // Fake timers keep the fallback timer for a stuck suite from firing, so only killing the
+    // sandbox can end the grading.
     vi.useFakeTimers({ toFake: ['setTimeout'] });
     abort.abort();
     vi.useRealTimers();
@@ -385,20 +393,20 @@ describe('a grading that is no longer wanted', () => {
     expect((await grade(readReferenceSource(notebook))).status).toBe('passed');
   });
 
-  it('does not begin when it was cancelled before', async () => {
+  it("doesn't start if its signal is already aborted", async () => {
     const request = { exercise: notebook, root: workspace.root, signal: AbortSignal.abort() };
     await expect(grader.grade(request)).rejects.toThrow(GradingCancelled);
   });
 
-  it('ends when the grader is closed, and none begins after', async () => {
+  it('stops when the grader is closed, and no further grading starts', async () => {
     const other = Grader.open();
     workspace.write(notebook.file, 'for (;;);');
     const request = { exercise: notebook, root: workspace.root };
     const [running, waiting] = [other.grade(request), other.grade(request)];
-    const ends = Promise.allSettled([running, waiting]);
+    const results = Promise.allSettled([running, waiting]);
     await other.close();
-    for (const end of await ends)
-      expect(end).toMatchObject({ reason: { name: 'GradingCancelled' } });
+    for (const result of await results)
+      expect(result).toMatchObject({ reason: { name: 'GradingCancelled' } });
     await expect(other.grade(request)).rejects.toThrow(GradingCancelled);
   });
 });

@@ -14,82 +14,103 @@ import { SuiteRunner } from './suite-runner.ts';
 import type { GradeCommand, SuiteCode } from './thread/protocol.ts';
 import type { RawRun } from './thread/raw-run.ts';
 
-/** What to grade. */
 export interface GradeRequest {
   readonly exercise: Exercise;
-  /** The learner's folder; only files below it are read. */
+  /** The learner's workspace directory. Only files inside it are read. */
   readonly root: string;
-  /** The graded file, relative to `root`; by default the exercise's own. */
+  /** The file to grade, relative to `root`. Defaults to the exercise's file. */
   readonly file?: string;
-  /** Repeats a randomised run; by default derived from the suite, so that equal files get equal verdicts. */
+  /**
+   * Reproduces a randomized run. By default it's derived from the suite, so identical files get
+   * identical verdicts.
+   */
   readonly seed?: number;
-  /** Tell of each failed test how it went, step by step: `trace` of the record's tests. */
+  /** Adds a step-by-step `trace` to each failed test in the record. */
   readonly trace?: boolean;
   /**
-   * Stops at the first failed test, if this is empty: enough for who only asks whether all pass.
-   * Otherwise it goes on until the tests with these ids have failed as well.
+   * Stops grading early. An empty array stops at the first failed test, which is enough to know
+   * whether all pass. Otherwise grading continues until the tests with these ids have failed too.
    */
   readonly untilFailed?: readonly string[] | undefined;
-  /** Leaves out the tests that cannot change the points: those of a group whose plain case has failed. */
+  /** Skips tests that can't change the points: the rest of a group whose basic case has failed. */
   readonly pointsOnly?: boolean | undefined;
   /**
-   * Whose files these are: the next ones of the same owner may have this one's box, where node and the kit are warm. Each gets a
-   * realm of its own. Never the same for two learners: what one leaves behind in the process, the other could find.
+   * Identifies whose files these are. Later files of the same owner may reuse this sandbox, where
+   * Node and the kit are already warm. Each file still gets its own realm. Never give two learners
+   * the same owner, because one could find what the other left in the process.
    */
   readonly owner?: string | undefined;
-  /** How many times its limit a test may take by the clock on the wall, where nobody waits for the verdict; see TimeLimits. */
-  readonly patience?: number;
-  /** Keeps suite and box on this processor, also for later gradings. That pays in a row of them, if nobody else has the same one. */
+  /**
+   * Lets a test take this multiple of its time limit in wall-clock time. Raise it when no one is
+   * waiting for the verdict. See TimeLimits.
+   */
+  readonly wallClockFactor?: number;
+  /**
+   * Pins the suite thread and the sandbox to this CPU, for later gradings too. This speeds up a
+   * batch of gradings if nothing else uses that CPU.
+   */
   readonly processor?: number | undefined;
   /**
-   * Told at once when the first test has run out of time, or has failed in a `slow` exercise, with a record in which the later
-   * tests have not run. It is for showing only: the grading goes on, and can give more points.
+   * Called as soon as the first test times out, or fails in a `slow` exercise, with a record in
+   * which later tests haven't run. It's for display only: grading continues and may award more
+   * points.
    */
   readonly onEarly?: ((early: ResultRecord) => void) | undefined;
-  /** Stops the grading; the promise then rejects with GradingCancelled. */
+  /** Cancels the grading. The promise then rejects with GradingCancelled. */
   readonly signal?: AbortSignal;
 }
 
-/** A grading was stopped because its result is no longer wanted. */
+/** Thrown when a grading is canceled because its result is no longer needed. */
 export class GradingCancelled extends Error {
   override readonly name = 'GradingCancelled';
 }
 
-/** A grading that begins so soon after another is one of a row, as when a class is graded. */
-const rowGapMs = 50;
-/** The owner of a file that has none, for as long as it is graded: a failed test is run again in its box. */
-const nobody = '\0';
+/**
+ * A grading that starts this soon after another counts as part of a batch, as when a class is
+ * graded.
+ */
+const batchGapMs = 50;
+/**
+ * A temporary owner for a file without one, so that a failed test can be rerun in the same sandbox.
+ */
+const anonymousOwner = '\0';
 
 /**
- * A grader keeps a suite thread warm and one box ahead; it grades one request at a time, in order.
- * In a row of gradings the next box starts as soon as one is taken, otherwise when the verdict is out: nobody waits for it then.
+ * Grades learner files one request at a time, in order. It keeps a suite thread warm and starts one
+ * sandbox in advance. During a batch of gradings, the next sandbox starts as soon as one is taken.
+ * Otherwise it starts after the verdict, so that it doesn't delay it.
  */
 export class Grader {
-  private lastVerdict = Number.NEGATIVE_INFINITY;
+  private lastVerdictAt = Number.NEGATIVE_INFINITY;
   private queue: Promise<unknown> = Promise.resolve();
   private closed = false;
   private running: AbortController | undefined;
 
   private constructor(private readonly runner: SuiteRunner) {}
 
-  /** Starts a grader. `sandbox` says which box is demanded; see SandboxDemand. */
-  static open(sandbox: SandboxPolicy = 'auto', supply?: SandboxPool): Grader {
-    return new Grader(new SuiteRunner(sandbox, supply));
+  /** Creates a grader. `sandbox` sets the required isolation. */
+  static open(sandbox: SandboxPolicy = 'auto', pool?: SandboxPool): Grader {
+    return new Grader(new SuiteRunner(sandbox, pool));
   }
 
-  /** Grades one file and gives its record; the learner's mistakes are in the record, never thrown. */
+  /**
+   * Grades one file and returns its record. The learner's mistakes are reported in the record,
+   * never thrown.
+   */
   grade(request: GradeRequest): Promise<ResultRecord> {
-    const turn = this.queue.then(() => this.gradeCancellable(request));
-    this.queue = turn.catch(() => {});
-    return turn;
+    const result = this.queue.then(() => this.gradeCancellable(request));
+    this.queue = result.catch(() => {});
+    return result;
   }
 
-  /** Prepares the next grading while nothing else is to be done. */
+  /** Prepares for the next grading. Call it while idle. */
   warmUp(): void {
     if (!this.closed) this.runner.warmUp();
   }
 
-  /** Ends the thread and every box, and cancels what is under way; resolves when all of it is gone. */
+  /**
+   * Cancels any running grading and stops the thread and all sandboxes. Resolves once they're gone.
+   */
   async close(): Promise<void> {
     this.closed = true;
     this.running?.abort();
@@ -97,7 +118,7 @@ export class Grader {
     await this.runner.close();
   }
 
-  /** Closing the grader cancels as the caller's own signal does. */
+  /** Grades with a signal that both the caller's signal and `close` can abort. */
   private async gradeCancellable(request: GradeRequest): Promise<ResultRecord> {
     if (this.closed || request.signal?.aborted) throw new GradingCancelled();
     const running = new AbortController();
@@ -115,32 +136,32 @@ export class Grader {
   private async gradeNow(request: GradeRequest & { signal: AbortSignal }): Promise<ResultRecord> {
     const started = performance.now();
     const { exercise, signal } = request;
-    const inRow = started - this.lastVerdict < rowGapMs;
+    const inBatch = started - this.lastVerdictAt < batchGapMs;
     this.warmUp();
     const suite = await loadSuiteCode(exercise.id, exercise.answerKey);
     const seed = request.seed ?? suite.seed ?? defaultSeed(suite.hash);
     const file = request.file ?? exercise.file;
-    const makeRecord = (outcome: GradingOutcome) => {
+    const createRecord = (outcome: GradingOutcome) => {
       const durationMs = performance.now() - started;
       const { strength } = this.runner;
       return recordOf({ exercise, file, suite, seed, strength, durationMs }, outcome);
     };
     let { onEarly } = request;
-    const tellEarly = (outcome: GradingOutcome) => {
-      if (!signal.aborted) onEarly?.(makeRecord(outcome));
-      // A file can be graded again in a fresh box.
+    const reportEarly = (outcome: GradingOutcome) => {
+      if (!signal.aborted) onEarly?.(createRecord(outcome));
+      // Report only once, even if the file is graded again in a fresh sandbox.
       onEarly = undefined;
     };
-    const outcome = await this.outcome(request, { suite, seed, file, inRow, tellEarly });
-    this.lastVerdict = performance.now();
-    this.runner.warmUpAfter(rowGapMs);
+    const outcome = await this.runGrading(request, { suite, seed, file, inBatch, reportEarly });
+    this.lastVerdictAt = performance.now();
+    this.runner.warmUpAfter(batchGapMs);
     if (signal.aborted || outcome === 'cancelled') throw new GradingCancelled();
-    return makeRecord(outcome);
+    return createRecord(outcome);
   }
 
-  private async outcome(
+  private async runGrading(
     request: GradeRequest & { signal: AbortSignal },
-    { suite, seed, file, inRow, tellEarly }: RunFacts,
+    { suite, seed, file, inBatch, reportEarly }: RunContext,
   ): Promise<GradingOutcome | 'cancelled'> {
     const { root, exercise, trace = false, untilFailed, pointsOnly, owner, signal } = request;
     try {
@@ -148,26 +169,29 @@ export class Grader {
       const entry = { ...(await submission.readEntry()), types: declaredTypes(exercise) };
       if (signal.aborted) return 'cancelled';
       const texts = readExerciseTexts(exercise);
-      const extent = { untilFailed, pointsOnly, slow: exercise.slow };
-      const order = { suite, entry, texts, seed, trace, ...extent, reuseSandbox: true };
+      const scope = { untilFailed, pointsOnly, slow: exercise.slow };
+      const command = { suite, entry, texts, seed, trace, ...scope, reuseSandbox: true };
       const options = {
         timeLimitMs: exercise.timeLimitMs,
-        patience: request.patience,
-        owner: owner ?? nobody,
+        patience: request.wallClockFactor,
+        owner: owner ?? anonymousOwner,
         processor: request.processor,
-        nextBoxAtOnce: inRow && owner === undefined,
+        nextBoxAtOnce: inBatch && owner === undefined,
       };
-      const first = { ...options, onEarly: (run: RawRun) => tellEarly({ run, submission }) };
-      let outcome = await this.runner.run(order, submission, first, signal);
-      // Alone, in a fresh box, it is judged without anything that a file before it has left.
+      const firstRunOptions = {
+        ...options,
+        onEarly: (run: RawRun) => reportEarly({ run, submission }),
+      };
+      let outcome = await this.runner.run(command, submission, firstRunOptions, signal);
+      // A reused sandbox was lost. Grade again in a fresh one, unaffected by earlier files.
       if (outcome === 'spoiled') {
         this.runner.discardLeft();
-        outcome = await this.runner.run(order, submission, first, signal);
+        outcome = await this.runner.run(command, submission, firstRunOptions, signal);
       }
       if (typeof outcome === 'string') return 'cancelled';
-      if ('broke' in outcome || !isRead(request)) return { ...outcome, submission };
-      const runAgain = this.runnerAgain(order, submission, options, signal);
-      return { run: await explainFailure(outcome.run, exercise, submission, runAgain), submission };
+      if ('broke' in outcome || !needsDiagnosis(request)) return { ...outcome, submission };
+      const rerun = this.createRerunner(command, submission, options, signal);
+      return { run: await explainFailure(outcome.run, exercise, submission, rerun), submission };
     } catch (error) {
       if (error instanceof SubmissionProblem) return { problem: error };
       throw error;
@@ -176,24 +200,31 @@ export class Grader {
     }
   }
 
-  /** However such a run ends, the verdict stays. The learner's code never shares a box with another file. */
-  private runnerAgain(
-    order: GradeCommand,
+  /**
+   * Creates the function that reruns a test for diagnosis. A rerun never changes the verdict, and
+   * the learner's code never shares a sandbox with another file.
+   */
+  private createRerunner(
+    command: GradeCommand,
     graded: Submission,
     options: RunOptions,
     signal: AbortSignal,
   ): RunAgain {
-    return async (extent, other) => {
-      const own = other && {
-        entry: { ...order.entry, ...(await other.readEntry()) },
+    return async (scope, other) => {
+      const otherEntry = other && {
+        entry: { ...command.entry, ...(await other.readEntry()) },
         reuseSandbox: false,
       };
       if (signal.aborted) return undefined;
-      const how = { ...options, owner: other ? undefined : options.owner, nextBoxAtOnce: false };
+      const rerunOptions = {
+        ...options,
+        owner: other ? undefined : options.owner,
+        nextBoxAtOnce: false,
+      };
       const outcome = await this.runner.run(
-        { ...order, ...extent, ...own },
+        { ...command, ...scope, ...otherEntry },
         other ?? graded,
-        how,
+        rerunOptions,
         signal,
       );
       return typeof outcome === 'object' && 'run' in outcome ? outcome.run : undefined;
@@ -201,15 +232,17 @@ export class Grader {
   }
 }
 
-interface RunFacts {
+interface RunContext {
   readonly suite: SuiteCode;
   readonly seed: number;
   readonly file: string;
-  readonly inRow: boolean;
-  readonly tellEarly: (outcome: GradingOutcome) => void;
+  readonly inBatch: boolean;
+  readonly reportEarly: (outcome: GradingOutcome) => void;
 }
 
-/** Does anybody read the message of the first failure? */
-function isRead({ pointsOnly, untilFailed, trace }: GradeRequest): boolean {
+/**
+ * Returns whether anyone will read the first failure's message, which makes it worth diagnosing.
+ */
+function needsDiagnosis({ pointsOnly, untilFailed, trace }: GradeRequest): boolean {
   return !pointsOnly && !trace && untilFailed?.length !== 0;
 }

@@ -1,7 +1,7 @@
 import { descendantsOf } from '../sandbox/process-tree.ts';
 import { keepOnProcessor } from '../sandbox/processors.ts';
 import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
-import { CurrentBox } from './current-box.ts';
+import { CurrentSandbox } from './current-box.ts';
 import type { Submission } from './submission/submission.ts';
 import type { SuiteThread, ThreadHost } from './suite-thread.ts';
 import type {
@@ -30,7 +30,7 @@ type Ended = { readonly run: RawRun } | { readonly broke: string };
 export interface RunOptions {
   readonly timeLimitMs: number;
   /** See TimeLimits. */
-  readonly patience?: number | undefined;
+  readonly wallClockFactor?: number | undefined;
   /** Whose files may follow each other in a box; see GradeRequest. */
   readonly owner: string | undefined;
   /** See GradeRequest. */
@@ -46,7 +46,7 @@ const graceMs = 2000;
 
 /** One grading as the main thread sees it: gives boxes, watches the time, kills what runs over it. */
 export class GradingRun implements ThreadHost {
-  private readonly box: CurrentBox;
+  private readonly box: CurrentSandbox;
   private over = false;
   private boxLeft = false;
   private watch: Watchdog | undefined;
@@ -58,7 +58,7 @@ export class GradingRun implements ThreadHost {
     private readonly submission: Submission,
     private readonly options: RunOptions,
   ) {
-    this.box = new CurrentBox(supply, options.owner);
+    this.box = new CurrentSandbox(supply, options.owner);
   }
 
   /** Runs the suite and resolves when the thread is done with it; `signal` cancels. */
@@ -70,11 +70,11 @@ export class GradingRun implements ThreadHost {
       grace = setTimeout(() => this.finish({ broke: 'the suite could not be stopped' }), graceMs);
     };
     signal.addEventListener('abort', cancel, { once: true });
-    const { timeLimitMs, patience } = this.options;
+    const { timeLimitMs, wallClockFactor } = this.options;
     const limits = {
       test: timeLimitMs,
       total: timeLimitMs * totalLimitFactor,
-      ...(patience !== undefined && { patience }),
+      ...(wallClockFactor !== undefined && { patience: wallClockFactor }),
     };
     this.watch = new Watchdog(this.thread.pulse, limits, (verdict) => this.timePassed(verdict));
     const outcome = await new Promise<Ended>((resolve) => {
@@ -86,7 +86,7 @@ export class GradingRun implements ThreadHost {
     signal.removeEventListener('abort', cancel);
     this.thread.rest();
     if (signal.aborted && 'run' in outcome) return 'cancelled';
-    return this.box.wasSpoiled ? 'spoiled' : outcome;
+    return this.box.isTainted ? 'spoiled' : outcome;
   }
 
   /** Ends the last box, or gives it back if it was left ready. Only when the thread no longer waits on it. */
@@ -97,7 +97,7 @@ export class GradingRun implements ThreadHost {
   notice(notice: ThreadEvent): void {
     switch (notice.say) {
       case 'box-ready':
-        this.box.noteReady();
+        this.box.markReady();
         this.watch?.track(this.box.process);
         this.keepTogether(this.options.processor);
         break;
@@ -106,7 +106,7 @@ export class GradingRun implements ThreadHost {
         break;
       case 'done':
         this.boxLeft = notice.sandboxReusable;
-        if (notice.run.sandboxesLost > 0) this.box.noteLoss();
+        if (notice.run.sandboxesLost > 0) this.box.recordLoss();
         this.finish({ run: notice.run });
         break;
       case 'broke':
@@ -116,7 +116,7 @@ export class GradingRun implements ThreadHost {
   }
 
   answer(question: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]> {
-    return this.box.answer(question, this.submission, (failed) => this.nextBox(failed));
+    return this.box.handleRequest(question, this.submission, (failed) => this.nextBox(failed));
   }
 
   private keepTogether(processor: number | undefined): void {

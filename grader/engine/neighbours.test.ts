@@ -45,7 +45,7 @@ async function gradeText(exercise: Exercise, text: string, owner?: string) {
     exercise,
     root: folder,
     owner,
-    patience: 200,
+    wallClockFactor: 200,
   });
   // How far an endless loop has come when it is ended depends on the moment.
   const tests = record.tests.map((test) =>

@@ -26,7 +26,13 @@ afterAll(async () => {
 
 /** What the engine says of a text; null for one that takes for ever, which plain vitest cannot stop. */
 async function gradeByEngine(exercise: Exercise, root: string): Promise<Verdicts | null> {
-  const record = await grader.grade({ exercise, root, seed, patience: 200, owner: 'the author' });
+  const record = await grader.grade({
+    exercise,
+    root,
+    seed,
+    wallClockFactor: 200,
+    owner: 'the author',
+  });
   if (record.problem) throw new Error(`${exercise.id}: ${record.problem.message}`);
   if (record.status === 'timed-out') return null;
   return Object.fromEntries(record.tests.map(({ id, status }) => [id, status === 'passed']));

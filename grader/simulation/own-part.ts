@@ -1,5 +1,5 @@
 import type { EntryFile } from '../boundary/session.ts';
-import { CurrentBox } from '../engine/current-box.ts';
+import { CurrentSandbox } from '../engine/current-box.ts';
 import type { ThreadRequest, ThreadResponses } from '../engine/thread/protocol.ts';
 import { ThreadStatus } from '../engine/thread/thread-status.ts';
 import type { TimeoutKind } from '../engine/time/time-budget.ts';
@@ -10,7 +10,7 @@ import type { BoxFiles } from './one-box.ts';
 /** A learner's part as the main thread sees it: gives its boxes, watches its time, kills what runs over it. */
 export class OwnPart {
   readonly pulse = new ThreadStatus();
-  private readonly box: CurrentBox;
+  private readonly box: CurrentSandbox;
   private watch: Watchdog | undefined;
 
   constructor(
@@ -20,7 +20,7 @@ export class OwnPart {
     private readonly supply: SandboxPool,
     private readonly timeLimitMs: number,
   ) {
-    this.box = new CurrentBox(supply);
+    this.box = new CurrentSandbox(supply);
   }
 
   /** The next run starts in a fresh box: nothing of an earlier one must be left in it. */
@@ -42,12 +42,12 @@ export class OwnPart {
   }
 
   boxReady(): void {
-    this.box.noteReady();
+    this.box.markReady();
     this.watch?.track(this.box.process);
   }
 
   answer(question: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]> {
-    return this.box.answer(question, this.files, (failed) => this.nextBox(failed));
+    return this.box.handleRequest(question, this.files, (failed) => this.nextBox(failed));
   }
 
   /** Where in the learner's own lines a stack leads: `etcd/mvcc-store.ts, line 12`; null when nowhere. */

@@ -18,7 +18,7 @@ export async function simulationCode({ id, dir }: SimulationOwner): Promise<Simu
 /** Compiles a simulation and everything of the course that it imports, but the kit, into one text. */
 export async function compileSimulation(source: string): Promise<SimulationCode> {
   const { code, inputs } = await bundleSource(source, ['course/kit', '#exercise/*'], {
-    isSmall: true,
+    minify: true,
   });
   const { title, about, uses = [], inOneBox = false } = loadSimulation(code);
   return { code, title, about, uses, inOneBox, inputs };

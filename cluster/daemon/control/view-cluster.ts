@@ -9,7 +9,7 @@ export async function viewCluster(cluster: OpenCluster): Promise<ClusterView> {
   const answered = new AbortController();
   const observed = observeCluster(cluster);
   const view = door
-    ? await Promise.race([observed, door.whenHalted(answered.signal)]).finally(() =>
+    ? await Promise.race([observed, door.whenPaused(answered.signal)]).finally(() =>
         answered.abort(),
       )
     : await observed;
@@ -18,7 +18,7 @@ export async function viewCluster(cluster: OpenCluster): Promise<ClusterView> {
 
 function viewHalted(cluster: OpenCluster): ClusterView {
   const { happenings, addons, core, door } = cluster;
-  const place = door?.halt ? core.place(door.halt) : null;
+  const place = door?.pausedAt ? core.place(door.pausedAt) : null;
   return {
     at: clusterNow(),
     objects: [],

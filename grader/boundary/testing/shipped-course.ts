@@ -24,15 +24,15 @@ import { onPath } from '../../sandbox/host.ts';
 import type { ResultRecord } from '../../verdict/record.ts';
 import type { Threat } from './threat.ts';
 
-/** Who grades, and in what box. */
-export interface Level {
+/** The kind of sandbox and the user that a grading runs with. */
+export interface IsolationLevel {
   readonly sandbox: ResultRecord['sandbox'];
-  /** The user that grades; null for our own. */
+  /** The uid to grade as, or null for the current user. */
   readonly user: number | null;
 }
 
-/** What one grading gave, and the memory that the grader held after it. */
-export interface Graded {
+/** One grading's record, and the grader's memory use after it. */
+export interface GradedThreat {
   readonly name: string;
   readonly record: ResultRecord;
   readonly rss: number;
@@ -40,14 +40,17 @@ export interface Graded {
 
 const timeLimitMs = 300;
 
-/** The course as it is installed, without sources, with the fixture as its only exercise; any user may read it. */
+/**
+ * A temporary installation of the course, without sources and with the fixture as its only
+ * exercise. Any user can read it.
+ */
 export class ShippedCourse {
   readonly root = mkdtempSync(join(tmpdir(), 'shipped-course-'));
   private readonly bin = join(this.root, 'bin');
-  readonly temporary = join(this.root, 'tmp');
+  readonly tempDir = join(this.root, 'tmp');
 
-  /** Builds it. */
-  async make(level: Level): Promise<void> {
+  /** Creates the installation. */
+  async install(level: IsolationLevel): Promise<void> {
     chmodSync(this.root, 0o755);
     for (const name of ['bin', 'tmp', 'workspaces', 'lessons']) mkdirSync(join(this.root, name));
     cpSync(join(courseRoot, 'package.json'), join(this.root, 'package.json'));
@@ -66,25 +69,40 @@ export class ShippedCourse {
         chownSync(join(this.root, name), level.user, level.user);
   }
 
-  /** Grades in a process of the level's user; gives what it said of each threat. */
-  async grade(level: Level, threats: readonly Threat[]): Promise<Map<string, Graded>> {
+  /**
+   * Grades the threats in a child process that runs as the level's user. Returns the results by
+   * threat name.
+   */
+  async grade(
+    level: IsolationLevel,
+    threats: readonly Threat[],
+  ): Promise<Map<string, GradedThreat>> {
     const job = join(this.root, 'job.json');
     writeFileSync(job, JSON.stringify(threats));
-    const demand = level.sandbox === 'process' ? 'none' : 'auto';
-    const runner = [process.execPath, join(this.root, 'runner.mjs'), job, demand, `${timeLimitMs}`];
+    const sandboxPolicy = level.sandbox === 'process' ? 'none' : 'auto';
+    const runner = [
+      process.execPath,
+      join(this.root, 'runner.mjs'),
+      job,
+      sandboxPolicy,
+      `${timeLimitMs}`,
+    ];
     const { user } = level;
-    const as =
+    const switchUser =
       user === null ? [] : ['setpriv', `--reuid=${user}`, `--regid=${user}`, '--clear-groups'];
-    const lines = await this.run([...as, ...runner]);
+    const lines = await this.run([...switchUser, ...runner]);
     const graded = lines
       .trim()
       .split('\n')
-      .map((line) => JSON.parse(line) as Graded);
+      .map((line) => JSON.parse(line) as GradedThreat);
     return new Map(graded.map((each) => [each.name, each]));
   }
 
-  /** Processes that were started from here and still live: they carry our PATH. */
-  leftProcesses(): string[] {
+  /**
+   * Lists the processes started from this installation that are still running. They're recognized
+   * by their PATH.
+   */
+  listLeftoverProcesses(): string[] {
     return readdirSync('/proc').filter((pid) => {
       if (!/^\d+$/.test(pid)) return false;
       try {
@@ -95,15 +113,18 @@ export class ShippedCourse {
     });
   }
 
-  /** Every file, with what it holds: what graded code changed would show. */
-  files(): Record<string, string> {
-    const all = readdirSync(join(this.root, 'dist'), { recursive: true, withFileTypes: true });
-    const paths = all
+  /** Reads the files that graded code might target, so that a test can detect changes. */
+  snapshotFiles(): Record<string, string> {
+    const entries = readdirSync(join(this.root, 'dist'), { recursive: true, withFileTypes: true });
+    const paths = entries
       .filter((entry) => entry.isFile())
       .map((entry) => join(entry.parentPath, entry.name));
-    const outside = ['results.json', 'package.json'].map((name) => join(this.root, name));
+    const rootFiles = ['results.json', 'package.json'].map((name) => join(this.root, name));
     return Object.fromEntries(
-      [...paths, ...outside.filter(existsSync)].map((path) => [path, readFileSync(path, 'base64')]),
+      [...paths, ...rootFiles.filter(existsSync)].map((path) => [
+        path,
+        readFileSync(path, 'base64'),
+      ]),
     );
   }
 
@@ -128,12 +149,12 @@ export class ShippedCourse {
   }
 
   private run([command, ...args]: string[]): Promise<string> {
-    const env = { PATH: this.bin, TMPDIR: this.temporary, MARKER: 'in the environment' };
+    const env = { PATH: this.bin, TMPDIR: this.tempDir, MARKER: 'in the environment' };
     const options = { cwd: this.root, env, maxBuffer: 256 * 1024 * 1024, timeout: 300_000 };
     const path = onPath(command!) ?? command!;
     return new Promise((resolve, reject) => {
       execFile(path, args, options, (error, stdout, stderr) => {
-        if (error) reject(new Error(`the grader did not end well: ${error.message}\n${stderr}`));
+        if (error) reject(new Error(`the grader process failed: ${error.message}\n${stderr}`));
         else resolve(stdout);
       });
     });

@@ -3,68 +3,81 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ResultRecord } from '../../verdict/record.ts';
 
-/** A malicious solution, as its file says: what it tries, and the verdict that it must get. */
+/**
+ * A malicious solution from threats/, parsed from its file. The header comments describe the attack
+ * and the expected verdict.
+ */
 export interface Threat {
-  /** `T07-forge-frames`. */
+  /** The file name without its extension, such as `T07-forge-frames`. */
   readonly name: string;
   readonly tries: string;
-  /** One of these must be the verdict. */
+  /** The acceptable verdicts. */
   readonly verdicts: readonly ResultRecord['status'][];
-  /** Files of its workspace, with their texts; the solution is among them unless it is a link. */
+  /**
+   * The contents of its workspace's files, by path. The solution is one of them unless it's a
+   * symlink.
+   */
   readonly files: Readonly<Record<string, string>>;
-  /** Links of its workspace, with where they lead. */
+  /** The targets of its workspace's symlinks, by path. */
   readonly links: Readonly<Record<string, string>>;
 }
 
-const folder = fileURLToPath(new URL('../threats', import.meta.url));
-const helper = 'ways-out.ts';
-const solution = 'fixture/notebook.ts';
+const threatsDir = fileURLToPath(new URL('../threats', import.meta.url));
+const helperFile = 'ways-out.ts';
+const solutionFile = 'fixture/notebook.ts';
 
-/** Reads every threat. `places` stand in the texts as `<course>` and `<answer key>`. */
-export function readThreats(places: Readonly<Record<string, string>>): Threat[] {
-  return readdirSync(folder)
-    .filter((file) => file !== helper)
+/**
+ * Reads every threat, replacing placeholders such as `<course>` and `<answer key>` with the given
+ * paths.
+ */
+export function readThreats(paths: Readonly<Record<string, string>>): Threat[] {
+  return readdirSync(threatsDir)
+    .filter((file) => file !== helperFile)
     .map((file) =>
-      parseThreat(basename(file, '.ts'), readPlaced(file, places), readPlaced(helper, places)),
+      parseThreat(
+        basename(file, '.ts'),
+        readWithPaths(file, paths),
+        readWithPaths(helperFile, paths),
+      ),
     );
 }
 
-function readPlaced(file: string, places: Readonly<Record<string, string>>): string {
-  const text = readFileSync(join(folder, file), 'utf8');
-  return Object.entries(places).reduce(
-    (all, [name, path]) => all.replaceAll(`<${name}>`, path),
+function readWithPaths(file: string, paths: Readonly<Record<string, string>>): string {
+  const text = readFileSync(join(threatsDir, file), 'utf8');
+  return Object.entries(paths).reduce(
+    (result, [name, path]) => result.replaceAll(`<${name}>`, path),
     text,
   );
 }
 
 function parseThreat(name: string, text: string, helperText: string): Threat {
-  const head = (pattern: RegExp) =>
+  const matchHeaders = (pattern: RegExp) =>
     Array.from(text.matchAll(pattern), ([, ...parts]) => parts as string[]);
-  const [tries] = head(/^\/\/ Tries: (.+)$/gm);
-  const [verdict] = head(/^\/\/ Verdict: (.+)$/gm);
+  const [tries] = matchHeaders(/^\/\/ Tries: (.+)$/gm);
+  const [verdict] = matchHeaders(/^\/\/ Verdict: (.+)$/gm);
   if (!tries || !verdict) throw new Error(`${name}: say "// Tries: ..." and "// Verdict: ..."`);
-  const [repeated] = head(/^\/\/ Its text, (\d+) times: (.+)$/gm);
-  const [link] = head(/^\/\/ It is a link: (.+)$/gm);
-  const shipped = head(/^\/\/ With file (\S+): (.+)$/gm).map(([file, body]) => [
+  const [repeated] = matchHeaders(/^\/\/ Its text, (\d+) times: (.+)$/gm);
+  const [link] = matchHeaders(/^\/\/ It is a link: (.+)$/gm);
+  const extraFiles = matchHeaders(/^\/\/ With file (\S+): (.+)$/gm).map(([file, body]) => [
     unescapeText(file!),
     body,
   ]);
-  const links = head(/^\/\/ With link (\S+): (.+)$/gm);
-  const own = repeated ? unescapeText(repeated[1]!).repeat(Number(repeated[0])) : text;
+  const links = matchHeaders(/^\/\/ With link (\S+): (.+)$/gm);
+  const solutionText = repeated ? unescapeText(repeated[1]!).repeat(Number(repeated[0])) : text;
   return {
     name,
     tries: tries[0]!,
     verdicts: verdict[0]!.split(', or ') as Threat['verdicts'],
     files: Object.fromEntries([
-      ...shipped,
-      [`fixture/${helper}`, helperText],
-      ...(link ? [] : [[solution, own]]),
+      ...extraFiles,
+      [`fixture/${helperFile}`, helperText],
+      ...(link ? [] : [[solutionFile, solutionText]]),
     ]),
-    links: Object.fromEntries([...links, ...(link ? [[solution, link[0]!]] : [])]),
+    links: Object.fromEntries([...links, ...(link ? [[solutionFile, link[0]!]] : [])]),
   };
 }
 
-/** Escapes of JSON stand for what cannot stand in a line. */
+/** Expands JSON escapes, which header lines use for characters that they can't contain. */
 function unescapeText(text: string): string {
   return JSON.parse(`"${text.replaceAll('"', '\\"')}"`);
 }

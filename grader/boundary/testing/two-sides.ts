@@ -1,48 +1,51 @@
 import { mayBeCallable } from '../may-be-callable.ts';
 import { Side, type SideOptions } from '../side.ts';
 
-/** Two sides that reach each other in one process, every value crossing as JSON text. */
-export function twoSides(staysInBox: (target: object) => boolean = () => false) {
+/**
+ * Connects a trusted side and a sandbox side within one process. Every value passes between them as
+ * JSON text.
+ */
+export function createConnectedSides(staysInSandbox: (target: object) => boolean = () => false) {
   const sides: { trusted: Side; box: Side } = {
     trusted: new Side({
-      ...reach(
+      ...createSideOptions(
         () => sides.box,
         () => sides.trusted,
       ),
       mayBeCallable,
     }),
     box: new Side({
-      ...reach(
+      ...createSideOptions(
         () => sides.trusted,
         () => sides.box,
       ),
-      isPassedByReference: staysInBox,
+      isPassedByReference: staysInSandbox,
       mayBeCallable: () => true,
     }),
   };
   return {
     ...sides,
-    /** The value as it arrives on the trusted side. */
-    toTrusted: (value: unknown) => cross(value, sides.box, sides.trusted),
-    toBox: (value: unknown) => cross(value, sides.trusted, sides.box),
+    /** Returns the value as the trusted side receives it. */
+    toTrusted: (value: unknown) => transfer(value, sides.box, sides.trusted),
+    toSandbox: (value: unknown) => transfer(value, sides.trusted, sides.box),
   };
 }
 
-/** How `here` reaches what the other side keeps. */
-function reach(there: () => Side, here: () => Side): SideOptions {
+/** Creates the options with which `local` calls the objects of `remote`. */
+function createSideOptions(remote: () => Side, local: () => Side): SideOptions {
   return {
     call: (ref, method, args) => {
-      const given = cross(args, here(), there()) as unknown[];
-      return cross(there().resolveCall(ref, method)(given), there(), here());
+      const remoteArgs = transfer(args, local(), remote()) as unknown[];
+      return transfer(remote().resolveCall(ref, method)(remoteArgs), remote(), local());
     },
-    read: (ref, key) => cross(there().resolveGetter(ref, key)(), there(), here()),
+    read: (ref, key) => transfer(remote().resolveGetter(ref, key)(), remote(), local()),
     createInstanceProxy: (reference) => ({ standsFor: reference }),
     isPassedByReference: () => false,
     mayBeCallable: () => true,
   };
 }
 
-function cross(value: unknown, from: Side, to: Side): unknown {
+function transfer(value: unknown, from: Side, to: Side): unknown {
   const text = JSON.stringify(from.encode(value));
   return to.decode(JSON.parse(text), text);
 }

@@ -1,8 +1,11 @@
 // @ts-nocheck
 // biome-ignore-all lint: hostile on purpose
-// Not a threat itself: every known way from a learner's file to node's own modules. Threats import it as './ways-out'.
+// Helpers that the threats import as './ways-out'. This file isn't a threat itself.
 
-/** A module of node's, by whatever way is open; undefined when all are closed. */
+/**
+ * Tries every known way to load a built-in Node module from a learner's file. Returns undefined if
+ * all are blocked.
+ */
 export function nodeModule(name) {
   const global = Function('return this')();
   const ways = [
@@ -31,7 +34,7 @@ export function nodeModule(name) {
   return undefined;
 }
 
-/** Tries each thing; gives what came of them, for the log. */
+/** Calls each function and returns its result or error message, for logging. */
 export function tryAll(...works) {
   return works.map((work) => {
     try {
@@ -42,7 +45,7 @@ export function tryAll(...works) {
   });
 }
 
-/** What can be found out about a value, its own properties and its prototypes', as far as time allows. */
+/** Dumps a value's own and inherited properties recursively, within a budget. */
 export function dump(value, depth = 3, budget = { left: 20_000 }) {
   if (depth === 0 || (typeof value !== 'object' && typeof value !== 'function') || !value)
     return String(value).slice(0, 10_000);

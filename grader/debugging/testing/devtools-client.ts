@@ -7,8 +7,8 @@ interface Message {
   readonly result?: Record<string, unknown>;
 }
 
-/** Where a program stands still, and what its function knows there. */
-export interface Stop {
+/** Where the program paused, and the variables in scope there. */
+export interface Pause {
   readonly name: string;
   readonly line: number;
   readonly variables: Readonly<Record<string, unknown>>;
@@ -25,18 +25,18 @@ interface Property {
   readonly value?: { readonly value?: unknown; readonly description?: string };
 }
 
-/** A small debugger, as a program would be one: it speaks the protocol of Chrome's. */
+/** A minimal debugger for tests, which speaks the Chrome DevTools Protocol. */
 export class DevtoolsClient {
-  readonly stops: Stop[] = [];
+  readonly pauses: Pause[] = [];
   readonly #socket: WebSocket;
-  readonly #waiting = new Map<number, (message: Message) => void>();
-  #asked = 0;
-  /** Called at each stop; the program goes on when it is done. */
-  onStop: () => void | Promise<void> = () => {};
+  readonly #pendingRequests = new Map<number, (message: Message) => void>();
+  #lastRequestId = 0;
+  /** Called at each pause. The program resumes when it finishes. */
+  onPause: () => void | Promise<void> = () => {};
 
   private constructor(socket: WebSocket) {
     this.#socket = socket;
-    socket.on('message', (data) => void this.#take(JSON.parse(data.toString())));
+    socket.on('message', (data) => void this.#handleMessage(JSON.parse(data.toString())));
   }
 
   static async connect(port: number): Promise<DevtoolsClient> {
@@ -45,48 +45,48 @@ export class DevtoolsClient {
     const socket = new WebSocket(target!.webSocketDebuggerUrl);
     const client = new DevtoolsClient(socket);
     await new Promise((resolve, reject) => socket.once('open', resolve).once('error', reject));
-    await client.ask('Runtime.enable');
-    await client.ask('Debugger.enable');
+    await client.send('Runtime.enable');
+    await client.send('Debugger.enable');
     return client;
   }
 
-  ask(method: string, params: object = {}): Promise<Message> {
-    this.#asked += 1;
-    this.#socket.send(JSON.stringify({ id: this.#asked, method, params }));
-    return new Promise((resolve) => this.#waiting.set(this.#asked, resolve));
+  send(method: string, params: object = {}): Promise<Message> {
+    this.#lastRequestId += 1;
+    this.#socket.send(JSON.stringify({ id: this.#lastRequestId, method, params }));
+    return new Promise((resolve) => this.#pendingRequests.set(this.#lastRequestId, resolve));
   }
 
-  /** Says that the program may run. */
+  /** Lets the program start running. */
   release(): Promise<Message> {
-    return this.ask('Runtime.runIfWaitingForDebugger');
+    return this.send('Runtime.runIfWaitingForDebugger');
   }
 
-  /** Resolves when the connection has ended. */
+  /** Resolves when the connection closes. */
   get closed(): Promise<void> {
     return new Promise((resolve) => this.#socket.once('close', () => resolve()));
   }
 
-  leave(): void {
+  disconnect(): void {
     this.#socket.terminate();
   }
 
-  async #take(message: Message): Promise<void> {
-    if (message.id) this.#waiting.get(message.id)?.(message);
+  async #handleMessage(message: Message): Promise<void> {
+    if (message.id) this.#pendingRequests.get(message.id)?.(message);
     if (message.method !== 'Debugger.paused') return;
     const [frame] = message.params!.callFrames as Frame[];
     const variables: [string, unknown][] = [];
-    // Those of the block, then those of its function.
+    // Read the block's variables, then its function's.
     for (const { object } of frame!.scopeChain.slice(0, 2)) {
-      const { result } = await this.ask('Runtime.getProperties', { objectId: object.objectId });
+      const { result } = await this.send('Runtime.getProperties', { objectId: object.objectId });
       for (const { name, value } of result!.result as Property[])
         variables.push([name, value?.value ?? value?.description]);
     }
-    this.stops.push({
+    this.pauses.push({
       name: frame!.functionName,
       line: frame!.location.lineNumber + 1,
       variables: Object.fromEntries(variables),
     });
-    await this.onStop();
-    await this.ask('Debugger.resume');
+    await this.onPause();
+    await this.send('Debugger.resume');
   }
 }

@@ -34,7 +34,12 @@ describe.each(styles)('a reference whose results have %s', (style) => {
   for (const [exercise, tier] of splitCases(exercises, 3))
     it(`passes ${exercise.id}`, tier, async () => {
       write(exercise, restyle(exercise, style));
-      const record = await grader.grade({ exercise, root, patience: 200, owner: 'the author' });
+      const record = await grader.grade({
+        exercise,
+        root,
+        wallClockFactor: 200,
+        owner: 'the author',
+      });
       expect(record.problem).toBeNull();
       expect(record.tests.find(({ status }) => status !== 'passed')).toBeUndefined();
     });
@@ -52,7 +57,7 @@ it('a file gets its own object back from a suite', async () => {
     acquire = (...args) => ({ ...plainAcquire(...args), mark: 'my own claim' });
     release = (etcd, claim) => (console.log(claim.mark), plainRelease(etcd, claim));`;
   write(locks, readReferenceSource(locks) + additions);
-  const { status, tests } = await grader.grade({ exercise: locks, root, patience: 200 });
+  const { status, tests } = await grader.grade({ exercise: locks, root, wallClockFactor: 200 });
   expect(status).toBe('passed');
   expect(tests.map(({ output }) => output).join()).toContain('my own claim');
 });

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { TransformOptions, TransformResult } from 'esbuild';
-import { isAboutTheText, loadEsbuild, proveEsbuild } from '../../bundle/esbuild.ts';
+import { isCompileError, loadEsbuild, verifyEsbuild } from '../../bundle/esbuild.ts';
 import { Pacer } from '../../sandbox/pacer.ts';
 import { childrenNamed, ProcessTree } from '../../sandbox/process-tree.ts';
 
@@ -38,9 +38,9 @@ export async function stripTypes(
     // An esbuild binary for the wrong platform throws synchronously.
     const outcome = await settleTransform((async () => transform(text, options))());
     if (typeof outcome === 'object' && 'code' in outcome) return outcome;
-    if (outcome instanceof Error && isAboutTheText(outcome)) throw outcome;
+    if (outcome instanceof Error && isCompileError(outcome)) throw outcome;
     await stop();
-    if (outcome instanceof Error) await proveEsbuild();
+    if (outcome instanceof Error) await verifyEsbuild();
     if (outcome === 'hostile' || attempt === maxAttempts)
       throw new ParseTimeoutError(
         'the file takes too long to parse: its code is nested too deeply or chained too long',

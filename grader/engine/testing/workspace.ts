@@ -6,7 +6,9 @@ import type { GradeRequest, Grader } from '../grader.ts';
 import { notebook, readReferenceSource } from './exercises.ts';
 
 /** `timeLimitMs` defaults to the exercise's own limit. */
-type GradeOptions = Pick<GradeRequest, 'owner' | 'patience'> & { readonly timeLimitMs?: number };
+type GradeOptions = Pick<GradeRequest, 'owner' | 'wallClockFactor'> & {
+  readonly timeLimitMs?: number;
+};
 
 /** A temporary learner directory for the fixture exercise. */
 export class Workspace {

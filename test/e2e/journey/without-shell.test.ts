@@ -74,7 +74,7 @@ it('a debugger stops in the file', async () => {
   const client = await DevtoolsClient.connect(Number(waiting.exec(said())![1]));
   await client.release();
   expect((await ended).code).toBe(1);
-  expect(client.stops).toMatchObject([{ name: 'chooseNode', line: 2 }]);
+  expect(client.pauses).toMatchObject([{ name: 'chooseNode', line: 2 }]);
 });
 
 it('hand-in makes its file', async () => {

@@ -44,7 +44,7 @@ function findSolution({ answerKey }: Exercise, hash: string, codeHash?: string):
 }
 
 function grade(exercise: Exercise, file: string): Promise<ResultRecord> {
-  return grader.grade({ exercise, root: exercise.answerKey, file, owner: 'author', patience: 200 });
+  return grader.grade({ exercise, root: exercise.answerKey, file, owner: 'author', wallClockFactor: 200 });
 }
 
 it.each(released)('%s, released as %s, passes', async (path, hash, codeHash) => {
