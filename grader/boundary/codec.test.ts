@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Opaque } from './decode.ts';
 import type { Side } from './side.ts';
-import { createConnectedSides } from './testing/two-sides.ts';
+import { createConnectedSides } from './testing/connected-sides.ts';
 import { Tag, tagged, tagMarker, type Wire, WireError, wireLimits } from './wire.ts';
 
 const roundTrip = (value: unknown) => createConnectedSides().toTrusted(value);

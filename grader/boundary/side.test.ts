@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Opaque } from './decode.ts';
-import { createConnectedSides } from './testing/two-sides.ts';
+import { createConnectedSides } from './testing/connected-sides.ts';
 import { escapedTagMarker, Tag, tagged, type Wire, WireError } from './wire.ts';
 
 class Counter {

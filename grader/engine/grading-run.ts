@@ -1,7 +1,7 @@
 import { descendantsOf } from '../sandbox/process-tree.ts';
 import { keepOnProcessor } from '../sandbox/processors.ts';
 import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
-import { CurrentSandbox } from './current-box.ts';
+import { CurrentSandbox } from './current-sandbox.ts';
 import type { Submission } from './submission/submission.ts';
 import type { SuiteThread, ThreadHost } from './suite-thread.ts';
 import type {

@@ -1,5 +1,5 @@
 import type { EntryFile } from '../boundary/session.ts';
-import { CurrentSandbox } from '../engine/current-box.ts';
+import { CurrentSandbox } from '../engine/current-sandbox.ts';
 import type { ThreadRequest, ThreadResponses } from '../engine/thread/protocol.ts';
 import { ThreadStatus } from '../engine/thread/thread-status.ts';
 import type { TimeoutKind } from '../engine/time/time-budget.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { SandboxPool } from '../sandbox/sandbox-pool.ts';
-import { CurrentSandbox } from './current-box.ts';
+import { CurrentSandbox } from './current-sandbox.ts';
 import type { Submission } from './submission/submission.ts';
 
 it.runIf(process.platform === 'linux')(
