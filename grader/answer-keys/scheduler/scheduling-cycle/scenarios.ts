@@ -2,7 +2,7 @@ import type { SchedulerPlugin } from 'course/kit';
 import fc from 'fast-check';
 import { namesLike, namespaces, oneOf } from '#lifelike';
 import { fits, pod, rejected } from './objects.ts';
-import type { World } from './world.ts';
+import type { SchedulerHarness } from './world.ts';
 
 type Action =
   | 'pod comes'
@@ -91,7 +91,7 @@ const alternatingScore: SchedulerPlugin = {
 export const plugins = [alternatingScore, onePodFilter];
 
 /** Applies a step and returns its outcome, if it has one. */
-export function applyStep(harness: World, { what, key }: Step, now: number): unknown {
+export function applyStep(harness: SchedulerHarness, { what, key }: Step, now: number): unknown {
   if (what === 'schedule') return harness.schedule(now);
   if (what === 'bind') return harness.bind(now);
   if (what === 'pod comes') harness.changePod(pod(key), now);

@@ -1,19 +1,19 @@
 // @seed 672797745
 import { describe } from 'vitest';
-import { checkBinding } from './groups/binding.ts';
-import { checkFailedAttempts } from './groups/failed-attempts.ts';
-import { checkFilter } from './groups/filter.ts';
-import { checkOneAttempt } from './groups/one-attempt.ts';
-import { checkRandomStories } from './groups/random-stories.ts';
-import { checkRefusedBindings } from './groups/refused-bindings.ts';
-import { checkScoreAndPick } from './groups/score-and-pick.ts';
+import { testBinding } from './groups/binding.ts';
+import { testFailedAttempts } from './groups/failed-attempts.ts';
+import { testFilter } from './groups/filter.ts';
+import { testOneAttempt } from './groups/one-attempt.ts';
+import { testRandomScenarios } from './groups/random-stories.ts';
+import { testRejectedBindings } from './groups/refused-bindings.ts';
+import { testScoreAndPick } from './groups/score-and-pick.ts';
 
-describe('Filter', checkFilter);
-describe('Score and pick', checkScoreAndPick);
-describe('One attempt', checkOneAttempt);
-describe('Failed attempts', checkFailedAttempts);
-describe('Binding', checkBinding);
+describe('Filter', testFilter);
+describe('Score and pick', testScoreAndPick);
+describe('One attempt', testOneAttempt);
+describe('Failed attempts', testFailedAttempts);
+describe('Binding', testBinding);
 describe('Rejected bindings', () => {
-  checkRefusedBindings();
-  checkRandomStories();
+  testRejectedBindings();
+  testRandomScenarios();
 });

@@ -196,7 +196,7 @@ export const orderCases: readonly {
 /** A call on the queue. A pop includes the expected Pod. */
 export type QueueStep =
   | readonly ['add', name: string, priority: number, now: number]
-  | readonly ['requeue', name: string, refusedBy: readonly string[], now: number]
+  | readonly ['requeue', name: string, rejectedBy: readonly string[], now: number]
   | readonly ['move', 'NodeAdd']
   | readonly ['pop', expected: string | undefined, now: number];
 

@@ -3,52 +3,57 @@ import { Scheduler, type SchedulerOptions } from '#exercise/scheduler/scheduling
 import { attachCalls, callAll } from '#suite';
 import { node, pod, shortKey } from './objects.ts';
 
-/** The learner's scheduler, or the reference. */
-type AnyScheduler = new (options: SchedulerOptions) => Pick<Scheduler, keyof Scheduler>;
+/** The learner's scheduler class or the reference solution's. */
+type SchedulerConstructor = new (options: SchedulerOptions) => Pick<Scheduler, keyof Scheduler>;
 
 type Call = [method: keyof Scheduler, ...args: unknown[]];
 
-/** A scheduler and what it hears. If a test fails, it shows these calls in few words. */
-export class World {
-  /** Each call of `bind`, such as `web to n1`. */
+/** Drives a scheduler and keeps a short log of the calls, which is shown if a test fails. */
+export class SchedulerHarness {
+  /** Every call to `bind`, formatted as `web to n1`. */
   readonly bindings: string[] = [];
-  readonly #scheduler: InstanceType<AnyScheduler>;
+  readonly #scheduler: InstanceType<SchedulerConstructor>;
   readonly #calls: string[] = [];
 
-  /** `refuse` says what the apiserver throws at a binding of this Pod. */
+  /**
+   * `bindError` returns the error that the apiserver throws when the named Pod is bound, if any.
+   */
   constructor(
     plugins: readonly SchedulerPlugin[],
-    refuse?: (name: string) => Error | undefined,
-    Kind: AnyScheduler = Scheduler,
+    bindError?: (name: string) => Error | undefined,
+    SchedulerClass: SchedulerConstructor = Scheduler,
   ) {
     const bind = (bound: Pod, nodeName: string) => {
       const name = shortKey(bound);
       this.bindings.push(`${name} to ${nodeName}`);
-      const error = refuse?.(name);
+      const error = bindError?.(name);
       this.#calls.push(`  bind(${name}, ${nodeName})${error ? ` throws ${error.message}` : ''}`);
       if (error) throw error;
     };
     attachCalls(() => this.#calls);
     this.#calls.push(`new Scheduler({ plugins: [${plugins.map(({ name }) => name).join(', ')}] })`);
-    this.#scheduler = new Kind({ plugins, random: seededRandom(1), bind });
+    this.#scheduler = new SchedulerClass({ plugins, random: seededRandom(1), bind });
   }
 
   addNodes(...names: string[]): void {
     const isMany = names.length > 5;
-    const told = isMany ? [`${names[0]} to ${names.at(-1)}, one by one`] : names;
-    this.#calls.push(...told.map((each) => `nodeChanged(${each})`));
+    const logged = isMany ? [`${names[0]} to ${names.at(-1)}, one by one`] : names;
+    this.#calls.push(...logged.map((each) => `nodeChanged(${each})`));
     this.#callEach(names.map((name) => ['nodeChanged', node(name)]));
   }
 
-  /** A node with more than a name and labels. `told` says what is special about it. */
-  addOddNode(odd: Node, told: string): void {
-    this.#calls.push(`nodeChanged(${keyOf(odd)}, ${told})`);
-    this.#scheduler.nodeChanged(odd);
+  /**
+   * Adds a node that has more than a name and labels. `description` summarizes the extra fields for
+   * the log.
+   */
+  addCustomNode(customNode: Node, description: string): void {
+    this.#calls.push(`nodeChanged(${keyOf(customNode)}, ${description})`);
+    this.#scheduler.nodeChanged(customNode);
   }
 
   changeNode(name: string, labels?: Record<string, string>): void {
-    const told = Object.entries(labels ?? {}).map(([key, value]) => ` ${key}=${value}`);
-    this.#calls.push(`nodeChanged(${name}${told.join('')})`);
+    const labelTexts = Object.entries(labels ?? {}).map(([key, value]) => ` ${key}=${value}`);
+    this.#calls.push(`nodeChanged(${name}${labelTexts.join('')})`);
     this.#scheduler.nodeChanged(node(name, labels));
   }
 
@@ -57,7 +62,7 @@ export class World {
     this.#scheduler.nodeDeleted(node(name));
   }
 
-  /** New Pods without a node, one a millisecond, from the time `now`. */
+  /** Adds unassigned Pods, one per millisecond starting at `now`. */
   addPods(now: number, ...names: string[]): void {
     this.#calls.push(...names.map((name, i) => `podChanged(${name}, ${now + i})`));
     this.#callEach(names.map((name, i) => ['podChanged', pod(name), now + i]));
@@ -74,31 +79,31 @@ export class World {
   }
 
   schedule(now: number): unknown {
-    return this.#ask(`scheduleOne(${now})`, () => this.#scheduler.scheduleOne(now));
+    return this.#callAndLog(`scheduleOne(${now})`, () => this.#scheduler.scheduleOne(now));
   }
 
   bind(now: number): unknown {
-    return this.#ask(`bindOne(${now})`, () => this.#scheduler.bindOne(now));
+    return this.#callAndLog(`bindOne(${now})`, () => this.#scheduler.bindOne(now));
   }
 
-  /** Calls `scheduleOne` and `bindOne` so many times, 10 seconds apart, from the time 0. */
+  /** Calls `scheduleOne` and `bindOne` repeatedly, 10 seconds apart, starting at time 0. */
   repeatCycle(times: number): void {
-    const at = this.#calls.push(
+    const logIndex = this.#calls.push(
       `scheduleOne(now) and bindOne(now), ${times} times, 10 seconds apart`,
     );
-    const nows = Array.from({ length: times }, (_, i) => i * 10_000);
+    const timestamps = Array.from({ length: times }, (_, i) => i * 10_000);
     this.#callEach(
-      nows.flatMap((now): Call[] => [
+      timestamps.flatMap((now): Call[] => [
         ['scheduleOne', now],
         ['bindOne', now],
       ]),
     );
-    // One binding shows what all of them were like.
-    this.#calls.splice(at + 1);
+    // Log only the first binding, since the others look the same.
+    this.#calls.splice(logIndex + 1);
   }
 
-  /** Which Pods are on which nodes, as the scheduler sees it. */
-  listPlaces(): Record<string, string[]> {
+  /** Returns the Pods on each node, as the scheduler sees them. */
+  podsByNode(): Record<string, string[]> {
     const infos = this.#scheduler.nodeInfos();
     return Object.fromEntries(
       infos.map(({ node: { metadata }, pods }) => [
@@ -112,23 +117,24 @@ export class World {
     callAll(calls.map(([method, ...args]) => ({ on: this.#scheduler, method, args })));
   }
 
-  #ask(call: string, ask: () => unknown): unknown {
-    const at = this.#calls.push(call) - 1;
-    const outcome = ask();
-    this.#calls[at] += ` -> ${outcome === undefined ? 'undefined' : describeOutcome(outcome)}`;
+  #callAndLog(call: string, invoke: () => unknown): unknown {
+    const logIndex = this.#calls.push(call) - 1;
+    const outcome = invoke();
+    this.#calls[logIndex] +=
+      ` -> ${outcome === undefined ? 'undefined' : describeOutcome(outcome)}`;
     return outcome;
   }
 }
 
-function describePod(told: Pod): string {
-  const { metadata, spec, status } = told;
-  const facts = [
+function describePod(subject: Pod): string {
+  const { metadata, spec, status } = subject;
+  const details = [
     spec?.nodeName && `on ${spec.nodeName}`,
     spec?.priority !== undefined && `priority ${spec.priority}`,
     status?.phase,
     metadata?.deletionTimestamp && 'being deleted',
   ].filter(Boolean);
-  return [shortKey(told), ...facts].join(' ');
+  return [shortKey(subject), ...details].join(' ');
 }
 
 function describeOutcome(outcome: unknown): string {
@@ -139,22 +145,25 @@ function describeOutcome(outcome: unknown): string {
   );
 }
 
-/** The outcome of a Pod that has a node. */
+/** Returns the expected outcome for a Pod that was placed on a node. */
 export function placed(key: string, nodeName: string): object {
   return { pod: keyOf(pod(key)), nodeName };
 }
 
-/** The outcome of a Pod that no node can take. */
+/** Returns the expected outcome for a Pod that fits on no node. */
 export function unschedulable(key: string, message: string): object {
   return { pod: keyOf(pod(key)), reason: 'Unschedulable', message };
 }
 
-/** The outcome of a Pod for which something failed. */
+/** Returns the expected outcome for an attempt that ended in an error. */
 export function failed(key: string, message: string): object {
   return { pod: keyOf(pod(key)), reason: 'SchedulerError', message };
 }
 
-/** What a piece of work throws, as text. A learner whose code throws nothing reads just that. */
+/**
+ * Formats the error that `work` throws, or returns a message that tells the learner nothing was
+ * thrown.
+ */
 export function thrownBy(work: () => unknown): string {
   try {
     work();

@@ -3,13 +3,14 @@ import fc from 'fast-check';
 import { casesOf } from '#cases';
 import { namesLike } from '#lifelike';
 
-/** A Pod with these tolerations, and the taints of each node. */
+/** A Pod's tolerations and the taints of each node. */
 interface Case {
   readonly tolerations: Toleration[];
   readonly nodes: Taint[][];
 }
 
-// A small world, so that tolerations often fit. What differs in it is still alike.
+// There are few keys and values, so that tolerations often match. They look alike on purpose, to
+// catch loose comparisons.
 const keys = ['team', 'team2', 'constructor'];
 const values = ['', '1', '01'];
 const effects = ['NoSchedule', 'NoExecute', 'PreferNoSchedule'];
@@ -32,7 +33,7 @@ const anyToleration: fc.Arbitrary<Toleration> = fc.record(
   { requiredKeys: [] },
 );
 
-/** Many Pods, each with one to three nodes. */
+/** Generates 120 cases, each with a Pod and one to three nodes. */
 export const anyCases: fc.Arbitrary<Case[]> = casesOf(
   fc.record({
     tolerations: fc.array(anyToleration, { maxLength: 4 }),
@@ -44,16 +45,19 @@ export const anyCases: fc.Arbitrary<Case[]> = casesOf(
   120,
 );
 
-/** A node with these taints. The nodes of each case have the same names in the same order. */
+/**
+ * Creates a node with these taints. Node names depend only on the index, so they repeat across
+ * cases.
+ */
 export function nodeWith(taints: Taint[], i = 0): Node {
   return { metadata: { name: namesLike('node').at(-1 - i)! }, spec: { taints } };
 }
 
-/** Says in words which tolerations and taints meet. */
+/** Describes the tolerations and taints for a failure message. */
 export function describeCase(tolerations: readonly Toleration[], ...nodes: Taint[][]): string {
-  const said = (list: readonly string[]) => list.join(', ') || 'nothing';
-  const taints = nodes.map((each) => said(each.map(describeTaint)));
-  return `The Pod tolerates ${said(tolerations.map(describeToleration))}. The taints are ${taints.join('; then ')}`;
+  const formatList = (list: readonly string[]) => list.join(', ') || 'nothing';
+  const taints = nodes.map((each) => formatList(each.map(describeTaint)));
+  return `The Pod tolerates ${formatList(tolerations.map(describeToleration))}. The taints are ${taints.join('; then ')}`;
 }
 
 function describeToleration({ key, operator, value, effect }: Toleration): string {
@@ -65,23 +69,31 @@ function describeTaint({ key, value, effect }: Taint): string {
   return `${key}=${value ?? ''}:${effect}`;
 }
 
-/** The taints that no toleration fits, in their order. The model writes out all taints of the world that one fits. */
-export function uncovered(taints: readonly Taint[], tolerations: readonly Toleration[]): Taint[] {
-  const covered = new Set(tolerations.flatMap(writeOut));
-  return taints.filter((taint) => !covered.has(describeTaint(taint)));
+/**
+ * Returns the untolerated taints in order. It expands each toleration into every possible taint
+ * that it matches.
+ */
+export function untoleratedTaints(
+  taints: readonly Taint[],
+  tolerations: readonly Toleration[],
+): Taint[] {
+  const tolerated = new Set(tolerations.flatMap(expandToleration));
+  return taints.filter((taint) => !tolerated.has(describeTaint(taint)));
 }
 
-function writeOut({ key, operator, value, effect }: Toleration): string[] {
+function expandToleration({ key, operator, value, effect }: Toleration): string[] {
   if (operator === 'exists') return [];
-  const fitting = operator === 'Exists' ? values : [value ?? ''];
+  const matchingValues = operator === 'Exists' ? values : [value ?? ''];
   return (effect ? [effect] : effects).flatMap((effect) =>
-    (key ? [key] : keys).flatMap((key) => fitting.map((value) => `${key}=${value}:${effect}`)),
+    (key ? [key] : keys).flatMap((key) =>
+      matchingValues.map((value) => `${key}=${value}:${effect}`),
+    ),
   );
 }
 
-/** Scores from counts, in whole numbers. */
-export function scored(counts: readonly number[]): number[] {
-  const highest = counts.reduce((most, count) => (count > most ? count : most), 0);
+/** Converts taint counts to scores, using integer arithmetic. */
+export function expectedScores(counts: readonly number[]): number[] {
+  const highest = counts.reduce((max, count) => (count > max ? count : max), 0);
   return counts.map((count) =>
     highest === 0 ? 100 : 100 - Number((100n * BigInt(count)) / BigInt(highest)),
   );

@@ -1,21 +1,23 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-const g1 = 'One toleration, one taint';
+const tolerationsGroup = 'One toleration, one taint';
 
-/** Mistakes that people make with taints and tolerations. */
+/** Common mistakes with taints and tolerations. */
 export const mutants: Mutant[] = [
   {
     name: 'effect-must-be-given',
     find: 'effect && effect !== taint.effect',
     replace: '(effect ?? "") !== taint.effect',
-    fails: [`${g1} > matches any effect if the toleration's effect is empty (rule 1)`],
+    fails: [
+      `${tolerationsGroup} > matches any effect if the toleration's effect is empty (rule 1)`,
+    ],
   },
   {
     name: 'does-not-look-at-the-effect',
     find: 'if (effect && effect !== taint.effect) return false;\n  ',
     replace: '',
     fails: [
-      `${g1} > requires the same key, value and effect with Equal (rules 1 and 2)`,
+      `${tolerationsGroup} > requires the same key, value and effect with Equal (rules 1 and 2)`,
       'Score > applies a toleration with no effect, but not one with a different effect (rule 10)',
     ],
   },
@@ -24,74 +26,80 @@ export const mutants: Mutant[] = [
     find: 'key && key !== taint.key',
     replace: '(key ?? "") !== taint.key',
     fails: [
-      `${g1} > matches any key with an empty key and Exists, but still checks the effect (rule 1)`,
+      `${tolerationsGroup} > matches any key with an empty key and Exists, but still checks the effect (rule 1)`,
     ],
   },
   {
     name: 'does-not-look-at-the-key',
     find: 'if (key && key !== taint.key) return false;\n  ',
     replace: '',
-    fails: [`${g1} > requires the same key, value and effect with Equal (rules 1 and 2)`],
+    fails: [
+      `${tolerationsGroup} > requires the same key, value and effect with Equal (rules 1 and 2)`,
+    ],
   },
   {
     name: 'empty-key-tolerates-everything',
     find: 'if (key && key !== taint.key) return false;',
     replace: 'if (!key) return true;\n  if (key !== taint.key) return false;',
-    fails: [`${g1} > still compares values with an empty key and Equal (rule 2)`],
+    fails: [`${tolerationsGroup} > still compares values with an empty key and Equal (rule 2)`],
   },
   {
     name: 'empty-operator-means-exists',
     find: "operator || 'Equal'",
     replace: "operator || 'Exists'",
-    fails: [`${g1} > treats a missing or empty operator as Equal, not Exists (rule 2)`],
+    fails: [
+      `${tolerationsGroup} > treats a missing or empty operator as Equal, not Exists (rule 2)`,
+    ],
   },
   {
     name: 'empty-operator-is-unknown',
     find: "operator || 'Equal'",
     replace: "operator ?? 'Equal'",
-    fails: [`${g1} > treats a missing or empty operator as Equal, not Exists (rule 2)`],
+    fails: [
+      `${tolerationsGroup} > treats a missing or empty operator as Equal, not Exists (rule 2)`,
+    ],
   },
   {
     name: 'unknown-operator-means-equal',
     find: '    default:\n      return false;',
     replace: "    default:\n      return (value ?? '') === (taint.value ?? '');",
-    fails: [`${g1} > tolerates nothing with any other operator (rule 4)`],
+    fails: [`${tolerationsGroup} > tolerates nothing with any other operator (rule 4)`],
   },
   {
     name: 'operators-in-any-case',
     find: "switch (operator || 'Equal')",
     replace: "switch ((operator || 'Equal').replace(/^./, (c) => c.toUpperCase()))",
-    fails: [`${g1} > tolerates nothing with any other operator (rule 4)`],
+    fails: [`${tolerationsGroup} > tolerates nothing with any other operator (rule 4)`],
   },
   {
     name: 'exists-compares-the-value',
     find: "    case 'Exists':\n      return true;",
     replace: "    case 'Exists':\n      return !value || value === taint.value;",
-    fails: [`${g1} > ignores the value with Exists (rule 3)`],
+    fails: [`${tolerationsGroup} > ignores the value with Exists (rule 3)`],
   },
   {
     name: 'exists-needs-a-value-in-the-taint',
     find: "    case 'Exists':\n      return true;",
     replace: "    case 'Exists':\n      return Boolean(taint.value);",
-    fails: [`${g1} > ignores the value with Exists (rule 3)`],
+    fails: [`${tolerationsGroup} > ignores the value with Exists (rule 3)`],
   },
   {
     name: 'missing-value-differs-from-empty',
     find: "(value ?? '') === (taint.value ?? '')",
     replace: 'value === taint.value',
-    fails: [`${g1} > treats a missing value as equal only to an empty one (rule 2)`],
+    fails: [`${tolerationsGroup} > treats a missing value as equal only to an empty one (rule 2)`],
   },
   {
     name: 'missing-value-equals-every-value',
     find: "(value ?? '') === (taint.value ?? '')",
     replace: "!value || value === (taint.value ?? '')",
-    fails: [`${g1} > treats a missing value as equal only to an empty one (rule 2)`],
+    fails: [`${tolerationsGroup} > treats a missing value as equal only to an empty one (rule 2)`],
   },
   {
     name: 'toleration-of-no-seconds-tolerates-nothing',
     find: '  if (effect && effect',
     replace: '  if (toleration.tolerationSeconds === 0) return false;\n  if (effect && effect',
-    fails: [`${g1} > ignores tolerationSeconds, even when it is 0 (rule 5)`],
+    fails: [`${tolerationsGroup} > ignores tolerationSeconds, even when it is 0 (rule 5)`],
   },
   {
     name: 'wishes-refuse-too',
@@ -228,13 +236,13 @@ export const mutants: Mutant[] = [
     name: 'compares-only-the-beginning',
     find: 'key && key !== taint.key',
     replace: 'key && !taint.key.startsWith(key)',
-    fails: [`${g1} > requires keys and values to match exactly (rules 1 and 2)`],
+    fails: [`${tolerationsGroup} > requires keys and values to match exactly (rules 1 and 2)`],
   },
   {
     name: 'values-are-equal-if-one-holds-the-other',
     find: "(value ?? '') === (taint.value ?? '')",
     replace: "(value ? (taint.value ?? '').includes(value) : !taint.value)",
-    fails: [`${g1} > requires keys and values to match exactly (rules 1 and 2)`],
+    fails: [`${tolerationsGroup} > requires keys and values to match exactly (rules 1 and 2)`],
   },
   {
     name: 'sorts-the-taints-of-the-node',
@@ -273,7 +281,7 @@ export const mutants: Mutant[] = [
     name: 'ignores-capital-letters',
     find: "(value ?? '') === (taint.value ?? '')",
     replace: "(value ?? '').toLowerCase() === (taint.value ?? '').toLowerCase()",
-    fails: [`${g1} > requires keys and values to match exactly (rules 1 and 2)`],
+    fails: [`${tolerationsGroup} > requires keys and values to match exactly (rules 1 and 2)`],
   },
   {
     name: 'a-taint-without-an-effect-refuses',

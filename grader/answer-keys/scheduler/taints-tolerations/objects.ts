@@ -1,30 +1,33 @@
 import type { Node, Pod, Status, Taint, Toleration } from 'course/kit';
 
-/** A taint as kubectl writes it: `dedicated=db:NoSchedule`, or `old:NoSchedule` without a value. */
+/**
+ * Parses a taint in kubectl's format: `dedicated=db:NoSchedule`, or `old:NoSchedule` without a
+ * value.
+ */
 export function taint(text: string): Taint {
   const [, key = '', value, effect = ''] = /^([^=:]*)(?:=([^:]*))?:(.*)$/.exec(text) ?? [];
   return { key, effect, ...(value !== undefined && { value }) };
 }
 
-/** A node with these taints, written as for `taint`. */
+/** Creates a node with these taints, in the format that `taint` parses. */
 export function node(...taints: string[]): Node {
   return { spec: { taints: taints.map(taint) } };
 }
 
-/** A Pod with these tolerations. */
+/** Creates a Pod with these tolerations. */
 export function pod(...tolerations: Toleration[]): Pod {
   return { spec: { containers: [], tolerations } };
 }
 
-/** What the filters answer if the Pod can come. */
+/** The status for a node that passes a filter. */
 export const fits: Status = { code: 'Success', reasons: [] };
 
-/** What the filters answer if the Pod cannot come. */
-export function refuse(reason: string): Status {
+/** Returns the status for a node that a filter rejects. */
+export function rejection(reason: string): Status {
   return { code: 'UnschedulableAndUnresolvable', reasons: [reason] };
 }
 
-/** What the filter for taints answers because of this taint, written as `dedicated: db`. */
-export function refuseFor(keyAndValue: string): Status {
-  return refuse(`node(s) had untolerated taint {${keyAndValue}}`);
+/** Returns the status for an untolerated taint, given as `dedicated: db`. */
+export function taintRejection(keyAndValue: string): Status {
+  return rejection(`node(s) had untolerated taint {${keyAndValue}}`);
 }

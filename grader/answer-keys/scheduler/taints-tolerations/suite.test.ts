@@ -1,11 +1,11 @@
 // @seed 1890619049
 import { describe } from 'vitest';
-import { checkCordonedNodes } from './groups/cordoned-nodes.ts';
-import { checkFilter } from './groups/filter.ts';
-import { checkScore } from './groups/score.ts';
-import { checkTolerations } from './groups/tolerations.ts';
+import { testCordonedNodes } from './groups/cordoned-nodes.ts';
+import { testFilter } from './groups/filter.ts';
+import { testScore } from './groups/score.ts';
+import { testTolerations } from './groups/tolerations.ts';
 
-describe('One toleration, one taint', checkTolerations);
-describe('Filter', checkFilter);
-describe('Cordoned nodes', checkCordonedNodes);
-describe('Score', checkScore);
+describe('One toleration, one taint', testTolerations);
+describe('Filter', testFilter);
+describe('Cordoned nodes', testCordonedNodes);
+describe('Score', testScore);

@@ -8,28 +8,28 @@ import {
   tolerationCases,
 } from './upstream-cases.ts';
 
-describe('the reference agrees with the test tables of Kubernetes', () => {
+describe('the reference solution passes the upstream Kubernetes test cases', () => {
   for (const { origin, toleration, taint, expected } of tolerationCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       expect(toleratesTaint(toleration, taint)).toBe(expected);
     });
 
   for (const { origin, pod, node, expected } of filterCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       expect(filterTaints(pod, node)).toEqual(expected);
     });
 
   for (const { origin, pod, node, expected } of cordonCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       expect(filterUnschedulable(pod, node)).toEqual(expected);
     });
 
   for (const { origin, pod, nodes, expected } of scoreCases)
-    it(titled(origin), () => {
+    it(formatTitle(origin), () => {
       expect(scoreTaints(pod, nodes)).toEqual(expected);
     });
 });
 
-function titled([file, test, about]: Origin): string {
-  return `${file.split('/').at(-1)} ${test}: ${about}`;
+function formatTitle([file, test, description]: Origin): string {
+  return `${file.split('/').at(-1)} ${test}: ${description}`;
 }

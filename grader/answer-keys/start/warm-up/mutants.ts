@@ -1,49 +1,52 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-const fewest =
+const fewestPodsTest =
   'Pods go to the node with the fewest Pods > picks the node with the fewest Pods (rule 1)';
-const emptyToo =
+const emptyNodesTest =
   'Pods go to the node with the fewest Pods > handles empty nodes and very large Pod counts (rule 1)';
-const readyOnly = 'A node that is not ready gets no Pods > skips nodes that are not ready (rule 2)';
-const everywhere =
+const readyOnlyTest =
+  'A node that is not ready gets no Pods > skips nodes that are not ready (rule 2)';
+const anyPositionTest =
   'Pods go to the node with the fewest Pods > finds the best node wherever it is in the array (rule 1)';
-const sameNumber =
+const tieTest =
   'A node that is not ready gets no Pods > picks the ready node when it ties with one that is not ready (rules 1 and 2)';
-const none = 'If no node is ready, the Pod waits > returns null if no node is ready (rule 3)';
-const unchanged =
+const noReadyNodeTest =
+  'If no node is ready, the Pod waits > returns null if no node is ready (rule 3)';
+const unmodifiedTest =
   'If no node is ready, the Pod waits > does not modify the array of nodes (rule 4)';
 
+/** Common mistakes in `chooseNode`, each with the tests that must catch it. */
 export const mutants: Mutant[] = [
   {
     name: 'takes-the-first-ready-node',
     find: 'ready.toSorted((a, b) => a.pods - b.pods)',
     replace: 'ready',
-    fails: [fewest],
+    fails: [fewestPodsTest],
   },
   {
     name: 'takes-the-node-with-the-most-pods',
     find: 'a.pods - b.pods',
     replace: 'b.pods - a.pods',
-    fails: [fewest],
+    fails: [fewestPodsTest],
   },
   {
     name: 'compares-numbers-as-texts',
     find: 'a.pods - b.pods',
     replace: 'String(a.pods).localeCompare(String(b.pods))',
-    fails: [fewest],
+    fails: [fewestPodsTest],
   },
   {
     name: 'sorts-by-name',
     find: 'a.pods - b.pods',
     replace: 'a.name.localeCompare(b.name)',
-    fails: [fewest],
+    fails: [fewestPodsTest],
   },
   {
     name: 'takes-0-pods-for-no-number',
     find: 'const [best] = ready.toSorted((a, b) => a.pods - b.pods);',
     replace: `let best: NodeLoad | undefined;
   for (const node of ready) if (!best?.pods || node.pods < best.pods) best = node;`,
-    fails: [emptyToo],
+    fails: [emptyNodesTest],
   },
   {
     name: 'begins-with-a-number-that-is-too-small',
@@ -51,19 +54,19 @@ export const mutants: Mutant[] = [
     replace: `let best: NodeLoad | undefined;
   let fewest = 1000;
   for (const node of ready) if (node.pods < fewest) [best, fewest] = [node, node.pods];`,
-    fails: [emptyToo],
+    fails: [emptyNodesTest],
   },
   {
     name: 'gives-the-node-instead-of-its-name',
     find: 'best?.name ?? null',
     replace: '(best as unknown as string) ?? null',
-    fails: [fewest],
+    fails: [fewestPodsTest],
   },
   {
     name: 'also-takes-nodes-that-are-not-ready',
     find: 'nodes.filter((node) => node.ready)',
     replace: 'nodes',
-    fails: [readyOnly],
+    fails: [readyOnlyTest],
   },
   {
     name: 'lets-the-pod-wait-if-the-emptiest-node-is-not-ready',
@@ -72,25 +75,25 @@ export const mutants: Mutant[] = [
   return best?.name ?? null;`,
     replace: `const [best] = nodes.toSorted((a, b) => a.pods - b.pods);
   return best?.ready ? best.name : null;`,
-    fails: [readyOnly],
+    fails: [readyOnlyTest],
   },
   {
     name: 'takes-the-first-node-if-none-is-ready',
     find: 'best?.name ?? null',
     replace: 'best?.name ?? nodes[0]?.name ?? null',
-    fails: [none],
+    fails: [noReadyNodeTest],
   },
   {
     name: 'gives-undefined-if-no-node-is-ready',
     find: 'best?.name ?? null',
     replace: 'best?.name as string',
-    fails: [none],
+    fails: [noReadyNodeTest],
   },
   {
     name: 'throws-if-no-node-is-ready',
     find: 'best?.name ?? null',
     replace: 'best!.name',
-    fails: [none],
+    fails: [noReadyNodeTest],
   },
   {
     name: 'sorts-the-list-that-it-was-given',
@@ -98,20 +101,20 @@ export const mutants: Mutant[] = [
   const [best] = ready.toSorted((a, b) => a.pods - b.pods);`,
     replace: `(nodes as NodeLoad[]).sort((a, b) => a.pods - b.pods);
   const best = ready.find((node) => node.ready);`,
-    fails: [unchanged],
+    fails: [unmodifiedTest],
   },
   {
     name: 'compares-each-node-with-the-one-before',
     find: 'const [best] = ready.toSorted((a, b) => a.pods - b.pods);',
     replace: `let best = ready[0];
   for (let i = 1; i < ready.length; i++) if (ready[i]!.pods < ready[i - 1]!.pods) best = ready[i];`,
-    fails: [everywhere],
+    fails: [anyPositionTest],
   },
   {
     name: 'takes-another-node-with-the-same-number',
     find: 'const [best] = ready.toSorted((a, b) => a.pods - b.pods);',
     replace: `const fewest = Math.min(...ready.map((node) => node.pods));
   const best = nodes.find((node) => node.pods === fewest);`,
-    fails: [sameNumber],
+    fails: [tieTest],
   },
 ];

@@ -6,7 +6,9 @@ import { attachCalls, callAll, copyBack } from '#suite';
 const ready = (name: string, pods: number): NodeLoad => ({ name, pods, ready: true });
 const notReady = (name: string, pods: number): NodeLoad => ({ name, pods, ready: false });
 
-/** Asks the learner's function. A failure shows this call alone, with one node a line. */
+/**
+ * Calls the learner's `chooseNode`. A failure message shows only this call, with one node per line.
+ */
 function choose(...nodes: NodeLoad[]): string | null {
   showCall(nodes);
   return chooseNode(nodes);
@@ -19,11 +21,11 @@ function showCall(nodes: readonly NodeLoad[]): void {
   attachCalls(() => [lines.length > 0 ? `chooseNode([\n${lines.join('')}])` : 'chooseNode([])']);
 }
 
-/** These numbers in every order. */
-function orders(numbers: readonly number[]): number[][] {
+/** Returns all permutations of these distinct numbers. */
+function permutations(numbers: readonly number[]): number[][] {
   if (numbers.length === 0) return [[]];
   return numbers.flatMap((first) =>
-    orders(numbers.filter((each) => each !== first)).map((rest) => [first, ...rest]),
+    permutations(numbers.filter((each) => each !== first)).map((rest) => [first, ...rest]),
   );
 }
 
@@ -51,14 +53,14 @@ describe('Pods go to the node with the fewest Pods', () => {
   });
 
   it('finds the best node wherever it is in the array (rule 1)', () => {
-    const lists = orders([0, 1, 2, 9]).map((numbers) =>
+    const lists = permutations([0, 1, 2, 9]).map((numbers) =>
       numbers.map((pods, i) => ready(`node-${i + 1}`, pods)),
     );
-    const answers = callAll(lists.map((nodes) => ({ on: chooseNode, args: [nodes] })));
+    const results = callAll(lists.map((nodes) => ({ on: chooseNode, args: [nodes] })));
     for (const [i, nodes] of lists.entries()) {
       showCall(nodes);
       const best = nodes.find(({ pods }) => pods === 0)!.name;
-      expect(answers[i], `${best} has the fewest Pods`).toBe(best);
+      expect(results[i], `${best} has the fewest Pods`).toBe(best);
     }
   });
 });
@@ -90,7 +92,8 @@ describe('If no node is ready, the Pod waits', () => {
     const nodes = [notReady('node-1', 4), ready('node-2', 3), ready('node-3', 1)];
     showCall(nodes);
     const { args } = copyBack(chooseNode, nodes);
-    const why = 'Your code modified the array. Use toSorted instead of sort to get a sorted copy';
-    expect(args[0], why).toEqual(nodes);
+    const message =
+      'Your code modified the array. Use toSorted instead of sort to get a sorted copy';
+    expect(args[0], message).toEqual(nodes);
   });
 });

@@ -66,7 +66,7 @@ export function testEligibility(): void {
 
   it('waits for even one lower-priority victim, of any kind (rule 2)', () => {
     const cases = podVariants(preemptedPod('old', 10)).map(([description, old]) => ({
-      why: `The second victim is a Pod ${description}`,
+      message: `The second victim is a Pod ${description}`,
       args: [nominated, [nodeInfo('n1', preemptedPod('db', 500), old)]] as Parameters<
         typeof mayPreempt
       >,

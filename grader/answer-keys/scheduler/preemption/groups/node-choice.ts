@@ -224,11 +224,11 @@ export function testNodeChoice(): void {
 
 /** Creates a case in which the second candidate is less disruptive. */
 function preferSecond(message: string, worse: Candidate, better: Candidate) {
-  return { why: message, args: [[worse, better]] as [Candidate[]], expected: better };
+  return { message, args: [[worse, better]] as [Candidate[]], expected: better };
 }
 
 /** Checks that the second set of victims wins, in either order of the candidates. */
-function expectSecondWins(pairs: readonly [why: string, worse: Pod[], better: Pod[]][]): void {
+function expectSecondWins(pairs: readonly [message: string, worse: Pod[], better: Pod[]][]): void {
   for (const [message, worse, better] of pairs) {
     const both = [candidate('n1', worse), candidate('n2', better)];
     for (const candidates of [both, both.toReversed()])

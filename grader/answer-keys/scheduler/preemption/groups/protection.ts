@@ -51,7 +51,7 @@ export function testProtection(): void {
   it('counts every kind of Pod against a budget that covers it (rules 5 and 6)', () => {
     const cases = podVariants(inNamespace('default', labeledPod('web1'))).map(
       ([description, web]) => ({
-        why: `A Pod ${description}`,
+        message: `A Pod ${description}`,
         args: [[web], [inNamespace(web.metadata!.namespace!, budget('web', 0))]] as Parameters<
           typeof findProtected
         >,

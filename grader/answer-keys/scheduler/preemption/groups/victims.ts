@@ -189,7 +189,7 @@ export function testVictims(): void {
       pods: Pod[],
       expected: Candidate | undefined,
     ) => ({
-      why: `${message}. The new Pod needs the whole node`,
+      message: `${message}. The new Pod needs the whole node`,
       args: [preemptor, nodeInfo('n1', ...pods), [], fits] as Parameters<typeof selectVictims>,
       expected,
     });

@@ -1,77 +1,80 @@
 import type { SchedulerPlugin } from 'course/kit';
 import { expect, it } from 'vitest';
 import { nodeNames, pod, podLimitPlugin, scorePlugin } from '../objects.ts';
-import { placed, World } from '../world.ts';
+import { placed, SchedulerHarness } from '../world.ts';
 
-/** Checks that the next Pod gets a node, and counts there at once. */
-export function checkOneAttempt(): void {
+/** Tests that the next Pod is assigned a node and immediately counts as being on it. */
+export function testOneAttempt(): void {
   it('assumes the Pod on the best feasible node (rules 6 and 7)', () => {
-    const world = new World([podLimitPlugin(1), scorePlugin('Likes', { n1: 100, n2: 10, n3: 50 })]);
-    world.addNodes('n1', 'n2', 'n3');
-    world.changePod(pod('old', { nodeName: 'n1' }));
-    world.addPods(0, 'web');
-    expect(world.schedule(0)).toEqual(placed('web', 'n3'));
-    expect(world.listPlaces()).toEqual({ n1: ['old'], n2: [], n3: ['web'] });
-    expect(world.bindings, 'Calls to `bind` before bindOne').toEqual([]);
+    const harness = new SchedulerHarness([
+      podLimitPlugin(1),
+      scorePlugin('Likes', { n1: 100, n2: 10, n3: 50 }),
+    ]);
+    harness.addNodes('n1', 'n2', 'n3');
+    harness.changePod(pod('old', { nodeName: 'n1' }));
+    harness.addPods(0, 'web');
+    expect(harness.schedule(0)).toEqual(placed('web', 'n3'));
+    expect(harness.podsByNode()).toEqual({ n1: ['old'], n2: [], n3: ['web'] });
+    expect(harness.bindings, 'Calls to `bind` before bindOne').toEqual([]);
   });
 
   it('finds the best node at the end of a long array (rules 5 and 6)', () => {
-    const world = new World([scorePlugin('LikesTheLast', { n120: 1 })]);
-    world.addNodes(...nodeNames(120));
-    world.addPods(0, 'web');
-    expect(world.schedule(0)).toEqual(placed('web', 'n120'));
+    const harness = new SchedulerHarness([scorePlugin('LikesTheLast', { n120: 1 })]);
+    harness.addNodes(...nodeNames(120));
+    harness.addPods(0, 'web');
+    expect(harness.schedule(0)).toEqual(placed('web', 'n120'));
   });
 
   it('lets one plugin both filter and score (rule 6)', () => {
     const both = { ...podLimitPlugin(1), ...scorePlugin('FiltersAndLikesN2', { n2: 50 }) };
-    const world = new World([both, scorePlugin('LikesN1Less', { n1: 10 })]);
-    world.addNodes('n1', 'n2');
-    world.addPods(0, 'web');
-    expect(world.schedule(0)).toEqual(placed('web', 'n2'));
+    const harness = new SchedulerHarness([both, scorePlugin('LikesN1Less', { n1: 10 })]);
+    harness.addNodes('n1', 'n2');
+    harness.addPods(0, 'web');
+    expect(harness.schedule(0)).toEqual(placed('web', 'n2'));
   });
 
   it('leaves all rejections to the plugins, and shows them every Pod on the node (rule 5)', () => {
     const deletionTimestamp = '2026-01-01T00:00:00Z';
-    const world = new World([podLimitPlugin(1), scorePlugin('LikesN1', { n1: 100 })]);
-    world.addNodes('n1');
+    const harness = new SchedulerHarness([podLimitPlugin(1), scorePlugin('LikesN1', { n1: 100 })]);
+    harness.addNodes('n1');
     const old = pod('old', { nodeName: 'n1' });
-    world.changePod({ ...old, metadata: { ...old.metadata, deletionTimestamp } });
-    world.addOddNode(
+    harness.changePod({ ...old, metadata: { ...old.metadata, deletionTimestamp } });
+    harness.addCustomNode(
       { metadata: { name: 'n2', deletionTimestamp }, spec: { unschedulable: true } },
       'unschedulable and being deleted',
     );
-    world.addPods(0, 'web');
-    expect(world.schedule(0), 'Room rejects n1, and no plugin rejects n2').toEqual(
+    harness.addPods(0, 'web');
+    expect(harness.schedule(0), 'Room rejects n1, and no plugin rejects n2').toEqual(
       placed('web', 'n2'),
     );
   });
 
   it('returns undefined if no Pod is active (rule 5)', () => {
-    const world = new World([]);
-    world.addNodes('n1');
-    expect(world.schedule(0)).toBeUndefined();
+    const harness = new SchedulerHarness([]);
+    harness.addNodes('n1');
+    expect(harness.schedule(0)).toBeUndefined();
   });
 
   it('counts an assumed Pod when placing the next one (rule 7)', () => {
-    const world = new World([podLimitPlugin(1)]);
-    world.addNodes('n1', 'n2');
-    world.addPods(0, 'a', 'b');
-    world.schedule(5);
-    world.schedule(5);
-    const places = Object.values(world.listPlaces()).flat();
-    expect(places.sort(), 'Pods on n1 and n2, which have room for one Pod each').toEqual([
+    const harness = new SchedulerHarness([podLimitPlugin(1)]);
+    harness.addNodes('n1', 'n2');
+    harness.addPods(0, 'a', 'b');
+    harness.schedule(5);
+    harness.schedule(5);
+    const placedPods = Object.values(harness.podsByNode()).flat();
+    expect(placedPods.sort(), 'Pods on n1 and n2, which have room for one Pod each').toEqual([
       'a',
       'b',
     ]);
   });
 
   it('takes the highest-priority Pod from the queue first (rule 5)', () => {
-    const world = new World([]);
-    world.addNodes('n1');
-    world.addPods(0, 'usual');
-    world.changePod(pod('urgent', { priority: 9 }), 1);
-    world.changePod(pod('later', { priority: -1 }), 2);
-    expect([3, 4, 5].map((now) => world.schedule(now))).toEqual([
+    const harness = new SchedulerHarness([]);
+    harness.addNodes('n1');
+    harness.addPods(0, 'usual');
+    harness.changePod(pod('urgent', { priority: 9 }), 1);
+    harness.changePod(pod('later', { priority: -1 }), 2);
+    expect([3, 4, 5].map((now) => harness.schedule(now))).toEqual([
       placed('urgent', 'n1'),
       placed('usual', 'n1'),
       placed('later', 'n1'),
@@ -79,11 +82,14 @@ export function checkOneAttempt(): void {
   });
 
   it('skips scoring if only one node is feasible (rule 6)', () => {
-    const world = new World([podLimitPlugin(1), scorePlugin('Broken', { n1: 999, n2: 999 })]);
-    world.addNodes('n1', 'n2');
-    world.changePod(pod('old', { nodeName: 'n1' }));
-    world.addPods(0, 'web');
-    expect(world.schedule(0), 'A score of 999 would be an error').toEqual(placed('web', 'n2'));
+    const harness = new SchedulerHarness([
+      podLimitPlugin(1),
+      scorePlugin('Broken', { n1: 999, n2: 999 }),
+    ]);
+    harness.addNodes('n1', 'n2');
+    harness.changePod(pod('old', { nodeName: 'n1' }));
+    harness.addPods(0, 'web');
+    expect(harness.schedule(0), 'A score of 999 would be an error').toEqual(placed('web', 'n2'));
   });
 
   it('passes the other nodes to score plugins too (rule 6)', () => {
@@ -95,11 +101,11 @@ export function checkOneAttempt(): void {
         return feasible.map(() => 0);
       },
     };
-    const world = new World([podLimitPlugin(1), counts]);
-    world.addNodes('n1', 'n2', 'n3');
-    world.changePod(pod('old', { nodeName: 'n1' }));
-    world.addPods(0, 'web');
-    world.schedule(0);
+    const harness = new SchedulerHarness([podLimitPlugin(1), counts]);
+    harness.addNodes('n1', 'n2', 'n3');
+    harness.changePod(pod('old', { nodeName: 'n1' }));
+    harness.addPods(0, 'web');
+    harness.schedule(0);
     expect(seen, 'The number of feasible nodes, and of all nodes').toEqual([[2, 3]]);
   });
 
@@ -108,22 +114,22 @@ export function checkOneAttempt(): void {
       name: 'LikesFewPods',
       score: (_pod, feasible) => feasible.map(({ pods }) => 50 - 10 * pods.length),
     };
-    const world = new World([emptiest, scorePlugin('LikesN1', { n1: 1 })]);
-    world.addNodes('n1', 'n2');
-    world.addPods(0, 'web', 'dev/web');
-    expect([5, 5].map((now) => world.schedule(now))).toEqual([
+    const harness = new SchedulerHarness([emptiest, scorePlugin('LikesN1', { n1: 1 })]);
+    harness.addNodes('n1', 'n2');
+    harness.addPods(0, 'web', 'dev/web');
+    expect([5, 5].map((now) => harness.schedule(now))).toEqual([
       placed('web', 'n1'),
       placed('dev/web', 'n2'),
     ]);
   });
 
   it('breaks ties between nodes at random (rules 4 and 6)', () => {
-    const world = new World([]);
+    const harness = new SchedulerHarness([]);
     const names = Array.from({ length: 12 }, (_, i) => `p${i}`);
-    world.addNodes('n1', 'n2');
-    world.addPods(0, ...names);
-    for (const _ of names) world.schedule(20);
-    const used = Object.entries(world.listPlaces()).filter(([, pods]) => pods.length > 0);
+    harness.addNodes('n1', 'n2');
+    harness.addPods(0, ...names);
+    for (const _ of names) harness.schedule(20);
+    const used = Object.entries(harness.podsByNode()).filter(([, pods]) => pods.length > 0);
     expect(
       used.map(([name]) => name),
       'The nodes picked for 12 Pods',

@@ -3,29 +3,32 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Scheduler as Reference } from '#reference/scheduler/scheduling-cycle';
 import { anyScenario, applyStep, plugins, type Scenario } from '../scenarios.ts';
-import { World } from '../world.ts';
+import { SchedulerHarness } from '../world.ts';
 
-/** Finds what the fixed cases have missed. */
-export function checkRandomStories(): void {
+/**
+ * Compares the learner's scheduler with the reference solution on random scenarios, to catch what
+ * the fixed cases miss.
+ */
+export function testRandomScenarios(): void {
   it('handles random scenarios in a small cluster (rules 1 to 14)', () => {
     fc.assert(
       fc.property(anyScenario, ({ steps, codes }) => {
-        const expected = new World(plugins, refusing(codes), Reference);
-        const world = new World(plugins, refusing(codes));
-        for (const each of [expected, world]) each.addNodes('n1', 'n2');
+        const reference = new SchedulerHarness(plugins, bindErrors(codes), Reference);
+        const harness = new SchedulerHarness(plugins, bindErrors(codes));
+        for (const each of [reference, harness]) each.addNodes('n1', 'n2');
         let now = 0;
         for (const step of steps) {
           now += step.wait;
-          expect(applyStep(world, step, now)).toEqual(applyStep(expected, step, now));
+          expect(applyStep(harness, step, now)).toEqual(applyStep(reference, step, now));
         }
-        expect(world.listPlaces(), 'The Pods on each node').toEqual(expected.listPlaces());
+        expect(harness.podsByNode(), 'The Pods on each node').toEqual(reference.podsByNode());
       }),
       { numRuns: 6 },
     );
   });
 
-  /** Answers each binding with the next of these codes. */
-  function refusing([...codes]: Scenario['codes']): () => ApiError | undefined {
+  /** Responds to each binding with the next of these error codes, where 0 means success. */
+  function bindErrors([...codes]: Scenario['codes']): () => ApiError | undefined {
     return () => {
       const code = codes.shift();
       return code ? new ApiError({ code, message: `error ${code}` }) : undefined;

@@ -4,17 +4,20 @@ import { pickNode, scoreNodes } from '#exercise/scheduler/scheduling-cycle';
 import { attachCalls, callAll, runBeside } from '#suite';
 import { emptyNodes, pod, podLimitPlugin, scorePlugin } from '../objects.ts';
 
-/** Checks that the best node wins, and that chance decides among equal ones. */
-export function checkScoreAndPick(): void {
+/** Tests that the highest-scoring node is picked, and that ties are broken at random. */
+export function testScoreAndPick(): void {
   const score = (plugins: SchedulerPlugin[], ...names: string[]) =>
     scoreNodes(plugins, pod('web'), emptyNodes(...names), emptyNodes(...names, 'full'));
-  const listScores = (scores: Record<string, number>) =>
+  const toScoreList = (scores: Record<string, number>) =>
     Object.entries(scores).map(([nodeName, each]) => ({ nodeName, score: each }));
-  const pick = (scores: Record<string, number>, by = 1) =>
-    pickNode(listScores(scores), seededRandom(by));
-  /** The source of chance stands beside the graded code, because each call of one of ours takes time. */
-  const pickOften = (scores: Record<string, number>, times: number) => {
-    const args = [listScores(scores), runBeside(pickNode, seededRandom, 1)];
+  const pick = (scores: Record<string, number>, seed = 1) =>
+    pickNode(toScoreList(scores), seededRandom(seed));
+  /**
+   * The random generator runs in the learner's sandbox, because calling back into the suite is
+   * slow.
+   */
+  const pickRepeatedly = (scores: Record<string, number>, times: number) => {
+    const args = [toScoreList(scores), runBeside(pickNode, seededRandom, 1)];
     attachCalls(() => [`pickNode(scores, random), ${times} times, with ${JSON.stringify(scores)}`]);
     return callAll(Array.from({ length: times }, () => ({ on: pickNode, args })));
   };
@@ -25,20 +28,20 @@ export function checkScoreAndPick(): void {
       podLimitPlugin(1),
       scorePlugin('B', { n1: 7 }, 2),
     ];
-    expect(score(plugins, 'n1', 'n2', 'n3')).toEqual(listScores({ n1: 44, n2: 300, n3: 0 }));
+    expect(score(plugins, 'n1', 'n2', 'n3')).toEqual(toScoreList({ n1: 44, n2: 300, n3: 0 }));
   });
 
   it('defaults the weight to 1, and respects a weight of 0 (rule 3)', () => {
     expect(score([scorePlugin('A', { n1: 10 })], 'n1'), 'No weight').toEqual(
-      listScores({ n1: 10 }),
+      toScoreList({ n1: 10 }),
     );
     expect(score([scorePlugin('A', { n1: 10 }, 0)], 'n1'), 'Weight 0').toEqual(
-      listScores({ n1: 0 }),
+      toScoreList({ n1: 0 }),
     );
   });
 
   it("returns the scores in node order, whatever the nodes' names (rule 3)", () => {
-    const by = new Map([
+    const scoreByNode = new Map([
       ['node-10', 7],
       ['constructor', 8],
       ['10', 100],
@@ -47,34 +50,35 @@ export function checkScoreAndPick(): void {
     const plugin = (name: string, weight: number): SchedulerPlugin => ({
       name,
       weight,
-      score: (_pod, feasible) => feasible.map(({ node }) => by.get(node.metadata?.name ?? '') ?? 0),
+      score: (_pod, feasible) =>
+        feasible.map(({ node }) => scoreByNode.get(node.metadata?.name ?? '') ?? 0),
     });
     const weights = [3_000_000_000, 1] as const;
-    const scores = score([plugin('A', weights[0]), plugin('B', weights[1])], ...by.keys());
-    const told = [...by].map(([name, each]) => `${each} to ${name}`).join(', ');
+    const scores = score([plugin('A', weights[0]), plugin('B', weights[1])], ...scoreByNode.keys());
+    const description = [...scoreByNode].map(([name, each]) => `${each} to ${name}`).join(', ');
     attachCalls(() => [
-      `scoreNodes([a, b], web, feasible, all): the weights are ${weights.join(' and ')}, and each plugin gives ${told}`,
+      `scoreNodes([a, b], web, feasible, all): the weights are ${weights.join(' and ')}, and each plugin gives ${description}`,
     ]);
     expect(scores).toEqual(
-      [...by].map(([nodeName, each]) => ({ nodeName, score: each * 3_000_000_001 })),
+      [...scoreByNode].map(([nodeName, each]) => ({ nodeName, score: each * 3_000_000_001 })),
     );
   });
 
   it('scores every node 0 if no plugin has a score function (rule 3)', () => {
-    expect(score([podLimitPlugin(1)], 'n1', 'n2')).toEqual(listScores({ n1: 0, n2: 0 }));
+    expect(score([podLimitPlugin(1)], 'n1', 'n2')).toEqual(toScoreList({ n1: 0, n2: 0 }));
   });
 
   it('has each plugin score the feasible nodes, and passes it all the nodes (rule 3)', () => {
-    const seen: unknown[][] = [];
+    const receivedArgs: unknown[][] = [];
     const plugin: SchedulerPlugin = {
       name: 'A',
       score: (_pod, ...nodes) => {
-        seen.push(nodes);
+        receivedArgs.push(nodes);
         return [1, 2];
       },
     };
     score([plugin], 'n1', 'n2');
-    expect(seen, 'The second and third arguments to `score`').toEqual([
+    expect(receivedArgs, 'The second and third arguments to `score`').toEqual([
       [emptyNodes('n1', 'n2'), emptyNodes('n1', 'n2', 'full')],
     ]);
   });
@@ -89,21 +93,25 @@ export function checkScoreAndPick(): void {
   it('can pick any of the nodes that tie for the highest score (rule 4)', () => {
     const best = [...'abcdefghijkl'];
     const scores = { low: 999, ...Object.fromEntries(best.map((name) => [name, 1000])) };
-    const picks = pickOften(scores, 150);
+    const picks = pickRepeatedly(scores, 150);
     const picked = [...new Set(picks)].sort().join(' ');
     expect(picked, 'The nodes picked over 150 calls').toBe(best.join(' '));
   });
 
   it('picks each tied node with equal probability (rule 4)', () => {
     const scores = { low: 4, lower: 3, 'also-low': 4, low2: 4, a: 5, b: 5, c: 5 };
-    const picks = pickOften(scores, 350);
-    const third = 'about 117 times';
+    const picks = pickRepeatedly(scores, 350);
+    const aboutOneThird = 'about 117 times';
     const count = (name: string) => {
       const times = picks.filter((pick) => pick === name).length;
-      return times > 82 && times < 152 ? third : `${times} times`;
+      return times > 82 && times < 152 ? aboutOneThird : `${times} times`;
     };
     const counts = { a: count('a'), b: count('b'), c: count('c') };
-    expect(counts, 'How often each node was picked').toEqual({ a: third, b: third, c: third });
+    expect(counts, 'How often each node was picked').toEqual({
+      a: aboutOneThird,
+      b: aboutOneThird,
+      c: aboutOneThird,
+    });
   });
 
   it('uses only `random`, so the same numbers lead to the same pick (rule 4)', () => {

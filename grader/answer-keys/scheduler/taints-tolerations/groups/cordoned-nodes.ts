@@ -2,19 +2,19 @@ import type { Node } from 'course/kit';
 import { expect, it } from 'vitest';
 import { filterUnschedulable } from '#exercise/scheduler/taints-tolerations';
 import { copyBack } from '#suite';
-import { fits, node, pod, refuse, taint } from '../objects.ts';
+import { fits, node, pod, rejection, taint } from '../objects.ts';
 
-/** Checks which Pods can come to a node that `kubectl cordon` has closed. */
-export function checkCordonedNodes(): void {
+/** Tests which Pods may be scheduled on a node after `kubectl cordon`. */
+export function testCordonedNodes(): void {
   const cordoned: Node = { spec: { unschedulable: true } };
-  const refused = refuse('node(s) were unschedulable');
+  const rejected = rejection('node(s) were unschedulable');
   const key = 'node.kubernetes.io/unschedulable';
 
   it('rejects a cordoned node and accepts an ordinary one (rule 8)', () => {
-    expect(filterUnschedulable(pod(), cordoned)).toEqual(refused);
-    expect(filterUnschedulable({}, cordoned), 'A Pod with no spec').toEqual(refused);
-    for (const on of [{}, { spec: {} }, { spec: { unschedulable: false } }])
-      expect(filterUnschedulable(pod(), on)).toEqual(fits);
+    expect(filterUnschedulable(pod(), cordoned)).toEqual(rejected);
+    expect(filterUnschedulable({}, cordoned), 'A Pod with no spec').toEqual(rejected);
+    for (const testNode of [{}, { spec: {} }, { spec: { unschedulable: false } }])
+      expect(filterUnschedulable(pod(), testNode)).toEqual(fits);
   });
 
   it('accepts a Pod that tolerates the unschedulable taint (rule 8)', () => {
@@ -32,7 +32,7 @@ export function checkCordonedNodes(): void {
       { key, value: 'true', effect: 'NoSchedule' },
       { key: 'node.kubernetes.io/not-ready', operator: 'Exists' },
     ])
-      expect(filterUnschedulable(pod(toleration), cordoned)).toEqual(refused);
+      expect(filterUnschedulable(pod(toleration), cordoned)).toEqual(rejected);
   });
 
   it('requires the toleration even for a DaemonSet Pod in kube-system (rule 8)', () => {
@@ -44,30 +44,32 @@ export function checkCordonedNodes(): void {
     expect(
       filterUnschedulable({ ...pod(), metadata }, cordoned),
       'The Pod has no tolerations',
-    ).toEqual(refused);
+    ).toEqual(rejected);
   });
 
   it('accepts the node again after kubectl uncordon (rule 8)', () => {
     const metadata = { name: 'node-1' };
-    expect(filterUnschedulable(pod(), { ...cordoned, metadata }), 'Cordoned').toEqual(refused);
+    expect(filterUnschedulable(pod(), { ...cordoned, metadata }), 'Cordoned').toEqual(rejected);
     expect(filterUnschedulable(pod(), { spec: {}, metadata }), 'Uncordoned').toEqual(fits);
   });
 
   it('uses the new tolerations of a Pod recreated with the same name (rule 8)', () => {
     const pods = [pod({ operator: 'Exists' }), pod()];
-    const answers = pods.map((each) =>
+    const results = pods.map((each) =>
       filterUnschedulable({ ...each, metadata: { name: 'web-0' } }, cordoned),
     );
-    expect(answers, 'Before and after').toEqual([fits, refused]);
+    expect(results, 'Before and after').toEqual([fits, rejected]);
   });
 
   it("ignores the node's taints (rule 9)", () => {
-    const on = node(`${key}:NoSchedule`, 'dedicated=db:NoSchedule');
-    expect(filterUnschedulable(pod(), on), "The node has taints but isn't cordoned").toEqual(fits);
+    const testNode = node(`${key}:NoSchedule`, 'dedicated=db:NoSchedule');
+    expect(filterUnschedulable(pod(), testNode), "The node has taints but isn't cordoned").toEqual(
+      fits,
+    );
     const both: Node = {
       spec: { unschedulable: true, taints: [taint('dedicated=db:NoSchedule')] },
     };
-    expect(filterUnschedulable(pod(), both), 'The node is also cordoned').toEqual(refused);
+    expect(filterUnschedulable(pod(), both), 'The node is also cordoned').toEqual(rejected);
     expect(
       filterUnschedulable(pod({ key, operator: 'Exists' }), both),
       'The Pod tolerates the unschedulable taint, but not the other one',

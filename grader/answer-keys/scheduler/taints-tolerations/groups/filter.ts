@@ -2,35 +2,35 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { filterTaints } from '#exercise/scheduler/taints-tolerations';
 import { batch, callAll, copyBack } from '#suite';
-import { anyCases, describeCase, nodeWith, uncovered } from '../any-taints.ts';
-import { fits, node, pod, refuseFor, taint } from '../objects.ts';
+import { anyCases, describeCase, nodeWith, untoleratedTaints } from '../any-taints.ts';
+import { fits, node, pod, taint, taintRejection } from '../objects.ts';
 
-/** Checks which nodes refuse a Pod because of their taints, and the reason. */
-export function checkFilter(): void {
+/** Tests which nodes are rejected because of their taints, and the reason given. */
+export function testFilter(): void {
   it('rejects a node with an untolerated NoSchedule or NoExecute taint (rule 6)', () => {
-    const refused = refuseFor('dedicated: db');
-    expect(filterTaints(pod(), node('dedicated=db:NoSchedule'))).toEqual(refused);
-    expect(filterTaints(pod(), node('dedicated=db:NoExecute'))).toEqual(refused);
-    for (const who of [{}, { spec: { containers: [] } }])
+    const rejected = taintRejection('dedicated: db');
+    expect(filterTaints(pod(), node('dedicated=db:NoSchedule'))).toEqual(rejected);
+    expect(filterTaints(pod(), node('dedicated=db:NoExecute'))).toEqual(rejected);
+    for (const testPod of [{}, { spec: { containers: [] } }])
       expect(
-        filterTaints(who, node('dedicated=db:NoSchedule')),
+        filterTaints(testPod, node('dedicated=db:NoSchedule')),
         'The Pod has no tolerations field',
-      ).toEqual(refused);
+      ).toEqual(rejected);
   });
 
   it('accepts a node with no taints (rule 6)', () => {
     const pods = [{}, pod(), pod({ key: 'dedicated', operator: 'Exists' })];
-    const calls = [{}, { spec: {} }, node()].flatMap((on) =>
-      pods.map((who) => ({ on: filterTaints, args: [who, on] })),
+    const calls = [{}, { spec: {} }, node()].flatMap((testNode) =>
+      pods.map((testPod) => ({ on: filterTaints, args: [testPod, testNode] })),
     );
-    for (const answer of callAll(calls)) expect(answer).toEqual(fits);
+    for (const result of callAll(calls)) expect(result).toEqual(fits);
   });
 
   it('needs only one matching toleration for a taint (rule 6)', () => {
-    const who = pod({ key: 'other', operator: 'Exists' }, { key: 'dedicated', value: 'db' });
-    expect(filterTaints(who, node('dedicated=db:NoSchedule'))).toEqual(fits);
-    expect(filterTaints(who, node('dedicated=web:NoSchedule'))).toEqual(
-      refuseFor('dedicated: web'),
+    const testPod = pod({ key: 'other', operator: 'Exists' }, { key: 'dedicated', value: 'db' });
+    expect(filterTaints(testPod, node('dedicated=db:NoSchedule'))).toEqual(fits);
+    expect(filterTaints(testPod, node('dedicated=web:NoSchedule'))).toEqual(
+      taintRejection('dedicated: web'),
     );
     const twice = pod({ key: 'dedicated', value: 'db' }, { key: 'dedicated', value: 'web' });
     expect(filterTaints(twice, node('dedicated=db:NoSchedule')), 'One key, two values').toEqual(
@@ -39,25 +39,29 @@ export function checkFilter(): void {
   });
 
   it('requires a toleration for every taint (rule 6)', () => {
-    const on = node('dedicated=db:NoSchedule', 'gpu:NoSchedule');
-    expect(filterTaints(pod({ key: 'dedicated', value: 'db' }), on)).toEqual(refuseFor('gpu: '));
+    const testNode = node('dedicated=db:NoSchedule', 'gpu:NoSchedule');
+    expect(filterTaints(pod({ key: 'dedicated', value: 'db' }), testNode)).toEqual(
+      taintRejection('gpu: '),
+    );
     const both = pod({ key: 'dedicated', value: 'db' }, { key: 'gpu', operator: 'Exists' });
-    expect(filterTaints(both, on)).toEqual(fits);
+    expect(filterTaints(both, testNode)).toEqual(fits);
   });
 
   it('requires both of two taints with the same key to be tolerated (rule 6)', () => {
-    const on = node('out:NoSchedule', 'out:NoExecute');
+    const testNode = node('out:NoSchedule', 'out:NoExecute');
     const half = pod({ key: 'out', operator: 'Exists', effect: 'NoSchedule' });
-    expect(filterTaints(half, on)).toEqual(refuseFor('out: '));
-    expect(filterTaints(pod({ key: 'out', operator: 'Exists' }), on)).toEqual(fits);
+    expect(filterTaints(half, testNode)).toEqual(taintRejection('out: '));
+    expect(filterTaints(pod({ key: 'out', operator: 'Exists' }), testNode)).toEqual(fits);
   });
 
   it('matches each toleration as a whole, and lets it cover several taints (rule 6)', () => {
     const halves = pod({ key: 'a', value: '2' }, { key: 'b', value: '1' });
-    expect(filterTaints(halves, node('a=1:NoSchedule'))).toEqual(refuseFor('a: 1'));
-    const on = node('a=1:NoSchedule', 'constructor:NoExecute');
-    expect(filterTaints(pod({ operator: 'Exists' }), on)).toEqual(fits);
-    expect(filterTaints(pod({ key: 'a', value: '1' }), on)).toEqual(refuseFor('constructor: '));
+    expect(filterTaints(halves, node('a=1:NoSchedule'))).toEqual(taintRejection('a: 1'));
+    const testNode = node('a=1:NoSchedule', 'constructor:NoExecute');
+    expect(filterTaints(pod({ operator: 'Exists' }), testNode)).toEqual(fits);
+    expect(filterTaints(pod({ key: 'a', value: '1' }), testNode)).toEqual(
+      taintRejection('constructor: '),
+    );
   });
 
   it('ignores taints with any other effect (rule 6)', () => {
@@ -67,46 +71,55 @@ export function checkFilter(): void {
   });
 
   it("names the node's first untolerated taint in the reason (rule 7)", () => {
-    const on = node('old:PreferNoSchedule', 'a=1:NoSchedule', 'b=2:NoExecute', 'c=3:NoSchedule');
-    expect(filterTaints(pod(), on)).toEqual(refuseFor('a: 1'));
-    expect(filterTaints(pod({ key: 'a', operator: 'Exists' }), on)).toEqual(refuseFor('b: 2'));
+    const testNode = node(
+      'old:PreferNoSchedule',
+      'a=1:NoSchedule',
+      'b=2:NoExecute',
+      'c=3:NoSchedule',
+    );
+    expect(filterTaints(pod(), testNode)).toEqual(taintRejection('a: 1'));
+    expect(filterTaints(pod({ key: 'a', operator: 'Exists' }), testNode)).toEqual(
+      taintRejection('b: 2'),
+    );
     const aAndB = pod({ key: 'b', operator: 'Exists' }, { key: 'a', operator: 'Exists' });
-    expect(filterTaints(aAndB, on)).toEqual(refuseFor('c: 3'));
+    expect(filterTaints(aAndB, testNode)).toEqual(taintRejection('c: 3'));
   });
 
   it('puts nothing after the space if the taint has no value (rule 7)', () => {
     expect(filterTaints(pod(), node('node.kubernetes.io/not-ready:NoSchedule'))).toEqual(
-      refuseFor('node.kubernetes.io/not-ready: '),
+      taintRejection('node.kubernetes.io/not-ready: '),
     );
     expect(filterTaints(pod(), node('node.kubernetes.io/unschedulable:NoSchedule'))).toEqual(
-      refuseFor('node.kubernetes.io/unschedulable: '),
+      taintRejection('node.kubernetes.io/unschedulable: '),
     );
   });
 
   it('ignores the time fields in taints and tolerations (rules 5 and 6)', () => {
     const key = 'node.kubernetes.io/not-ready';
-    const on = {
+    const testNode = {
       spec: { taints: [{ ...taint(`${key}:NoExecute`), timeAdded: '2025-01-01T00:00:00Z' }] },
     };
-    expect(filterTaints(pod(), on), 'The taint has a timeAdded').toEqual(refuseFor(`${key}: `));
-    const who = pod({ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 });
-    expect(filterTaints(who, on), 'The toleration has tolerationSeconds').toEqual(fits);
+    expect(filterTaints(pod(), testNode), 'The taint has a timeAdded').toEqual(
+      taintRejection(`${key}: `),
+    );
+    const testPod = pod({ key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 });
+    expect(filterTaints(testPod, testNode), 'The toleration has tolerationSeconds').toEqual(fits);
   });
 
   it('uses the new taints of a node recreated with the same name (rule 6)', () => {
     const nodes = [node('old:NoSchedule'), node()];
-    const answers = nodes.map((each) =>
+    const results = nodes.map((each) =>
       filterTaints(pod(), { ...each, metadata: { name: 'node-1' } }),
     );
-    expect(answers, 'Before and after').toEqual([refuseFor('old: '), fits]);
+    expect(results, 'Before and after').toEqual([taintRejection('old: '), fits]);
   });
 
   it('uses the new tolerations of a Pod recreated with the same name (rule 6)', () => {
     const pods = [pod({ operator: 'Exists' }), pod()];
-    const answers = pods.map((each) =>
+    const results = pods.map((each) =>
       filterTaints({ ...each, metadata: { name: 'web-0' } }, node('old:NoSchedule')),
     );
-    expect(answers, 'Before and after').toEqual([fits, refuseFor('old: ')]);
+    expect(results, 'Before and after').toEqual([fits, taintRejection('old: ')]);
   });
 
   it('ignores spec.unschedulable (rule 9)', () => {
@@ -114,7 +127,7 @@ export function checkFilter(): void {
     const key = 'node.kubernetes.io/unschedulable';
     const both = { spec: { unschedulable: true, taints: [taint(`${key}:NoSchedule`)] } };
     expect(filterTaints(pod(), both), 'The cordoned node also has a taint').toEqual(
-      refuseFor(`${key}: `),
+      taintRejection(`${key}: `),
     );
   });
 
@@ -130,18 +143,18 @@ export function checkFilter(): void {
 
   it('handles random Pods and nodes', () => {
     const property = fc.property(anyCases, (cases) => {
-      const answers = batch(
+      const results = batch(
         filterTaints,
         cases.map(({ tolerations, nodes }) => [pod(...tolerations), nodeWith(nodes[0]!)]),
       );
       for (const [i, { tolerations, nodes }] of cases.entries()) {
-        const answer = answers[i]!;
-        if ('error' in answer) throw answer.error;
-        const [first] = uncovered(nodes[0]!, tolerations).filter(
+        const result = results[i]!;
+        if ('error' in result) throw result.error;
+        const [first] = untoleratedTaints(nodes[0]!, tolerations).filter(
           ({ effect }) => effect !== 'PreferNoSchedule',
         );
-        const expected = first ? refuseFor(`${first.key}: ${first.value ?? ''}`) : fits;
-        expect(answer.value, describeCase(tolerations, nodes[0]!)).toEqual(expected);
+        const expected = first ? taintRejection(`${first.key}: ${first.value ?? ''}`) : fits;
+        expect(result.value, describeCase(tolerations, nodes[0]!)).toEqual(expected);
       }
     });
     fc.assert(property, { numRuns: 1 });

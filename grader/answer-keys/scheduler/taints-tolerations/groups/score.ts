@@ -2,11 +2,17 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { scoreTaints } from '#exercise/scheduler/taints-tolerations';
 import { batch, copyBack } from '#suite';
-import { anyCases, describeCase, nodeWith, scored, uncovered } from '../any-taints.ts';
+import {
+  anyCases,
+  describeCase,
+  expectedScores,
+  nodeWith,
+  untoleratedTaints,
+} from '../any-taints.ts';
 import { node, pod } from '../objects.ts';
 
-/** Checks how many points each node gets for its taints. */
-export function checkScore(): void {
+/** Tests how PreferNoSchedule taints lower a node's score. */
+export function testScore(): void {
   const old = 'old:PreferNoSchedule';
   const slow = 'slow:PreferNoSchedule';
   const far = 'far:PreferNoSchedule';
@@ -48,21 +54,21 @@ export function checkScore(): void {
   });
 
   it("doesn't count tolerated taints (rule 10)", () => {
-    const who = pod(
+    const testPod = pod(
       { key: 'old', operator: 'Exists', effect: 'PreferNoSchedule' },
       { key: 'slow' },
     );
-    expect(scoreTaints(who, [node(), node(old, slow), node(old, slow, far)])).toEqual([
+    expect(scoreTaints(testPod, [node(), node(old, slow), node(old, slow, far)])).toEqual([
       100, 100, 0,
     ]);
   });
 
   it('uses the new tolerations of a Pod recreated with the same name (rule 10)', () => {
     const pods = [pod({ operator: 'Exists' }), pod()];
-    const answers = pods.map((each) =>
+    const results = pods.map((each) =>
       scoreTaints({ ...each, metadata: { name: 'web-0' } }, [node(old), node()]),
     );
-    expect(answers, 'Before and after').toEqual([
+    expect(results, 'Before and after').toEqual([
       [100, 100],
       [0, 100],
     ]);
@@ -76,18 +82,19 @@ export function checkScore(): void {
   });
 
   it('skips a taint only once when two tolerations match it (rule 10)', () => {
-    const who = pod({ key: 'old' }, { key: 'old', operator: 'Exists' });
+    const testPod = pod({ key: 'old' }, { key: 'old', operator: 'Exists' });
     expect(
-      scoreTaints(who, [node(old, slow), node(far, slow), node()]),
+      scoreTaints(testPod, [node(old, slow), node(far, slow), node()]),
       'The counts are 1, 2 and 0',
     ).toEqual([50, 0, 100]);
   });
 
   it('leaves tolerated taints out of the highest count, and scores equal counts the same (rule 11)', () => {
-    const who = pod({ key: 'old' }, { key: 'slow' });
-    expect(scoreTaints(who, [node(old, slow, far), node(far)]), 'The counts are 1 and 1').toEqual([
-      0, 0,
-    ]);
+    const testPod = pod({ key: 'old' }, { key: 'slow' });
+    expect(
+      scoreTaints(testPod, [node(old, slow, far), node(far)]),
+      'The counts are 1 and 1',
+    ).toEqual([0, 0]);
   });
 
   it('applies a toleration with no key, but not one with a different value (rule 10)', () => {
@@ -119,19 +126,20 @@ export function checkScore(): void {
 
   it('handles random Pods and nodes', () => {
     const property = fc.property(anyCases, (cases) => {
-      const answers = batch(
+      const results = batch(
         scoreTaints,
         cases.map(({ tolerations, nodes }) => [pod(...tolerations), nodes.map(nodeWith)]),
       );
       for (const [i, { tolerations, nodes }] of cases.entries()) {
-        const answer = answers[i]!;
-        if ('error' in answer) throw answer.error;
+        const result = results[i]!;
+        if ('error' in result) throw result.error;
         const counts = nodes.map(
           (taints) =>
-            uncovered(taints, tolerations).filter(({ effect }) => effect === 'PreferNoSchedule')
-              .length,
+            untoleratedTaints(taints, tolerations).filter(
+              ({ effect }) => effect === 'PreferNoSchedule',
+            ).length,
         );
-        expect(answer.value, describeCase(tolerations, ...nodes)).toEqual(scored(counts));
+        expect(result.value, describeCase(tolerations, ...nodes)).toEqual(expectedScores(counts));
       }
     });
     fc.assert(property, { numRuns: 1 });

@@ -4,8 +4,8 @@ import { toleratesTaint } from '#exercise/scheduler/taints-tolerations';
 import { callAll } from '#suite';
 import { taint } from '../objects.ts';
 
-/** Checks which taints a toleration fits. */
-export function checkTolerations(): void {
+/** Tests which taints a toleration matches. */
+export function testTolerations(): void {
   const tolerates = (toleration: Toleration, text: string) =>
     toleratesTaint(toleration, taint(text));
 
@@ -24,9 +24,9 @@ export function checkTolerations(): void {
 
   it('treats a missing or empty operator as Equal, not Exists (rule 2)', () => {
     const toleration: Toleration = { key: 'dedicated', value: 'db' };
-    for (const each of [toleration, { ...toleration, operator: '' }]) {
-      expect(tolerates(each, 'dedicated=db:NoSchedule')).toBe(true);
-      expect(tolerates(each, 'dedicated=web:NoSchedule'), 'The values differ').toBe(false);
+    for (const variant of [toleration, { ...toleration, operator: '' }]) {
+      expect(tolerates(variant, 'dedicated=db:NoSchedule')).toBe(true);
+      expect(tolerates(variant, 'dedicated=web:NoSchedule'), 'The values differ').toBe(false);
     }
   });
 
@@ -109,13 +109,13 @@ export function checkTolerations(): void {
 
   it('tolerates nothing with any other operator (rule 4)', () => {
     const operators = ['exists', 'EXISTS', 'equal', 'In', 'DoesNotExist'];
-    const answers = callAll(
+    const results = callAll(
       operators.map((operator) => ({
         on: toleratesTaint,
         args: [{ key: 'a', operator, value: 'b' }, taint('a=b:NoSchedule')],
       })),
     );
-    for (const [i, operator] of operators.entries()) expect(answers[i], operator).toBe(false);
+    for (const [i, operator] of operators.entries()) expect(results[i], operator).toBe(false);
   });
 
   it('tolerates nothing with an unknown operator, even with no key or value (rule 4)', () => {
