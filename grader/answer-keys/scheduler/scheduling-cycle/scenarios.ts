@@ -1,8 +1,8 @@
 import type { SchedulerPlugin } from 'course/kit';
 import fc from 'fast-check';
 import { namesLike, namespaces, oneOf } from '#lifelike';
+import type { SchedulerHarness } from './harness.ts';
 import { fits, pod, rejected } from './objects.ts';
-import type { SchedulerHarness } from './world.ts';
 
 type Action =
   | 'pod comes'

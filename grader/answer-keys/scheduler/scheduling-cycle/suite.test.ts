@@ -4,8 +4,8 @@ import { testBinding } from './groups/binding.ts';
 import { testFailedAttempts } from './groups/failed-attempts.ts';
 import { testFilter } from './groups/filter.ts';
 import { testOneAttempt } from './groups/one-attempt.ts';
-import { testRandomScenarios } from './groups/random-stories.ts';
-import { testRejectedBindings } from './groups/refused-bindings.ts';
+import { testRandomScenarios } from './groups/random-scenarios.ts';
+import { testRejectedBindings } from './groups/rejected-bindings.ts';
 import { testScoreAndPick } from './groups/score-and-pick.ts';
 
 describe('Filter', testFilter);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { placed, SchedulerHarness } from '../harness.ts';
 import { pod, podLimitPlugin, scorePlugin } from '../objects.ts';
-import { placed, SchedulerHarness } from '../world.ts';
 
 /** Tests that each assumed Pod is bound exactly once. */
 export function testBinding(): void {

@@ -6,8 +6,8 @@ import {
   type Status,
 } from 'course/kit';
 import { expect, it } from 'vitest';
+import { failed, placed, SchedulerHarness, thrownBy, unschedulable } from '../harness.ts';
 import { fits, labelPlugin, pod, podLimitPlugin, rejected, scorePlugin } from '../objects.ts';
-import { failed, placed, SchedulerHarness, thrownBy, unschedulable } from '../world.ts';
 
 /** Tests when a Pod is retried after a failed scheduling attempt. */
 export function testFailedAttempts(): void {

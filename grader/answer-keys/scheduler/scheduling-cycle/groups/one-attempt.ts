@@ -1,7 +1,7 @@
 import type { SchedulerPlugin } from 'course/kit';
 import { expect, it } from 'vitest';
+import { placed, SchedulerHarness } from '../harness.ts';
 import { nodeNames, pod, podLimitPlugin, scorePlugin } from '../objects.ts';
-import { placed, SchedulerHarness } from '../world.ts';
 
 /** Tests that the next Pod is assigned a node and immediately counts as being on it. */
 export function testOneAttempt(): void {

@@ -2,8 +2,8 @@ import { ApiError } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Scheduler as Reference } from '#reference/scheduler/scheduling-cycle';
+import { SchedulerHarness } from '../harness.ts';
 import { anyScenario, applyStep, plugins, type Scenario } from '../scenarios.ts';
-import { SchedulerHarness } from '../world.ts';
 
 /**
  * Compares the learner's scheduler with the reference solution on random scenarios, to catch what

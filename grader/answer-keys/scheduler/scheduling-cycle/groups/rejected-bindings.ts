@@ -1,7 +1,7 @@
 import { ApiError, apiResources, conflict, type SchedulerPlugin } from 'course/kit';
 import { expect, it } from 'vitest';
+import { failed, placed, SchedulerHarness, thrownBy, unschedulable } from '../harness.ts';
 import { fits, labelPlugin, pod, podLimitPlugin, rejected, scorePlugin } from '../objects.ts';
-import { failed, placed, SchedulerHarness, thrownBy, unschedulable } from '../world.ts';
 
 /** Tests that a rejected binding frees the node and requeues the Pod. */
 export function testRejectedBindings(): void {
