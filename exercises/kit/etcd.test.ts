@@ -3,27 +3,27 @@ import { describe, expect, it } from 'vitest';
 import { compareBytes } from './bytes.ts';
 import { EtcdError, fromKey, prefixEnd } from './etcd.ts';
 
-describe('the end of a prefix', () => {
-  it('is the prefix with its last character one up', () => {
+describe('prefixEnd', () => {
+  it('increments the last character of the prefix', () => {
     expect(prefixEnd('/registry/pods/')).toBe('/registry/pods0');
     expect(prefixEnd('a')).toBe('b');
   });
 
-  it('drops a last character that has no next one and goes one up before it', () => {
+  it('drops trailing U+10FFFF characters and increments the one before them', () => {
     expect(prefixEnd('a\u{10ffff}')).toBe('b');
     expect(prefixEnd('a\u{10ffff}\u{10ffff}')).toBe('b');
   });
 
-  it('is no end at all when nothing comes after the prefix', () => {
+  it("returns fromKey if no key sorts after the prefix's range", () => {
     expect(prefixEnd('')).toBe(fromKey);
     expect(prefixEnd('\u{10ffff}')).toBe(fromKey);
   });
 
-  it('steps over the surrogates, which are no characters', () => {
+  it('skips the surrogate code points', () => {
     expect(prefixEnd('\ud7ff')).toBe('\ue000');
   });
 
-  it('separates the keys with the prefix from all others', () => {
+  it('bounds exactly the keys that have the prefix', () => {
     const text = fc.string({ unit: 'binary', maxLength: 4 });
     const related = fc.tuple(text, text).map(([prefix, rest]) => ({ prefix, key: prefix + rest }));
     const either = fc.oneof(related, fc.record({ prefix: text, key: text }));
@@ -39,8 +39,8 @@ describe('the end of a prefix', () => {
   });
 });
 
-describe("etcd's refusals", () => {
-  it('carry a code for programs and the text that etcd 3.4 prints', () => {
+describe('EtcdError', () => {
+  it('has a machine-readable code and the message that etcd 3.4 prints', () => {
     const error = new EtcdError('Compacted');
     expect(error).toBeInstanceOf(Error);
     expect(error.name).toBe('EtcdError');

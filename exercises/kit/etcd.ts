@@ -18,7 +18,7 @@ export interface KeyValue {
   readonly lease: number;
 }
 
-const texts = {
+const messages = {
   /** The request has an empty key. */
   EmptyKey: 'etcdserver: key is not provided',
   /** A put asks to keep the value or lease of a key that doesn't exist. */
@@ -46,13 +46,13 @@ const texts = {
 } as const;
 
 /** Identifies an etcd error, using etcd's own name without the `Err` prefix. */
-export type EtcdErrorCode = keyof typeof texts;
+export type EtcdErrorCode = keyof typeof messages;
 
 /** etcd rejected a request and changed nothing. The message matches what etcd 3.4's clients print. */
 export class EtcdError extends Error {
   override readonly name = 'EtcdError';
   constructor(readonly code: EtcdErrorCode) {
-    super(texts[code]);
+    super(messages[code]);
   }
 }
 

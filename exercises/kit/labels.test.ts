@@ -6,7 +6,7 @@ import {
   SelectorSyntaxError,
 } from './labels.ts';
 
-// Tables of apimachinery v0.32, pkg/util/validation/validation_test.go.
+// Upstream: the tables in apimachinery v0.32, pkg/util/validation/validation_test.go.
 const legalKeys =
   `simple now-with-dashes 1-starts-with-num 1234 simple/simple now-with-dashes/simple
   now-with-dashes/now-with-dashes now.with.dots/simple now-with.dashes-and.dots/simple 1-num.2-num/3-num 1234/5678
@@ -41,8 +41,8 @@ const moreIllegalValues = [
   'ends.with.dot.',
 ];
 
-describe('what is legal in a label', () => {
-  it('a key is a name of up to 63 characters, perhaps behind a DNS subdomain of up to 253', () => {
+describe('label validation', () => {
+  it('a key is a name of up to 63 characters, optionally prefixed by a DNS subdomain of up to 253', () => {
     for (const key of [...legalKeys, 'a'.repeat(63), `${'a'.repeat(253)}/${'b'.repeat(63)}`])
       expect(labelKeyProblem(key), key).toBeUndefined();
     for (const key of [
@@ -54,7 +54,7 @@ describe('what is legal in a label', () => {
       expect(labelKeyProblem(key), key).toMatch(/^(must|its)/);
   });
 
-  it('a value is empty or a name', () => {
+  it('a value is either empty or a valid name', () => {
     for (const value of ['', ...legalValues])
       expect(labelValueProblem(value), value).toBeUndefined();
     for (const value of [...illegalValues, ...moreIllegalValues, 'a'.repeat(64), 'a b', 'a\n'])
@@ -62,7 +62,7 @@ describe('what is legal in a label', () => {
   });
 });
 
-it('an invalid selector says each thing that is wrong, as the apiserver would', () => {
+it("InvalidSelectorError lists every field error in the apiserver's format", () => {
   const field = 'nodeSelectorTerms[0].matchExpressions[0]';
   const error = new InvalidSelectorError([
     { type: 'FieldValueNotSupported', field: `${field}.operator`, badValue: 'in', detail: '' },
@@ -78,7 +78,7 @@ it('an invalid selector says each thing that is wrong, as the apiserver would', 
   );
 });
 
-it('an unreadable selector shows the text and what is wrong with it', () => {
+it('SelectorSyntaxError includes the selector and the problem', () => {
   const error = new SelectorSyntaxError('x,,y', 'found ",", expected a key');
   expect(error.message).toBe('cannot read selector "x,,y": found ",", expected a key');
   expect(error.text).toBe('x,,y');

@@ -33,8 +33,8 @@ export class InvalidSelectorError extends Error {
   }
 }
 
-const name = /^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/;
-const subdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
+const namePattern = /^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/;
+const subdomainPattern = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 
 /** Returns the problem with a label key (`zone`, `topology.kubernetes.io/zone`), or undefined if it's valid. */
 export function labelKeyProblem(key: string): string | undefined {
@@ -43,7 +43,7 @@ export function labelKeyProblem(key: string): string | undefined {
   if (!isName(parts.at(-1)!))
     return 'its name must be 1 to 63 characters of a-z, A-Z, 0-9, -, _ or ., and start and end with a letter or digit';
   const prefix = parts.length === 2 ? parts[0]! : undefined;
-  if (prefix !== undefined && (prefix.length > 253 || !subdomain.test(prefix)))
+  if (prefix !== undefined && (prefix.length > 253 || !subdomainPattern.test(prefix)))
     return 'its prefix must be a DNS subdomain of at most 253 characters';
   return undefined;
 }
@@ -55,5 +55,5 @@ export function labelValueProblem(value: string): string | undefined {
 }
 
 function isName(text: string): boolean {
-  return text.length <= 63 && name.test(text);
+  return text.length <= 63 && namePattern.test(text);
 }

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { seededRandom } from './random.ts';
 
-describe('chance from a seed', () => {
-  // From the generator written in C with 32-bit unsigned arithmetic.
-  it('gives the numbers of mulberry32', () => {
+describe('seededRandom', () => {
+  // The expected values come from a C implementation with 32-bit unsigned arithmetic.
+  it('produces the mulberry32 sequence', () => {
     const random = seededRandom(1);
     const bits = Array.from({ length: 4 }, () => random.next() * 2 ** 32);
     expect(bits).toEqual([2693262067, 11749833, 2265367787, 4213581821]);
   });
 
-  it('is the same for the same seed and differs for another', () => {
+  it('repeats for the same seed and differs for another', () => {
     const rolls = (seed: number) => {
       const random = seededRandom(seed);
       return Array.from({ length: 8 }, () => random.intn(1000));
@@ -18,14 +18,14 @@ describe('chance from a seed', () => {
     expect(rolls(7)).not.toEqual(rolls(8));
   });
 
-  it('is spread evenly', () => {
+  it('is evenly distributed', () => {
     const random = seededRandom(42);
     const counts = new Array<number>(6).fill(0);
     for (let i = 0; i < 6000; i++) counts[random.intn(6)]! += 1;
     for (const count of counts) expect(Math.abs(count - 1000)).toBeLessThan(100);
   });
 
-  it('stays in its range', () => {
+  it('stays within its range', () => {
     const random = seededRandom(-1);
     for (let i = 0; i < 1000; i++) {
       expect(random.next()).toBeGreaterThanOrEqual(0);
@@ -34,7 +34,7 @@ describe('chance from a seed', () => {
     }
   });
 
-  it.each([0, -1, 1.5, Number.NaN, 2 ** 33])('has no number below %d', (n) => {
+  it.each([0, -1, 1.5, Number.NaN, 2 ** 33])('intn rejects the bound %d', (n) => {
     expect(() => seededRandom(1).intn(n)).toThrow(`not ${n}`);
   });
 });

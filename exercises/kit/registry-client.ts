@@ -27,7 +27,7 @@ export class RegistryClient implements Client {
   }
 
   get<R extends ResourceName>(resource: R, namespace: string, name: string): StoredResource<R> {
-    return this.#of(resource).get(namespace, name);
+    return this.#registry(resource).get(namespace, name);
   }
 
   list<R extends ResourceName>(
@@ -35,7 +35,7 @@ export class RegistryClient implements Client {
     namespace?: string,
     options?: ListOptions,
   ): KubernetesList<StoredResource<R>> {
-    return this.#of(resource).list(namespace, options);
+    return this.#registry(resource).list(namespace, options);
   }
 
   watch<R extends ResourceName>(
@@ -43,19 +43,19 @@ export class RegistryClient implements Client {
     namespace: string,
     options: ResourceWatchOptions,
   ): Watch<ResourceTypes[R]> {
-    return this.#of(resource).watch(namespace, options);
+    return this.#registry(resource).watch(namespace, options);
   }
 
   create<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R> {
-    return this.#of(resource).create(object);
+    return this.#registry(resource).create(object);
   }
 
   update<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R> {
-    return this.#of(resource).update(object);
+    return this.#registry(resource).update(object);
   }
 
   updateStatus<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R> {
-    return this.#of(resource).updateStatus(object);
+    return this.#registry(resource).updateStatus(object);
   }
 
   /** Reads, patches and writes the object, starting over if another writer got there first. */
@@ -71,22 +71,23 @@ export class RegistryClient implements Client {
     const registry = registryOf(resource);
     for (;;) {
       const stored = registry.get(namespace, name);
-      const asked = patcher(stored, patch, resource);
-      const patched = subresource === 'scale' ? onlyResized(stored, asked) : asked;
-      refuseOtherUid(resource, stored, patched);
+      const requested = patcher(stored, patch, resource);
+      const patched = subresource === 'scale' ? keepOnlyReplicas(stored, requested) : requested;
+      rejectUidChange(resource, stored, patched);
       try {
         const written =
           subresource === 'status' ? registry.updateStatus(patched) : registry.update(patched);
         return written as unknown as StoredResource<R>;
       } catch (error) {
-        const own = patched.metadata?.resourceVersion !== stored.metadata.resourceVersion;
-        if (own || !isConflict(error)) throw error;
+        const hasVersionPrecondition =
+          patched.metadata?.resourceVersion !== stored.metadata.resourceVersion;
+        if (hasVersionPrecondition || !isConflict(error)) throw error;
       }
     }
   }
 
   delete(resource: ResourceName, namespace: string, name: string, options?: DeleteOptions): void {
-    this.#of(resource).delete(namespace, name, options);
+    this.#registry(resource).delete(namespace, name, options);
   }
 
   /**
@@ -94,20 +95,21 @@ export class RegistryClient implements Client {
    * Upstream: kubernetes pkg/registry/core/pod/storage/storage.go, setPodNodeAndMetadata.
    */
   bind(namespace: string, pod: string, node: string): void {
-    const pods = this.#of('pods');
+    const pods = this.#registry('pods');
     const stored = pods.get(namespace, pod);
     const { deletionTimestamp } = stored.metadata;
     const { nodeName } = stored.spec ?? {};
-    const refuse = (why: string) => conflict({ group: '', resource: 'pods/binding' }, pod, why);
+    const bindingConflict = (reason: string) =>
+      conflict({ group: '', resource: 'pods/binding' }, pod, reason);
     if (deletionTimestamp)
-      throw refuse(`pod ${pod} is being deleted, cannot be assigned to a host`);
+      throw bindingConflict(`pod ${pod} is being deleted, cannot be assigned to a host`);
     if (nodeName)
-      throw refuse(`pod ${pod} is already assigned to node ${JSON.stringify(nodeName)}`);
+      throw bindingConflict(`pod ${pod} is already assigned to node ${JSON.stringify(nodeName)}`);
     const spec = { containers: [], ...stored.spec, nodeName: node };
-    pods.updateStatus(this.#scheduled(pods.update({ ...stored, spec })));
+    pods.updateStatus(this.#withScheduledCondition(pods.update({ ...stored, spec })));
   }
 
-  #scheduled(pod: Stored<Pod>): Pod {
+  #withScheduledCondition(pod: Stored<Pod>): Pod {
     const others = (pod.status?.conditions ?? []).filter(({ type }) => type !== 'PodScheduled');
     const lastTransitionTime = formatTime(this.#parts.clock.now());
     const condition = { type: 'PodScheduled', status: 'True', lastTransitionTime };
@@ -115,7 +117,7 @@ export class RegistryClient implements Client {
   }
 
   /** Each registry serves one resource, so its objects always have that resource's type. */
-  #of<R extends ResourceName>(resource: R): ResourceRegistry<ResourceTypes[R]> {
+  #registry<R extends ResourceName>(resource: R): ResourceRegistry<ResourceTypes[R]> {
     const registry: unknown = this.#parts.registryOf(resource);
     return registry as ResourceRegistry<ResourceTypes[R]>;
   }
@@ -127,7 +129,7 @@ interface Scalable extends Unstructured {
 }
 
 /** Returns the stored object with the patch's replica count, dropping the patch's other changes. */
-function onlyResized(stored: Stored<Scalable>, patched: Scalable): Unstructured {
+function keepOnlyReplicas(stored: Stored<Scalable>, patched: Scalable): Unstructured {
   const { uid, resourceVersion } = patched.metadata ?? {};
   const metadata = { ...stored.metadata, uid, resourceVersion } as Stored['metadata'];
   const replicas = patched.spec?.replicas;
@@ -135,7 +137,11 @@ function onlyResized(stored: Stored<Scalable>, patched: Scalable): Unstructured 
 }
 
 /** A patch that includes a uid applies only to that object, not to a later one with the same name. */
-function refuseOtherUid(resource: ResourceName, { metadata }: Stored, patched: Unstructured): void {
+function rejectUidChange(
+  resource: ResourceName,
+  { metadata }: Stored,
+  patched: Unstructured,
+): void {
   const { uid } = patched.metadata ?? {};
   if (uid === metadata.uid) return;
   const detail = 'field is immutable';

@@ -7,7 +7,7 @@ const expression = (key: string, operator: string, values?: string[]): LabelSele
   matchExpressions: [{ key, operator, ...(values && { values }) }],
 });
 
-it('no selector matches nothing, an empty one everything', () => {
+it('an undefined selector matches nothing, and an empty one matches everything', () => {
   expect(matchesLabelSelector(undefined, labels)).toBe(false);
   expect(matchesLabelSelector(undefined, undefined)).toBe(false);
   for (const empty of [{}, { matchLabels: {} }, { matchExpressions: [] }]) {
@@ -16,35 +16,36 @@ it('no selector matches nothing, an empty one everything', () => {
   }
 });
 
-it('matchLabels wants every label with its value', () => {
+it('matchLabels requires every label to have the given value', () => {
   expect(matchesLabelSelector({ matchLabels: { app: 'db', tier: 'back' } }, labels)).toBe(true);
   expect(matchesLabelSelector({ matchLabels: { app: 'db', tier: 'front' } }, labels)).toBe(false);
   expect(matchesLabelSelector({ matchLabels: { app: '' } }, {})).toBe(false);
   expect(matchesLabelSelector({ matchLabels: { constructor: '' } }, {})).toBe(false);
 });
 
-it('In and Exists want the label; NotIn and DoesNotExist hold without it', () => {
-  const answers = (key: string, values: string[]) => [
+it('In and Exists require the label, while NotIn and DoesNotExist match without it', () => {
+  const evaluateOperators = (key: string, values: string[]) => [
     matchesLabelSelector(expression(key, 'In', values), labels),
     matchesLabelSelector(expression(key, 'NotIn', values), labels),
     matchesLabelSelector(expression(key, 'Exists'), labels),
     matchesLabelSelector(expression(key, 'DoesNotExist'), labels),
   ];
-  expect(answers('app', ['web', 'db'])).toEqual([true, false, true, false]);
-  expect(answers('app', ['web'])).toEqual([false, true, true, false]);
-  expect(answers('empty', [''])).toEqual([true, false, true, false]);
-  expect(answers('none', [''])).toEqual([false, true, false, true]);
-  expect(answers('constructor', ['x'])).toEqual([false, true, false, true]);
+  expect(evaluateOperators('app', ['web', 'db'])).toEqual([true, false, true, false]);
+  expect(evaluateOperators('app', ['web'])).toEqual([false, true, true, false]);
+  expect(evaluateOperators('empty', [''])).toEqual([true, false, true, false]);
+  expect(evaluateOperators('none', [''])).toEqual([false, true, false, true]);
+  expect(evaluateOperators('constructor', ['x'])).toEqual([false, true, false, true]);
 });
 
-it('all of a selector must hold', () => {
+it('both matchLabels and matchExpressions must match', () => {
   const both = { matchLabels: { app: 'db' }, ...expression('tier', 'NotIn', ['back']) };
   expect(matchesLabelSelector(both, labels)).toBe(false);
   expect(matchesLabelSelector(both, { app: 'db' })).toBe(true);
 });
 
-// kubernetes: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/helpers_test.go, TestLabelSelectorAsSelector.
-it('what makes no sense is an error, whatever the rest says', () => {
+// Upstream: kubernetes staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/helpers_test.go,
+// TestLabelSelectorAsSelector.
+it("an invalid expression throws, even if the rest of the selector doesn't match", () => {
   for (const selector of [
     expression('app', 'In'),
     expression('app', 'NotIn', []),

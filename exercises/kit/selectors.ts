@@ -18,16 +18,18 @@ export type LabelSelectorMatcher = (
  */
 export const matchesLabelSelector: LabelSelectorMatcher = (selector, labels = {}) => {
   if (!selector) return false;
-  checkMatch(selector, labels);
+  checkArguments(selector, labels);
   const { matchLabels = {}, matchExpressions = [] } = selector;
-  const equal = Object.entries(matchLabels).map(
+  const labelResults = Object.entries(matchLabels).map(
     ([key, value]) => labelValue(labels, key) === value,
   );
-  const held = matchExpressions.map((requirement) => isRequirementMet(requirement, labels));
-  return [...equal, ...held].every(Boolean);
+  const expressionResults = matchExpressions.map((requirement) =>
+    isRequirementMet(requirement, labels),
+  );
+  return [...labelResults, ...expressionResults].every(Boolean);
 };
 
-const checkMatch = signature('matchesLabelSelector', {
+const checkArguments = signature('matchesLabelSelector', {
   selector: someOf("{ matchLabels: { app: 'web' } }", 'matchLabels', 'matchExpressions'),
   'labels?': anyObject,
 });
@@ -51,9 +53,10 @@ function isRequirementMet(requirement: LabelSelectorRequirement, labels: StringM
 }
 
 function checkValues(operator: string, values: readonly string[]): void {
-  const wanted = operator === 'In' || operator === 'NotIn';
-  if (wanted && values.length === 0) throw new Error(`The operator ${operator} needs values`);
-  if (!wanted && values.length > 0) throw new Error(`The operator ${operator} takes no values`);
+  const needsValues = operator === 'In' || operator === 'NotIn';
+  if (needsValues && values.length === 0) throw new Error(`The operator ${operator} needs values`);
+  if (!needsValues && values.length > 0)
+    throw new Error(`The operator ${operator} takes no values`);
 }
 
 function labelValue(labels: StringMap, key: string): string | undefined {

@@ -19,13 +19,13 @@ const rfc3339 = /^(\d{4})-(\d{2})-(\d{2})T([01]\d|2[0-3]):\d{2}:\d{2}(\.\d+)?(Z|
 /** Parses a `Time`, `MicroTime` or other RFC 3339 time into whole milliseconds. Throws RangeError for anything else. */
 export function parseTime(text: string): number {
   const [, year, month, day] = rfc3339.exec(text) ?? [];
-  const ms = isDay(Number(year), Number(month), Number(day)) ? Date.parse(text) : Number.NaN;
+  const ms = isValidDate(Number(year), Number(month), Number(day)) ? Date.parse(text) : Number.NaN;
   if (Number.isNaN(ms))
     throw new RangeError(`"${text}" is not a time; write it like 2025-01-01T00:00:00Z`);
   return ms;
 }
 
 /** Needed because Date.parse reads February 30 as March 2. */
-function isDay(year: number, month: number, day: number): boolean {
+function isValidDate(year: number, month: number, day: number): boolean {
   return day <= new Date(Date.UTC(year, month, 0)).getUTCDate();
 }

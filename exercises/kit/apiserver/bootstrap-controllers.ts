@@ -22,17 +22,21 @@ const signaturePrefix = 'jws-kubeconfig-';
  * Upstream: kubernetes pkg/controller/bootstrap/bootstrapsigner.go and util.go.
  */
 export function signClusterInfo(client: Client, now: number): void {
-  unlessOvertaken(() => {
+  ignoreLostRace(() => {
     const info = client.get('configmaps', 'kube-public', 'cluster-info');
     const { kubeconfig } = info.data ?? {};
     if (kubeconfig === undefined) return;
     const others = Object.entries(info.data!).filter(([key]) => !key.startsWith(signaturePrefix));
-    const data = Object.fromEntries([...others, ...signatures(client, kubeconfig, now)]);
+    const data = Object.fromEntries([...others, ...createSignatures(client, kubeconfig, now)]);
     if (!deepEqual(data, info.data)) client.update('configmaps', { ...info, data });
   });
 }
 
-function signatures(client: Client, content: string, now: number): [key: string, text: string][] {
+function createSignatures(
+  client: Client,
+  content: string,
+  now: number,
+): [key: string, text: string][] {
   return client.list('secrets', tokenNamespace).items.flatMap((secret) => {
     const id = /^bootstrap-token-([a-z0-9]{6})$/.exec(secret.metadata.name)?.[1];
     const tokenSecret = secretText(secret, 'token-secret');
@@ -47,25 +51,25 @@ function signatures(client: Client, content: string, now: number): [key: string,
  * Upstream: kubernetes pkg/controller/bootstrap/tokencleaner.go.
  */
 export function cleanTokens(client: Client, now: number): number | undefined {
-  let next = Infinity;
+  let nextExpiryMs = Infinity;
   for (const secret of client.list('secrets', tokenNamespace).items) {
     if (secret.type !== tokenType) continue;
-    const left = expiryOf(secret) - now;
+    const remainingMs = expiryOf(secret) - now;
     const { name, uid } = secret.metadata;
     // The uid ensures that we delete the same Secret that we checked.
     const preconditions = { uid };
-    if (left > 0) next = Math.min(next, left);
-    else unlessOvertaken(() => client.delete('secrets', tokenNamespace, name, { preconditions }));
+    if (remainingMs > 0) nextExpiryMs = Math.min(nextExpiryMs, remainingMs);
+    else ignoreLostRace(() => client.delete('secrets', tokenNamespace, name, { preconditions }));
   }
-  return next === Infinity ? undefined : next;
+  return nextExpiryMs === Infinity ? undefined : nextExpiryMs;
 }
 
 /** Ignores a lost race with another writer. The next run will see that writer's change. */
-function unlessOvertaken(act: () => void): void {
+function ignoreLostRace(write: () => void): void {
   try {
-    act();
+    write();
   } catch (error) {
-    const overtaken = error instanceof ApiError && ['NotFound', 'Conflict'].includes(error.reason);
-    if (!overtaken) throw error;
+    const lostRace = error instanceof ApiError && ['NotFound', 'Conflict'].includes(error.reason);
+    if (!lostRace) throw error;
   }
 }

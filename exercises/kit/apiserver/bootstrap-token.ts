@@ -8,7 +8,7 @@ export type GetSecret = (namespace: string, name: string) => Secret | undefined;
 
 export const tokenType = 'bootstrap.kubernetes.io/token';
 export const tokenNamespace = 'kube-system';
-const extraGroup = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
+const extraGroupPattern = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
 
 /** Returns a decoded value from a Secret's data, or '' if it's missing. */
 export function secretText(secret: Secret, key: string): string {
@@ -47,9 +47,9 @@ export function authenticateBootstrapToken(
   if (!isUsable(secret, id, 'authentication', now)) return undefined;
   if (secretText(secret, 'token-secret') !== tokenSecret) return undefined;
   const text = secretText(secret, 'auth-extra-groups');
-  const more = text === '' ? [] : text.split(',');
-  if (!more.every((group) => extraGroup.test(group))) return undefined;
-  const groups = [...new Set(['system:bootstrappers', ...more])].sort();
+  const extraGroups = text === '' ? [] : text.split(',');
+  if (!extraGroups.every((group) => extraGroupPattern.test(group))) return undefined;
+  const groups = [...new Set(['system:bootstrappers', ...extraGroups])].sort();
   return { name: `system:bootstrap:${id}`, uid: '', groups, extra: {} };
 }
 

@@ -17,13 +17,13 @@ export function authenticateCertificate(
 ): User | undefined {
   if (clientCertificate === undefined || authorities.length === 0) return undefined;
   const { commonName, organizations, extendedKeyUsage, raw } = parseCertificate(clientCertificate);
-  const vouches = (authority: string) =>
+  const isValidIssuer = (authority: string) =>
     isValidAt(authority, now) && isIssuedBy(clientCertificate, authority);
   if (!isValidAt(clientCertificate, now))
     throw new CredentialError(
       `the certificate for "${commonName}" has expired or is not yet valid`,
     );
-  if (!authorities.some(vouches))
+  if (!authorities.some(isValidIssuer))
     throw new CredentialError(
       `the certificate for "${commonName}" is not signed by a trusted authority`,
     );

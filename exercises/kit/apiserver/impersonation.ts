@@ -1,10 +1,10 @@
 import { ApiError, forbidden } from '../api-error.ts';
 import type { Credentials } from '../authentication.ts';
 import type { Authorizer, RequestAttributes, User } from '../request.ts';
-import { addStanding, serviceAccountGroups } from './known-users.ts';
+import { addAuthGroup, serviceAccountGroups } from './known-users.ts';
 
 /** The attributes shared by all impersonation checks. */
-const impersonation = {
+const baseAttributes = {
   isResourceRequest: true,
   path: '',
   verb: 'impersonate',
@@ -15,7 +15,7 @@ const impersonation = {
 };
 
 /** A user's uid and extra fields have their own permissions, in this API group. */
-const details = { apiGroup: 'authentication.k8s.io' };
+const authenticationGroup = { apiGroup: 'authentication.k8s.io' };
 
 /**
  * Returns the user named by the headers `impersonate-user`, `-group`, `-uid` and `-extra-<key>`, or `user` if there are
@@ -24,38 +24,47 @@ const details = { apiGroup: 'authentication.k8s.io' };
  * Upstream: apiserver pkg/endpoints/filters/impersonation.go.
  */
 export function impersonate(user: User, { headers }: Credentials, authorize: Authorizer): User {
-  const wanted = headers['impersonate-user']?.[0] ?? '';
+  const username = headers['impersonate-user']?.[0] ?? '';
   const groups = headers['impersonate-group'] ?? [];
   const uid = headers['impersonate-uid']?.[0] ?? '';
   const extra = readExtra(headers);
   const extras = Object.entries(extra);
-  if (wanted === '') {
+  if (username === '') {
     if (groups.length === 0 && uid === '' && extras.length === 0) return user;
     throw internalError('impersonating groups, a uid or extra fields requires a user');
   }
-  const ask = (resource: string, name: string, more: Partial<RequestAttributes> = {}) => {
-    const question = { ...impersonation, user, resource, namespace: '', name, ...more };
-    const { allowed, reason } = authorize(question);
-    if (!allowed) throw forbidden({ group: question.apiGroup, resource }, name, reason);
+  const requireAllowed = (
+    resource: string,
+    name: string,
+    overrides: Partial<RequestAttributes> = {},
+  ) => {
+    const attributes = { ...baseAttributes, user, resource, namespace: '', name, ...overrides };
+    const { allowed, reason } = authorize(attributes);
+    if (!allowed) throw forbidden({ group: attributes.apiGroup, resource }, name, reason);
   };
-  const [, namespace = '', account] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(wanted) ?? [];
-  if (account) ask('serviceaccounts', account, { namespace });
-  else ask('users', wanted);
-  for (const group of groups) ask('groups', group);
-  if (uid !== '') ask('uids', uid, details);
+  const [, namespace = '', account] =
+    /^system:serviceaccount:([^:]+):([^:]+)$/.exec(username) ?? [];
+  if (account) requireAllowed('serviceaccounts', account, { namespace });
+  else requireAllowed('users', username);
+  for (const group of groups) requireAllowed('groups', group);
+  if (uid !== '') requireAllowed('uids', uid, authenticationGroup);
   for (const [key, values] of extras)
-    for (const value of values) ask('userextras', value, { ...details, subresource: key });
-  const own = account ? serviceAccountGroups(namespace) : [];
-  const acting = groups.length > 0 ? [...groups] : own;
-  return addStanding({ name: wanted, uid, groups: acting, extra });
+    for (const value of values)
+      requireAllowed('userextras', value, { ...authenticationGroup, subresource: key });
+  const defaultGroups = account ? serviceAccountGroups(namespace) : [];
+  const effectiveGroups = groups.length > 0 ? [...groups] : defaultGroups;
+  return addAuthGroup({ name: username, uid, groups: effectiveGroups, extra });
 }
 
 /** Reads the extra fields. The header `impersonate-extra-example.com%2Fteam` sets `example.com/team`. */
 function readExtra(headers: Credentials['headers']): Record<string, string[]> {
   const prefix = 'impersonate-extra-';
-  const own = Object.entries(headers).filter(([name]) => name.startsWith(prefix));
+  const extraHeaders = Object.entries(headers).filter(([name]) => name.startsWith(prefix));
   return Object.fromEntries(
-    own.map(([name, values = []]) => [unescapeKey(name.slice(prefix.length)), [...values]]),
+    extraHeaders.map(([name, values = []]) => [
+      unescapeKey(name.slice(prefix.length)),
+      [...values],
+    ]),
   );
 }
 

@@ -19,13 +19,13 @@ export function addAuthenticated(user: User): User {
 }
 
 /** Adds the group that marks the user as authenticated or unauthenticated. */
-export function addStanding(user: User): User {
+export function addAuthGroup(user: User): User {
   return addGroup(user, user.name === anonymousName ? unauthenticated : authenticated);
 }
 
 function addGroup(user: User, group: string): User {
-  const said = user.groups.includes(group) || user.groups.includes(unauthenticated);
-  return said ? user : { ...user, groups: [...user.groups, group] };
+  const isMarked = user.groups.includes(group) || user.groups.includes(unauthenticated);
+  return isMarked ? user : { ...user, groups: [...user.groups, group] };
 }
 
 /** Returns the groups of a namespace's service accounts. */

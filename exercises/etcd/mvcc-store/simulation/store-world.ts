@@ -293,11 +293,11 @@ export class StoreWorld implements SimulationRun {
         watchersByText.set(text, group);
       }
     const inOrder = [...watchersByText].sort(([, a], [, b]) => a.revision - b.revision);
-    for (const [what, { ids }] of inOrder)
+    for (const [text, { ids }] of inOrder)
       this.narration.push(
         ids.length === 1
-          ? `Watcher ${ids[0]} ${what}`
-          : `Watchers ${listNames(ids.map(String))} ${what.replace('receives', 'receive')}`,
+          ? `Watcher ${ids[0]} ${text}`
+          : `Watchers ${listNames(ids.map(String))} ${text.replace('receives', 'receive')}`,
       );
   }
 

@@ -98,19 +98,19 @@ function drawMessage(
   left: number,
   row: number,
 ): void {
-  const cut = network.isCut(from, to);
+  const isCut = network.isCut(from, to);
   const progress = (trace.tick - sentAt) / Math.max(1, arrivesAt - sentAt);
-  const at = Math.min(linkWidth - 2, Math.max(0, Math.floor(progress * (linkWidth - 1))));
+  const arrowOffset = Math.min(linkWidth - 2, Math.max(0, Math.floor(progress * (linkWidth - 1))));
   canvas.put(left, row, String(from), 'strong');
   canvas.put(left + 2, row, '─'.repeat(linkWidth), 'dim');
-  if (cut) canvas.put(left + 2 + linkWidth - 2, row, '╳', 'bad');
-  canvas.put(left + 2 + at, row, '▶', 'accent');
+  if (isCut) canvas.put(left + 2 + linkWidth - 2, row, '╳', 'bad');
+  canvas.put(left + 2 + arrowOffset, row, '▶', 'accent');
   canvas.put(left + 3 + linkWidth, row, String(to), 'strong');
   canvas.put(
     left + 5 + linkWidth,
     row,
     `${abbreviateMessage(message)}`.slice(0, 23),
-    cut ? 'dim' : 'plain',
+    isCut ? 'dim' : 'plain',
   );
 }
 
