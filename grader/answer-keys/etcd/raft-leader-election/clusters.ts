@@ -301,8 +301,8 @@ function createTermFilter(
   };
 }
 
-function isNotDelivery({ what: description }: TracedEvent): boolean {
-  return description !== 'arrived' && description !== 'doubled';
+function isNotDelivery({ what }: TracedEvent): boolean {
+  return what !== 'arrived' && what !== 'doubled';
 }
 
 const maxTraceLines = 12;

@@ -2,13 +2,13 @@ import type { ExpectedActions } from './actions.ts';
 import type { Runs, Scene } from './pods.ts';
 
 /** The Kubernetes file and test that a case comes from, and our own description of it. */
-export type Origin = readonly [file: string, test: string, about: string];
+export type Origin = readonly [file: string, test: string, description: string];
 
 /**
  * A Pod's state and the actions that the kubelet should take. The tables come from the main branch
  * between v1.32 and v1.33.
  */
-export type ActionCase = readonly [about: string, scene: Scene, expected: ExpectedActions];
+export type ActionCase = readonly [description: string, scene: Scene, expected: ExpectedActions];
 
 interface Table {
   readonly file: string;

@@ -26,13 +26,16 @@ export const newShop = manifest('b2', { base: 60, v2: 6 });
 export const database = storedImage(manifest('d4', { db: 30 }), 'quay.io/db:1', 200);
 
 /** Creates a fake registry that resolves every name to `image` and records the requested names. */
-export function createRegistry(image?: ImageManifest): { resolve: ResolveImage; asked: string[] } {
+export function createRegistry(image?: ImageManifest): {
+  resolve: ResolveImage;
+  requestedNames: string[];
+} {
   const requestedNames: string[] = [];
   const resolve = (name: string) => {
     requestedNames.push(name);
     return image;
   };
-  return { resolve, asked: requestedNames };
+  return { resolve, requestedNames };
 }
 
 /**

@@ -7,7 +7,7 @@ import { ApiError, apiResources, conflict, notFound } from 'course/kit';
  * upstream tests: the tables in setters_test.go, TestNodeStatusHasChanged, and the annotation rows
  * of TestTryRegisterWithApiServer.
  */
-export type Origin = readonly [file: string, test: string, about: string];
+export type Origin = readonly [file: string, test: string, description: string];
 
 const nodeStatusTestFile = 'pkg/kubelet/kubelet_node_status_test.go';
 const settersTestFile = 'pkg/kubelet/nodestatus/setters_test.go';

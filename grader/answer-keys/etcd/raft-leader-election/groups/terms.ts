@@ -44,13 +44,13 @@ const expectInEachRole = (
   const cases = messages.flatMap((message) =>
     scriptsForEachRole(term, [message], { log }).map(([role, script], i) => ({
       role,
-      life: script,
+      script,
       message,
       i,
     })),
   );
   checkScripts(
-    cases.map(({ life: script }) => script),
+    cases.map(({ script }) => script),
     ({ sent, state }, index) => {
       const { role, message, i } = cases[index]!;
       const description = `${role} in term ${term} receives a ${message.type} from term ${message.term}`;

@@ -25,7 +25,7 @@ export function testPullPolicy(): void {
 }
 
 function expectPresent(present: StoredImage, image: string, policy: ImagePullPolicy): void {
-  const { resolve, asked: requestedNames } = createRegistry(newShop);
+  const { resolve, requestedNames } = createRegistry(newShop);
   const result = ensureImage([database, present], { image, policy }, resolve, now);
   const images = [database, { ...present, lastUsed: now }];
   expect(normalizeResult(result)).toEqual(
@@ -36,7 +36,7 @@ function expectPresent(present: StoredImage, image: string, policy: ImagePullPol
 
 /** Checks only the outcome and digest. What a pull stores is tested in the next group. */
 function expectPulled(images: StoredImage[], image: string, policy: ImagePullPolicy, name = image) {
-  const { resolve, asked: requestedNames } = createRegistry(newShop);
+  const { resolve, requestedNames } = createRegistry(newShop);
   const result = ensureImage(images, { image, policy }, resolve, now);
   expect({ outcome: result?.outcome, digest: result?.digest }).toEqual({
     outcome: 'Pulled',
@@ -85,7 +85,7 @@ function testPulls(): void {
 
 function testErrors(): void {
   it("doesn't pull a missing image with Never (rules 5 and 6)", () => {
-    const { resolve, asked: requestedNames } = createRegistry(newShop);
+    const { resolve, requestedNames } = createRegistry(newShop);
     const result = ensureImage([database], { image: shop, policy: 'Never' }, resolve, now);
     expect(normalizeResult(result)).toEqual({
       outcome: 'ErrImageNeverPull',
@@ -104,7 +104,7 @@ function testErrors(): void {
     ],
   ] as const)
     it(`${title} (rule 6)`, () => {
-      const { resolve, asked: requestedNames } = createRegistry();
+      const { resolve, requestedNames } = createRegistry();
       const result = ensureImage(images, { image: shop, policy }, resolve, now);
       expect(normalizeResult(result)).toEqual({ outcome: 'ErrImagePull', downloads: [], images });
       expect(requestedNames, 'The names passed to resolve').toEqual([shop]);
