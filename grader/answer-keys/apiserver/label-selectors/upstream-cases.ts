@@ -55,7 +55,7 @@ const valid: [test: string, text: string, ...Row[]][] = [
 
 /** Valid selector strings and the requirements that they parse to. */
 export const validCases = valid.map(([test, selector, ...rows]) => ({
-  origin: [text, test, JSON.stringify(selector)] as Origin,
+  origin: [selectorFile, test, JSON.stringify(selector)] as Origin,
   selector,
   requirements: rows.map(([key, operator, ...values]) => ({ key, operator, values })),
 }));
@@ -86,7 +86,7 @@ const invalid: [test: string, text: string][] = [
 
 /** Invalid selector strings. */
 export const invalidCases = invalid.map(([test, selector]) => ({
-  origin: [text, test, JSON.stringify(selector)] as Origin,
+  origin: [selectorFile, test, JSON.stringify(selector)] as Origin,
   selector,
 }));
 
@@ -127,7 +127,7 @@ const matching: [test: string, text: string, Labels, boolean][] = [
 
 /** Selector strings, labels, and whether they match. */
 export const matchingCases = matching.map(([test, selector, labels, expected]) => ({
-  origin: [text, test, `${selector} on ${JSON.stringify(labels)}`] as Origin,
+  origin: [selectorFile, test, `${selector} on ${JSON.stringify(labels)}`] as Origin,
   selector,
   labels,
   expected,
