@@ -41,24 +41,24 @@ export {
 } from './node/machine.ts';
 export { completionIndex } from './node/mounts-and-environment/completion-index.ts';
 export {
-  accountFolder,
   ContainerPreparer,
+  serviceAccountDir,
 } from './node/mounts-and-environment/container-preparer.ts';
 export {
-  checkBacksteps,
-  checkInnerPath,
-  checkWrittenPath,
+  validateLocalDescendingPath,
+  validateLocalNonReservedPath,
+  validatePathNoBacksteps,
 } from './node/mounts-and-environment/paths.ts';
 export {
   type ApiAccess,
+  type ContainerSources,
   MissingSource,
-  type Sources,
 } from './node/mounts-and-environment/sources.ts';
 export { type NodeOptions, withAddresses } from './node/node-options.ts';
 export { containerStatus } from './node/pods/container-status.ts';
 export * from './node/pods/image-gate.ts';
 export * from './node/post-reports.ts';
-export { NotAnsweredYet, type ProbeAnswer } from './node/probes/probe-answer.ts';
+export { NotAnsweredYet, type ProbeResponse } from './node/probes/probe-answer.ts';
 export * from './node/small-kubelet.ts';
 export * from './small-cluster.ts';
 export { bindPod } from './store/binding.ts';

@@ -1,6 +1,6 @@
 import type { Container, KillReason, Pod, ProbeType, Stored } from 'course/kit';
 import type { Rejection } from './admission/rejection.ts';
-import { explainRefusal, type ImageRefusal } from './pods/image-gate.ts';
+import { describeImageError, type ImageErrorReason } from './pods/image-gate.ts';
 
 /** A Kubernetes Event from the kubelet, as shown by `kubectl describe pod`. */
 export interface PodEvent {
@@ -112,8 +112,8 @@ export const kubeletEvents = {
       warning('Failed', 'Error: ErrImagePull'),
     ],
   }),
-  imageFailed: ({ name, image = '' }: Container, imageError: ImageRefusal): KubeletEvent => {
-    const { reason, message } = explainRefusal(imageError, image);
+  imageFailed: ({ name, image = '' }: Container, imageError: ImageErrorReason): KubeletEvent => {
+    const { reason, message } = describeImageError(imageError, image);
     return {
       reason: 'Failed',
       message: `${name} cannot start: ${message}.`,

@@ -5,14 +5,18 @@ import type { ContainerRuntime } from './container-runtime.ts';
 import { kubeletEvents } from './kubelet-event.ts';
 import type { KubeletParts, PodActionsPart } from './kubelet-parts.ts';
 import type { NodeOptions } from './node-options.ts';
-import { PodWorker, type Round } from './pods/pod-worker.ts';
-import type { ProbeAnswer } from './probes/probe-answer.ts';
+import { PodWorker, type RoundResult } from './pods/pod-worker.ts';
+import type { ProbeResponse } from './probes/probe-answer.ts';
 
 /** Runs a probe against a container. Throws if the probe couldn't be run at all. */
-export type ProbeRunner = (pod: Stored<Pod>, container: Container, type: ProbeType) => ProbeAnswer;
+export type ProbeRunner = (
+  pod: Stored<Pod>,
+  container: Container,
+  type: ProbeType,
+) => ProbeResponse;
 
 /** The result of one round for one Pod. */
-export interface PodReport extends Omit<Round, 'ended'> {
+export interface PodReport extends Omit<RoundResult, 'ended'> {
   /** The Pod that was passed in. */
   readonly pod: Stored<Pod>;
   /**

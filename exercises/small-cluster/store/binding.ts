@@ -4,7 +4,8 @@ import type { AnyObject } from './object-log.ts';
 const binding = { group: '', resource: 'pods/binding' };
 
 /**
- * The Pod with its node. Throws ApiError 409 when it has one, or is being deleted.
+ * Returns the Pod bound to a node. Throws ApiError 409 if it already has a node or is being
+ * deleted.
  * Upstream: kubernetes pkg/registry/core/pod/storage/storage.go, setPodHostAndAnnotations.
  */
 export function bindPod(pod: AnyObject, nodeName: string, now: number): AnyObject {

@@ -1,4 +1,4 @@
-/** A copy that shares nothing with the original. For plain data, as the API has it, this takes a fraction of `structuredClone`'s time. */
+/** Deep-copies a value. For plain API data, it's much faster than `structuredClone`. */
 export function copyObject<Value>(value: Value): Value {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(copyObject) as Value;

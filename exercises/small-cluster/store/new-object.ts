@@ -1,8 +1,11 @@
 import { type ApiResource, apiResources, formatTime, type KubernetesObject } from 'course/kit';
 import type { AnyObject } from './object-log.ts';
 
-/** Kinds whose generation counts the changes of their spec. In 1.32 Pods and Nodes have none. */
-const counted: ReadonlySet<string> = new Set([
+/**
+ * The resources whose `metadata.generation` counts spec changes. In 1.32, Pods and Nodes don't have
+ * one.
+ */
+const resourcesWithGeneration: ReadonlySet<string> = new Set([
   'daemonsets',
   'deployments',
   'endpointslices',
@@ -15,26 +18,29 @@ const counted: ReadonlySet<string> = new Set([
   'statefulsets',
 ]);
 
-/** True for resources whose objects have a `metadata.generation`, as those of all custom resources do. */
+/** Reports whether a resource's objects have a `metadata.generation`. All custom resources do. */
 export function hasGeneration({ resource }: ApiResource): boolean {
-  return counted.has(resource) || !Object.hasOwn(apiResources, resource);
+  return resourcesWithGeneration.has(resource) || !Object.hasOwn(apiResources, resource);
 }
 
-/** What a create stores: `number` makes the uid, and the end of a generated name, different from all before. */
-export function makeObject(
+/**
+ * Builds the object to store for a create. `serial` makes the uid and the suffix of a generated
+ * name unique.
+ */
+export function buildNewObject(
   type: ApiResource,
   { status: _, ...object }: KubernetesObject & { status?: unknown },
-  number: number,
+  serial: number,
   now: number,
 ): AnyObject {
   const { apiVersion, kind, namespaced } = type;
-  const { generateName = '', namespace = 'default', ...given } = object.metadata ?? {};
+  const { generateName = '', namespace = 'default', ...clientMetadata } = object.metadata ?? {};
   const metadata = {
-    ...given,
+    ...clientMetadata,
     ...(generateName && { generateName }),
     ...(namespaced && { namespace }),
-    name: given.name || (generateName && generateName + makeSuffix(number)),
-    uid: `uid-${number}`,
+    name: clientMetadata.name || (generateName && generateName + makeSuffix(serial)),
+    uid: `uid-${serial}`,
     creationTimestamp: formatTime(now),
     resourceVersion: '',
     ...(hasGeneration(type) && { generation: 1 }),
@@ -42,12 +48,15 @@ export function makeObject(
   return { apiVersion, kind, ...object, metadata };
 }
 
-/** Upstream's alphabet: no vowels, so that no words come out (apimachinery pkg/util/rand/rand.go). */
+/**
+ * Upstream's alphabet, which has no vowels so that suffixes can't spell words (apimachinery
+ * pkg/util/rand/rand.go).
+ */
 const alphabet = 'bcdfghjklmnpqrstvwxz2456789';
 
-function makeSuffix(number: number): string {
+function makeSuffix(serial: number): string {
   let text = '';
-  for (let rest = number, i = 0; i < 5; i++, rest = Math.floor(rest / alphabet.length))
+  for (let rest = serial, i = 0; i < 5; i++, rest = Math.floor(rest / alphabet.length))
     text = alphabet[rest % alphabet.length] + text;
   return text;
 }

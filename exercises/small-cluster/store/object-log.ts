@@ -2,17 +2,20 @@ import type { KubernetesObject, Stored, WatchEvent } from 'course/kit';
 import { keyOf } from 'course/kit';
 import { copyObject } from './copy-object.ts';
 
-/** Any object of the API, as it is stored. */
+/** A stored API object of any kind. */
 export type AnyObject = Stored<KubernetesObject> & { spec?: unknown; status?: unknown };
 
-/** One change, with what stood there before it. */
+/** A change to an object, with its previous state. */
 export interface Change {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED';
   readonly object: AnyObject;
   readonly before?: AnyObject | undefined;
 }
 
-/** The objects of all resources, one revision for all of them, and every change since the beginning. Copies in, copies out. */
+/**
+ * Stores the objects of all resources under a single revision counter, along with the full change
+ * history. Objects are copied on the way in and out.
+ */
 export class ObjectLog {
   #revision = 0;
   readonly #objects = new Map<string, Map<string, AnyObject>>();
@@ -30,7 +33,9 @@ export class ObjectLog {
     return [...(this.#objects.get(resource)?.values() ?? [])].filter(matches).map(copyObject);
   }
 
-  /** All changes of a resource, oldest first; shared, not to be changed. */
+  /**
+   * Returns all changes to a resource, oldest first. The result isn't a copy, so don't modify it.
+   */
   changes(resource: string): readonly Change[] {
     return this.#changesOf(resource);
   }
@@ -70,15 +75,18 @@ export class ObjectLog {
   }
 }
 
-/** The event that a watch of objects that `matches` sees of a change; undefined for none. */
-export function eventOf(
+/**
+ * Converts a change to the event for a watch filtered by `matches`, or undefined if the watch
+ * doesn't see it.
+ */
+export function toWatchEvent(
   { type, object, before }: Change,
   matches: (object: AnyObject) => boolean,
 ): WatchEvent | undefined {
-  const was = before !== undefined && matches(before);
-  const is = type !== 'DELETED' && matches(object);
-  if (is) return { type: was ? 'MODIFIED' : 'ADDED', object: copyObject(object) };
-  if (!was) return undefined;
+  const matchedBefore = before !== undefined && matches(before);
+  const matchesNow = type !== 'DELETED' && matches(object);
+  if (matchesNow) return { type: matchedBefore ? 'MODIFIED' : 'ADDED', object: copyObject(object) };
+  if (!matchedBefore) return undefined;
   const { resourceVersion } = object.metadata;
   const last = copyObject(before);
   return { type: 'DELETED', object: { ...last, metadata: { ...last.metadata, resourceVersion } } };

@@ -20,7 +20,7 @@ import {
 } from 'course/kit';
 import { copyObject } from './copy-object.ts';
 import { markDeleted } from './deletion.ts';
-import { makeObject } from './new-object.ts';
+import { buildNewObject } from './new-object.ts';
 import type { AnyObject, ObjectLog } from './object-log.ts';
 import { ObjectWatch } from './object-watch.ts';
 import { isReleased, rewriteObject } from './rewrite.ts';
@@ -125,7 +125,7 @@ export class ObjectRegistry implements ResourceRegistry {
 
   #make(object: Unstructured): AnyObject {
     const { nextNumber, clock } = this.#store;
-    return makeObject(this.#strategy.resource, object, nextNumber(), clock.now());
+    return buildNewObject(this.#strategy.resource, object, nextNumber(), clock.now());
   }
 
   #selection(namespace: string, { labelSelector, fieldSelector }: ListOptions) {

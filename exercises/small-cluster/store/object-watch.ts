@@ -1,5 +1,5 @@
 import type { Watch, WatchEvent } from 'course/kit';
-import { type AnyObject, eventOf, type ObjectLog } from './object-log.ts';
+import { type AnyObject, type ObjectLog, toWatchEvent } from './object-log.ts';
 
 /** What a watch is about. */
 export interface ObjectWatchOptions {
@@ -34,7 +34,7 @@ export class ObjectWatch implements Watch {
     this.#next += changes.length;
     const first = this.#first;
     this.#first = [];
-    return [...first, ...changes.map((each) => eventOf(each, this.#matches)).filter(isEvent)];
+    return [...first, ...changes.map((each) => toWatchEvent(each, this.#matches)).filter(isEvent)];
   }
 
   ended(): boolean {

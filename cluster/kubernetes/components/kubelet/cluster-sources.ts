@@ -1,13 +1,13 @@
 import type { Quantity } from 'course/kit';
-import { MissingSource, type Sources } from '#small-cluster';
+import { type ContainerSources, MissingSource } from '#small-cluster';
 import type { Caches } from '../../manager/caches.ts';
 
 /** What real containers are given, as a kubelet's own caches have it. */
 export function clusterSources(
   caches: Caches,
   allocatable: () => Readonly<Record<string, Quantity>>,
-  apiAccess?: NonNullable<Sources['apiAccess']>,
-): Sources {
+  apiAccess?: NonNullable<ContainerSources['apiAccess']>,
+): ContainerSources {
   const [configMaps, secrets, claims, volumes, services] = [
     caches.of('configmaps'),
     caches.of('secrets'),

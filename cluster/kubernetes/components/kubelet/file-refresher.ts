@@ -47,7 +47,7 @@ export class FileRefresher {
     const { containers = [], initContainers = [] } = pod.spec ?? {};
     const container = [...containers, ...initContainers].find((each) => each.name === name);
     if (!container) return;
-    const given = this.#provisions.preparer.refill(pod, container);
+    const given = this.#provisions.preparer.refreshFiles(pod, container);
     const text = JSON.stringify(given);
     if (given.folders?.length && this.#given.get(id) !== text)
       this.#runtime.refreshFiles?.(id, given);

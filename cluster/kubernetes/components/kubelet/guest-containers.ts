@@ -2,7 +2,7 @@ import type { Container, ContainerStatus, Pod, PodStatus, Stored } from 'course/
 import type { ContainerPreparer, ContainerRuntime } from '#small-cluster';
 import {
   containerStatus,
-  explainRefusal,
+  describeImageError,
   MissingSource,
   type NodeOptions,
   withAddresses,
@@ -46,9 +46,9 @@ export class GuestContainers {
   #findObstacle(pod: Stored<Pod>, guest: Container, known: readonly ContainerStatus[]) {
     const message = this.#runtime.startFailure?.(this.#started.get(keyOfGuest(pod, guest)) ?? '');
     if (message !== undefined) return { reason: 'ErrImagePull', message, until: 0 } as const;
-    const reason = !this.#isStarted(pod, guest, known) && this.#provisions.images?.refusal(guest);
+    const reason = !this.#isStarted(pod, guest, known) && this.#provisions.images?.findError(guest);
     if (!reason) return undefined;
-    return { reason, message: explainRefusal(reason, guest.image ?? '').message, until: 0 };
+    return { reason, message: describeImageError(reason, guest.image ?? '').message, until: 0 };
   }
 
   #isStarted({ metadata }: Stored<Pod>, { name }: Container, known: readonly ContainerStatus[]) {
@@ -61,12 +61,12 @@ export class GuestContainers {
   }
 
   #start(pod: Stored<Pod>, guest: Container): void {
-    if (this.#provisions.images?.refusal(guest)) return;
+    if (this.#provisions.images?.findError(guest)) return;
     const [sandbox] = this.#runtime.podStatus(pod.metadata.uid).sandboxes;
     const placed = withAddresses(pod, sandbox?.ip, this.#provisions);
     try {
-      const { container, outfit } = this.#provisions.preparer.dress(placed, guest);
-      const { id } = this.#runtime.startContainer(pod, container, outfit);
+      const { container, mounts } = this.#provisions.preparer.prepare(placed, guest);
+      const { id } = this.#runtime.startContainer(pod, container, mounts);
       this.#started.set(keyOfGuest(pod, guest), id);
     } catch (error) {
       // Something that it names does not exist yet.

@@ -1,5 +1,5 @@
 import type { Client, Clock, Container, EventRecorder, Pod, Stored } from 'course/kit';
-import type { ContainerRuntime, NodeOptions, PodEvent, Sources } from '#small-cluster';
+import type { ContainerRuntime, ContainerSources, NodeOptions, PodEvent } from '#small-cluster';
 import { ContainerPreparer, type ProbeRunner, postReports, SmallKubelet } from '#small-cluster';
 import type { Component } from '../../component.ts';
 import type { Caches } from '../../manager/caches.ts';
@@ -36,7 +36,7 @@ export interface KubeletSurroundings {
   readonly answers: ProbeRunner;
   readonly machine: () => MachineFacts;
   /** For real containers: what they are given. Then the node also refuses Pods for which it has no room. */
-  readonly sources?: Sources;
+  readonly sources?: ContainerSources;
   /** For real containers: where the node's images are noted. */
   readonly books?: RuntimeState;
   /** What else the Node tells of its machine. */
@@ -137,7 +137,7 @@ export class Kubelet implements Component {
   }
 }
 
-function provide(sources: Sources, { addresses, capacity }: MachineFacts): NodeOptions {
+function provide(sources: ContainerSources, { addresses, capacity }: MachineFacts): NodeOptions {
   const hostIP = addresses.find(({ type }) => type === 'InternalIP')?.address;
   const preparer = new ContainerPreparer(sources);
   return { preparer, allocatable: capacity, ...(hostIP !== undefined && { hostIP }) };

@@ -9,7 +9,7 @@ import {
   type Stored,
   type StoredImage,
 } from 'course/kit';
-import type { ImageGate, ImageRefusal, PodEvent } from '#small-cluster';
+import type { ImageErrorReason, ImageGate, PodEvent } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import { type Run, requestImage } from '../ordering/pod-record.ts';
 import type { RuntimeState } from '../ordering/runtime-state.ts';
@@ -38,7 +38,7 @@ export class ImageManager implements ImageGate {
     this.#collectAt = clock.now() + collectMs;
   }
 
-  refusal(container: Container): ImageRefusal | undefined {
+  findError(container: Container): ImageErrorReason | undefined {
     const request = requestImage(container);
     if (!isImageName(request.image)) return 'InvalidImageName';
     const { outcome } = this.#ensure(request);

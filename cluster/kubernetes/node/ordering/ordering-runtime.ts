@@ -17,7 +17,7 @@ import type {
   MachineEvent,
   Mounts,
 } from '#small-cluster';
-import { NotAnsweredYet, type ProbeAnswer } from '#small-cluster';
+import { NotAnsweredYet, type ProbeResponse } from '#small-cluster';
 import { nextAddress } from './address-pool.ts';
 import { beginHook, graceAfter, onlyWaits } from './hooks.ts';
 import {
@@ -192,7 +192,7 @@ export class OrderingRuntime implements ContainerRuntime {
   }
 
   /** How a container answers a probe. Throws NotAnsweredYet until the machine has asked it; then the answer counts once. */
-  readonly answers = (pod: Stored<Pod>, container: Container, type: ProbeType): ProbeAnswer => {
+  readonly answers = (pod: Stored<Pod>, container: Container, type: ProbeType): ProbeResponse => {
     const run = this.#books.getOrEmpty(pod).runs.find(({ name }) => name === container.name);
     if (run?.state !== 'Running') throw new NotAnsweredYet(container.name);
     const said = this.#questions.ask(run.id, container, type, () => this.#newId());

@@ -8,16 +8,17 @@ import {
   quantityValue,
 } from 'course/kit';
 
-/** Why a kubelet does not take a Pod: `OutOfpods`. */
+/** Why a kubelet doesn't admit a Pod. `reason` is a code such as `OutOfpods`. */
 export interface Rejection {
   readonly reason: string;
   readonly message: string;
 }
 
 /**
- * Whether a node has room for one more Pod beside those that it has: for its number, its CPU and its memory. The scheduler has
- * asked that before, but it can be wrong, and `spec.nodeName` avoids it.
- * Upstream: kubernetes pkg/kubelet/lifecycle/predicate.go and the scheduler's plugin NodeResourcesFit.
+ * Returns a rejection if the Pod would exceed the node's Pod count, CPU or memory. The scheduler
+ * checks this too, but it can be wrong, and `spec.nodeName` bypasses it.
+ * Upstream: kubernetes pkg/kubelet/lifecycle/predicate.go and the scheduler's NodeResourcesFit
+ * plugin.
  */
 export function rejectForResources(
   pod: Pod,
@@ -26,38 +27,47 @@ export function rejectForResources(
 ): Rejection | undefined {
   for (const name of ['pods', 'cpu', 'memory']) {
     const capacity = allocatable[name];
-    const requested = requestOf(pod, name);
+    const requested = getPodRequest(pod, name);
     if (capacity === undefined || requested === 0) continue;
-    const used = others.reduce((sum, other) => sum + requestOf(other, name), 0);
-    const room = amountOf(name, capacity);
-    if (used + requested <= room) continue;
-    const amounts = `requested: ${requested}, used: ${used}, capacity: ${room}`;
+    const used = others.reduce((sum, other) => sum + getPodRequest(other, name), 0);
+    const limit = toNumber(name, capacity);
+    if (used + requested <= limit) continue;
+    const amounts = `requested: ${requested}, used: ${used}, capacity: ${limit}`;
     const message = `Node didn't have enough resource: ${name}, ${amounts}`;
     return { reason: `OutOf${name}`, message };
   }
   return undefined;
 }
 
-/** CPU is counted in thousandths, as upstream does. */
-function amountOf(name: string, quantity: Quantity): number {
+/** Converts a quantity to a number. CPU is in millicores, as upstream. */
+function toNumber(name: string, quantity: Quantity): number {
   return name === 'cpu' ? quantityMilliValue(quantity) : quantityValue(quantity);
 }
 
-/** Init containers run one after the other, so the largest one counts; sidecars stay beside all that come later. */
-function requestOf({ spec }: Pod, name: string): number {
+/**
+ * Returns a Pod's peak request. Init containers run one at a time, so only the largest counts, but
+ * a sidecar adds to everything after it.
+ */
+function getPodRequest({ spec }: Pod, name: string): number {
   if (name === 'pods') return 1;
-  const ask = ({ resources }: Container) =>
-    amountOf(name, resources?.requests?.[name] ?? resources?.limits?.[name] ?? '0');
+  const containerRequest = ({ resources }: Container) =>
+    toNumber(name, resources?.requests?.[name] ?? resources?.limits?.[name] ?? '0');
   let [sidecars, peak] = [0, 0];
   for (const init of spec?.initContainers ?? []) {
-    peak = Math.max(peak, sidecars + ask(init));
-    if (init.restartPolicy === 'Always') sidecars += ask(init);
+    peak = Math.max(peak, sidecars + containerRequest(init));
+    if (init.restartPolicy === 'Always') sidecars += containerRequest(init);
   }
-  const together = (spec?.containers ?? []).reduce((sum, each) => sum + ask(each), sidecars);
-  return Math.max(peak, together);
+  const running = (spec?.containers ?? []).reduce(
+    (sum, each) => sum + containerRequest(each),
+    sidecars,
+  );
+  return Math.max(peak, running);
 }
 
-/** The status of a Pod that is not taken. Upstream: kubernetes pkg/kubelet/kubelet.go, rejectPod. */
+/**
+ * Returns the status of a rejected Pod.
+ * Upstream: kubernetes pkg/kubelet/kubelet.go, rejectPod.
+ */
 export function rejectedStatus(
   { status }: Pod,
   { reason, message }: Rejection,
@@ -67,7 +77,7 @@ export function rejectedStatus(
   return { ...status, startTime, phase: 'Failed', reason, message: `Pod was rejected: ${message}` };
 }
 
-/** Whether a Pod was not taken: nothing of it ever ran. */
+/** Reports whether a Pod was rejected at admission, so it never ran. */
 export function isRejected({ status }: Pod): boolean {
   return status?.phase === 'Failed' && /^(OutOf|NodePorts$)/.test(status.reason ?? '');
 }

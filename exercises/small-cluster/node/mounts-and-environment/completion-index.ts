@@ -1,5 +1,5 @@
-/** With this annotation, a Pod of an Indexed Job says which part of the work it has. */
+/** The annotation that holds a Pod's index in an Indexed Job. */
 export const completionIndex = 'batch.kubernetes.io/job-completion-index';
 
-/** In this variable, its containers find the number. */
+/** The environment variable that exposes the index to the Pod's containers. */
 export const indexVariable = 'JOB_COMPLETION_INDEX';

@@ -7,9 +7,9 @@ import {
 } from 'course/kit';
 import { expect, it } from 'vitest';
 import { ContainerPreparer } from './container-preparer.ts';
-import type { Sources } from './sources.ts';
+import type { ContainerSources } from './sources.ts';
 
-const sources: Sources = {
+const sources: ContainerSources = {
   configMap: (namespace, name) =>
     namespace === 'shop' && name === 'settings'
       ? { data: { COLOR: 'red', 'app.conf': 'port 80' } }
@@ -19,20 +19,20 @@ const sources: Sources = {
   claim: (_namespace, name) =>
     name === 'lost' ? undefined : { status: { phase: name === 'data' ? 'Bound' : 'Pending' } },
   services: () => [
-    serviceOf('shop', 'my-db', '10.96.0.9'),
-    serviceOf('other', 'far', '10.96.0.8'),
-    serviceOf('default', 'kubernetes', '10.96.0.1'),
-    serviceOf('shop', 'headless', 'None'),
+    createService('shop', 'my-db', '10.96.0.9'),
+    createService('other', 'far', '10.96.0.8'),
+    createService('default', 'kubernetes', '10.96.0.1'),
+    createService('shop', 'headless', 'None'),
   ],
   allocatable: () => ({ cpu: '4', memory: '8Gi' }),
   apiAccess: () => ({ token: 'a.b.c', ca: 'PEM' }),
 };
 
-function serviceOf(namespace: string, name: string, clusterIP: string) {
+function createService(namespace: string, name: string, clusterIP: string) {
   return { metadata: { namespace, name }, spec: { clusterIP, ports: [{ port: 5432 }] } };
 }
 
-function podOf(container: Partial<Container>, spec: Partial<PodSpec> = {}): Pod {
+function createPod(container: Partial<Container>, spec: Partial<PodSpec> = {}): Pod {
   return {
     metadata: { namespace: 'shop', name: 'web', labels: { b: '2', a: 'x "y"' } },
     spec: { containers: [{ name: 'app', ...container }], ...spec },
@@ -40,15 +40,15 @@ function podOf(container: Partial<Container>, spec: Partial<PodSpec> = {}): Pod 
   };
 }
 
-function dress(container: Partial<Container>, spec: Partial<PodSpec> = {}) {
-  const pod = podOf(container, spec);
-  const dressed = new ContainerPreparer(sources).dress(pod, pod.spec!.containers[0]!);
-  const env = Object.fromEntries(dressed.container.env!.map(({ name, value }) => [name, value]));
-  return { ...dressed, env };
+function prepare(container: Partial<Container>, spec: Partial<PodSpec> = {}) {
+  const pod = createPod(container, spec);
+  const prepared = new ContainerPreparer(sources).prepare(pod, pod.spec!.containers[0]!);
+  const env = Object.fromEntries(prepared.container.env!.map(({ name, value }) => [name, value]));
+  return { ...prepared, env };
 }
 
-it('variables come from plain values, the Pod, its limits, ConfigMaps and Secrets', () => {
-  const { env } = dress({
+it('resolves variables from literals, Pod fields, limits, ConfigMaps and Secrets', () => {
+  const { env } = prepare({
     resources: { limits: { cpu: '1500m' } },
     envFrom: [{ configMapRef: { name: 'settings' }, prefix: 'SET_' }],
     env: [
@@ -83,8 +83,8 @@ it('variables come from plain values, the Pod, its limits, ConfigMaps and Secret
   expect(env).not.toHaveProperty('MAYBE');
 });
 
-it('a container finds the Services of its namespace, and the apiserver', () => {
-  const { env } = dress({});
+it('adds variables for the apiserver and the Services in the Pod’s namespace', () => {
+  const { env } = prepare({});
   expect(env).toMatchObject({
     MY_DB_SERVICE_HOST: '10.96.0.9',
     MY_DB_SERVICE_PORT: '5432',
@@ -92,11 +92,11 @@ it('a container finds the Services of its namespace, and the apiserver', () => {
     KUBERNETES_SERVICE_HOST: '10.96.0.1',
   });
   expect(Object.keys(env).filter((name) => /FAR|HEADLESS/.test(name))).toEqual([]);
-  expect(dress({}, { enableServiceLinks: false }).env).not.toHaveProperty('MY_DB_SERVICE_HOST');
+  expect(prepare({}, { enableServiceLinks: false }).env).not.toHaveProperty('MY_DB_SERVICE_HOST');
 });
 
-it('variables stand for their values in others; the command is left to the machine', () => {
-  const { container, env } = dress({
+it('expands references in variables, but leaves the command for the machine to expand', () => {
+  const { container, env } = prepare({
     env: [
       { name: 'HOST', value: 'db' },
       { name: 'URL', value: 'http://$(HOST):$(MY_DB_SERVICE_PORT)/$(NOWHERE)?$$(HOST)' },
@@ -107,8 +107,8 @@ it('variables stand for their values in others; the command is left to the machi
   expect(container.command).toEqual(['serve', '$(URL)']);
 });
 
-it('volumes become files and shared folders', () => {
-  const { outfit } = dress(
+it('turns volumes into files and shared directories', () => {
+  const { mounts } = prepare(
     {
       volumeMounts: [
         { name: 'config', mountPath: '/etc/app' },
@@ -139,7 +139,7 @@ it('volumes become files and shared folders', () => {
       ],
     },
   );
-  expect(Object.fromEntries(outfit.files.map(({ path, text }) => [path, text]))).toEqual({
+  expect(Object.fromEntries(mounts.files.map(({ path, text }) => [path, text]))).toEqual({
     '/etc/app/COLOR': 'red',
     '/etc/app/app.conf': 'port 80',
     '/etc/one.conf': 'port 80',
@@ -147,13 +147,13 @@ it('volumes become files and shared folders', () => {
     '/mixed/labels': 'a="x \\"y\\""\nb="2"',
     '/mixed/token': 'a.b.c',
   });
-  expect(outfit.shared).toEqual({ '/tmp/shared': 'scratch' });
+  expect(mounts.shared).toEqual({ '/tmp/shared': 'scratch' });
 });
 
-it('a container gets a token for the apiserver, unless it does not want one', () => {
+it('mounts a service account token unless the Pod opts out', () => {
   const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
-  expect(dress({}).outfit.files).toContainEqual({ path: `${folder}/token`, text: 'a.b.c' });
-  expect(dress({}, { automountServiceAccountToken: false }).outfit.files).toEqual([]);
+  expect(prepare({}).mounts.files).toContainEqual({ path: `${folder}/token`, text: 'a.b.c' });
+  expect(prepare({}, { automountServiceAccountToken: false }).mounts.files).toEqual([]);
 });
 
 it.each([
@@ -162,8 +162,8 @@ it.each([
     { env: [{ name: 'A', valueFrom: { secretKeyRef: { name: 'login', key: 'user' } } }] },
     "couldn't find key user in Secret shop/login",
   ],
-])('a container says which source it lacks: %j', (container, message) => {
-  expect(() => dress(container)).toThrow(message);
+])('reports a variable’s missing source: %j', (container, message) => {
+  expect(() => prepare(container)).toThrow(message);
 });
 
 it.each([
@@ -173,67 +173,71 @@ it.each([
     'configmap references non-existent config key: no',
   ],
   [{ nfs: { server: 'a', path: '/' } }, 'this cluster does not support this volume type'],
-])('a Pod says which volume cannot be filled: %j', (volume, message) => {
-  const pod = podOf({}, { volumes: [{ name: 'data', ...volume }] });
+])('reports which volume can’t be set up: %j', (volume, message) => {
+  const pod = createPod({}, { volumes: [{ name: 'data', ...volume }] });
   expect(() => new ContainerPreparer(sources).checkVolumes(pod)).toThrow(
     `MountVolume.SetUp failed for volume "data" : ${message}`,
   );
 });
 
-it('a Pod with a claim waits until the claim has a volume, and gets a folder', () => {
+it('mounts a claim as a directory only once it’s bound', () => {
   const mount = (claimName: string) => {
     const volumes = [{ name: 'www', persistentVolumeClaim: { claimName } }];
-    return dress({ volumeMounts: [{ name: 'www', mountPath: '/www' }] }, { volumes }).outfit.shared;
+    return prepare({ volumeMounts: [{ name: 'www', mountPath: '/www' }] }, { volumes }).mounts
+      .shared;
   };
   expect(mount('data')).toEqual({ '/www': 'www' });
   expect(() => mount('later')).toThrow('PVC "later" is not bound to a volume yet');
   expect(() => mount('lost')).toThrow('persistentvolumeclaim "lost" not found');
 });
 
-const mountOf = (mount: object, env: Container['env'] = []) =>
-  dress(
+const sharedDirsFor = (mount: object, env: Container['env'] = []) =>
+  prepare(
     { env, volumeMounts: [{ name: 'v', mountPath: '/data', ...mount }] },
     { volumes: [{ name: 'v', emptyDir: {} }], automountServiceAccountToken: false },
-  ).outfit.shared;
+  ).mounts.shared;
 
-it('a part of a volume can be named by variables', () => {
+it('expands variables in subPathExpr and normalizes subPath', () => {
   const env = [{ name: 'POD', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }];
-  expect(mountOf({ subPathExpr: 'logs/$(POD)' }, env)).toEqual({ '/data': 'v/logs/web' });
-  expect(mountOf({ subPath: './a//b/' })).toEqual({ '/data': 'v/a/b' });
+  expect(sharedDirsFor({ subPathExpr: 'logs/$(POD)' }, env)).toEqual({ '/data': 'v/logs/web' });
+  expect(sharedDirsFor({ subPath: './a//b/' })).toEqual({ '/data': 'v/a/b' });
 });
 
-// The texts are those of kubernetes pkg/kubelet/kubelet_pods.go.
+// The messages match kubernetes pkg/kubelet/kubelet_pods.go.
 it.each([
   ['$(UP)', "unable to provision SubPath `..`: must not contain '..'"],
   ['a/$(UP)/b', "unable to provision SubPath `a/../b`: must not contain '..'"],
   ['..', "unable to provision SubPath `..`: must not contain '..'"],
   ['$(ROOT)etc', 'error SubPath `/etc` must not be an absolute path'],
   ['$(NONE)/$(EMPTY)', 'missing value for EMPTY, NONE'],
-])('a part of a volume is nowhere else, whatever the variables say: %s', (subPathExpr, why) => {
-  const env = [
-    { name: 'UP', value: '..' },
-    { name: 'ROOT', value: '/' },
-    { name: 'EMPTY', value: '' },
-  ];
-  expect(() => mountOf({ subPathExpr }, env)).toThrow(why);
+])(
+  'rejects a subPathExpr that escapes the volume or has missing values: %s',
+  (subPathExpr, message) => {
+    const env = [
+      { name: 'UP', value: '..' },
+      { name: 'ROOT', value: '/' },
+      { name: 'EMPTY', value: '' },
+    ];
+    expect(() => sharedDirsFor({ subPathExpr }, env)).toThrow(message);
+  },
+);
+
+it('keeps a mount path inside the container’s root', () => {
+  expect(sharedDirsFor({ mountPath: '/a/../../../b/' })).toEqual({ '/b': 'v' });
+  expect(sharedDirsFor({ mountPath: 'c/./d' })).toEqual({ '/c/d': 'v' });
 });
 
-it('a mount stays below the root of its container', () => {
-  expect(mountOf({ mountPath: '/a/../../../b/' })).toEqual({ '/b': 'v' });
-  expect(mountOf({ mountPath: 'c/./d' })).toEqual({ '/c/d': 'v' });
-});
-
-it('a file of a volume is nowhere else, even if the apiserver has not looked', () => {
+it('rejects a file path outside the volume, even if the apiserver didn’t validate it', () => {
   const configMap = { name: 'settings', items: [{ key: 'COLOR', path: '../x' }] };
-  const pod = podOf({}, { volumes: [{ name: 'v', configMap }] });
+  const pod = createPod({}, { volumes: [{ name: 'v', configMap }] });
   expect(() => new ContainerPreparer(sources).checkVolumes(pod)).toThrow(
     'MountVolume.SetUp failed for volume "v" : invalid path: must not contain \'..\': ../x',
   );
 });
 
-it('a volume holds bytes that are no text, and the group of the Pod can read all its files', () => {
+it('supports binary files, and makes all files readable by the Pod’s fsGroup', () => {
   const secret = { data: { text: base64('a'), bytes: '3sr+' } };
-  const pod = podOf(
+  const pod = createPod(
     { volumeMounts: [{ name: 'v', mountPath: '/v' }] },
     {
       automountServiceAccountToken: false,
@@ -241,23 +245,23 @@ it('a volume holds bytes that are no text, and the group of the Pod can read all
       volumes: [{ name: 'v', secret: { secretName: 'any', defaultMode: 0o400 } }],
     },
   );
-  const outfitter = new ContainerPreparer({ ...sources, secret: () => secret });
-  const { outfit, container } = outfitter.dress(pod, pod.spec!.containers[0]!);
-  expect(outfit.files).toEqual([
+  const preparer = new ContainerPreparer({ ...sources, secret: () => secret });
+  const { mounts, container } = preparer.prepare(pod, pod.spec!.containers[0]!);
+  expect(mounts.files).toEqual([
     { path: '/v/text', text: 'a', mode: 0o440 },
     { path: '/v/bytes', text: '3sr+', encoding: 'base64', mode: 0o440 },
   ]);
   expect(container.securityContext).toEqual({ runAsUser: 1000, runAsGroup: 2000 });
 });
 
-it('a token can only be read by the user of the Pod, or the group of its volumes', () => {
+it('restricts a token to the Pod’s user or fsGroup', () => {
   const modeFor = (securityContext: PodSecurityContext) => {
     const projected = { sources: [{ serviceAccountToken: { path: 'token' } }], defaultMode: 0o644 };
-    const pod = podOf(
+    const pod = createPod(
       { volumeMounts: [{ name: 'v', mountPath: '/v' }] },
       { securityContext, volumes: [{ name: 'v', projected }] },
     );
-    return new ContainerPreparer(sources).dress(pod, pod.spec!.containers[0]!).outfit.files[0]
+    return new ContainerPreparer(sources).prepare(pod, pod.spec!.containers[0]!).mounts.files[0]
       ?.mode;
   };
   expect(modeFor({})).toBe(0o644);
@@ -265,18 +269,21 @@ it('a token can only be read by the user of the Pod, or the group of its volumes
   expect(modeFor({ fsGroup: 2000 })).toBe(0o640);
 });
 
-it('a container that must not be root can have the user of its image', () => {
+it('uses the image’s user to satisfy runAsNonRoot', () => {
   const userOf = (image: string) =>
-    dress({ image }, { securityContext: { runAsNonRoot: true } }).container.securityContext;
+    prepare({ image }, { securityContext: { runAsNonRoot: true } }).container.securityContext;
   expect(userOf('nginxinc/nginx-unprivileged:1.27')).toMatchObject({ runAsUser: 101 });
   expect(() => userOf('nginx:1.27')).toThrow('image will run as root');
 });
 
-it('a volume follows changes although another one has lost its source', () => {
+it('refreshes a volume even if another volume’s source is gone', () => {
   const volumeMounts = ['lost', 'kept'].map((name) => ({ name, mountPath: `/${name}` }));
-  const part = { name: 'kept', mountPath: '/part', subPath: 'COLOR' };
-  const pod = podOf(
-    { volumeMounts: [...volumeMounts, part], envFrom: [{ configMapRef: { name: 'nobody' } }] },
+  const subPathMount = { name: 'kept', mountPath: '/part', subPath: 'COLOR' };
+  const pod = createPod(
+    {
+      volumeMounts: [...volumeMounts, subPathMount],
+      envFrom: [{ configMapRef: { name: 'nobody' } }],
+    },
     {
       volumes: [
         { name: 'lost', configMap: { name: 'nobody' } },
@@ -284,7 +291,7 @@ it('a volume follows changes although another one has lost its source', () => {
       ],
     },
   );
-  expect(new ContainerPreparer(sources).refill(pod, pod.spec!.containers[0]!)).toEqual({
+  expect(new ContainerPreparer(sources).refreshFiles(pod, pod.spec!.containers[0]!)).toEqual({
     folders: ['/kept'],
     files: [{ path: '/kept/c', text: 'red' }],
   });

@@ -6,75 +6,87 @@ import {
   type MountedFile,
   mountFailurePrefix,
 } from '../machine.ts';
-import { chooseUser } from './choose-user.ts';
+import { resolveSecurityContext } from './choose-user.ts';
 import { makeEnvironment } from './environment.ts';
-import { findSubPath } from './find-sub-path.ts';
-import { MissingSource, type Sources } from './sources.ts';
-import { type FilledVolume, fillVolume, type VolumeFiles } from './volume-files.ts';
+import { resolveSubPath } from './find-sub-path.ts';
+import { type ContainerSources, MissingSource } from './sources.ts';
+import { type ResolvedVolume, resolveVolume, type VolumeFiles } from './volume-files.ts';
 
-/** Where programs look for what they need to speak to the apiserver. */
-export const accountFolder = '/var/run/secrets/kubernetes.io/serviceaccount';
+/** The directory where clients look for their apiserver credentials. */
+export const serviceAccountDir = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-/** A container with plain values in `env`, and what it finds besides. */
-export interface DressedContainer {
+/** A container with `env` resolved to literal values, and its mounts. */
+export interface PreparedContainer {
   readonly container: Container;
-  readonly outfit: Mounts;
+  readonly mounts: Mounts;
 }
 
-/** Gives containers what their Pod's spec says: variables, files, shared folders. `pod` has its addresses in its status. */
+/**
+ * Resolves a container's environment variables and volume mounts from its Pod's spec. The Pod's
+ * status must already have its IP addresses.
+ */
 export class ContainerPreparer {
-  readonly #sources: Sources;
+  readonly #sources: ContainerSources;
 
-  constructor(sources: Sources) {
+  constructor(sources: ContainerSources) {
     this.#sources = sources;
   }
 
-  /** Throws MissingSource, as `MountVolume.SetUp failed ...`, unless every volume of the Pod can be filled. */
+  /**
+   * Throws MissingSource (`MountVolume.SetUp failed ...`) if any of the Pod's volumes can't be
+   * resolved.
+   */
   checkVolumes(pod: Pod): void {
     for (const volume of pod.spec?.volumes ?? [])
       try {
-        fillVolume(pod, volume, this.#sources);
+        resolveVolume(pod, volume, this.#sources);
       } catch (error) {
         if (!(error instanceof MissingSource)) throw error;
-        const what = `${mountFailurePrefix} for volume "${volume.name}"`;
-        throw new MissingSource(`${what} : ${error.message}`);
+        const prefix = `${mountFailurePrefix} for volume "${volume.name}"`;
+        throw new MissingSource(`${prefix} : ${error.message}`);
       }
   }
 
-  /** Throws MissingSource when the container names something that does not exist. */
-  dress(pod: Pod, container: Container): DressedContainer {
+  /**
+   * Resolves a container's environment, user and mounts. Throws MissingSource if it refers to
+   * something that doesn't exist.
+   */
+  prepare(pod: Pod, container: Container): PreparedContainer {
     const variables = makeEnvironment(pod, container, this.#sources);
     const { envFrom: _, ...rest } = container;
-    const securityContext = chooseUser(pod, container);
+    const securityContext = resolveSecurityContext(pod, container);
     return {
       container: {
         ...rest,
         ...(securityContext && { securityContext }),
         env: [...variables].map(([name, value]) => ({ name, value })),
       },
-      outfit: this.#mountAll(pod, container, variables),
+      mounts: this.#mountAll(pod, container, variables),
     };
   }
 
   /**
-   * The given files of a container that follow changes, as they are at present: those of volumes that it sees as a whole. A volume
-   * that cannot be filled any more is left out, so it stays as it is.
+   * Returns the current files of the volumes that a container mounts without a `subPath`, since
+   * only those receive updates. A volume that can no longer be resolved is omitted, so it keeps its
+   * contents.
    */
-  refill(pod: Pod, { volumeMounts = [] }: Container): ContainerFiles {
-    const whole = volumeMounts.filter(({ subPath, subPathExpr }) => !subPath && !subPathExpr);
-    const filled = whole.flatMap((mount) => {
-      const found = unlessMissing(() => this.#fill(pod, mount));
-      return found && 'files' in found ? [{ place: placeMount(mount), files: found.files }] : [];
+  refreshFiles(pod: Pod, { volumeMounts = [] }: Container): ContainerFiles {
+    const fullMounts = volumeMounts.filter(({ subPath, subPathExpr }) => !subPath && !subPathExpr);
+    const resolved = fullMounts.flatMap((mount) => {
+      const contents = unlessMissing(() => this.#resolveMount(pod, mount));
+      return contents && 'files' in contents
+        ? [{ place: normalizeMountPath(mount), files: contents.files }]
+        : [];
     });
     return {
-      files: filled.flatMap(({ place, files }) => mountFiles(files, place, '')),
-      folders: filled.map(({ place }) => place),
+      files: resolved.flatMap(({ place: mountPoint, files }) => mountFiles(files, mountPoint, '')),
+      folders: resolved.map(({ place: mountPoint }) => mountPoint),
     };
   }
 
-  #fill(pod: Pod, { name }: VolumeMount): FilledVolume {
+  #resolveMount(pod: Pod, { name }: VolumeMount): ResolvedVolume {
     const volume = pod.spec?.volumes?.find((each) => each.name === name);
-    if (volume) return fillVolume(pod, volume, this.#sources);
+    if (volume) return resolveVolume(pod, volume, this.#sources);
     throw new MissingSource(`the Pod has no volume "${name}"`);
   }
 
@@ -88,23 +100,25 @@ export class ContainerPreparer {
     const shared: Record<string, string> = {};
     const readOnly: string[] = [];
     for (const mount of volumeMounts) {
-      const subPath = findSubPath(mount, variables);
-      const found = this.#fill(pod, mount);
-      const place = placeMount(mount);
-      if ('files' in found) {
-        files.push(...mountFiles(found.files, place, subPath));
-        if (!subPath) folders.push(place);
+      const subPath = resolveSubPath(mount, variables);
+      const contents = this.#resolveMount(pod, mount);
+      const mountPoint = normalizeMountPath(mount);
+      if ('files' in contents) {
+        files.push(...mountFiles(contents.files, mountPoint, subPath));
+        if (!subPath) folders.push(mountPoint);
         continue;
       }
-      shared[place] = subPath ? `${found.folder}/${subPath}` : found.folder;
-      if (mount.readOnly) readOnly.push(place);
+      shared[mountPoint] = subPath ? `${contents.folder}/${subPath}` : contents.folder;
+      if (mount.readOnly) readOnly.push(mountPoint);
     }
-    const demands = listDemands(pod, volumeMounts);
-    const hasAccount = volumeMounts.some((mount) => placeMount(mount) === accountFolder);
-    const own = hasAccount ? [] : this.#accountFiles(pod);
-    if (own.length > 0) folders.push(accountFolder);
+    const demands = listHostPathRequirements(pod, volumeMounts);
+    const hasServiceAccountMount = volumeMounts.some(
+      (mount) => normalizeMountPath(mount) === serviceAccountDir,
+    );
+    const credentials = hasServiceAccountMount ? [] : this.#serviceAccountFiles(pod);
+    if (credentials.length > 0) folders.push(serviceAccountDir);
     return {
-      files: [...files, ...own],
+      files: [...files, ...credentials],
       folders,
       shared,
       ...(readOnly.length > 0 && { readOnly }),
@@ -112,39 +126,50 @@ export class ContainerPreparer {
     };
   }
 
-  /** The apiserver adds a volume with these to each new Pod. Those from before have none. */
-  #accountFiles(pod: Pod): MountedFile[] {
-    const { automountServiceAccountToken: isAsked } = pod.spec ?? {};
-    const access = isAsked === false ? undefined : this.#sources.apiAccess?.(pod);
-    if (!access || !(isAsked ?? access.automount ?? true)) return [];
+  /**
+   * Returns the service account files for an older Pod. The apiserver adds a volume with them to
+   * each new Pod.
+   */
+  #serviceAccountFiles(pod: Pod): MountedFile[] {
+    const { automountServiceAccountToken: automount } = pod.spec ?? {};
+    const access = automount === false ? undefined : this.#sources.apiAccess?.(pod);
+    if (!access || !(automount ?? access.automount ?? true)) return [];
     return [
-      { path: `${accountFolder}/token`, text: access.token },
-      { path: `${accountFolder}/ca.crt`, text: access.ca },
-      { path: `${accountFolder}/namespace`, text: pod.metadata?.namespace ?? 'default' },
+      { path: `${serviceAccountDir}/token`, text: access.token },
+      { path: `${serviceAccountDir}/ca.crt`, text: access.ca },
+      { path: `${serviceAccountDir}/namespace`, text: pod.metadata?.namespace ?? 'default' },
     ];
   }
 }
 
-function listDemands({ spec }: Pod, mounts: readonly VolumeMount[]): HostPathRequirement[] {
+function listHostPathRequirements(
+  { spec }: Pod,
+  mounts: readonly VolumeMount[],
+): HostPathRequirement[] {
   return (spec?.volumes ?? []).flatMap(({ name: volume, hostPath }) => {
     const { path = '', type } = hostPath ?? {};
     return type && mounts.some(({ name }) => name === volume) ? [{ volume, path, type }] : [];
   });
 }
 
-/** Where a volume is mounted. However many `..` the path has, that is below the container's root. */
-function placeMount({ mountPath }: VolumeMount): string {
-  const names: string[] = [];
+/**
+ * Normalizes a mount path. It stays inside the container's root, however many `..` segments it has.
+ */
+function normalizeMountPath({ mountPath }: VolumeMount): string {
+  const segments: string[] = [];
   for (const name of mountPath.split('/'))
-    if (name === '..') names.pop();
-    else if (name !== '' && name !== '.') names.push(name);
-  return `/${names.join('/')}`;
+    if (name === '..') segments.pop();
+    else if (name !== '' && name !== '.') segments.push(name);
+  return `/${segments.join('/')}`;
 }
 
-/** With `subPath`, only one file or folder of the volume is mounted, and stands at the mount's path itself. */
-function mountFiles(found: VolumeFiles, place: string, subPath: string): MountedFile[] {
-  const folder = place === '/' ? '' : place;
-  return Object.entries(found).flatMap(([path, file]) => {
+/**
+ * Maps a volume's files to paths in the container. With `subPath`, only that file or directory is
+ * mounted, at the mount path itself.
+ */
+function mountFiles(contents: VolumeFiles, mountPoint: string, subPath: string): MountedFile[] {
+  const folder = mountPoint === '/' ? '' : mountPoint;
+  return Object.entries(contents).flatMap(([path, file]) => {
     if (!subPath) return [{ path: `${folder}/${path}`, ...file }];
     if (path === subPath) return [{ path: folder, ...file, isAlone: true }];
     if (!path.startsWith(`${subPath}/`)) return [];

@@ -3,48 +3,54 @@ import { completionIndex, indexVariable } from './completion-index.ts';
 import { expandVariables } from './expand-variables.ts';
 import { readField, readResource } from './own-fields.ts';
 import { serviceVariables } from './service-variables.ts';
-import { MissingSource, type Reference, readTexts, type Sources } from './sources.ts';
+import {
+  type ContainerSources,
+  MissingSource,
+  readStrings,
+  type SourceReference,
+} from './sources.ts';
 
 /**
- * The environment of a container, as plain values. `env` wins over `envFrom`, and both win over the variables of Services.
- * Throws MissingSource. Upstream: kubernetes pkg/kubelet/kubelet_pods.go, makeEnvironmentVariables.
+ * Resolves a container's environment variables. `env` overrides `envFrom`, and both override the
+ * Service variables. Throws MissingSource.
+ * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, makeEnvironmentVariables.
  */
 export function makeEnvironment(
   pod: Pod,
   container: Container,
-  sources: Sources,
+  sources: ContainerSources,
 ): Map<string, string> {
   const namespace = pod.metadata?.namespace ?? 'default';
   const withLinks = pod.spec?.enableServiceLinks ?? true;
   const variables = serviceVariables(sources.services(), namespace, withLinks);
   for (const from of container.envFrom ?? [])
-    for (const [key, text] of Object.entries(readAll(from, namespace, sources)))
+    for (const [key, text] of Object.entries(readEnvFrom(from, namespace, sources)))
       variables.set(`${from.prefix ?? ''}${key}`, text);
   const index = pod.metadata?.annotations?.[completionIndex];
   if (index !== undefined) variables.set(indexVariable, index);
   for (const variable of container.env ?? []) {
-    const value = findValue(variable, pod, container, sources, variables);
+    const value = resolveValue(variable, pod, container, sources, variables);
     if (value !== undefined) variables.set(variable.name, value);
   }
   return variables;
 }
 
-function readAll(
+function readEnvFrom(
   { configMapRef, secretRef }: EnvFromSource,
   namespace: string,
-  sources: Sources,
+  sources: ContainerSources,
 ): Readonly<Record<string, string>> {
   const kind = configMapRef ? 'ConfigMap' : 'Secret';
   const { name = '', optional } = configMapRef ?? secretRef ?? {};
-  return readTexts(sources, { kind, namespace, name, optional }) ?? {};
+  return readStrings(sources, { kind, namespace, name, optional }) ?? {};
 }
 
-/** Undefined: there is no such variable. */
-function findValue(
+/** Resolves one variable. Returns undefined if its optional source is missing. */
+function resolveValue(
   { value, valueFrom }: EnvVar,
   pod: Pod,
   container: Container,
-  sources: Sources,
+  sources: ContainerSources,
   variables: ReadonlyMap<string, string>,
 ): string | undefined {
   if (value || !valueFrom) return expandVariables(value ?? '', variables);
@@ -57,14 +63,14 @@ function findValue(
 function readKey(
   { configMapKeyRef, secretKeyRef }: EnvVarSource,
   namespace: string,
-  sources: Sources,
+  sources: ContainerSources,
 ): string | undefined {
   const selector = configMapKeyRef ?? secretKeyRef;
   if (!selector) return '';
   const { name = '', key, optional } = selector;
   const kind = configMapKeyRef ? 'ConfigMap' : 'Secret';
-  const reference: Reference = { kind, namespace, name, optional };
-  const text = readTexts(sources, reference)?.[key];
+  const reference: SourceReference = { kind, namespace, name, optional };
+  const text = readStrings(sources, reference)?.[key];
   if (text === undefined && !optional)
     throw new MissingSource(`couldn't find key ${key} in ${kind} ${namespace}/${name}`);
   return text;

@@ -1,9 +1,10 @@
 /**
- * A text with the values of variables in place of `$(NAME)`. One that does not exist stays as it is written, and `$$` is a `$`.
+ * Replaces each `$(NAME)` with the variable's value. A reference to an unknown variable is left as
+ * is, and `$$` becomes `$`.
  * Upstream: kubernetes third_party/forked/golang/expansion.
  */
 export function expandVariables(text: string, variables: ReadonlyMap<string, string>): string {
-  return text.replace(/\$(?:\$|\(([^)]*)\))/g, (written, name?: string) =>
-    name === undefined ? '$' : (variables.get(name) ?? written),
+  return text.replace(/\$(?:\$|\(([^)]*)\))/g, (match, name?: string) =>
+    name === undefined ? '$' : (variables.get(name) ?? match),
   );
 }

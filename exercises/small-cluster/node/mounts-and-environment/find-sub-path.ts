@@ -4,14 +4,15 @@ import { hasBacksteps } from './paths.ts';
 import { MissingSource } from './sources.ts';
 
 /**
- * The part of a volume that a container wants to see, '' for all of it. The apiserver has looked at what is written there, but not at
- * the values of variables. Throws MissingSource. Upstream: kubernetes pkg/kubelet/kubelet_pods.go, makeMounts.
+ * Returns the path within the volume to mount, or '' for all of it. It's validated here because the
+ * apiserver can't check variable values. Throws MissingSource.
+ * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, makeMounts.
  */
-export function findSubPath(
+export function resolveSubPath(
   { subPath, subPathExpr }: VolumeMount,
   variables: ReadonlyMap<string, string>,
 ): string {
-  const path = subPathExpr ? expandAll(subPathExpr, variables) : (subPath ?? '');
+  const path = subPathExpr ? expandStrictly(subPathExpr, variables) : (subPath ?? '');
   if (path.startsWith('/'))
     throw new MissingSource(`error SubPath \`${path}\` must not be an absolute path`);
   if (hasBacksteps(path))
@@ -22,8 +23,8 @@ export function findSubPath(
     .join('/');
 }
 
-/** Here, unlike in a command, every variable must have a value. */
-function expandAll(text: string, variables: ReadonlyMap<string, string>): string {
+/** Unlike in a command, every variable must have a value here. */
+function expandStrictly(text: string, variables: ReadonlyMap<string, string>): string {
   const names = [...text.matchAll(/\$(?:\$|\(([^)]*)\))/g)].flatMap(([, name]) => name ?? []);
   const missing = new Set(names.filter((name) => !variables.get(name)));
   if (missing.size === 0) return expandVariables(text, variables);

@@ -9,8 +9,9 @@ import {
 import { MissingSource } from './sources.ts';
 
 /**
- * A field of the Pod itself, as text: `metadata.name`, `status.podIP`, `metadata.labels['app']`. Labels and annotations as a
- * whole are lines of `key="value"`. Upstream: kubernetes pkg/fieldpath/fieldpath.go and pkg/kubelet/kubelet_pods.go,
+ * Returns a Pod field as a string, for paths such as `metadata.name`, `status.podIP` or
+ * `metadata.labels['app']`. A whole label or annotation map becomes lines of `key="value"`.
+ * Upstream: kubernetes pkg/fieldpath/fieldpath.go and pkg/kubelet/kubelet_pods.go,
  * podFieldSelectorRuntimeValue.
  */
 export function readField(pod: Pod, { fieldPath }: ObjectFieldSelector): string {
@@ -21,8 +22,8 @@ export function readField(pod: Pod, { fieldPath }: ObjectFieldSelector): string 
     'metadata.name': metadata.name,
     'metadata.namespace': metadata.namespace,
     'metadata.uid': metadata.uid,
-    'metadata.labels': linesOf(metadata.labels),
-    'metadata.annotations': linesOf(metadata.annotations),
+    'metadata.labels': formatMap(metadata.labels),
+    'metadata.annotations': formatMap(metadata.annotations),
     'spec.nodeName': spec?.nodeName,
     'spec.serviceAccountName': spec?.serviceAccountName ?? 'default',
     'status.hostIP': status?.hostIP,
@@ -34,13 +35,14 @@ export function readField(pod: Pod, { fieldPath }: ObjectFieldSelector): string 
   return fields[fieldPath] ?? '';
 }
 
-function linesOf(map: Readonly<Record<string, string>> = {}): string {
+function formatMap(map: Readonly<Record<string, string>> = {}): string {
   const entries = Object.entries(map).sort(([a], [b]) => compareBytes(a, b));
   return entries.map(([key, value]) => `${key}=${JSON.stringify(value)}`).join('\n');
 }
 
 /**
- * What a container asked for or may use at most, counted in `divisor` and rounded up. Without a limit it is what the node has.
+ * Returns a container's request or limit in units of `divisor`, rounded up. A missing limit
+ * defaults to the node's allocatable amount.
  * Upstream: kubernetes pkg/api/v1/resource/helpers.go, ExtractContainerResourceValue.
  */
 export function readResource(
@@ -48,11 +50,11 @@ export function readResource(
   { resource, divisor = '1' }: ResourceFieldSelector,
   allocatable: Readonly<Record<string, string>>,
 ): string {
-  const [which, ...rest] = resource.split('.');
+  const [section, ...rest] = resource.split('.');
   const name = rest.join('.');
   const limit = resources?.limits?.[name];
   const amount =
-    which === 'limits' ? (limit ?? allocatable[name]) : (resources?.requests?.[name] ?? limit);
+    section === 'limits' ? (limit ?? allocatable[name]) : (resources?.requests?.[name] ?? limit);
   const unit = parseQuantity(divisor === '0' ? '1' : divisor).nano;
   return String((parseQuantity(amount ?? '0').nano + unit - 1n) / unit);
 }

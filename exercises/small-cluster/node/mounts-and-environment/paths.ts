@@ -1,30 +1,39 @@
 import type { FieldError } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 
-/** Says whether a path has `..` between its slashes, so that it can lead out of its folder. */
+/** Reports whether a path has a `..` segment, which could escape its directory. */
 export function hasBacksteps(path: string): boolean {
   return path.split('/').includes('..');
 }
 
-/** What is wrong with a path of a machine. Upstream: upstream validatePathNoBacksteps. */
-export function checkBacksteps(field: string, path: string): FieldError[] {
+/**
+ * Validates a host path.
+ * Upstream: validatePathNoBacksteps.
+ */
+export function validatePathNoBacksteps(field: string, path: string): FieldError[] {
   return hasBacksteps(path) ? [invalidValue(field, path, "must not contain '..'")] : [];
 }
 
-/** What is wrong with a path inside a volume. Upstream: upstream validateLocalDescendingPath. */
-export function checkInnerPath(field: string, path: string): FieldError[] {
+/**
+ * Validates a path inside a volume.
+ * Upstream: validateLocalDescendingPath.
+ */
+export function validateLocalDescendingPath(field: string, path: string): FieldError[] {
   const isAbsolute = path.startsWith('/');
   return [
     ...(isAbsolute ? [invalidValue(field, path, 'must be a relative path')] : []),
-    ...checkBacksteps(field, path),
+    ...validatePathNoBacksteps(field, path),
   ];
 }
 
-/** The same for a file that the kubelet writes there. Upstream: upstream ValidateLocalNonReservedPath. */
-export function checkWrittenPath(field: string, path: string): FieldError[] {
+/**
+ * Validates the path of a file that the kubelet writes into a volume.
+ * Upstream: ValidateLocalNonReservedPath.
+ */
+export function validateLocalNonReservedPath(field: string, path: string): FieldError[] {
   const isReserved = path.startsWith('..') && !path.startsWith('../');
   return [
-    ...checkInnerPath(field, path),
+    ...validateLocalDescendingPath(field, path),
     ...(isReserved ? [invalidValue(field, path, "must not start with '..'")] : []),
   ];
 }

@@ -1,20 +1,21 @@
 import type { Service } from 'course/kit';
 
 /**
- * The variables by which containers find Services without DNS: `WEB_SERVICE_HOST`, `WEB_SERVICE_PORT`. They are those of the
- * Pod's namespace, and that of the apiserver. Upstream: kubernetes pkg/kubelet/envvars/envvars.go, FromServices.
+ * Returns the variables that let containers find Services without DNS, such as `WEB_SERVICE_HOST`
+ * and `WEB_SERVICE_PORT`. They cover the apiserver and the Services in the Pod's namespace.
+ * Upstream: kubernetes pkg/kubelet/envvars/envvars.go, FromServices.
  */
 export function serviceVariables(
   services: readonly Service[],
   namespace: string,
   withLinks: boolean,
 ): Map<string, string> {
-  const seen = services.filter(({ metadata, spec }) => {
+  const visible = services.filter(({ metadata, spec }) => {
     if (!spec?.clusterIP || spec.clusterIP === 'None' || !spec.ports?.length) return false;
     const isApiServer = metadata?.namespace === 'default' && metadata.name === 'kubernetes';
     return isApiServer || (withLinks && metadata?.namespace === namespace);
   });
-  return new Map(seen.flatMap(variablesOf));
+  return new Map(visible.flatMap(variablesOf));
 }
 
 function variablesOf({ metadata, spec }: Service): [string, string][] {

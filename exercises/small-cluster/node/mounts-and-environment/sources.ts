@@ -11,53 +11,59 @@ import {
   utf8,
 } from 'course/kit';
 
-/** With what a Pod speaks to the apiserver. */
+/** A Pod's credentials for the apiserver. */
 export interface ApiAccess {
   readonly token: string;
-  /** The certificate by which it knows the apiserver, as PEM text. */
+  /** The CA certificate that verifies the apiserver, in PEM format. */
   readonly ca: string;
-  /** False: only Pods that ask for it have it in the usual place. */
+  /** If false, the credentials are mounted only in Pods that opt in. */
   readonly automount?: boolean;
 }
 
-/** Where what containers are given comes from. */
-export interface Sources {
+/** Looks up the objects that containers' variables and volumes refer to. */
+export interface ContainerSources {
   configMap(namespace: string, name: string): ConfigMap | undefined;
   secret(namespace: string, name: string): Secret | undefined;
   claim(namespace: string, name: string): PersistentVolumeClaim | undefined;
-  /** Absent: what is in persistent volumes goes with its Pod. */
+  /** If absent, a persistent volume's contents are deleted with its Pod. */
   volume?(name: string): PersistentVolume | undefined;
   services(): readonly Service[];
-  /** What the node has for Pods: the limit of a container without one. */
+  /** Returns the node's allocatable resources, which are the default limits for a container. */
   allocatable(): Readonly<Record<string, string>>;
-  /** Undefined or absent: Pods get no token. `wish` says for whom the token is, and how long it holds. */
-  apiAccess?(pod: Pod, wish?: ServiceAccountTokenProjection): ApiAccess | undefined;
+  /**
+   * If this is absent or returns undefined, the Pod gets no token. `projection` sets the token's
+   * audience and lifetime.
+   */
+  apiAccess?(pod: Pod, projection?: ServiceAccountTokenProjection): ApiAccess | undefined;
 }
 
-/** A container cannot be given what it asks for, because something does not exist (yet). */
+/** Thrown when a container can't be set up, because something that it needs doesn't exist yet. */
 export class MissingSource extends Error {
   override readonly name = 'MissingSource';
 }
 
-/** Where a ConfigMap or Secret stands, and whether a Pod can do without it. */
-export interface Reference {
+/** Refers to a ConfigMap or Secret, which may be optional. */
+export interface SourceReference {
   readonly kind: 'ConfigMap' | 'Secret';
   readonly namespace: string;
   readonly name: string;
   readonly optional: boolean | undefined;
 }
 
-/** What stands behind a key. */
+/** The value of a ConfigMap or Secret key. */
 export interface Content {
   readonly text: string;
-  /** The text stands for bytes that are no text. */
+  /** Set if `text` is encoded binary data. */
   readonly encoding?: 'base64';
 }
 
-/** What a ConfigMap or Secret holds; undefined when it does not exist and the Pod can do without. */
+/**
+ * Returns the data of a ConfigMap or Secret. If it doesn't exist, returns undefined for an optional
+ * one and throws MissingSource otherwise.
+ */
 export function readContents(
-  sources: Sources,
-  { kind, namespace, name, optional }: Reference,
+  sources: ContainerSources,
+  { kind, namespace, name, optional }: SourceReference,
 ): Readonly<Record<string, Content>> | undefined {
   const contents =
     kind === 'ConfigMap'
@@ -67,10 +73,10 @@ export function readContents(
   throw new MissingSource(`${kind.toLowerCase()} "${name}" not found`);
 }
 
-/** The same as texts, as variables need it. */
-export function readTexts(
-  sources: Sources,
-  reference: Reference,
+/** Like `readContents`, but decodes every value to a string for use in variables. */
+export function readStrings(
+  sources: ContainerSources,
+  reference: SourceReference,
 ): Readonly<Record<string, string>> | undefined {
   const contents = readContents(sources, reference);
   return (
@@ -79,12 +85,17 @@ export function readTexts(
   );
 }
 
-function contentsOfConfigMap(found: ConfigMap | undefined) {
-  return found && { ...mapValues(found.binaryData, decode), ...mapValues(found.data, asText) };
+function contentsOfConfigMap(configMap: ConfigMap | undefined) {
+  return (
+    configMap && {
+      ...mapValues(configMap.binaryData, decode),
+      ...mapValues(configMap.data, asText),
+    }
+  );
 }
 
-function contentsOfSecret(found: Secret | undefined) {
-  return found && { ...mapValues(found.data, decode), ...mapValues(found.stringData, asText) };
+function contentsOfSecret(secret: Secret | undefined) {
+  return secret && { ...mapValues(secret.data, decode), ...mapValues(secret.stringData, asText) };
 }
 
 function asText(text: string): Content {

@@ -7,91 +7,105 @@ import type {
   VolumeProjection,
 } from 'course/kit';
 import type { MountedFile } from '../machine.ts';
-import { findOnlyUser } from './choose-user.ts';
+import { findCommonUser } from './choose-user.ts';
 import { readField, readResource } from './own-fields.ts';
 import { hasBacksteps } from './paths.ts';
 import {
+  type ContainerSources,
   type Content,
   MissingSource,
-  type Reference,
   readContents,
-  type Sources,
+  type SourceReference,
 } from './sources.ts';
-import { findFolder } from './volume-folder.ts';
+import { findVolumeDir } from './volume-folder.ts';
 
-/** Files by their path in the volume. */
-export type VolumeFiles = Readonly<Record<string, GivenFile>>;
+/** Files keyed by their path in the volume. */
+export type VolumeFiles = Readonly<Record<string, VolumeFile>>;
 
-/** What a file says, and what may be done with it. */
-export type GivenFile = Omit<MountedFile, 'path'>;
+/** A file's contents and permissions. */
+export type VolumeFile = Omit<MountedFile, 'path'>;
 
-/** What a volume is: given files, or a folder that the containers fill, as `findFolder` tells it. */
-export type FilledVolume = { readonly files: VolumeFiles } | { readonly folder: string };
+/**
+ * A resolved volume: either fixed files, or a directory that containers write to (see
+ * `findVolumeDir`).
+ */
+export type ResolvedVolume = { readonly files: VolumeFiles } | { readonly folder: string };
 
-/** Throws MissingSource. */
-export function fillVolume(pod: Pod, volume: Volume, sources: Sources): FilledVolume {
-  const folder = findFolder(pod, volume, sources);
+/** Resolves a volume to its files or its directory. Throws MissingSource. */
+export function resolveVolume(pod: Pod, volume: Volume, sources: ContainerSources): ResolvedVolume {
+  const folder = findVolumeDir(pod, volume, sources);
   return folder === undefined ? { files: listFiles(pod, volume, sources) } : { folder };
 }
 
 function listFiles(
   pod: Pod,
   { configMap, secret, downwardAPI, projected }: Volume,
-  sources: Sources,
+  sources: ContainerSources,
 ): VolumeFiles {
-  if (projected) return project(pod, projected, sources);
+  if (projected) return projectFiles(pod, projected, sources);
   if (secret) {
     const { secretName: name, items, optional, defaultMode } = secret;
-    const own = { sources: [{ secret: { name, items, optional } }], defaultMode };
-    return project(pod, own, sources);
+    const projection = { sources: [{ secret: { name, items, optional } }], defaultMode };
+    return projectFiles(pod, projection, sources);
   }
   if (configMap || downwardAPI) {
     const { defaultMode } = configMap ?? downwardAPI ?? {};
-    return project(pod, { sources: [{ configMap, downwardAPI }], defaultMode }, sources);
+    return projectFiles(pod, { sources: [{ configMap, downwardAPI }], defaultMode }, sources);
   }
   throw new MissingSource(
     'this cluster does not support this volume type: use configMap, secret, emptyDir, downwardAPI, projected, hostPath or persistentVolumeClaim',
   );
 }
 
-function project(
+function projectFiles(
   pod: Pod,
-  { sources: parts = [], defaultMode }: ProjectedVolumeSource,
-  sources: Sources,
+  { sources: projections = [], defaultMode }: ProjectedVolumeSource,
+  sources: ContainerSources,
 ): VolumeFiles {
-  // Upstream: kubernetes pkg/volume/volume_linux.go, changeFilePermission: the group of the Pod can read all.
-  const forGroup = pod.spec?.securityContext?.fsGroup === undefined ? 0 : 0o440;
-  const files = parts.flatMap((each) => {
-    const modes = modesOf(each, pod);
-    return Object.entries(filesOf(pod, each, sources)).map(([path, content]) => {
+  // Every file is readable by the Pod's `fsGroup`.
+  // Upstream: kubernetes pkg/volume/volume_linux.go, changeFilePermission.
+  const groupBits = pod.spec?.securityContext?.fsGroup === undefined ? 0 : 0o440;
+  const files = projections.flatMap((source) => {
+    const modes = getFileModes(source, pod);
+    return Object.entries(readProjection(pod, source, sources)).map(([path, content]) => {
       const mode = modes[path] ?? defaultMode;
-      return [path, { ...content, ...(mode !== undefined && { mode: mode | forGroup }) }] as const;
+      return [path, { ...content, ...(mode !== undefined && { mode: mode | groupBits }) }] as const;
     });
   });
-  for (const [path] of files) requireInnerPath(path);
+  for (const [path] of files) assertInsideVolume(path);
   return Object.fromEntries(files);
 }
 
-/** What single files want, by their path. A token is only for the Pod's own user and group, if it has one. */
-function modesOf(
+/**
+ * Returns the modes of individual files, by path. A token is restricted to the Pod's user or group,
+ * if it has one.
+ */
+function getFileModes(
   { configMap, secret, downwardAPI, serviceAccountToken }: VolumeProjection,
   pod: Pod,
 ): Readonly<Record<string, number | undefined>> {
   if (serviceAccountToken) {
-    const isOwn = findOnlyUser(pod) ?? pod.spec?.securityContext?.fsGroup;
-    return isOwn === undefined ? {} : { [serviceAccountToken.path]: 0o600 };
+    const owner = findCommonUser(pod) ?? pod.spec?.securityContext?.fsGroup;
+    return owner === undefined ? {} : { [serviceAccountToken.path]: 0o600 };
   }
   const items = configMap?.items ?? secret?.items ?? downwardAPI?.items ?? [];
   return Object.fromEntries(items.map(({ path, mode }) => [path, mode]));
 }
 
-/** The apiserver refuses such a path, but it may not have looked. Upstream: kubernetes pkg/volume/util/atomic_writer.go, validatePath. */
-function requireInnerPath(path: string): void {
+/**
+ * The apiserver rejects such paths, but it may not have validated this Pod.
+ * Upstream: kubernetes pkg/volume/util/atomic_writer.go, validatePath.
+ */
+function assertInsideVolume(path: string): void {
   if (path.startsWith('/')) throw new MissingSource(`invalid path: must be relative path: ${path}`);
   if (hasBacksteps(path)) throw new MissingSource(`invalid path: must not contain '..': ${path}`);
 }
 
-function filesOf(pod: Pod, projection: VolumeProjection, sources: Sources): Contents {
+function readProjection(
+  pod: Pod,
+  projection: VolumeProjection,
+  sources: ContainerSources,
+): Contents {
   const { configMap, secret, downwardAPI, serviceAccountToken } = projection;
   const namespace = pod.metadata?.namespace ?? 'default';
   if (configMap || secret) {
@@ -106,17 +120,17 @@ function filesOf(pod: Pod, projection: VolumeProjection, sources: Sources): Cont
   }
   const files = (downwardAPI?.items ?? []).map((item) => [
     item.path,
-    { text: tellOwn(pod, item, sources) },
+    { text: readDownwardApiItem(pod, item, sources) },
   ]);
   return Object.fromEntries(files);
 }
 
 type Contents = Readonly<Record<string, Content>>;
 
-/** All keys as files, or those that are named, under the names that they get. */
+/** Returns one file per key, or only the keys in `items` at the paths given there. */
 function pickKeys(
-  sources: Sources,
-  reference: Reference,
+  sources: ContainerSources,
+  reference: SourceReference,
   items: readonly KeyToPath[] | undefined,
 ): Contents {
   const contents = readContents(sources, reference) ?? {};
@@ -124,23 +138,23 @@ function pickKeys(
   const files = items.flatMap(({ key, path }) => {
     if (contents[key]) return [[path, contents[key]]];
     if (reference.optional) return [];
-    const what =
+    const prefix =
       reference.kind === 'ConfigMap'
         ? 'configmap references non-existent config'
         : 'references non-existent secret';
-    throw new MissingSource(`${what} key: ${key}`);
+    throw new MissingSource(`${prefix} key: ${key}`);
   });
   return Object.fromEntries(files);
 }
 
-function tellOwn(
+function readDownwardApiItem(
   pod: Pod,
   { fieldRef, resourceFieldRef }: DownwardAPIVolumeFile,
-  sources: Sources,
+  sources: ContainerSources,
 ): string {
   if (fieldRef) return readField(pod, fieldRef);
-  const all = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])];
-  const container = all.find(({ name }) => name === resourceFieldRef?.containerName);
+  const containers = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])];
+  const container = containers.find(({ name }) => name === resourceFieldRef?.containerName);
   if (!resourceFieldRef || !container) return '';
   return readResource(container, resourceFieldRef, sources.allocatable());
 }

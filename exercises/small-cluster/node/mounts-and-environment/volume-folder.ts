@@ -1,22 +1,30 @@
 import type { PersistentVolume, Pod, Volume } from 'course/kit';
-import { MissingSource, type Sources } from './sources.ts';
+import { type ContainerSources, MissingSource } from './sources.ts';
 
 /**
- * The folder that containers fill: the volume's name for one that goes with the Pod, or `/` and a path on the machine's disk.
- * Undefined for a volume whose files are given. Throws MissingSource.
+ * Returns a writable volume's directory: the volume's name if it lives only as long as the Pod, or
+ * else a path on the machine's disk that starts with `/`. Returns undefined for a volume of fixed
+ * files. Throws MissingSource.
  */
-export function findFolder(pod: Pod, volume: Volume, sources: Sources): string | undefined {
+export function findVolumeDir(
+  pod: Pod,
+  volume: Volume,
+  sources: ContainerSources,
+): string | undefined {
   const { name, emptyDir, hostPath, persistentVolumeClaim } = volume;
   if (emptyDir) return name;
-  if (hostPath) return onHost(hostPath.path);
+  if (hostPath) return toHostPath(hostPath.path);
   if (!persistentVolumeClaim) return undefined;
-  const bound = findVolumeName(pod, persistentVolumeClaim.claimName, sources);
-  const found = sources.volume?.(bound);
-  return found ? placeOnDisk(found) : name;
+  const volumeName = findVolumeName(pod, persistentVolumeClaim.claimName, sources);
+  const persistentVolume = sources.volume?.(volumeName);
+  return persistentVolume ? getDiskPath(persistentVolume) : name;
 }
 
-/** A Pod whose claim has no volume gets no node. But with WaitForFirstConsumer, the claim waits for the node, so the kubelet waits, too. */
-function findVolumeName({ metadata }: Pod, claimName: string, sources: Sources): string {
+/**
+ * A Pod with an unbound claim normally isn't scheduled. With WaitForFirstConsumer, though, binding
+ * happens after scheduling, so the kubelet has to wait for it.
+ */
+function findVolumeName({ metadata }: Pod, claimName: string, sources: ContainerSources): string {
   const claim = sources.claim(metadata?.namespace ?? 'default', claimName);
   if (!claim) throw new MissingSource(`persistentvolumeclaim "${claimName}" not found`);
   if (claim.status?.phase !== 'Bound')
@@ -24,13 +32,13 @@ function findVolumeName({ metadata }: Pod, claimName: string, sources: Sources):
   return claim.spec?.volumeName ?? '';
 }
 
-function placeOnDisk({ metadata, spec }: PersistentVolume): string {
+function getDiskPath({ metadata, spec }: PersistentVolume): string {
   const path = spec?.hostPath?.path ?? spec?.local?.path;
-  return path === undefined ? `/volumes/${metadata?.name}` : onHost(path);
+  return path === undefined ? `/volumes/${metadata?.name}` : toHostPath(path);
 }
 
-function onHost(path: string): string {
-  const names = path.split('/').filter((each) => each !== '' && each !== '.');
-  if (names.includes('..')) throw new MissingSource(`hostPath must not contain '..': ${path}`);
-  return ['/host', ...names].join('/');
+function toHostPath(path: string): string {
+  const segments = path.split('/').filter((each) => each !== '' && each !== '.');
+  if (segments.includes('..')) throw new MissingSource(`hostPath must not contain '..': ${path}`);
+  return ['/host', ...segments].join('/');
 }

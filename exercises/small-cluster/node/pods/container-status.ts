@@ -9,55 +9,62 @@ import {
   type RuntimeContainer,
 } from 'course/kit';
 import type { DetailedPodStatus } from '../container-runtime.ts';
-import type { Obstacle } from './obstacle.ts';
+import type { WaitReason } from './obstacle.ts';
 
 /**
- * A container as the API tells it, from what the runtime knows. `started` and `ready` are false: the probes have not been asked.
- * `obstacle`: why its next start has to wait.
+ * Builds a container's API status from the runtime's state. `started` and `ready` are false,
+ * because probe results are applied later. `waitReason` is why its next start is delayed.
  */
 export function containerStatus(
   pod: Pod,
   { name, image = '' }: Container,
   { containers }: DetailedPodStatus,
-  obstacle: Obstacle | undefined,
+  waitReason: WaitReason | undefined,
 ): ContainerStatus {
-  // One that is on its way has no state of its own yet.
-  const [run, before] = containers.filter((each) => each.name === name && each.state !== 'Created');
+  // A run that is still being created has no state of its own yet.
+  const [run, previousRun] = containers.filter(
+    (each) => each.name === name && each.state !== 'Created',
+  );
   const common = { name, image, imageID: image, ready: false, started: false };
   if (!run) {
-    const known = findKnown(pod, name);
-    if (known?.state?.terminated) return known;
+    const reported = findReportedStatus(pod, name);
+    if (reported?.state?.terminated) return reported;
     const reason = pod.spec?.initContainers?.length ? 'PodInitializing' : 'ContainerCreating';
-    return { ...common, restartCount: 0, state: waiting(obstacle ?? { reason }) };
+    return { ...common, restartCount: 0, state: waitingState(waitReason ?? { reason }) };
   }
-  const ended = terminated(run);
-  const last = ended && obstacle ? ended : before && terminated(before);
-  const stopped = ended && (obstacle ? waiting(obstacle) : { terminated: ended });
+  const termination = toTerminated(run);
+  const lastTermination =
+    termination && waitReason ? termination : previousRun && toTerminated(previousRun);
+  const stoppedState =
+    termination && (waitReason ? waitingState(waitReason) : { terminated: termination });
   return {
     ...common,
     containerID: run.id,
     imageID: run.imageID ?? image,
     restartCount: run.restartCount,
-    state: stopped ?? running(run),
-    ...(last && { lastState: { terminated: last } }),
+    state: stoppedState ?? runningState(run),
+    ...(lastTermination && { lastState: { terminated: lastTermination } }),
   };
 }
 
-/** What was told of it last. Of a container that has ended, the runtime can have forgotten. */
-function findKnown({ status }: Pod, name: string): ContainerStatus | undefined {
-  const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
-  return all.find((each) => each.name === name);
+/**
+ * Returns the container's last reported status, since the runtime may have forgotten a container
+ * that exited.
+ */
+function findReportedStatus({ status }: Pod, name: string): ContainerStatus | undefined {
+  const statuses = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
+  return statuses.find((each) => each.name === name);
 }
 
-function waiting({ reason, message }: Pick<ContainerStateWaiting, 'reason' | 'message'>) {
+function waitingState({ reason, message }: Pick<ContainerStateWaiting, 'reason' | 'message'>) {
   return { waiting: { reason, ...(message !== undefined && { message }) } };
 }
 
-function running({ startedAt = 0 }: RuntimeContainer): ContainerState {
+function runningState({ startedAt = 0 }: RuntimeContainer): ContainerState {
   return { running: { startedAt: formatTime(startedAt) } };
 }
 
-function terminated(
+function toTerminated(
   run: DetailedPodStatus['containers'][number],
 ): ContainerStateTerminated | undefined {
   if (run.state !== 'Exited') return undefined;

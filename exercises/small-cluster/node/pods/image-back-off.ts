@@ -1,40 +1,43 @@
 import type { Container } from 'course/kit';
-import type { Obstacle } from './obstacle.ts';
+import type { WaitReason } from './obstacle.ts';
 
-const [firstWaitMs, longestWaitMs] = [10_000, 300_000];
-/** So long the first error is to be seen, before the status says that the kubelet waits. */
-const errorMs = 2000;
+const [initialDelayMs, maxDelayMs] = [10_000, 300_000];
+/** How long the status shows ErrImagePull before it changes to ImagePullBackOff. */
+const showErrorMs = 2000;
 
-interface Refusal {
+interface PullFailure {
   readonly image: string;
   readonly message: string;
-  /** How long it waits after this refusal. */
+  /** The backoff after this failure. */
   readonly waitMs: number;
   readonly at: number;
 }
 
 /**
- * Makes containers without an image wait longer and longer before it is looked for again.
+ * Applies exponential backoff to containers whose image can't be pulled.
  * Upstream: kubernetes pkg/kubelet/images/image_manager.go, EnsureImageExists.
  */
 export class ImageBackOff {
-  readonly #refusals = new Map<string, Refusal>();
+  readonly #failures = new Map<string, PullFailure>();
 
-  /** There is no such image: what the container's status says first. */
-  refuse({ name, image = '' }: Container, message: string, now: number): Obstacle {
-    const before = this.#refusals.get(name);
+  /** Records a failed pull and returns the container's initial wait reason. */
+  recordFailure({ name, image = '' }: Container, message: string, now: number): WaitReason {
+    const previous = this.#failures.get(name);
     const waitMs =
-      before?.image === image ? Math.min(2 * before.waitMs, longestWaitMs) : firstWaitMs;
-    this.#refusals.set(name, { image, message, waitMs, at: now });
-    return { reason: 'ErrImagePull', message, until: now + errorMs };
+      previous?.image === image ? Math.min(2 * previous.waitMs, maxDelayMs) : initialDelayMs;
+    this.#failures.set(name, { image, message, waitMs, at: now });
+    return { reason: 'ErrImagePull', message, until: now + showErrorMs };
   }
 
-  /** Why the container has to wait; undefined when its image can be looked for. Another image need not wait. */
-  check({ name, image = '' }: Container, now: number): Obstacle | undefined {
-    const last = this.#refusals.get(name);
+  /**
+   * Returns why the container must wait, or undefined if the pull can be retried. A different image
+   * can be pulled right away.
+   */
+  check({ name, image = '' }: Container, now: number): WaitReason | undefined {
+    const last = this.#failures.get(name);
     if (last?.image !== image || now >= last.at + last.waitMs) return undefined;
-    if (now < last.at + errorMs)
-      return { reason: 'ErrImagePull', message: last.message, until: last.at + errorMs };
+    if (now < last.at + showErrorMs)
+      return { reason: 'ErrImagePull', message: last.message, until: last.at + showErrorMs };
     const message = `Back-off pulling image "${image}": ErrImagePull: ${last.message}`;
     return { reason: 'ImagePullBackOff', message, until: last.at + last.waitMs };
   }

@@ -1,17 +1,20 @@
 import type { Container } from 'course/kit';
 
-/** Why a container cannot have its image, as its status names it. */
-export type ImageRefusal = 'ErrImageNeverPull' | 'ErrImagePull' | 'InvalidImageName';
+/** The reason in a container's status when its image is unavailable. */
+export type ImageErrorReason = 'ErrImageNeverPull' | 'ErrImagePull' | 'InvalidImageName';
 
-/** Is asked before each start of a container. */
+/** Checks a container's image before each start. */
 export interface ImageGate {
-  /** Undefined if the node has the image, or may pull it. */
-  refusal(container: Container): ImageRefusal | undefined;
+  /** Returns undefined if the node has the image or is allowed to pull it. */
+  findError(container: Container): ImageErrorReason | undefined;
 }
 
-/** The reason of the Event, and the message. Upstream: kubernetes v1.32: pkg/kubelet/images/image_manager.go. */
-export function explainRefusal(
-  refusal: ImageRefusal,
+/**
+ * Returns the Event reason and message for an image error.
+ * Upstream: kubernetes v1.32, pkg/kubelet/images/image_manager.go.
+ */
+export function describeImageError(
+  imageError: ImageErrorReason,
   image: string,
 ): { readonly reason: string; readonly message: string } {
   return {
@@ -27,5 +30,5 @@ export function explainRefusal(
       reason: 'InspectFailed',
       message: `Failed to apply default image tag "${image}": couldn't parse image name "${image}": invalid reference format`,
     },
-  }[refusal];
+  }[imageError];
 }

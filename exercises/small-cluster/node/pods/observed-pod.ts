@@ -10,42 +10,44 @@ import type { DetailedPodStatus } from '../container-runtime.ts';
 import type { ProbesPart } from '../kubelet-parts.ts';
 import { type NodeOptions, withAddresses } from '../node-options.ts';
 import { containerStatus } from './container-status.ts';
-import type { Obstacle } from './obstacle.ts';
+import type { WaitReason } from './obstacle.ts';
 
-/** What is known of a Pod's containers at one moment. */
+/** A snapshot of what the kubelet knows about a Pod's containers. */
 export interface Observation {
   readonly now: number;
   readonly runtime: DetailedPodStatus;
-  /** Why containers wait, by name. */
-  readonly obstacles: ReadonlyMap<string, Obstacle>;
+  /** Why each container is waiting, by name. */
+  readonly obstacles: ReadonlyMap<string, WaitReason>;
   readonly results: ProbeResults;
   readonly provisions: NodeOptions;
 }
 
-/** The Pod with its containers as they are now. Phase and conditions are still those of before. */
+/**
+ * Returns the Pod with up-to-date container statuses. Its phase and conditions aren't updated yet.
+ */
 export function observedPod(
   pod: Stored<Pod>,
-  { now, runtime, obstacles, results, provisions }: Observation,
+  { now, runtime, obstacles: waitReasons, results, provisions: nodeOptions }: Observation,
   { withProbeResults }: ProbesPart,
 ): Stored<Pod> {
-  const plain = (container: Container) =>
-    containerStatus(pod, container, runtime, obstacles.get(container.name));
-  const probed = (container: Container): ContainerStatus =>
-    withProbeResults(container, plain(container), results);
-  const init = (container: Container): ContainerStatus => {
-    if (container.restartPolicy === 'Always') return probed(container);
-    const status = plain(container);
+  const baseStatus = (container: Container) =>
+    containerStatus(pod, container, runtime, waitReasons.get(container.name));
+  const probedStatus = (container: Container): ContainerStatus =>
+    withProbeResults(container, baseStatus(container), results);
+  const initStatus = (container: Container): ContainerStatus => {
+    if (container.restartPolicy === 'Always') return probedStatus(container);
+    const status = baseStatus(container);
     return { ...status, ready: status.state?.terminated?.exitCode === 0 };
   };
   const { containers = [], initContainers } = pod.spec ?? {};
-  const placed = withAddresses(pod, runtime.sandboxes[0]?.ip, provisions);
+  const addressed = withAddresses(pod, runtime.sandboxes[0]?.ip, nodeOptions);
   return {
     ...pod,
     status: {
       startTime: formatTime(now),
-      ...placed.status,
-      ...(initContainers && { initContainerStatuses: initContainers.map(init) }),
-      containerStatuses: containers.map(probed),
+      ...addressed.status,
+      ...(initContainers && { initContainerStatuses: initContainers.map(initStatus) }),
+      containerStatuses: containers.map(probedStatus),
     },
   };
 }

@@ -1,13 +1,13 @@
-import type { ImageRefusal } from './image-gate.ts';
+import type { ImageErrorReason } from './image-gate.ts';
 
-/** Why a container waits, as its status tells it, and when the kubelet tries again. */
-export interface Obstacle {
+/** Why a container is waiting, as shown in its status, and when the kubelet will retry. */
+export interface WaitReason {
   readonly reason:
     | 'ContainerCreating'
     | 'CrashLoopBackOff'
     | 'CreateContainerConfigError'
     | 'ImagePullBackOff'
-    | ImageRefusal;
+    | ImageErrorReason;
   readonly message?: string;
   readonly until: number;
 }

@@ -4,16 +4,19 @@ import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { PodActionsPart } from '../kubelet-parts.ts';
 import type { ContainerStarter } from './container-starter.ts';
 
-/** Makes the runtime do what a Pod needs next, as SyncPod and SyncTerminatingPod of a real kubelet do. */
+/**
+ * Applies a Pod's next actions to the runtime, like SyncPod and SyncTerminatingPod in a real
+ * kubelet.
+ */
 export class PodSync {
   readonly #runtime: ContainerRuntime;
   readonly #part: PodActionsPart;
   readonly #starter: ContainerStarter;
-  /** What was decided, while those that have to stop first have not ended. */
-  #held: PodActions | undefined;
-  #ending = false;
-  /** Those of which it is known that they have ended, by id. */
-  #ended: ReadonlySet<string> | undefined;
+  /** Actions that are on hold until the containers being stopped have exited. */
+  #pendingActions: PodActions | undefined;
+  #isTerminating = false;
+  /** The IDs of the containers already known to have exited. */
+  #exitedIds: ReadonlySet<string> | undefined;
 
   constructor(runtime: ContainerRuntime, part: PodActionsPart, starter: ContainerStarter) {
     this.#runtime = runtime;
@@ -21,56 +24,65 @@ export class PodSync {
     this.#starter = starter;
   }
 
-  /** Whether anything of the Pod runs. */
-  runs(pod: Stored<Pod>): boolean {
+  /** Reports whether any of the Pod's containers is running. */
+  isRunning(pod: Stored<Pod>): boolean {
     return this.#running(pod).length > 0;
   }
 
-  /** Who has ended since it last looked. What it finds at its first look has ended before its time. */
-  exits({ metadata }: Stored<Pod>): KubeletEvent[] {
+  /**
+   * Returns events for the containers that exited since the last call. The first call ignores
+   * earlier exits.
+   */
+  takeExitEvents({ metadata }: Stored<Pod>): KubeletEvent[] {
     const { containers } = this.#runtime.podStatus(metadata.uid);
-    const ended = containers.filter(({ state }) => state === 'Exited');
-    const ids = new Set(ended.map(({ id }) => id));
-    const known = this.#ended ?? ids;
-    this.#ended = ids;
-    return ended
-      .filter(({ id }) => !known.has(id))
+    const exited = containers.filter(({ state }) => state === 'Exited');
+    const ids = new Set(exited.map(({ id }) => id));
+    const previousIds = this.#exitedIds ?? ids;
+    this.#exitedIds = ids;
+    return exited
+      .filter(({ id }) => !previousIds.has(id))
       .map(({ name, exitCode = 0 }) => kubeletEvents.exited(name, exitCode));
   }
 
-  /** Stop, make a sandbox, start. What takes time to stop holds up the rest: a real one waits there, too. */
+  /**
+   * Stops containers, creates a sandbox and starts containers, in that order. As in a real kubelet,
+   * a slow stop delays the rest.
+   */
   sync(pod: Stored<Pod>, results: ProbeResults, now: number): KubeletEvent[] {
     const { uid } = pod.metadata;
-    const isNew = this.#held === undefined;
-    if (isNew && this.#starter.awaits(pod)) return [];
+    const isNew = this.#pendingActions === undefined;
+    if (isNew && this.#starter.isStarting(pod)) return [];
     const actions =
-      this.#held ?? this.#part.computePodActions(pod, this.#runtime.podStatus(uid), results);
-    const told: KubeletEvent[] = [];
-    if (isNew && actions.start.length > 0 && this.#starter.lacksVolume(pod, now, told)) return told;
-    if (isNew) told.push(...this.#announce(pod, actions));
+      this.#pendingActions ??
+      this.#part.computePodActions(pod, this.#runtime.podStatus(uid), results);
+    const events: KubeletEvent[] = [];
+    if (isNew && actions.start.length > 0 && this.#starter.isBlockedByVolume(pod, now, events))
+      return events;
+    if (isNew) events.push(...this.#stopEvents(pod, actions));
     const isStopping = actions.killPod ? this.#stopAll(pod) : this.#stop(pod, actions.kill);
-    told.push(...this.exits(pod));
-    this.#held = isStopping ? actions : undefined;
-    if (isStopping) return told;
+    events.push(...this.takeExitEvents(pod));
+    this.#pendingActions = isStopping ? actions : undefined;
+    if (isStopping) return events;
     if (actions.killPod) this.#runtime.stopSandboxes(uid);
     if (actions.createSandbox) {
       const { attempt, ip } = this.#runtime.runSandbox(pod, actions.attempt);
-      told.push(kubeletEvents.sandboxCreated(attempt, ip));
+      events.push(kubeletEvents.sandboxCreated(attempt, ip));
     }
-    return [...told, ...actions.start.flatMap((name) => this.#starter.start(pod, name, now))];
+    return [...events, ...actions.start.flatMap((name) => this.#starter.start(pod, name, now))];
   }
 
-  /** Stops all that still runs, and then the sandbox. */
-  end(pod: Stored<Pod>, why: string): KubeletEvent[] {
+  /** Stops all running containers, and then the sandbox. */
+  terminate(pod: Stored<Pod>, reason2: string): KubeletEvent[] {
     const names = this.#running(pod).map(({ name }) => name);
-    const told = names.length > 0 && !this.#ending ? [kubeletEvents.podStopped(why, names)] : [];
-    this.#ending = true;
+    const events =
+      names.length > 0 && !this.#isTerminating ? [kubeletEvents.podStopped(reason2, names)] : [];
+    this.#isTerminating = true;
     if (!this.#stopAll(pod)) this.#runtime.stopSandboxes(pod.metadata.uid);
-    return [...told, ...this.exits(pod)];
+    return [...events, ...this.takeExitEvents(pod)];
   }
 
-  /** What it is about to stop, and why. */
-  #announce(pod: Stored<Pod>, { killPod, createSandbox, kill }: PodActions): KubeletEvent[] {
+  /** Returns events for what is about to be stopped, and why. */
+  #stopEvents(pod: Stored<Pod>, { killPod, createSandbox, kill }: PodActions): KubeletEvent[] {
     const running = this.#running(pod);
     if (!killPod)
       return running.flatMap(({ id, name }) =>
@@ -86,7 +98,10 @@ export class PodSync {
       : [];
   }
 
-  /** Tells all containers to end: sidecars after the others, and of these the last first. True while anything runs. */
+  /**
+   * Stops the regular containers, then the sidecars in reverse order. Returns true while any is
+   * still running.
+   */
   #stopAll(pod: Stored<Pod>): boolean {
     const { containers = [], initContainers = [] } = pod.spec ?? {};
     const groups = [containers, ...initContainers.toReversed().map((each) => [each])];
@@ -99,10 +114,10 @@ export class PodSync {
     });
   }
 
-  /** Tells some containers to end. True while one of them still runs. */
-  #stop(pod: Stored<Pod>, victims: readonly { readonly id: string }[]): boolean {
-    for (const { id } of victims) this.#runtime.stopContainer(id, graceOf(pod));
-    return this.#running(pod).some(({ id }) => victims.some((each) => each.id === id));
+  /** Asks these containers to stop. Returns true while any is still running. */
+  #stop(pod: Stored<Pod>, targets: readonly { readonly id: string }[]): boolean {
+    for (const { id } of targets) this.#runtime.stopContainer(id, getGracePeriodSeconds(pod));
+    return this.#running(pod).some(({ id }) => targets.some((each) => each.id === id));
   }
 
   #running({ metadata }: Stored<Pod>) {
@@ -112,6 +127,6 @@ export class PodSync {
   }
 }
 
-function graceOf({ metadata, spec }: Stored<Pod>): number {
+function getGracePeriodSeconds({ metadata, spec }: Stored<Pod>): number {
   return metadata.deletionGracePeriodSeconds ?? spec?.terminationGracePeriodSeconds ?? 30;
 }

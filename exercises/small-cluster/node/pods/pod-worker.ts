@@ -4,39 +4,44 @@ import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { KubeletParts, PodActionsPart } from '../kubelet-parts.ts';
 import type { NodeOptions } from '../node-options.ts';
 import { PodProbes } from '../probes/pod-probes.ts';
-import type { ProbeAnswer } from '../probes/probe-answer.ts';
+import type { ProbeResponse } from '../probes/probe-answer.ts';
 import { ContainerStarter } from './container-starter.ts';
-import { failLate, findDeadline, hasFailedLate } from './deadline.ts';
+import { findDeadline, hasExceededDeadline, withDeadlineExceeded } from './deadline.ts';
 import { observedPod } from './observed-pod.ts';
 import { PodSync } from './pod-sync.ts';
 import { terminateWaitingContainers } from './terminal-status.ts';
 
-/** Asks a container one question; throws when it could not be asked, or has not answered yet. */
-export type Ask = (type: ProbeType, container: Container) => ProbeAnswer;
+/**
+ * Runs one probe against a container. Throws if the probe couldn't be run or hasn't finished yet.
+ */
+export type RunProbe = (type: ProbeType, container: Container) => ProbeResponse;
 
-/** What one round has brought. */
-export interface Round {
-  /** What the Pod's status should be. */
+/** The result of one round of work on a Pod. */
+export interface RoundResult {
+  /** The status to write. */
   readonly status: PodStatus;
-  /** The Pod is over, and nothing of it runs any more. */
+  /** Whether the Pod is finished or being deleted, and has fully stopped. */
   readonly ended: boolean;
-  /** What happened since the last round, in the order in which it did. */
+  /** The events since the last round, in order. */
   readonly events: readonly KubeletEvent[];
-  /** When containers that keep ending are started again, by name, as the clock tells it. */
+  /** The clock time at which each container in crash loop backoff will restart, by name. */
   readonly startsAt: ReadonlyMap<string, number>;
 }
 
-/** Looks after one Pod. Each round it sees how things are, lets the probes ask, and has done what is to be done next. */
+/**
+ * Manages one Pod. Each round, it observes the containers, runs the probes that are due, and
+ * applies the next actions.
+ */
 export class PodWorker {
   readonly #runtime: ContainerRuntime;
   readonly #parts: KubeletParts;
   readonly #probes: PodProbes;
   readonly #starter: ContainerStarter;
   readonly #sync: PodSync;
-  readonly #provisions: NodeOptions;
+  readonly #nodeOptions: NodeOptions;
   #pod: { readonly object: Pod; readonly text: string } | undefined;
-  #seen = { pod: '', runtime: '' };
-  #last: Round | undefined;
+  #lastInputs = { pod: '', runtime: '' };
+  #last: RoundResult | undefined;
 
   constructor(
     pod: Pod,
@@ -45,7 +50,7 @@ export class PodWorker {
     backOff: InstanceType<PodActionsPart['CrashLoopBackOff']>,
     provisions: NodeOptions,
   ) {
-    this.#provisions = provisions;
+    this.#nodeOptions = provisions;
     this.#runtime = runtime;
     this.#parts = parts;
     this.#probes = new PodProbes(pod, parts.probes);
@@ -53,39 +58,59 @@ export class PodWorker {
     this.#sync = new PodSync(runtime, parts.actions, this.#starter);
   }
 
-  /** `pod` is the Pod as the apiserver has it. As long as nothing has changed and nothing is due, all stays as it was. */
-  work(pod: Stored<Pod>, now: number, ask: Ask): Round {
+  /**
+   * Runs one round. `pod` is the Pod as the apiserver has it. If nothing has changed and nothing is
+   * due, returns the previous result.
+   */
+  work(pod: Stored<Pod>, now: number, runProbe: RunProbe): RoundResult {
     if (this.#pod?.object !== pod) this.#pod = { object: pod, text: JSON.stringify(pod) };
     const runtime = JSON.stringify(this.#runtime.podStatus(pod.metadata.uid));
-    const isSame = this.#pod.text === this.#seen.pod && runtime === this.#seen.runtime;
+    const isUnchanged =
+      this.#pod.text === this.#lastInputs.pod && runtime === this.#lastInputs.runtime;
     const dueAt = Math.min(this.#probes.dueAt, this.#starter.dueAt, findDeadline(pod));
-    if (this.#last && isSame && now < dueAt) return { ...this.#last, events: [] };
-    this.#last = this.#look(pod, now, ask);
-    // A start that fails leaves the runtime as it was before, so the failure would look like no change.
-    this.#seen = { pod: this.#pod.text, runtime: this.#starter.awaits(pod) ? '' : runtime };
+    if (this.#last && isUnchanged && now < dueAt) return { ...this.#last, events: [] };
+    this.#last = this.#reconcile(pod, now, runProbe);
+    // A failed start leaves the runtime unchanged, so force another sync while a container is
+    // starting.
+    this.#lastInputs = {
+      pod: this.#pod.text,
+      runtime: this.#starter.isStarting(pod) ? '' : runtime,
+    };
     return this.#last;
   }
 
-  #look(pod: Stored<Pod>, now: number, ask: Ask): Round {
-    const news = [...this.#starter.arrivals(pod, now), ...this.#sync.exits(pod)];
-    const probes = this.#probe(this.#observed(pod, now), now, ask);
-    const isLate = findDeadline(pod) <= now || hasFailedLate(pod);
-    const over = whyOver(pod) ?? (isLate ? 'the Pod has exceeded its deadline' : undefined);
-    const deeds = over
-      ? this.#sync.end(pod, over)
+  #reconcile(pod: Stored<Pod>, now: number, runProbe: RunProbe): RoundResult {
+    const containerEvents = [
+      ...this.#starter.takeStartEvents(pod, now),
+      ...this.#sync.takeExitEvents(pod),
+    ];
+    const probeEvents = this.#probe(this.#observed(pod, now), now, runProbe);
+    const isPastDeadline = findDeadline(pod) <= now || hasExceededDeadline(pod);
+    const stopReason =
+      getStopReason(pod) ?? (isPastDeadline ? 'the Pod has exceeded its deadline' : undefined);
+    const syncEvents = stopReason
+      ? this.#sync.terminate(pod, stopReason)
       : this.#sync.sync(pod, this.#probes.results, now);
-    const ended = over !== undefined && !this.#sync.runs(pod);
-    const status = ended ? this.#finalStatus(pod, now) : this.#tell(pod, now);
+    const ended = stopReason !== undefined && !this.#sync.isRunning(pod);
+    const status = ended ? this.#finalStatus(pod, now) : this.#computeStatus(pod, now);
     const { startsAt } = this.#starter;
-    const told = isLate && ended ? failLate(status) : status;
-    return { status: told, ended, events: [...news, ...probes, ...deeds], startsAt };
+    const finalStatus = isPastDeadline && ended ? withDeadlineExceeded(status) : status;
+    return {
+      status: finalStatus,
+      ended,
+      events: [...containerEvents, ...probeEvents, ...syncEvents],
+      startsAt,
+    };
   }
 
-  /** While a container is on its way in place of one that was stopped, the Pod is not over, as it would seem. */
-  #tell(pod: Stored<Pod>, now: number): PodStatus {
+  /**
+   * Computes the status. While a stopped container's replacement is starting, the Pod only appears
+   * finished, so the previous status is kept.
+   */
+  #computeStatus(pod: Stored<Pod>, now: number): PodStatus {
     const status = this.#parts.status.nextStatus(this.#observed(pod, now), now, false);
-    const isReplaced = isOver(status) && this.#starter.awaits(pod);
-    return isReplaced ? (this.#last?.status ?? status) : status;
+    const isBeingReplaced = isFinished(status) && this.#starter.isStarting(pod);
+    return isBeingReplaced ? (this.#last?.status ?? status) : status;
   }
 
   /** A stopped Pod always reaches a terminal phase, even if it never started. Its Job may be waiting for that. */
@@ -95,36 +120,36 @@ export class PodWorker {
     const observed = this.#observed(pod, now);
     const status = nextStatus(observed, now, true);
     const failed = { ...observed, status: { ...observed.status, phase: 'Failed' } };
-    return terminateWaitingContainers(isOver(status) ? status : nextStatus(failed, now, true));
+    return terminateWaitingContainers(isFinished(status) ? status : nextStatus(failed, now, true));
   }
 
   #observed(pod: Stored<Pod>, now: number): Stored<Pod> {
     const runtime = this.#runtime.podStatus(pod.metadata.uid);
     const { results } = this.#probes;
-    const { obstacles } = this.#starter;
-    const provisions = this.#provisions;
-    const seen = { now, runtime, obstacles, results, provisions };
-    return observedPod(pod, seen, this.#parts.probes);
+    const { waitReasons } = this.#starter;
+    const provisions = this.#nodeOptions;
+    const observation = { now, runtime, obstacles: waitReasons, results, provisions };
+    return observedPod(pod, observation, this.#parts.probes);
   }
 
-  #probe(seen: Stored<Pod>, now: number, ask: Ask): KubeletEvent[] {
+  #probe(observed: Stored<Pod>, now: number, runProbe: RunProbe): KubeletEvent[] {
     const failures: KubeletEvent[] = [];
-    this.#probes.tick(seen, now, (type, container) => {
-      const answer = ask(type, container);
-      if (answer === 'success') return answer;
-      const said = answer === 'failure' ? 'no response' : answer.failure;
-      failures.push(kubeletEvents.unhealthy(container.name, type, said));
+    this.#probes.tick(observed, now, (type, container) => {
+      const response = runProbe(type, container);
+      if (response === 'success') return response;
+      const detail = response === 'failure' ? 'no response' : response.failure;
+      failures.push(kubeletEvents.unhealthy(container.name, type, detail));
       return 'failure';
     });
     return failures;
   }
 }
 
-function whyOver({ metadata, status }: Stored<Pod>): string | undefined {
+function getStopReason({ metadata, status }: Stored<Pod>): string | undefined {
   if (metadata.deletionTimestamp !== undefined) return 'the Pod is being deleted';
-  return isOver(status) ? 'the Pod has finished' : undefined;
+  return isFinished(status) ? 'the Pod has finished' : undefined;
 }
 
-function isOver(status: PodStatus | undefined): boolean {
+function isFinished(status: PodStatus | undefined): boolean {
   return status?.phase === 'Succeeded' || status?.phase === 'Failed';
 }

@@ -2,39 +2,39 @@ import type { Container, Pod, ProbeResult, ProbeResults, ProbeType } from 'cours
 import type { ProbesPart } from '../kubelet-parts.ts';
 import { NotAnsweredYet } from './probe-answer.ts';
 
-/** Makes one try; throws when it could not be made, NotAnsweredYet while it is being made. */
-type Ask = (type: ProbeType, container: Container) => 'success' | 'failure';
+/** Runs a probe once. Throws if it couldn't be run, or ProbePending while it's still running. */
+type RunProbe = (type: ProbeType, container: Container) => 'success' | 'failure';
 
 type Worker = InstanceType<ProbesPart['ProbeWorker']>;
 
-interface Inquiry {
+interface ScheduledProbe {
   readonly type: ProbeType;
   readonly container: Container;
   readonly worker: Worker;
   readonly periodMs: number;
   dueAt: number;
-  /** When it began to ask, while there is no answer. */
-  askedAt?: number | undefined;
-  /** The container's run and whether it had started, when it was last looked at. */
+  /** When the probe in flight started. Undefined if there is none. */
+  pendingSince?: number | undefined;
+  /** The container's ID and `started` flag at the last tick, used to detect changes. */
   met: string;
 }
 
-const probeOf = {
+const probeFields = {
   startup: 'startupProbe',
   readiness: 'readinessProbe',
   liveness: 'livenessProbe',
 } as const;
 
-/** The probe workers of one Pod, each at work when its time has come, and what they believe. */
+/** Runs each of a Pod's probe workers on its schedule, and stores their results. */
 export class PodProbes {
-  readonly #beliefs = new Map<string, ProbeResult>();
-  #inquiries: Inquiry[];
+  readonly #results = new Map<string, ProbeResult>();
+  #scheduled: ScheduledProbe[];
 
   constructor({ spec }: Pod, { ProbeWorker, withDefaults }: ProbesPart) {
     const sidecars = (spec?.initContainers ?? []).filter((each) => each.restartPolicy === 'Always');
-    this.#inquiries = [...sidecars, ...(spec?.containers ?? [])].flatMap((container) =>
+    this.#scheduled = [...sidecars, ...(spec?.containers ?? [])].flatMap((container) =>
       (['startup', 'readiness', 'liveness'] as const).flatMap((type) => {
-        const probe = container[probeOf[type]];
+        const probe = container[probeFields[type]];
         if (!probe) return [];
         const periodMs = withDefaults(probe).periodSeconds! * 1000;
         const worker = new ProbeWorker(type, container);
@@ -44,55 +44,58 @@ export class PodProbes {
   }
 
   readonly results: ProbeResults = (type, containerID) =>
-    this.#beliefs.get(`${type} ${containerID}`);
+    this.#results.get(`${type} ${containerID}`);
 
-  /** When the next one is due, if nothing changes before. */
+  /** When the next probe is due, unless something changes first. */
   get dueAt(): number {
-    return Math.min(...this.#inquiries.map(({ dueAt }) => dueAt));
+    return Math.min(...this.#scheduled.map(({ dueAt }) => dueAt));
   }
 
-  /** Whoever is due asks. `pod` has the status of this moment. A container that is new or has just started need not wait. */
-  tick(pod: Pod, now: number, ask: Ask): void {
-    this.#inquiries = this.#inquiries.filter((inquiry) => {
-      const met = metIn(pod, inquiry.container.name);
-      if (now < inquiry.dueAt && met === inquiry.met) return true;
-      const { type, container, worker, periodMs, askedAt = now } = inquiry;
-      const trial = new Trial(() => ask(type, container));
-      const goesOn = worker.tick(pod, now, trial.make);
+  /**
+   * Runs the probes that are due. `pod` must have an up-to-date status. A container that is new or
+   * has just started is probed immediately.
+   */
+  tick(pod: Pod, now: number, runProbe: RunProbe): void {
+    this.#scheduled = this.#scheduled.filter((scheduled) => {
+      const containerKey = getContainerKey(pod, scheduled.container.name);
+      if (now < scheduled.dueAt && containerKey === scheduled.met) return true;
+      const { type, container, worker, periodMs, pendingSince = now } = scheduled;
+      const attempt = new ProbeAttempt(() => runProbe(type, container));
+      const keepGoing = worker.tick(pod, now, attempt.run);
       const { containerID, result } = worker;
-      if (result) this.#beliefs.set(`${type} ${containerID}`, result);
-      // Who has started need not be asked that again, until there is another run.
-      const isAnswered = type === 'startup' && result === 'success';
-      inquiry.met = met;
-      inquiry.askedAt = trial.goesOn ? askedAt : undefined;
-      if (trial.goesOn) inquiry.dueAt = now;
-      else inquiry.dueAt = isAnswered ? Number.POSITIVE_INFINITY : askedAt + periodMs;
-      return goesOn;
+      if (result) this.#results.set(`${type} ${containerID}`, result);
+      // A startup probe that has succeeded doesn't run again until the container restarts.
+      const hasStarted = type === 'startup' && result === 'success';
+      scheduled.met = containerKey;
+      scheduled.pendingSince = attempt.isPending ? pendingSince : undefined;
+      if (attempt.isPending) scheduled.dueAt = now;
+      else scheduled.dueAt = hasStarted ? Number.POSITIVE_INFINITY : pendingSince + periodMs;
+      return keepGoing;
     });
   }
 }
 
-/** One try to ask a container, which can take longer than a round. */
-class Trial {
-  goesOn = false;
-  readonly #ask: () => 'success' | 'failure';
+/** One attempt to run a probe, which may take longer than a round. */
+class ProbeAttempt {
+  isPending = false;
+  readonly #runProbe: () => 'success' | 'failure';
 
-  constructor(ask: () => 'success' | 'failure') {
-    this.#ask = ask;
+  constructor(runProbe: () => 'success' | 'failure') {
+    this.#runProbe = runProbe;
   }
 
-  readonly make = (): 'success' | 'failure' => {
+  readonly run = (): 'success' | 'failure' => {
     try {
-      return this.#ask();
+      return this.#runProbe();
     } catch (error) {
-      this.goesOn = error instanceof NotAnsweredYet;
+      this.isPending = error instanceof NotAnsweredYet;
       throw error;
     }
   };
 }
 
-function metIn({ status }: Pod, name: string): string {
-  const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
-  const found = all.find((each) => each.name === name);
-  return `${found?.containerID} ${found?.started}`;
+function getContainerKey({ status }: Pod, name: string): string {
+  const statuses = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
+  const containerStatus = statuses.find((each) => each.name === name);
+  return `${containerStatus?.containerID} ${containerStatus?.started}`;
 }

@@ -1,7 +1,10 @@
-/** What came of asking a container. A failure can say why: `connection refused`. */
-export type ProbeAnswer = 'success' | 'failure' | { readonly failure: string };
+/** The outcome of one probe. A failure can include a message, such as `connection refused`. */
+export type ProbeResponse = 'success' | 'failure' | { readonly failure: string };
 
-/** The container is being asked, and has not answered yet. It is asked again in the next round. */
+/**
+ * Thrown while a probe is waiting for the container's response. It's checked again in the next
+ * round.
+ */
 export class NotAnsweredYet extends Error {
   override readonly name = 'NotAnsweredYet';
 

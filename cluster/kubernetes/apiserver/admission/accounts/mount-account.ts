@@ -1,5 +1,5 @@
 import { type Container, hex, type Pod, sha256, type Volume } from 'course/kit';
-import { accountFolder } from '#small-cluster';
+import { serviceAccountDir } from '#small-cluster';
 
 /** With these words begins the name of the volume with which a Pod speaks to the apiserver. */
 export const accountVolume = 'kube-api-access-';
@@ -11,10 +11,10 @@ export const accountVolume = 'kube-api-access-';
 export function mountAccount(pod: Pod): Pod {
   const { containers = [], initContainers, volumes = [], ...spec } = pod.spec ?? {};
   const name = nameVolume(pod);
-  const mount = { name, readOnly: true, mountPath: accountFolder };
+  const mount = { name, readOnly: true, mountPath: serviceAccountDir };
   const equip = (container: Container) => {
     const { volumeMounts = [] } = container;
-    const hasOwn = volumeMounts.some(({ mountPath }) => mountPath === accountFolder);
+    const hasOwn = volumeMounts.some(({ mountPath }) => mountPath === serviceAccountDir);
     return hasOwn ? container : { ...container, volumeMounts: [...volumeMounts, mount] };
   };
   const equipped = {

@@ -8,7 +8,7 @@ import type {
   PodTemplateSpec,
   StringMap,
 } from 'course/kit';
-import { checkInnerPath } from '#small-cluster';
+import { validateLocalDescendingPath } from '#small-cluster';
 import { forbiddenIf, invalidIf, largestInt32 } from './rules.ts';
 
 /** With the name of a container behind it, this was once the way to choose its profile. */
@@ -73,7 +73,7 @@ function isInt32(text: string): boolean {
 
 function checkSeccomp(field: string, value: string): FieldError[] {
   if (value.startsWith('localhost/'))
-    return checkInnerPath(field, value.slice('localhost/'.length));
+    return validateLocalDescendingPath(field, value.slice('localhost/'.length));
   const isKnown = ['runtime/default', 'docker/default', 'unconfined'].includes(value);
   return invalidIf(!isKnown, field, value, 'must be a valid seccomp profile');
 }

@@ -1,7 +1,7 @@
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateVolumeMounts and ValidateVolumeDevices.
 import type { Container, FieldError, Volume, VolumeDevice, VolumeMount } from 'course/kit';
 import { missingReference, validateEnum } from '#apimachinery';
-import { checkInnerPath } from '#small-cluster';
+import { validateLocalDescendingPath } from '#small-cluster';
 import { each, forbiddenIf, invalidIf, requiredIf } from './rules.ts';
 
 /** The volumes that can be mounted, by name. Undefined when others come later. */
@@ -39,14 +39,14 @@ export function checkMounts(
         path,
         'must not already exist as a path in volumeDevices',
       ),
-      ...checkInnerPath(`${field}.subPath`, subPath),
+      ...validateLocalDescendingPath(`${field}.subPath`, subPath),
       ...invalidIf(
         subPath && subPathExpr,
         `${at}.subPathExpr`,
         subPathExpr,
         'subPathExpr and subPath are mutually exclusive',
       ),
-      ...checkInnerPath(`${field}.subPathExpr`, subPathExpr),
+      ...validateLocalDescendingPath(`${field}.subPathExpr`, subPathExpr),
       ...checkPropagation(`${field}.mountPropagation`, mount, container),
       ...checkRecursion(`${field}.recursiveReadOnly`, mount),
     ];

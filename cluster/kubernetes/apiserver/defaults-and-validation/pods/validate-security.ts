@@ -9,7 +9,7 @@ import type {
   Sysctl,
 } from 'course/kit';
 import { invalidValue, requiredValue } from '#apimachinery';
-import { checkInnerPath } from '#small-cluster';
+import { validateLocalDescendingPath } from '#small-cluster';
 import { asGoStruct } from '../fields/go-struct.ts';
 import type { TextFormat } from '../fields/text-formats.ts';
 import {
@@ -33,7 +33,7 @@ const seccompProfile = fields<SeccompProfile>({
   localhostProfile(field, path, { type = '' }) {
     if (type === 'Localhost')
       return path !== undefined
-        ? checkInnerPath(field, path)
+        ? validateLocalDescendingPath(field, path)
         : [requiredValue(field, 'must be set when seccomp type is Localhost')];
     return invalidIf(
       path !== undefined,

@@ -13,12 +13,12 @@ import type {
   VolumeProjection,
 } from 'course/kit';
 import { requiredValue } from '#apimachinery';
-import { checkWrittenPath } from '#small-cluster';
+import { validateLocalNonReservedPath } from '#small-cluster';
 import { between, each, fields, forbiddenIf, invalidIf, required } from './rules.ts';
 import { checkFieldRef, checkResourceRef } from './validate-downward-api.ts';
 
 const mode = between(0, 0o777, 'must be a number between 0 and 0777 (octal), both inclusive');
-const path = required(checkWrittenPath);
+const path = required(validateLocalNonReservedPath);
 const items = each(fields<KeyToPath>({ key: required(), path, mode }));
 
 /** What is wrong with a volume of a Secret. */

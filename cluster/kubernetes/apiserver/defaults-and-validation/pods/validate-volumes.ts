@@ -1,7 +1,7 @@
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, ValidateVolumes.
 
 import { compareQuantities, type FieldError, type Volume } from 'course/kit';
-import { checkBacksteps, checkInnerPath } from '#small-cluster';
+import { validateLocalDescendingPath, validatePathNoBacksteps } from '#small-cluster';
 import { enums } from '../../../objects/openapi/enums.ts';
 import { checkAnnotations, checkLabels } from '../fields/metadata.ts';
 import { checkLength } from '../fields/rule-lists.ts';
@@ -57,13 +57,13 @@ const checkSource = oneOf<Volume & { image?: object }>(
     hostPath: (field, source) =>
       source?.path
         ? [
-            ...checkBacksteps(`${field}.path`, source.path),
+            ...validatePathNoBacksteps(`${field}.path`, source.path),
             ...choice(...enums['v1.HostPathType'])(`${field}.type`, source.type),
           ]
         : needs('path')(field, source),
     gitRepo: fields<Source<'gitRepo'>>({
       repository: required(),
-      directory: (field, path = '') => checkInnerPath(field, path),
+      directory: (field, path = '') => validateLocalDescendingPath(field, path),
     }),
     gcePersistentDisk: (field, disk) => needs('pdName')(field.replace(/gceP(\w+)$/, 'p$1'), disk),
     awsElasticBlockStore: needs('volumeID'),

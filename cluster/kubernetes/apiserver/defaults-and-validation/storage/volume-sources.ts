@@ -1,6 +1,6 @@
 import type { FieldError, PersistentVolumeSpec } from 'course/kit';
 import { forbiddenValue, invalidValue, requiredValue, validateEnum } from '#apimachinery';
-import { checkBacksteps } from '#small-cluster';
+import { validatePathNoBacksteps } from '#small-cluster';
 import { enums } from '../../../objects/openapi/enums.ts';
 import { checkRequiredText, errorIf } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
@@ -28,7 +28,7 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
     defaults: { type: '' },
     required: ['path'],
     check: (field, { path, type }) => [
-      ...checkBacksteps(`${field}.path`, path ?? ''),
+      ...validatePathNoBacksteps(`${field}.path`, path ?? ''),
       ...validateEnum(`${field}.type`, path && type, enums['v1.HostPathType']),
     ],
   },
@@ -81,7 +81,7 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
   scaleIO: { required: ['gateway', 'system', 'volumeName'] },
   local: {
     required: ['path'],
-    check: (field, { path }) => checkBacksteps(`${field}.path`, path ?? ''),
+    check: (field, { path }) => validatePathNoBacksteps(`${field}.path`, path ?? ''),
   },
   storageos: { required: ['volumeName'] },
   csi: {
