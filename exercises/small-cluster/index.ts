@@ -58,7 +58,7 @@ export { type NodeOptions, withAddresses } from './node/node-options.ts';
 export { containerStatus } from './node/pods/container-status.ts';
 export * from './node/pods/image-gate.ts';
 export * from './node/post-reports.ts';
-export { NotAnsweredYet, type ProbeResponse } from './node/probes/probe-answer.ts';
+export { NotAnsweredYet, type ProbeResponse } from './node/probes/probe-response.ts';
 export * from './node/small-kubelet.ts';
 export * from './small-cluster.ts';
 export { bindPod } from './store/binding.ts';

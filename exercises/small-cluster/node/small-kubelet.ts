@@ -6,7 +6,7 @@ import { kubeletEvents } from './kubelet-event.ts';
 import type { KubeletParts, PodActionsPart } from './kubelet-parts.ts';
 import type { NodeOptions } from './node-options.ts';
 import { PodWorker, type RoundResult } from './pods/pod-worker.ts';
-import type { ProbeResponse } from './probes/probe-answer.ts';
+import type { ProbeResponse } from './probes/probe-response.ts';
 
 /** Runs a probe against a container. Throws if the probe couldn't be run at all. */
 export type ProbeRunner = (

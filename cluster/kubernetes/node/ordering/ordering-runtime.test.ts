@@ -1,6 +1,6 @@
 import { manualClock, type Pod, type Stored, seededRandom } from 'course/kit';
 import { expect, it } from 'vitest';
-import { NotAnsweredYet } from '../../../../exercises/small-cluster/node/probes/probe-answer.ts';
+import { NotAnsweredYet } from '../../../../exercises/small-cluster/node/probes/probe-response.ts';
 import { OrderingRuntime } from './ordering-runtime.ts';
 
 const clock = manualClock(1000);

@@ -6,9 +6,9 @@ import {
   type MountedFile,
   mountFailurePrefix,
 } from '../machine.ts';
-import { resolveSecurityContext } from './choose-user.ts';
 import { makeEnvironment } from './environment.ts';
-import { resolveSubPath } from './find-sub-path.ts';
+import { resolveSubPath } from './resolve-sub-path.ts';
+import { resolveSecurityContext } from './security-context.ts';
 import { type ContainerSources, MissingSource } from './sources.ts';
 import { type ResolvedVolume, resolveVolume, type VolumeFiles } from './volume-files.ts';
 

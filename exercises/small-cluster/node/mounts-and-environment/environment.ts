@@ -1,7 +1,7 @@
 import type { Container, EnvFromSource, EnvVar, EnvVarSource, Pod } from 'course/kit';
 import { completionIndex, indexVariable } from './completion-index.ts';
+import { readField, readResource } from './downward-api.ts';
 import { expandVariables } from './expand-variables.ts';
-import { readField, readResource } from './own-fields.ts';
 import { serviceVariables } from './service-variables.ts';
 import {
   type ContainerSources,

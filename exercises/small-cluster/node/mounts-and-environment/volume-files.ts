@@ -7,9 +7,9 @@ import type {
   VolumeProjection,
 } from 'course/kit';
 import type { MountedFile } from '../machine.ts';
-import { findCommonUser } from './choose-user.ts';
-import { readField, readResource } from './own-fields.ts';
+import { readField, readResource } from './downward-api.ts';
 import { hasBacksteps } from './paths.ts';
+import { findCommonUser } from './security-context.ts';
 import {
   type ContainerSources,
   type Content,
@@ -17,7 +17,7 @@ import {
   readContents,
   type SourceReference,
 } from './sources.ts';
-import { findVolumeDir } from './volume-folder.ts';
+import { findVolumeDir } from './volume-dir.ts';
 
 /** Files keyed by their path in the volume. */
 export type VolumeFiles = Readonly<Record<string, VolumeFile>>;

@@ -8,7 +8,7 @@ import { MissingSource } from '../mounts-and-environment/sources.ts';
 import { type NodeOptions, withAddresses } from '../node-options.ts';
 import { ImageBackOff } from './image-back-off.ts';
 import { describeImageError } from './image-gate.ts';
-import type { WaitReason } from './obstacle.ts';
+import type { WaitReason } from './wait-reason.ts';
 
 /** How soon to retry when a ConfigMap or an image is missing. */
 const retryDelayMs = 1000;

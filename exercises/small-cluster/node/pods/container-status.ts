@@ -9,7 +9,7 @@ import {
   type RuntimeContainer,
 } from 'course/kit';
 import type { DetailedPodStatus } from '../container-runtime.ts';
-import type { WaitReason } from './obstacle.ts';
+import type { WaitReason } from './wait-reason.ts';
 
 /**
  * Builds a container's API status from the runtime's state. `started` and `ready` are false,

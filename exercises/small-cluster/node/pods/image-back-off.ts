@@ -1,5 +1,5 @@
 import type { Container } from 'course/kit';
-import type { WaitReason } from './obstacle.ts';
+import type { WaitReason } from './wait-reason.ts';
 
 const [initialDelayMs, maxDelayMs] = [10_000, 300_000];
 /** How long the status shows ErrImagePull before it changes to ImagePullBackOff. */

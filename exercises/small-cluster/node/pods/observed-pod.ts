@@ -10,7 +10,7 @@ import type { DetailedPodStatus } from '../container-runtime.ts';
 import type { ProbesPart } from '../kubelet-parts.ts';
 import { type NodeOptions, withAddresses } from '../node-options.ts';
 import { containerStatus } from './container-status.ts';
-import type { WaitReason } from './obstacle.ts';
+import type { WaitReason } from './wait-reason.ts';
 
 /** A snapshot of what the kubelet knows about a Pod's containers. */
 export interface Observation {

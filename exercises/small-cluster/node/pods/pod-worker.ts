@@ -4,7 +4,7 @@ import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { KubeletParts, PodActionsPart } from '../kubelet-parts.ts';
 import type { NodeOptions } from '../node-options.ts';
 import { PodProbes } from '../probes/pod-probes.ts';
-import type { ProbeResponse } from '../probes/probe-answer.ts';
+import type { ProbeResponse } from '../probes/probe-response.ts';
 import { ContainerStarter } from './container-starter.ts';
 import { findDeadline, hasExceededDeadline, withDeadlineExceeded } from './deadline.ts';
 import { observedPod } from './observed-pod.ts';

@@ -1,6 +1,6 @@
 import type { Container, Pod, ProbeResult, ProbeResults, ProbeType } from 'course/kit';
 import type { ProbesPart } from '../kubelet-parts.ts';
-import { NotAnsweredYet } from './probe-answer.ts';
+import { NotAnsweredYet } from './probe-response.ts';
 
 /** Runs a probe once. Throws if it couldn't be run, or ProbePending while it's still running. */
 type RunProbe = (type: ProbeType, container: Container) => 'success' | 'failure';
