@@ -6,7 +6,7 @@ interface Fault {
   /** Its path within the argument, such as `.compare[0].target`. */
   readonly path: string;
   readonly value: unknown;
-  readonly wanted: string;
+  readonly expected: string;
   /** The example of the nearest enclosing shape that has one. */
   readonly example?: string | undefined;
 }
@@ -14,9 +14,9 @@ interface Fault {
 /** Returns the first problem with a value, or undefined if it's valid. */
 export type Shape = (value: unknown) => Fault | undefined;
 
-/** Accepts values that pass `fits`. `wanted` completes "It must be". */
-export function shape(wanted: string, fits: (value: unknown) => boolean): Shape {
-  return (value) => (fits(value) ? undefined : { path: '', value, wanted });
+/** Accepts values that pass `fits`. `expected` completes "It must be". */
+export function shape(expected: string, fits: (value: unknown) => boolean): Shape {
+  return (value) => (fits(value) ? undefined : { path: '', value, expected });
 }
 
 export const text: Shape = shape('a string', (value) => typeof value === 'string');
@@ -35,8 +35,8 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 }
 
 export function oneOf(...known: readonly string[]): Shape {
-  const wanted = `one of ${known.map((word) => `'${word}'`).join(', ')}`;
-  return shape(wanted, (value) => known.includes(value as string));
+  const expected = `one of ${known.map((word) => `'${word}'`).join(', ')}`;
+  return shape(expected, (value) => known.includes(value as string));
 }
 
 export function optional(present: Shape): Shape {
@@ -60,7 +60,7 @@ export function listOf(item: Shape): Shape {
 export function fields(example: string, shapes: Readonly<Record<string, Shape>>): Shape {
   const entries = Object.entries(shapes);
   return (value) => {
-    if (!isRecord(value)) return { path: '', value, wanted: 'an object', example };
+    if (!isRecord(value)) return { path: '', value, expected: 'an object', example };
     for (const [name, field] of entries) {
       const fault = field(value[name]);
       if (fault) return { example, ...fault, path: `.${name}${fault.path}` };
@@ -81,10 +81,10 @@ export function variants(
 
 /** Accepts an object whose fields are all optional, but not one that has only unknown fields. */
 export function someOf(example: string, ...names: readonly string[]): Shape {
-  const wanted = `an object with ${names.join(' or ')}`;
+  const expected = `an object with ${names.join(' or ')}`;
   const fits = (value: unknown) =>
     isRecord(value) && (names.some((name) => name in value) || Object.keys(value).length === 0);
-  return (value) => (fits(value) ? undefined : { path: '', value, wanted, example });
+  return (value) => (fits(value) ? undefined : { path: '', value, expected, example });
 }
 
 /** Throws TypeError for a malformed argument, with its name, value and expected shape. */
@@ -111,9 +111,9 @@ export function signature(
   };
 }
 
-function explain(name: string, { path, value, wanted, example }: Fault): string {
+function explain(name: string, { path, value, expected, example }: Fault): string {
   const found = value === undefined ? 'missing' : show(value);
-  return `${name}${path} is ${found}, but it must be ${wanted}.${example ? ` Example: ${example}` : ''}`;
+  return `${name}${path} is ${found}, but it must be ${expected}.${example ? ` Example: ${example}` : ''}`;
 }
 
 const longestValue = 80;
