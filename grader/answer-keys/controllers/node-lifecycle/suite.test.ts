@@ -2,20 +2,20 @@
 import { describe } from 'vitest';
 import { testEvictionTaints } from './groups/eviction-taints.ts';
 import { testHeartbeats } from './groups/heartbeats.ts';
-import { rate } from './groups/rate-limiting.ts';
-import { silence } from './groups/silence.ts';
-import { stories } from './groups/stories.ts';
-import { turns } from './groups/turns.ts';
-import { zones } from './groups/zones.ts';
+import { testRateLimiting } from './groups/rate-limiting.ts';
+import { testSilence } from './groups/silence.ts';
+import { testScenarios } from './groups/stories.ts';
+import { testTaintOrder } from './groups/turns.ts';
+import { testZones } from './groups/zones.ts';
 
 describe('Heartbeats', () => {
   testHeartbeats();
-  silence();
+  testSilence();
 });
-describe('Zones', zones);
-describe('Rate limiting', rate);
+describe('Zones', testZones);
+describe('Rate limiting', testRateLimiting);
 describe('NoExecute taints', () => {
   testEvictionTaints();
-  turns();
-  stories();
+  testTaintOrder();
+  testScenarios();
 });

@@ -1,4 +1,5 @@
-// What people and bad luck do to a world. A move that is impossible does nothing, so each part of a story is a story too.
+// The user actions and failures that scenarios are built from. An action that isn't possible does
+// nothing, so any subset of a scenario is also a valid scenario.
 import {
   keyOf,
   type OperatorResource,
@@ -19,90 +20,98 @@ import {
 import { otherFinalizer } from './rules.ts';
 import type { Delay, World } from './world.ts';
 
-/** It tells what it does. Afterwards, all work until they rest. */
-export type Move = (world: World) => void;
+/**
+ * One step of a scenario, which logs what it does. After each step, the controllers run until they
+ * settle.
+ */
+export type Action = (world: World) => void;
 
 export const blog: SiteName = { namespace: 'shop', name: 'blog' };
-/** Its name begins like that of `blog`. */
+/** A Website whose name starts with `blog`, to catch prefix matching. */
 export const blogArchive: SiteName = { namespace: 'shop', name: 'blog-archive' };
 export const otherBlog: SiteName = { namespace: 'school', name: 'blog' };
 
 const titleOf = (site: SiteName) => `Website ${keyOf({ metadata: site })}`;
-const tellFields = (fields: object) =>
+const formatFields = (fields: object) =>
   Object.entries(fields)
     .map(([name, value]) => `${name} ${JSON.stringify(value)}`)
     .join(', ');
 
-function merge(world: World, resource: ChildResource | typeof websites, it: Stored, patch: object) {
-  const { namespace = '', name } = it.metadata;
+function merge(
+  world: World,
+  resource: ChildResource | typeof websites,
+  object: Stored,
+  patch: object,
+) {
+  const { namespace = '', name } = object.metadata;
   world.api.patch(resource, namespace, name, { type: 'merge', patch });
 }
 
-export function create(site = blog, wishes: Partial<WebsiteSpec> = {}): Move {
+export function create(site = blog, overrides: Partial<WebsiteSpec> = {}): Action {
   return (world) => {
     if (world.find(websites, site)) return;
     const html = `<h1>${site.name} of the ${site.namespace}</h1>`;
-    const spec = { html, replicas: 2, image: 'nginx:1.27', ...wishes };
-    const told = tellFields({ replicas: spec.replicas, ...wishes });
-    world.tell(`A user creates ${titleOf(site)} with ${told}.`);
+    const spec = { html, replicas: 2, image: 'nginx:1.27', ...overrides };
+    const fieldsText = formatFields({ replicas: spec.replicas, ...overrides });
+    world.addToLog(`A user creates ${titleOf(site)} with ${fieldsText}.`);
     world.api.create(websites, { metadata: site, spec });
   };
 }
 
-export function change(spec: Partial<WebsiteSpec>, site = blog): Move {
+export function change(spec: Partial<WebsiteSpec>, site = blog): Action {
   return (world) => {
-    const found = world.find(websites, site);
-    if (!found) return;
-    world.tell(`A user changes ${titleOf(site)} to ${tellFields(spec)}.`);
+    const website = world.find(websites, site);
+    if (!website) return;
+    world.addToLog(`A user changes ${titleOf(site)} to ${formatFields(spec)}.`);
     world.needsRepair = true;
-    merge(world, websites, found, { spec });
+    merge(world, websites, website, { spec });
   };
 }
 
-export function remove(site = blog): Move {
+export function remove(site = blog): Action {
   return (world) => {
     if (!world.find(websites, site)) return;
-    world.tell(`A user deletes ${titleOf(site)}.`);
+    world.addToLog(`A user deletes ${titleOf(site)}.`);
     world.hasDeleted = true;
     world.api.delete(websites, site.namespace!, site.name);
   };
 }
 
-/** Another controller adds its finalizer to `blog`. */
-export const hold: Move = (world) => {
+/** Adds another controller's finalizer to `blog`. */
+export const addOtherFinalizer: Action = (world) => {
   const site = world.find(websites, blog);
   const { finalizers = [], deletionTimestamp } = site?.metadata ?? {};
   if (!site || deletionTimestamp || finalizers.includes(otherFinalizer)) return;
-  world.tell(`A backup tool adds its finalizer to ${titleOf(blog)}.`);
+  world.addToLog(`A backup tool adds its finalizer to ${titleOf(blog)}.`);
   merge(world, websites, site, { metadata: { finalizers: [...finalizers, otherFinalizer] } });
 };
 
-export const release: Move = (world) => {
+export const removeOtherFinalizer: Action = (world) => {
   const site = world.find(websites, blog);
   if (!site?.metadata.finalizers?.includes(otherFinalizer)) return;
-  world.tell(`The backup tool removes its finalizer from ${titleOf(blog)}.`);
+  world.addToLog(`The backup tool removes its finalizer from ${titleOf(blog)}.`);
   const finalizers = site.metadata.finalizers.filter((each) => each !== otherFinalizer);
   merge(world, websites, site, { metadata: { finalizers } });
 };
 
-/** A user's change of a child. */
-export type Edit = Move & { readonly resource: ChildResource };
+/** A user's edit to one of a Website's child objects. */
+export type Edit = Action & { readonly resource: ChildResource };
 
-/** Changes a child of `blog`. `how` is told after "A user". */
+/** Returns an action that edits a child of `blog`. `verbPhrase` is logged after "A user". */
 function edit<R extends ChildResource>(
   resource: R,
-  how: string,
-  spoil: (child: ReturnType<typeof childOf<R>> & object) => void,
+  verbPhrase: string,
+  mutate: (child: ReturnType<typeof childOf<R>> & object) => void,
 ): Edit {
-  const move: Move = (world) => {
+  const action: Action = (world) => {
     const child = childOf(world, resource);
     if (!child || (child as { immutable?: boolean }).immutable) return;
-    world.tell(`A user ${how} ${nameObject(child)}.`);
+    world.addToLog(`A user ${verbPhrase} ${nameObject(child)}.`);
     world.needsRepair = true;
-    spoil(child);
+    mutate(child);
     world.api.update(resource, child);
   };
-  return Object.assign(move, { resource });
+  return Object.assign(action, { resource });
 }
 
 function childOf<R extends ChildResource>(world: World, resource: R) {
@@ -133,8 +142,8 @@ export const edits: readonly Edit[] = [
   }),
 ];
 
-/** Changes that are easy to overlook in a comparison. */
-export const smallEdits: readonly Edit[] = [
+/** Edits that a comparison can easily miss. */
+export const subtleEdits: readonly Edit[] = [
   edit('services', 'changes the port of', ({ spec }) => {
     spec!.ports![0]!.port = 8080;
   }),
@@ -143,69 +152,76 @@ export const smallEdits: readonly Edit[] = [
   }),
 ];
 
-export const moveMount = edit('deployments', 'changes the mountPath in', ({ spec }) => {
+export const changeMountPath = edit('deployments', 'changes the mountPath in', ({ spec }) => {
   for (const mount of spec!.template.spec!.containers[0]!.volumeMounts ?? [])
     mount.mountPath += '-old';
 });
 
-export const mountOther = edit('deployments', 'mounts another ConfigMap in', ({ spec }) => {
-  for (const { configMap } of spec!.template.spec!.volumes ?? [])
-    if (configMap) configMap.name = 'other';
-});
+export const mountOtherConfigMap = edit(
+  'deployments',
+  'mounts another ConfigMap in',
+  ({ spec }) => {
+    for (const { configMap } of spec!.template.spec!.volumes ?? [])
+      if (configMap) configMap.name = 'other';
+  },
+);
 
 export const switchToUdp = edit('services', 'sets the protocol to UDP in', ({ spec }) => {
   spec!.ports![0]!.protocol = 'UDP';
 });
 
-export function removeChild(resource: ChildResource): Move {
+export function removeChild(resource: ChildResource): Action {
   return (world) => {
     const child = childOf(world, resource);
     if (!child) return;
-    world.tell(`A user deletes ${nameObject(child)}.`);
+    world.addToLog(`A user deletes ${nameObject(child)}.`);
     world.needsRepair = true;
     world.api.delete(resource, blog.namespace!, child.metadata.name);
   };
 }
 
-export const spoilEntry: Move = (world) => {
+export const corruptEntry: Action = (world) => {
   const directory = world.directory();
   if (!directory?.data?.['shop.blog']) return;
-  world.tell('A user changes the key shop.blog in the directory.');
+  world.addToLog('A user changes the key shop.blog in the directory.');
   world.needsRepair = true;
   merge(world, 'configmaps', directory, { data: { 'shop.blog': 'http://wrong' } });
 };
 
-export const removeDirectory: Move = (world) => {
+export const removeDirectory: Action = (world) => {
   if (!world.directory()) return;
-  world.tell('A user deletes the directory.');
+  world.addToLog('A user deletes the directory.');
   world.needsRepair = true;
-  world.notes.clear();
+  world.userKeys.clear();
   world.api.delete('configmaps', websiteDirectory.namespace, websiteDirectory.name);
 };
 
-export const addNote: Move = (world) => {
-  const key = `note-${world.notes.size + 1}`;
+export const addUserKey: Action = (world) => {
+  const key = `note-${world.userKeys.size + 1}`;
   const data = { [key]: 'Ask the web team.' };
   const directory = world.directory();
-  world.tell(`A user adds the key ${key} to the directory.`);
-  world.notes.set(key, data[key]!);
+  world.addToLog(`A user adds the key ${key} to the directory.`);
+  world.userKeys.set(key, data[key]!);
   if (directory) merge(world, 'configmaps', directory, { data });
   else world.api.create('configmaps', { metadata: websiteDirectory, data });
 };
 
-/** Each write that is based on an earlier reading now has a conflict. */
-export const touchAll: Move = (world) => {
+/**
+ * Updates `blog`, its children and the directory, so that any write based on an earlier read
+ * conflicts.
+ */
+export const touchAll: Action = (world) => {
   const metadata = { annotations: { 'audit.example/seen': String(world.server.revision) } };
-  world.tell(`A tool annotates ${titleOf(blog)} and its children.`);
+  world.addToLog(`A tool annotates ${titleOf(blog)} and its children.`);
   for (const resource of [websites, ...childResources] as const) {
-    const it = resource === websites ? world.find(websites, blog) : childOf(world, resource);
-    if (it) merge(world, resource, it, { metadata });
+    const object = resource === websites ? world.find(websites, blog) : childOf(world, resource);
+    if (object) merge(world, resource, object, { metadata });
   }
-  addNote(world);
+  addUserKey(world);
 };
 
 const labels = { team: 'billing' };
-const strangersObjects = {
+const foreignObjects = {
   configmaps: { data: { 'index.html': 'Invoices' } },
   deployments: {
     spec: {
@@ -216,117 +232,127 @@ const strangersObjects = {
   services: { spec: { selector: labels, ports: [{ port: 6379 }] } },
 };
 
-/** A stranger takes the name of the child of `blog`, or else the name `blog`. */
-export function takeName(resource: ChildResource): Move {
+/**
+ * Creates another user's object under the name of `blog`'s child, or under the name `blog` if there
+ * is no child yet.
+ */
+export function takeName(resource: ChildResource): Action {
   return (world) => {
     const { namespace, name } = childOf(world, resource)?.metadata ?? blog;
     removeChild(resource)(world);
     if (world.find(resource, { namespace, name })) return;
     const metadata = { namespace, name, labels };
-    const made = world.api.create(resource, { ...strangersObjects[resource], metadata });
-    world.strangers.set(made.metadata.uid, keyOf({ metadata: blog }));
-    world.tell(`Another user creates ${nameObject(made)} without your label.`);
+    const created = world.api.create(resource, { ...foreignObjects[resource], metadata });
+    world.foreignObjects.set(created.metadata.uid, keyOf({ metadata: blog }));
+    world.addToLog(`Another user creates ${nameObject(created)} without your label.`);
   };
 }
 
-export const strangersLeave: Move = (world) => {
+export const removeForeignObjects: Action = (world) => {
   for (const resource of childResources)
-    for (const object of world.all(resource).filter((each) => world.isStrangers(each))) {
-      world.tell(`The other user deletes ${nameObject(object)}.`);
+    for (const object of world.all(resource).filter((each) => world.isForeign(each))) {
+      world.addToLog(`The other user deletes ${nameObject(object)}.`);
       world.api.delete(resource, object.metadata.namespace!, object.metadata.name);
     }
-  world.strangers.clear();
+  world.foreignObjects.clear();
 };
 
-export const stop: Move = (world) => {
-  if (world.process) world.tell('The operator is stopped.');
+export const stop: Action = (world) => {
+  if (world.process) world.addToLog('The operator is stopped.');
   world.stop();
 };
 
-export const start: Move = (world) => {
+export const start: Action = (world) => {
   if (world.process) return;
-  world.tell('The operator starts again.');
+  world.addToLog('The operator starts again.');
   world.start();
 };
 
-export function lag(...names: readonly CacheName[]): Move {
+export function lag(...names: readonly CacheName[]): Action {
   return (world) => {
-    world.tell(`From now on, these caches receive no updates: ${names.join(', ')}.`);
-    world.trouble = 'a cache lags';
+    world.addToLog(`From now on, these caches receive no updates: ${names.join(', ')}.`);
+    world.fault = 'a cache lags';
     for (const name of names) world.lagging.add(name);
   };
 }
 
-export const catchUp: Move = (world) => {
-  if (world.lagging.size > 0) world.tell('The caches catch up.');
+export const catchUp: Action = (world) => {
+  if (world.lagging.size > 0) world.addToLog('The caches catch up.');
   world.lagging.clear();
 };
 
-/** What was on its way is lost, so a deletion arrives as a tombstone. */
-export function listAgain(...names: readonly CacheName[]): Move {
+/** Relists these caches. Pending events are lost, so a deletion arrives as a tombstone. */
+export function relist(...names: readonly CacheName[]): Action {
   return (world) => {
-    world.tell(`These caches are refilled from a fresh list: ${names.join(', ')}.`);
+    world.addToLog(`These caches are refilled from a fresh list: ${names.join(', ')}.`);
     for (const name of names) {
-      if (world.lagging.delete(name)) world.trouble = 'a cache misses a change or a deletion';
+      if (world.lagging.delete(name)) world.fault = 'a cache misses a change or a deletion';
       world.process?.caches[name].relist();
     }
   };
 }
 
-export function delay(what: Delay): Move {
+export function delay(component: Delay): Action {
   return (world) => {
-    world.tell(what === 'pods' ? "From now on, new Pods don't start." : `The ${what} pauses.`);
-    world.delays.add(what);
+    world.addToLog(
+      component === 'pods' ? "From now on, new Pods don't start." : `The ${component} pauses.`,
+    );
+    world.delays.add(component);
   };
 }
 
-export const endDelays: Move = (world) => {
-  for (const what of world.delays)
-    world.tell(what === 'pods' ? 'New Pods start again.' : `The ${what} resumes.`);
+export const endDelays: Action = (world) => {
+  for (const component of world.delays)
+    world.addToLog(component === 'pods' ? 'New Pods start again.' : `The ${component} resumes.`);
   world.delays.clear();
 };
 
-const troubles: Readonly<Record<Mishap, string>> = {
+const faultDescriptions: Readonly<Record<Mishap, string>> = {
   refused: 'a write fails',
   lost: 'the response to a write is lost',
   crash: 'the operator crashes',
 };
 
 /**
- * Something happens at the operator's write with this number, counted from now: a mishap, or a move just before it.
- * With a resource, only the writes to it are counted.
+ * Injects a failure into the operator's nth write from now, or runs an action just before that
+ * write. If `resource` is set, only writes to it are counted.
  */
-export function atWrite(writes: number, what: Mishap | Move, resource?: OperatorResource): Move {
+export function atWrite(
+  writes: number,
+  fault: Mishap | Action,
+  resource?: OperatorResource,
+): Action {
   return (world) => {
-    const strike = () => {
-      world.trouble = typeof what === 'string' ? troubles[what] : 'others write just before you';
-      return typeof what === 'string' ? what : void what(world);
+    const trigger = () => {
+      world.fault =
+        typeof fault === 'string' ? faultDescriptions[fault] : 'others write just before you';
+      return typeof fault === 'string' ? fault : void fault(world);
     };
-    world.ambush = { writes, resource, strike };
+    world.pendingFault = { writes, resource, trigger };
   };
 }
 
-/** The same happens at each of the next writes. */
-export function atWrites(count: number, what: Mishap | Move): Move {
+/** Like `atWrite`, but for each of the next `count` writes. */
+export function atWrites(count: number, fault: Mishap | Action): Action {
   return (world) => {
-    atWrite(1, what)(world);
-    world.ambush = { ...world.ambush!, more: count - 1 };
+    atWrite(1, fault)(world);
+    world.pendingFault = { ...world.pendingFault!, more: count - 1 };
   };
 }
 
-/** Rule 7: time, a new list and a restart are no reasons to write. */
-export const stayQuiet: Move = (world) => {
-  if (!world.isFair || world.strangers.size > 0) return;
+/** Checks rule 7: the passage of time, a relist and a restart must not cause any writes. */
+export const expectNoWrites: Action = (world) => {
+  if (!world.canConverge || world.foreignObjects.size > 0) return;
   const { writes } = world;
-  const hour: Move = () => {
-    world.tell('Nothing changes for an hour.');
+  const waitAnHour: Action = () => {
+    world.addToLog('Nothing changes for an hour.');
     world.clock.advance(3_600_000);
   };
-  for (const move of [hour, listAgain(...cacheNames), stop, start]) {
-    move(world);
+  for (const action of [waitAnHour, relist(...cacheNames), stop, start]) {
+    action(world);
     world.settle();
     if (world.writes === writes) continue;
-    world.breach ??= {
+    world.violation ??= {
       rule: 7,
       text: 'Everything was already correct, but the operator sent a write.',
     };

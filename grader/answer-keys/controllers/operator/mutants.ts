@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make in an operator. */
+/** Common mistakes in writing an operator. */
 export const mutants: Mutant[] = [
   {
     name: 'generates-names-that-it-cannot-find-again',

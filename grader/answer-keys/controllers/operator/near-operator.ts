@@ -13,58 +13,59 @@ import { type OperatorDependencies, WebsiteOperator } from '#exercise/controller
 import { type CacheName, cacheNames } from '#small-cluster';
 import { runBeside } from '#suite';
 
-/** A change of a cache. Without an object, it is a deletion that the cache has missed. */
-interface News {
+/** A change to a cache. If `object` is missing, it's a deletion that the watch missed. */
+interface CacheEvent {
   readonly cache: CacheName;
   readonly key: string;
-  /** As JSON, so that each reader can get a copy. */
+  /** Serialized as JSON, so that each reader gets its own copy. */
   readonly object?: string;
   readonly isGone?: true;
 }
 
-let makeNearParts: ReturnType<typeof loadMaker> | undefined;
-// A test can have another box than the one before it.
+let createProxies: ReturnType<typeof loadProxyFactory> | undefined;
+// Each test may run in a different sandbox.
 beforeEach(() => {
-  makeNearParts = undefined;
+  createProxies = undefined;
 });
 
 /**
- * The graded operator with copies of its caches beside it. Most of what it asks is asked of them, and each question to the
- * suite costs time.
+ * Wraps the learner's operator and mirrors its caches inside the sandbox. Most of its calls are
+ * cache reads, and calling back into the suite is slow.
  */
-export class NearOperator implements Controller {
-  readonly #given: OperatorDependencies;
-  readonly #news: News[] = [];
-  readonly #tell: (news: News[]) => string[];
+export class SandboxedOperator implements Controller {
+  readonly #dependencies: OperatorDependencies;
+  readonly #pendingEvents: CacheEvent[] = [];
+  readonly #deliver: (events: CacheEvent[]) => string[];
   readonly #operator: Controller;
 
-  constructor(given: OperatorDependencies) {
-    this.#given = given;
+  constructor(dependencies: OperatorDependencies) {
+    this.#dependencies = dependencies;
     for (const cache of cacheNames) {
-      const newsOf = (it: Stored) => ({ cache, key: keyOf(it), object: JSON.stringify(it) });
-      (given.informers[cache] as Informer).addEventHandler({
-        onAdd: (object) => this.#news.push(newsOf(object)),
-        onUpdate: (_, object) => this.#news.push(newsOf(object)),
-        onDelete: (gone) =>
-          this.#news.push(
-            'lastKnown' in gone
-              ? { cache, key: gone.key, isGone: true }
-              : { ...newsOf(gone), isGone: true },
+      const toEvent = (it: Stored) => ({ cache, key: keyOf(it), object: JSON.stringify(it) });
+      (dependencies.informers[cache] as Informer).addEventHandler({
+        onAdd: (object) => this.#pendingEvents.push(toEvent(object)),
+        onUpdate: (_, object) => this.#pendingEvents.push(toEvent(object)),
+        onDelete: (deleted) =>
+          this.#pendingEvents.push(
+            'lastKnown' in deleted
+              ? { cache, key: deleted.key, isGone: true }
+              : { ...toEvent(deleted), isGone: true },
           ),
       });
     }
-    const first = this.#news.splice(0);
-    const check = informerArguments.addEventHandler;
-    makeNearParts ??= runBeside(WebsiteOperator, loadMaker);
-    const [near, tell] = makeNearParts(given, first, check);
-    this.#tell = tell;
-    this.#operator = new WebsiteOperator({ ...given, ...near });
+    const initialEvents = this.#pendingEvents.splice(0);
+    const validateHandler = informerArguments.addEventHandler;
+    createProxies ??= runBeside(WebsiteOperator, loadProxyFactory);
+    const [proxies, deliver] = createProxies(dependencies, initialEvents, validateHandler);
+    this.#deliver = deliver;
+    this.#operator = new WebsiteOperator({ ...dependencies, ...proxies });
   }
 
-  /** Tells the operator what has arrived in the caches, all in one call. */
-  hear(): void {
-    if (this.#news.length === 0) return;
-    for (const key of this.#tell(this.#news.splice(0))) this.#given.queue.add(key);
+  /** Delivers the pending cache events to the operator in a single call. */
+  flushEvents(): void {
+    if (this.#pendingEvents.length === 0) return;
+    for (const key of this.#deliver(this.#pendingEvents.splice(0)))
+      this.#dependencies.queue.add(key);
   }
 
   sync(key: string): SyncResult {
@@ -74,72 +75,81 @@ export class NearOperator implements Controller {
 
 type Handler = ResourceEventHandler<KubernetesObject>;
 
-/** Runs beside the operator, so it can use only its arguments. An odd call goes to the real part, which says what is wrong. */
-const loadMaker =
-  () => (real: OperatorDependencies, first: News[], check: (it: Handler) => void) => {
-    const read = (text: string | undefined) => text && JSON.parse(text);
+/**
+ * Runs in the operator's sandbox, so it can't use anything but its arguments. Unusual calls are
+ * forwarded to the real dependency, which reports what's wrong with them.
+ */
+const loadProxyFactory =
+  () =>
+  (
+    real: OperatorDependencies,
+    initialEvents: CacheEvent[],
+    validateHandler: (it: Handler) => void,
+  ) => {
+    const parse = (text: string | undefined) => text && JSON.parse(text);
     const isName = (value: unknown) => typeof value === 'string' && /^[\w.-]+$/.test(value);
 
-    const openCache = (far: Informer) => {
+    const createCache = (remote: Informer) => {
       const objects = new Map<string, string>();
       const handlers: Handler[] = [];
       const informer: Informer = {
         get: (...args) =>
           args.length === 2 && args.every(isName)
-            ? read(objects.get(args.join('/')))
-            : far.get(...args),
+            ? parse(objects.get(args.join('/')))
+            : remote.get(...args),
         list: (namespace = '') =>
           typeof namespace === 'string'
             ? [...objects]
                 .filter(([key]) => !namespace || key.startsWith(`${namespace}/`))
-                .map(([, text]) => read(text))
-            : far.list(namespace),
+                .map(([, text]) => parse(text))
+            : remote.list(namespace),
         hasSynced: () => true,
         addEventHandler: (handler) => {
-          if (typeof handler?.onAdd !== 'function') check(handler);
+          if (typeof handler?.onAdd !== 'function') validateHandler(handler);
           handlers.push(handler);
           for (const object of informer.list()) handler.onAdd?.(object, true);
         },
       };
-      const apply = ({ key, object, isGone }: News) => {
+      const apply = ({ key, object, isGone }: CacheEvent) => {
         const before = objects.get(key);
         if (isGone) objects.delete(key);
         else objects.set(key, object!);
         for (const handler of handlers) {
-          if (isGone) handler.onDelete?.(read(object) ?? { key, lastKnown: read(before) });
-          else if (before) handler.onUpdate?.(read(before), read(object));
-          else handler.onAdd?.(read(object), false);
+          if (isGone) handler.onDelete?.(parse(object) ?? { key, lastKnown: parse(before) });
+          else if (before) handler.onUpdate?.(parse(before), parse(object));
+          else handler.onAdd?.(parse(object), false);
         }
       };
       return { informer, apply };
     };
     const caches = new Map(
-      Object.entries(real.informers).map(([name, far]) => [name, openCache(far)]),
+      Object.entries(real.informers).map(([name, remote]) => [name, createCache(remote)]),
     );
     const informers = Object.fromEntries([...caches].map(([name, it]) => [name, it.informer]));
 
-    // The keys that handlers add go back together, but before any other call of the queue.
+    // Keys that handlers enqueue are sent back in one batch, which is flushed before any other
+    // queue call.
     let added: string[] | undefined;
     const queue: Record<string, (...args: unknown[]) => unknown> = {};
-    const far = real.queue as unknown as typeof queue;
+    const remote = real.queue as unknown as typeof queue;
     const methods = 'add addAfter addRateLimited forget numRequeues get done length'.split(' ');
     for (const method of methods)
       queue[method] = (...args) => {
         if (added && method === 'add' && typeof args[0] === 'string')
           return void added.push(args[0]);
         for (const key of added?.splice(0) ?? []) real.queue.add(key);
-        return far[method]!(...args);
+        return remote[method]!(...args);
       };
-    const tell = (all: News[]): string[] => {
+    const deliver = (events: CacheEvent[]): string[] => {
       const keys: string[] = [];
       added = keys;
-      for (const news of all) caches.get(news.cache)!.apply(news);
+      for (const event of events) caches.get(event.cache)!.apply(event);
       added = undefined;
       return keys;
     };
-    tell(first);
+    deliver(initialEvents);
     return [
       { informers, queue } as unknown as Pick<typeof real, 'informers' | 'queue'>,
-      tell,
+      deliver,
     ] as const;
   };

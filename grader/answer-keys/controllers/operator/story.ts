@@ -1,105 +1,128 @@
 import type { Mishap } from '#small-cluster';
 import { attachCalls, attachTrace } from '#suite';
-import { atWrite, atWrites, catchUp, type Move, start } from './moves.ts';
-import { judgeState, judgeWrite, tellBreach } from './rules.ts';
+import { type Action, atWrite, atWrites, catchUp, start } from './moves.ts';
+import { checkSettledState, checkWrite, describeViolation } from './rules.ts';
 import { World } from './world.ts';
 
-/** Moves in their order. The rules are checked after each one that leaves the operator a fair chance. */
-export type Story = readonly Move[];
+/**
+ * A sequence of actions. The rules are checked after each action that leaves the operator able to
+ * converge.
+ */
+export type Scenario = readonly Action[];
 
 const allRules = Number.POSITIVE_INFINITY;
-/** Of one story. A wasteful operator must not make a test endless. */
-const mostWrites = 30;
+/**
+ * The most writes that a fault is injected into per scenario, so that a wasteful operator can't
+ * make a test run forever.
+ */
+const maxWrites = 30;
 
-/** A failed assertion without values to compare: its sentence says all. */
-class BrokenRule extends Error {
+/** An assertion failure with no values to compare. The message says it all. */
+class RuleViolationError extends Error {
   override readonly name = 'AssertionError';
 }
 
-/** Plays a story. If a rule up to `lastRule` breaks, the test fails with the shortest story that breaks it. */
-export function check(story: Story, lastRule = allRules): World {
-  const world = play(story, lastRule);
-  if (!world.breach) return world;
-  const shortest = shorten(story, world, lastRule);
-  attach(shortest);
-  throw new BrokenRule(tellBreach(shortest));
-}
-
-/** Checks the story for write 1, 2 and so on, until the operator makes no such write. */
-export function checkEachWrite(storyFor: (write: number) => Story): void {
-  for (let write = 1; write <= mostWrites; write++) if (!check(storyFor(write)).wasAmbushed) return;
+/**
+ * Runs a scenario. If it violates a rule up to `lastRule`, fails the test with a minimized scenario
+ * that violates the same rule.
+ */
+export function checkScenario(scenario: Scenario, lastRule = allRules): World {
+  const world = runScenario(scenario, lastRule);
+  if (!world.violation) return world;
+  const shortest = minimize(scenario, world, lastRule);
+  attachLog(shortest);
+  throw new RuleViolationError(describeViolation(shortest));
 }
 
 /**
- * Checks that the story can bear this trouble at any write. One play with the trouble at each write shows that. Only if a rule
- * breaks there, each write gets a play of its own, which decides and is short enough to tell.
+ * Checks the scenario for write 1, 2 and so on, until the operator no longer makes that many
+ * writes.
  */
-export function checkAnyWrite(what: Mishap | Move, storyWith: (ambush: Move) => Story): void {
-  const restarts = Array<Move>(mostWrites).fill(start);
-  const hardest = storyWith(atWrites(mostWrites, what));
-  if (holds(hardest.flatMap((move) => (move === start ? restarts : move)))) return;
-  checkEachWrite((write) => storyWith(atWrite(write, what)));
+export function checkEachWrite(scenarioFor: (write: number) => Scenario): void {
+  for (let write = 1; write <= maxWrites; write++)
+    if (!checkScenario(scenarioFor(write)).wasFaultInjected) return;
 }
 
-/** Plays a story, and tells if all rules held. The test does not fail if one breaks. */
-export function holds(story: Story): boolean {
-  return !play(story, allRules).breach;
+/**
+ * Checks that the scenario survives this fault at any write. One run with the fault at every write
+ * is usually enough. If that run violates a rule, each write gets its own run, which decides the
+ * verdict and is short enough to show.
+ */
+export function checkAnyWrite(
+  fault: Mishap | Action,
+  scenarioWith: (injectFault: Action) => Scenario,
+): void {
+  const restarts = Array<Action>(maxWrites).fill(start);
+  const worstCase = scenarioWith(atWrites(maxWrites, fault));
+  if (passesAllRules(worstCase.flatMap((action) => (action === start ? restarts : action)))) return;
+  checkEachWrite((write) => scenarioWith(atWrite(write, fault)));
 }
 
-function play(story: Story, lastRule: number): World {
+/** Runs a scenario and returns whether all rules held, without failing the test. */
+export function passesAllRules(scenario: Scenario): boolean {
+  return !runScenario(scenario, allRules).violation;
+}
+
+function runScenario(scenario: Scenario, lastRule: number): World {
   const world = new World((...write) => {
-    const breach = judgeWrite(...write);
-    return breach && breach.rule <= lastRule ? breach : undefined;
+    const violation = checkWrite(...write);
+    return violation && violation.rule <= lastRule ? violation : undefined;
   });
-  attach(world);
+  attachLog(world);
   world.start();
-  for (const move of [...story, catchUp, start]) {
-    const { length } = world.story;
+  for (const action of [...scenario, catchUp, start]) {
+    const { length } = world.log;
     world.clock.advance(2000);
-    move(world);
-    if (world.story.length === length) continue;
+    action(world);
+    if (world.log.length === length) continue;
     world.settle();
-    if (world.isFair && world.breach?.rule === 5) lookBehindClaim(world);
-    if (world.isFair) world.breach ??= judgeState(world, lastRule);
-    if (world.breach) break;
-    if (world.isFair) world.needsRepair = false;
+    if (world.canConverge && world.violation?.rule === 5) recheckPrematureReady(world);
+    if (world.canConverge) world.violation ??= checkSettledState(world, lastRule);
+    if (world.violation) break;
+    if (world.canConverge) world.needsRepair = false;
   }
   return world;
 }
 
-/** `Ready` is only too early if the children follow later. If they never do, that is the fault to tell. */
-function lookBehindClaim(world: World): void {
-  const { breach: claim, story } = world;
-  const { length } = story;
-  world.breach = undefined;
+/**
+ * `Ready` is only premature if the children catch up later. If they never do, reports that
+ * violation instead.
+ */
+function recheckPrematureReady(world: World): void {
+  const { violation: premature, log } = world;
+  const { length } = log;
+  world.violation = undefined;
   world.settle();
-  const lasting = world.breach ? undefined : judgeState(world, 2);
-  if (!lasting) story.length = length;
-  world.breach = lasting ?? claim;
+  const lasting = world.violation ? undefined : checkSettledState(world, 2);
+  if (!lasting) log.length = length;
+  world.violation = lasting ?? premature;
 }
 
-/** Leaves out moves for as long as the same rule breaks. */
-function shorten(story: Story, failed: World, lastRule: number): World {
-  for (let place = story.length - 1; place >= 0; place--) {
-    const shorter = story.filter((_, i) => i !== place);
-    const world = play(shorter, lastRule);
-    if (world.breach?.rule === failed.breach?.rule) return shorten(shorter, world, lastRule);
+/** Removes actions for as long as the same rule is still violated. */
+function minimize(scenario: Scenario, failed: World, lastRule: number): World {
+  for (let index = scenario.length - 1; index >= 0; index--) {
+    const shorter = scenario.filter((_, i) => i !== index);
+    const world = runScenario(shorter, lastRule);
+    if (world.violation?.rule === failed.violation?.rule) return minimize(shorter, world, lastRule);
   }
   return failed;
 }
 
-function attach({ story }: World): void {
-  attachCalls(() => cut(story));
-  attachTrace(() => story.map((sentence) => sentence.trim()));
+function attachLog({ log }: World): void {
+  attachCalls(() => truncateLog(log));
+  attachTrace(() => log.map((line) => line.trim()));
 }
 
-/** An operator that never rests repeats itself. Of what follows from one move, the beginning and the end are told. */
-function cut(story: readonly string[]): string[] {
-  return story
+/**
+ * Keeps only the start and the end of each action's log lines, because an operator that never
+ * settles repeats itself.
+ */
+function truncateLog(log: readonly string[]): string[] {
+  return log
     .join('\n')
     .split(/\n(?! )/)
-    .flatMap((move) => {
-      const lines = move.split('\n');
+    .flatMap((section) => {
+      const lines = section.split('\n');
       if (lines.length <= 16) return lines;
       return [...lines.slice(0, 11), `  (${lines.length - 15} more lines)`, ...lines.slice(-4)];
     })

@@ -1,4 +1,5 @@
-// The groups in the order of the brief. Each test is some stories, and rules.ts judges them all alike.
+// The test groups, in the same order as the brief. Each test runs some scenarios, and rules.ts
+// checks them all the same way.
 // @seed 945784191
 import { seededRandom } from 'course/kit';
 import { describe, it } from 'vitest';
@@ -11,38 +12,38 @@ import {
 } from '#small-cluster';
 import { advise } from '#suite';
 import {
-  addNote,
+  type Action,
+  addOtherFinalizer,
+  addUserKey,
   atWrite,
   blog,
   blogArchive,
   catchUp,
   change,
+  changeMountPath,
+  corruptEntry,
   create,
   delay,
   edits,
   endDelays,
-  hold,
+  expectNoWrites,
   lag,
-  listAgain,
-  type Move,
-  mountOther,
-  moveMount,
+  mountOtherConfigMap,
   otherBlog,
-  release,
+  relist,
   remove,
   removeChild,
   removeDirectory,
-  smallEdits,
-  spoilEntry,
+  removeForeignObjects,
+  removeOtherFinalizer,
   start,
-  stayQuiet,
   stop,
-  strangersLeave,
+  subtleEdits,
   switchToUdp,
   takeName,
   touchAll,
 } from './moves.ts';
-import { check, checkAnyWrite, checkEachWrite, holds } from './story.ts';
+import { checkAnyWrite, checkEachWrite, checkScenario, passesAllRules } from './story.ts';
 
 const newImage = change({ image: 'nginx:1.28' });
 const newSpec = change({ html: '<h1>Sale</h1>', replicas: 3 });
@@ -52,149 +53,175 @@ describe('Running a Website', () => {
   const lastRule = 3;
 
   it("creates a Website's children and its directory entry", () => {
-    check([create()], lastRule);
+    checkScenario([create()], lastRule);
   });
 
   it('gives each of several Websites its own children and entry', () => {
-    check(threeSites, lastRule);
+    checkScenario(threeSites, lastRule);
   });
 
   it('handles a different image, an empty page and zero replicas', () => {
-    check([create(blog, { image: 'nginx:1.26', html: '', replicas: 0 })], lastRule);
+    checkScenario([create(blog, { image: 'nginx:1.26', html: '', replicas: 0 })], lastRule);
   });
 
   it('handles a Website created before the operator started', () => {
-    check([stop, create(), start], lastRule);
+    checkScenario([stop, create(), start], lastRule);
   });
 });
 
 describe('Status', () => {
   it('reports Ready and the URL once the Pods are running', () => {
-    check([create()]);
+    checkScenario([create()]);
   });
 
   it("doesn't report Ready before the Pods are ready", () => {
-    check([delay('pods'), create(), endDelays]);
-    check([delay('deployment controller'), create(), endDelays]);
+    checkScenario([delay('pods'), create(), endDelays]);
+    checkScenario([delay('deployment controller'), create(), endDelays]);
   });
 
   it('reports Ready for a Website with zero replicas', () => {
-    check([create(blog, { replicas: 0 })]);
+    checkScenario([create(blog, { replicas: 0 })]);
   });
 });
 
 describe('Changes', () => {
   it('updates the children and the status when the spec changes', () => {
-    check([create(), change({ html: 'Sale' }), change({ replicas: 5 }), newImage]);
-    check([create(), change({ replicas: 0 }), change({ replicas: 1 })]);
+    checkScenario([create(), change({ html: 'Sale' }), change({ replicas: 5 }), newImage]);
+    checkScenario([create(), change({ replicas: 0 }), change({ replicas: 1 })]);
   });
 
   it("doesn't report Ready while old Pods are still running", () => {
-    check([create(), delay('deployment controller'), newImage, endDelays]);
-    check([create(blog, { replicas: 1 }), delay('pods'), newImage, endDelays]);
-    check([create(), delay('pods'), change({ replicas: 3 }), change({ replicas: 4 }), endDelays]);
+    checkScenario([create(), delay('deployment controller'), newImage, endDelays]);
+    checkScenario([create(blog, { replicas: 1 }), delay('pods'), newImage, endDelays]);
+    checkScenario([
+      create(),
+      delay('pods'),
+      change({ replicas: 3 }),
+      change({ replicas: 4 }),
+      endDelays,
+    ]);
   });
 
   it("doesn't report Ready while the old page is mounted", () => {
-    check([create(), change({ html: 'Sale' })]);
-    check([create(), delay('pods'), change({ html: 'Sale' }), endDelays]);
+    checkScenario([create(), change({ html: 'Sale' })]);
+    checkScenario([create(), delay('pods'), change({ html: 'Sale' }), endDelays]);
   });
 
   it('repairs a child that a user has changed', () => {
-    check([create(), ...edits, ...smallEdits]);
-    // Released solutions do not repair these, so they get advice and pass.
-    if (!holds([create(), switchToUdp]))
+    checkScenario([create(), ...edits, ...subtleEdits]);
+    // Solutions from earlier releases don't repair these edits, so they pass with advice.
+    if (!passesAllRules([create(), switchToUdp]))
       advise(
         "If a user switches the Service's port to UDP, your operator doesn't change it back, and browsers can't load the page. Set protocol: 'TCP' explicitly, and compare it too (rule 6).",
       );
-    else if (!holds([create(), mountOther, moveMount]))
+    else if (!passesAllRules([create(), mountOtherConfigMap, changeMountPath]))
       advise(
         "If a user changes what the Deployment mounts, or where, your operator doesn't restore the page. Compare volumes and volumeMounts too (rule 6).",
       );
   });
 
   it('recreates a child that a user has deleted', () => {
-    check([create(), ...childResources.map(removeChild)]);
+    checkScenario([create(), ...childResources.map(removeChild)]);
   });
 
   it('repairs the directory', () => {
-    check([...threeSites, spoilEntry, removeDirectory]);
+    checkScenario([...threeSites, corruptEntry, removeDirectory]);
   });
 
   it('sends no writes when nothing has changed', () => {
-    check([...threeSites, stayQuiet, newSpec, stayQuiet]);
-    check([delay('pods'), create(), create(otherBlog, { replicas: 0, html: '' }), stayQuiet]);
+    checkScenario([...threeSites, expectNoWrites, newSpec, expectNoWrites]);
+    checkScenario([
+      delay('pods'),
+      create(),
+      create(otherBlog, { replicas: 0, html: '' }),
+      expectNoWrites,
+    ]);
   });
 });
 
 describe('Deletion', () => {
   it('leaves nothing behind when a Website is deleted', () => {
-    check([create(), remove(), stayQuiet]);
+    checkScenario([create(), remove(), expectNoWrites]);
   });
 
   it('keeps the other Websites when one is deleted', () => {
-    check([...threeSites, remove(), remove(otherBlog)]);
+    checkScenario([...threeSites, remove(), remove(otherBlog)]);
   });
 
   it('cleans up a Website that was deleted while the operator was down', () => {
-    check([create(), stop, remove(), start]);
-    check([create(), stop, removeDirectory, removeChild('services'), remove(), start]);
+    checkScenario([create(), stop, remove(), start]);
+    checkScenario([create(), stop, removeDirectory, removeChild('services'), remove(), start]);
   });
 
   it('handles a new Website with the name of a deleted one', () => {
-    const again = create(blog, { html: 'New', replicas: 1 });
-    check([create(), remove(), again, remove()]);
-    check([create(), delay('garbage collector'), remove(), again, endDelays, remove()]);
+    const recreate = create(blog, { html: 'New', replicas: 1 });
+    checkScenario([create(), remove(), recreate, remove()]);
+    checkScenario([create(), delay('garbage collector'), remove(), recreate, endDelays, remove()]);
   });
 });
 
 describe('Objects owned by others', () => {
   it('keeps the keys that users have added to the directory', () => {
-    check([addNote, create(), addNote, newSpec, remove()]);
+    checkScenario([addUserKey, create(), addUserKey, newSpec, remove()]);
   });
 
   it("keeps other programs' finalizers", () => {
-    check([stop, create(), hold, start, remove(), stayQuiet, release]);
-    check([create(), hold, remove(), release]);
-    check([stop, create(), hold, remove(), start, release]);
+    checkScenario([
+      stop,
+      create(),
+      addOtherFinalizer,
+      start,
+      remove(),
+      expectNoWrites,
+      removeOtherFinalizer,
+    ]);
+    checkScenario([create(), addOtherFinalizer, remove(), removeOtherFinalizer]);
+    checkScenario([stop, create(), addOtherFinalizer, remove(), start, removeOtherFinalizer]);
   });
 
   it("handles someone else's object with the same name as a Website", () => {
-    for (const resource of childResources) check([takeName(resource), create(), strangersLeave]);
+    for (const resource of childResources)
+      checkScenario([takeName(resource), create(), removeForeignObjects]);
   });
 
   it("handles someone else's object replacing a child", () => {
-    for (const resource of childResources) check([create(), takeName(resource), newSpec, remove()]);
+    for (const resource of childResources)
+      checkScenario([create(), takeName(resource), newSpec, remove()]);
   });
 });
 
 describe('Fault tolerance', () => {
-  /** The mishap hits each write of a Website's life. */
-  function checkLife(what: Mishap | Move, ...first: Move[]): void {
-    const life = [create(), start, newSpec, start, remove(), start];
-    checkAnyWrite(what, (ambush) => [...first, ambush, ...life]);
+  /** Injects the fault into each write over a Website's lifecycle. */
+  function checkLifecycle(fault: Mishap | Action, ...setup: Action[]): void {
+    const lifecycle = [create(), start, newSpec, start, remove(), start];
+    checkAnyWrite(fault, (injectFault) => [...setup, injectFault, ...lifecycle]);
   }
 
   it('recovers from a crash after any write', () => {
-    checkLife('crash');
+    checkLifecycle('crash');
   });
 
   it('recovers when any write fails', () => {
-    checkLife('refused');
+    checkLifecycle('refused');
   });
 
   it('recovers when the response to any write is lost', () => {
-    checkLife('lost');
-    checkAnyWrite('lost', (ambush) => [lag(...childResources), ambush, create()]);
+    checkLifecycle('lost');
+    checkAnyWrite('lost', (injectFault) => [lag(...childResources), injectFault, create()]);
   });
 
   it('recovers from a conflict on any write', () => {
-    checkLife(touchAll, addNote);
+    checkLifecycle(touchAll, addUserKey);
   });
 
   it('handles a change to the Website before any write', () => {
     checkEachWrite((write) => [atWrite(write, newSpec), create()]);
-    checkEachWrite((write) => [atWrite(write, hold, websites), create(), remove(), release]);
+    checkEachWrite((write) => [
+      atWrite(write, addOtherFinalizer, websites),
+      create(),
+      remove(),
+      removeOtherFinalizer,
+    ]);
   });
 
   it('handles deletion of the Website before any write', () => {
@@ -207,66 +234,75 @@ describe('Fault tolerance', () => {
 
   it('tolerates lag in any cache', () => {
     for (const name of cacheNames) {
-      check([lag(name), create(), newSpec, catchUp, lag(name), newImage, remove()]);
-      check([addNote, lag(name), create(), remove()]);
-      check([create(), lag(name), addNote, create(otherBlog), remove(), create()]);
+      checkScenario([lag(name), create(), newSpec, catchUp, lag(name), newImage, remove()]);
+      checkScenario([addUserKey, lag(name), create(), remove()]);
+      checkScenario([create(), lag(name), addUserKey, create(otherBlog), remove(), create()]);
     }
   });
 
   it('tolerates a stale Website in the cache', () => {
-    check([create(), lag('websites'), newSpec, hold, removeChild('deployments')]);
-    check([create(), lag('websites'), remove(), removeChild('services'), spoilEntry]);
+    checkScenario([
+      create(),
+      lag('websites'),
+      newSpec,
+      addOtherFinalizer,
+      removeChild('deployments'),
+    ]);
+    checkScenario([create(), lag('websites'), remove(), removeChild('services'), corruptEntry]);
   });
 
   it("tolerates a cached child that someone else's object has replaced", () => {
     for (const resource of childResources)
-      check([create(), lag(resource), takeName(resource), newSpec, remove()]);
+      checkScenario([create(), lag(resource), takeName(resource), newSpec, remove()]);
   });
 
   it('tolerates a stale cached Deployment that matches the new spec', () => {
-    check([create(), lag('deployments'), newImage, change({ image: 'nginx:1.27' })]);
-    check([create(), lag('deployments'), change({ replicas: 3 }), change({ replicas: 2 })]);
+    checkScenario([create(), lag('deployments'), newImage, change({ image: 'nginx:1.27' })]);
+    checkScenario([create(), lag('deployments'), change({ replicas: 3 }), change({ replicas: 2 })]);
   });
 
   it("handles someone else's object replacing a child before any write", () => {
-    const checkWritesTo = (resource: ChildResource, cause: Move) =>
+    const checkWritesTo = (resource: ChildResource, cause: Action) =>
       checkEachWrite((write) => [create(), atWrite(write, takeName(resource), resource), cause]);
     for (const resource of childResources)
       for (const cause of [newSpec, remove()]) checkWritesTo(resource, cause);
     checkWritesTo('deployments', newImage);
     for (const edit of edits)
-      check([create(), atWrite(1, takeName(edit.resource), edit.resource), edit]);
+      checkScenario([create(), atWrite(1, takeName(edit.resource), edit.resource), edit]);
   });
 
   it('tolerates a cache that misses a deletion', () => {
     for (const resource of childResources)
-      check([create(), lag(resource), removeChild(resource), listAgain(resource)]);
+      checkScenario([create(), lag(resource), removeChild(resource), relist(resource)]);
   });
 
   it('survives all of these failures combined', () => {
-    for (let day = 1; day <= 12; day++) check(badDay(day));
+    for (let seed = 1; seed <= 12; seed++) checkScenario(randomScenario(seed));
   });
 });
 
-/** The same day for each learner, so that a verdict does not depend on luck. */
-function badDay(day: number): Move[] {
-  const random = seededRandom(day);
-  const pick = <T>(all: readonly T[]): T => all[random.intn(all.length)]!;
-  const kinds: (() => Move)[] = [
+/**
+ * Builds a random scenario from a fixed seed, so that every learner gets the same one and verdicts
+ * don't depend on luck.
+ */
+function randomScenario(seed: number): Action[] {
+  const random = seededRandom(seed);
+  const pick = <T>(choices: readonly T[]): T => choices[random.intn(choices.length)]!;
+  const generators: (() => Action)[] = [
     () => pick([create(), create(otherBlog), remove(), newSpec, newImage]),
     () => pick([create(), remove()]),
-    () => pick([...edits, ...childResources.map(removeChild), spoilEntry, addNote]),
+    () => pick([...edits, ...childResources.map(removeChild), corruptEntry, addUserKey]),
     () =>
       pick([
         lag(pick(cacheNames)),
         lag(pick(cacheNames)),
         catchUp,
-        listAgain(...cacheNames),
+        relist(...cacheNames),
         stop,
         start,
       ]),
     () => atWrite(1 + random.intn(4), pick(['crash', 'lost', 'refused', touchAll] as const)),
   ];
-  const moves = Array.from({ length: 12 }, () => pick(kinds)());
-  return [create(), ...moves, catchUp, start, start, stayQuiet];
+  const actions = Array.from({ length: 12 }, () => pick(generators)());
+  return [create(), ...actions, catchUp, start, start, expectNoWrites];
 }

@@ -9,80 +9,95 @@ import {
   tellAttempt,
   WebsiteCluster,
 } from '#small-cluster';
-import { NearOperator } from './near-operator.ts';
+import { SandboxedOperator } from './near-operator.ts';
 
-/** A rule of the brief that does not hold. */
-export interface Breach {
+/** A violation of one of the brief's rules. */
+export interface Violation {
   readonly rule: number;
   readonly text: string;
-  /** Set if the cluster came to rest like this. */
-  readonly atRest?: true;
+  /** Set if the cluster settled in this state. */
+  readonly isSettled?: true;
 }
 
-/** What waits for a write of the operator. */
-export interface Ambush {
-  /** Counts down with each write. */
+/** A fault that's waiting for one of the operator's upcoming writes. */
+export interface PendingFault {
+  /** The number of writes until the fault triggers. */
   writes: number;
-  /** So many writes after this one are hit too. Only a second try after a refusal gets through. */
+  /**
+   * How many further writes to hit after this one. Only the retry after a rejected write gets
+   * through.
+   */
   readonly more?: number;
-  /** If given, only the writes to this resource count. */
+  /** If set, only writes to this resource count. */
   readonly resource?: OperatorResource | undefined;
-  readonly strike: () => Mishap | undefined;
+  readonly trigger: () => Mishap | undefined;
 }
 
-/** What can be slow around the operator, besides its caches. */
+/** The parts of the cluster that can be paused, apart from the operator's caches. */
 export type Delay = 'garbage collector' | 'deployment controller' | 'pods';
 
-/** Longer than the longest delay of a queue. */
+/** Longer than a work queue's maximum back-off. */
 const longWaitMs = 20 * 60_000;
-const mostSyncs = 200;
-/** An operator can ask again and again while it waits for a cache. */
-const mostSyncsWhileLagging = 25;
+const maxSyncs = 200;
+/**
+ * An operator may keep retrying while it waits for a cache, so reaching this limit isn't a
+ * violation.
+ */
+const maxSyncsWhileLagging = 25;
 
-/** A cluster with the graded operator in it, and all that has happened there. */
+/** A simulated cluster that runs the learner's operator and logs everything that happens. */
 export class World extends WebsiteCluster {
-  /** What people did, and indented what followed from it. */
-  readonly story: string[] = [];
+  /** The scenario's actions, each followed by its indented consequences. */
+  readonly log: string[] = [];
   readonly lagging = new Set<CacheName>();
   readonly delays = new Set<Delay>();
-  /** Objects of other people by their uid, each with the name of the Website in whose way it is. */
-  readonly strangers = new Map<string, string>();
-  /** What people have written into the directory. */
-  readonly notes = new Map<string, string>();
-  /** The first rule that was broken on the way. */
-  breach: Breach | undefined;
-  ambush: Ambush | undefined;
-  /** The last lag or ambush, as it is told after "if". From the first one on, the operator cannot always know the newest state. */
-  trouble: string | undefined;
-  /** From the first ambush on, even what the operator has just read can be old. */
-  wasAmbushed = false;
-  /** A user has changed a Website, or changed or deleted a child or the directory since all rules last held. */
+  /**
+   * Maps the uid of each object that belongs to another user to the key of the Website whose name
+   * it has taken.
+   */
+  readonly foreignObjects = new Map<string, string>();
+  /** The keys that users have added to the directory. */
+  readonly userKeys = new Map<string, string>();
+  /** The first rule violation so far. */
+  violation: Violation | undefined;
+  pendingFault: PendingFault | undefined;
+  /**
+   * The latest cache lag or injected fault, worded to follow "if". Once it's set, the operator
+   * can't always know the latest state.
+   */
+  fault: string | undefined;
+  /** Once a fault has been injected, even what the operator has just read may be stale. */
+  wasFaultInjected = false;
+  /**
+   * Whether a user has changed a Website, or changed or deleted a child or the directory, since all
+   * rules last held.
+   */
   needsRepair = false;
-  /** From the first deletion on, two Websites can have had the same name. */
+  /** After the first deletion, two Websites may have had the same name. */
   hasDeleted = false;
   writes = 0;
-  readonly #judgeWrite: (world: World, attempt: Attempt) => Breach | undefined;
-  #process: OperatorProcess<NearOperator> | undefined;
+  readonly #checkWrite: (world: World, attempt: Attempt) => Violation | undefined;
+  #process: OperatorProcess<SandboxedOperator> | undefined;
 
-  constructor(judgeWrite: (world: World, attempt: Attempt) => Breach | undefined) {
+  constructor(checkWrite: (world: World, attempt: Attempt) => Violation | undefined) {
     super(patches);
-    this.#judgeWrite = judgeWrite;
+    this.#checkWrite = checkWrite;
   }
 
-  /** Absent while the operator is down. */
-  get process(): OperatorProcess<NearOperator> | undefined {
+  /** Undefined while the operator is down. */
+  get process(): OperatorProcess<SandboxedOperator> | undefined {
     return this.#process?.hasCrashed ? undefined : this.#process;
   }
 
-  /** Whether the operator has had all that it needs to make the rules true. */
-  get isFair(): boolean {
+  /** Whether the operator has everything that it needs to satisfy the rules. */
+  get canConverge(): boolean {
     return !!this.process && this.lagging.size === 0 && !this.delays.has('garbage collector');
   }
 
   start(): void {
-    this.#process = new OperatorProcess(NearOperator, this, {
-      plan: ({ resource }) => this.#springAmbush(resource),
-      note: (attempt) => this.#note(attempt),
+    this.#process = new OperatorProcess(SandboxedOperator, this, {
+      plan: ({ resource }) => this.#triggerFault(resource),
+      note: (attempt) => this.#recordWrite(attempt),
     });
   }
 
@@ -90,71 +105,87 @@ export class World extends WebsiteCluster {
     this.#process = undefined;
   }
 
-  tell(sentence: string): void {
-    if (!this.breach && this.story.at(-1) !== sentence) this.story.push(sentence);
+  addToLog(line: string): void {
+    if (!this.violation && this.log.at(-1) !== line) this.log.push(line);
   }
 
-  /** All work until two waits in a row have brought nothing new. No cache lags for more than seconds. */
+  /**
+   * Runs all controllers until two waits in a row change nothing. While a cache lags, each wait is
+   * just one second, because no cache lags for longer than seconds.
+   */
   settle(): void {
     const isLagging = this.lagging.size > 0;
-    const budget = { syncs: isLagging ? mostSyncsWhileLagging : mostSyncs };
-    for (let idle = 0; idle < 3 && !this.breach; ) {
+    const budget = { syncs: isLagging ? maxSyncsWhileLagging : maxSyncs };
+    for (let idle = 0; idle < 3 && !this.violation; ) {
       const { revision } = this.server;
-      this.#workNow(budget);
+      this.#runUntilIdle(budget);
       if (budget.syncs === 0 || this.process?.queue.nextDueInMs() === undefined) break;
       idle = this.server.revision === revision ? idle + 1 : 1;
       this.clock.advance(isLagging ? 1000 : longWaitMs);
     }
     if (budget.syncs > 0 || isLagging) return;
-    const text = `The operator never converges. After ${mostSyncs} syncs, it still has work to do.`;
-    this.breach ??= { rule: 7, text };
+    const text = `The operator never converges. After ${maxSyncs} syncs, it still has work to do.`;
+    this.violation ??= { rule: 7, text };
   }
 
-  /** The others get their turn when the operator has no work, and also between its syncs if it always has some. */
-  #workNow(budget: { syncs: number }): void {
-    while (budget.syncs > 0 && !this.breach) {
+  /**
+   * Runs the operator. The other controllers run when it's idle, and every eight syncs if it never
+   * is.
+   */
+  #runUntilIdle(budget: { syncs: number }): void {
+    while (budget.syncs > 0 && !this.violation) {
       this.process?.hear(this.lagging);
-      this.process?.operator.hear();
+      this.process?.operator.flushEvents();
       const hasWorked = this.process?.work();
       if (hasWorked) budget.syncs -= 1;
       if (hasWorked && budget.syncs % 8 !== 0) continue;
-      if (!this.#runOthers() && !hasWorked) return;
+      if (!this.#runOtherControllers() && !hasWorked) return;
     }
   }
 
-  #runOthers(): boolean {
+  #runOtherControllers(): boolean {
     const { revision } = this.server;
     if (!this.delays.has('garbage collector'))
       for (const object of this.collectGarbage())
-        this.tell(`  The garbage collector deletes ${nameObject(object)}.`);
+        this.addToLog(`  The garbage collector deletes ${nameObject(object)}.`);
     if (!this.delays.has('deployment controller'))
       for (const deployment of this.rollOut(!this.delays.has('pods')))
-        if (!this.isStrangers(deployment))
-          this.tell(`  ${nameObject(deployment)} has ${tellPods(deployment.status)}.`);
+        if (!this.isForeign(deployment))
+          this.addToLog(`  ${nameObject(deployment)} has ${describeReplicas(deployment.status)}.`);
     return this.server.revision !== revision;
   }
 
-  isStrangers({ metadata }: Stored): boolean {
-    return this.strangers.has(metadata.uid);
+  isForeign({ metadata }: Stored): boolean {
+    return this.foreignObjects.has(metadata.uid);
   }
 
-  #springAmbush(resource: string): Mishap | undefined {
-    const { ambush } = this;
-    if (!ambush || (ambush.resource ?? resource) !== resource || --ambush.writes > 0)
+  #triggerFault(resource: string): Mishap | undefined {
+    const { pendingFault } = this;
+    if (
+      !pendingFault ||
+      (pendingFault.resource ?? resource) !== resource ||
+      --pendingFault.writes > 0
+    )
       return undefined;
-    this.ambush = ambush.more ? { ...ambush, writes: 1, more: ambush.more - 1 } : undefined;
-    this.wasAmbushed = true;
-    return ambush.strike();
+    this.pendingFault = pendingFault.more
+      ? { ...pendingFault, writes: 1, more: pendingFault.more - 1 }
+      : undefined;
+    this.wasFaultInjected = true;
+    return pendingFault.trigger();
   }
 
-  #note(attempt: Attempt): void {
+  #recordWrite(attempt: Attempt): void {
     this.writes += 1;
-    if (attempt.refusal && this.ambush?.more) this.ambush.writes = 2;
-    this.tell(`  ${tellAttempt(attempt)}`);
-    this.breach ??= this.#judgeWrite(this, attempt);
+    if (attempt.refusal && this.pendingFault?.more) this.pendingFault.writes = 2;
+    this.addToLog(`  ${tellAttempt(attempt)}`);
+    this.violation ??= this.#checkWrite(this, attempt);
   }
 }
 
-function tellPods({ replicas = 0, updatedReplicas = 0, availableReplicas = 0 } = {}): string {
+function describeReplicas({
+  replicas = 0,
+  updatedReplicas = 0,
+  availableReplicas = 0,
+} = {}): string {
   return `replicas ${replicas}, updated ${updatedReplicas}, available ${availableReplicas}`;
 }

@@ -7,19 +7,22 @@ const modes = fc.constantFrom(
   ...([['RWO'], ['RWO', 'ROX'], ['RWX', 'RWO', 'ROX'], ['ROX']] as const),
 );
 const claimRef = fc.constantFrom(
-  // Most volumes are free, so that several can be compared.
+  // Most volumes are unclaimed, so that there are several candidates to compare.
   ...Array<undefined>(12).fill(undefined),
   { name: 'data' },
   ...[{ name: 'data', uid: 'uid-data' }, { name: 'data', uid: 'uid-old' }, { name: 'data2' }],
   ...[{ name: 'dat' }, { name: 'data', namespace: 'dev' }],
 );
-/** Sizes in Gi. As texts, they have another order. */
+/** Sizes in Gi, chosen to sort differently as strings. */
 const size = fc.constantFrom(2, 5, 9, 10, 30);
 
 const randomVolume = fc.record({ size, type, modes, claimRef });
 const randomClaim = fc.record({ size, type, modes, waits: fc.boolean() });
 
-/** A claim and volumes. At most one of them is reserved for it, and no two free ones are alike. */
+/**
+ * Generates a claim and volumes. At most one volume is reserved for the claim, and no two unclaimed
+ * ones tie.
+ */
 export const randomSearch: fc.Arbitrary<Search> = fc
   .tuple(
     randomClaim,
@@ -31,34 +34,36 @@ export const randomSearch: fc.Arbitrary<Search> = fc
   )
   .map(([{ waits, size, type, modes }, volumes]) => [
     claim('data', `${size}Gi`, { modes, ...(type !== undefined && { type }) }),
-    volumes.map(({ size, type, modes, claimRef: of }, i) =>
+    volumes.map(({ size, type, modes, claimRef: ref }, i) =>
       volume(`disk-${i}`, `${size}Gi`, {
         modes,
         ...(type !== undefined && { type }),
-        ...(of && { claim: of }),
+        ...(ref && { claim: ref }),
       }),
     ),
     waits,
   ]);
 
-function isReserved(of: { name?: string; namespace?: string; uid?: string } | undefined): boolean {
-  return of?.name === 'data' && of.uid !== 'uid-old' && of.namespace !== 'dev';
+function isReserved(ref: { name?: string; namespace?: string; uid?: string } | undefined): boolean {
+  return ref?.name === 'data' && ref.uid !== 'uid-old' && ref.namespace !== 'dev';
 }
 
-/** The same answer as `findVolume`, one rule after the other. */
-export function expectedVolume([wish, volumes, waits]: Search): string {
-  const gigabytes = (text = '') => Number(text.replace('Gi', ''));
-  const sizeOf = ({ spec }: Volume) => gigabytes(spec?.capacity?.storage);
+/**
+ * Models `findVolume` by applying its rules one at a time. Returns the volume's name, or `none`.
+ */
+export function expectedVolume([pvc, volumes, waits]: Search): string {
+  const parseGi = (text = '') => Number(text.replace('Gi', ''));
+  const sizeOf = ({ spec }: Volume) => parseGi(spec?.capacity?.storage);
   const classOf = ({ spec }: Volume | Claim) => spec?.storageClassName || 'none';
-  const large = volumes.filter(
-    (each) => sizeOf(each) >= gigabytes(wish.spec?.resources?.requests?.storage),
+  const largeEnough = volumes.filter(
+    (each) => sizeOf(each) >= parseGi(pvc.spec?.resources?.requests?.storage),
   );
-  const able = large.filter((each) => {
-    const has = new Set(each.spec?.accessModes);
-    return (wish.spec?.accessModes ?? []).every((mode) => has.has(mode));
+  const compatible = largeEnough.filter((each) => {
+    const supportedModes = new Set(each.spec?.accessModes);
+    return (pvc.spec?.accessModes ?? []).every((mode) => supportedModes.has(mode));
   });
-  const reserved = able.find(({ spec }) => isReserved(spec?.claimRef));
-  const free = able.filter((each) => !each.spec?.claimRef && classOf(each) === classOf(wish));
+  const reserved = compatible.find(({ spec }) => isReserved(spec?.claimRef));
+  const free = compatible.filter((each) => !each.spec?.claimRef && classOf(each) === classOf(pvc));
   const weight = (each: Volume) => (each.spec?.accessModes?.length ?? 0) * 1000 + sizeOf(each);
   const [best] = waits ? [] : free.toSorted((a, b) => weight(a) - weight(b));
   return (reserved ?? best)?.metadata.name ?? 'none';

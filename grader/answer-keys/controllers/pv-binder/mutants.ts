@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with volumes. */
+/** Common mistakes in binding volumes to claims. */
 export const mutants: Mutant[] = [
   {
     name: 'the-volume-must-be-larger',

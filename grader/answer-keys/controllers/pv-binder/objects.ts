@@ -8,72 +8,93 @@ import {
 export type Volume = Stored<PersistentVolume>;
 export type Claim = Stored<PersistentVolumeClaim>;
 
-/** The access modes, as `kubectl get` shows them. */
+/** The access modes, keyed by the abbreviations that `kubectl get` shows. */
 const modes = {
   RWO: 'ReadWriteOnce',
   ROX: 'ReadOnlyMany',
   RWX: 'ReadWriteMany',
-  /** Its name begins like that of the first one. */
+  /** This name starts with `ReadWriteOnce`, which catches prefix matching. */
   RWOP: 'ReadWriteOncePod',
 } as const;
 type Mode = keyof typeof modes;
 
-/** What the apiserver says of each object. */
-const stored = { resourceVersion: '1', creationTimestamp: '2025-01-01T00:00:00Z' };
-const later = '2025-01-01T01:00:00Z';
+/** Metadata that the API server adds to every object. */
+const storedMetadata = { resourceVersion: '1', creationTimestamp: '2025-01-01T00:00:00Z' };
+const deletedAt = '2025-01-01T01:00:00Z';
 
-/** What volumes and claims have in common. */
-interface Facts {
+/**
+ * Options for both volumes and claims. `modes` is the access modes, `mode` the volume mode, and
+ * `type` the storage class.
+ */
+interface StorageOptions {
   readonly modes?: readonly Mode[];
   readonly mode?: 'Filesystem' | 'Block';
   readonly type?: string;
 }
 
-/** What a volume of a test may say of itself, in few words. */
-export interface VolumeFacts extends Facts {
+/** Shorthand for the volume fields that these tests care about. */
+export interface VolumeOptions extends StorageOptions {
   readonly labels?: Record<string, string>;
-  /** Whom it is reserved for. */
+  /** The claim that it's reserved for. */
   readonly claim?: { readonly name?: string; readonly namespace?: string; readonly uid?: string };
   readonly phase?: string;
   readonly policy?: 'Retain' | 'Delete' | 'Recycle';
 }
 
-/** A volume that people made. */
-export function volume(name: string, size: string, facts: VolumeFacts = {}): Volume {
-  const { labels, claim: of, phase, policy, type } = facts;
+/** Builds a statically provisioned PersistentVolume. */
+export function volume(name: string, size: string, options: VolumeOptions = {}): Volume {
+  const { labels, claim: claimRef, phase, policy, type } = options;
   return {
-    metadata: { ...stored, name, uid: `uid-${name}`, ...(labels && { labels }) },
+    metadata: { ...storedMetadata, name, uid: `uid-${name}`, ...(labels && { labels }) },
     spec: {
       capacity: { storage: size },
-      ...common(facts),
+      ...commonSpec(options),
       ...(type !== undefined && { storageClassName: type }),
-      ...(of && { claimRef: { kind: 'PersistentVolumeClaim', namespace: 'default', ...of } }),
+      ...(claimRef && {
+        claimRef: { kind: 'PersistentVolumeClaim', namespace: 'default', ...claimRef },
+      }),
       ...(policy && { persistentVolumeReclaimPolicy: policy }),
     },
     ...(phase && { status: { phase } }),
   } as Volume;
 }
 
-/** What a claim of a test may say of itself. */
-export interface ClaimFacts extends Facts {
+/** Shorthand for the claim fields that these tests care about. */
+export interface ClaimOptions extends StorageOptions {
   readonly selector?: Record<string, string>;
-  /** The volume that it names. */
+  /** The claim's `spec.volumeName`. */
   readonly on?: string;
   readonly namespace?: string;
   readonly uid?: string;
   readonly phase?: string;
-  /** It is being deleted. */
-  readonly leaving?: boolean;
+  /** Whether the claim is being deleted. */
+  readonly isTerminating?: boolean;
 }
 
-/** A claim in the namespace default, with the uid `uid-name`. */
-export function claim(name: string, size: string, facts: ClaimFacts = {}): Claim {
-  const { selector, on, namespace = 'default', uid = `uid-${name}`, phase, type, leaving } = facts;
+/**
+ * Builds a PersistentVolumeClaim, by default in the namespace `default` with the uid `uid-<name>`.
+ */
+export function claim(name: string, size: string, options: ClaimOptions = {}): Claim {
+  const {
+    selector,
+    on,
+    namespace = 'default',
+    uid = `uid-${name}`,
+    phase,
+    type,
+    isTerminating,
+  } = options;
   return {
-    metadata: { ...stored, name, namespace, uid, ...(leaving && { deletionTimestamp: later }) },
+    metadata: {
+      ...storedMetadata,
+      name,
+      namespace,
+      uid,
+      ...(isTerminating && { deletionTimestamp: deletedAt }),
+    },
     spec: {
       resources: { requests: { storage: size } },
-      ...common(facts),
+      ...commonSpec(options),
       ...(type !== undefined && { storageClassName: type }),
       ...(selector && { selector: { matchLabels: selector } }),
       ...(on !== undefined && { volumeName: on }),
@@ -82,18 +103,21 @@ export function claim(name: string, size: string, facts: ClaimFacts = {}): Claim
   } as Claim;
 }
 
-function common({ modes: short = ['RWO'], mode }: Facts) {
-  return { accessModes: short.map((each) => modes[each]), ...(mode && { volumeMode: mode }) };
+function commonSpec({ modes: abbreviations = ['RWO'], mode }: StorageOptions) {
+  return {
+    accessModes: abbreviations.map((each) => modes[each]),
+    ...(mode && { volumeMode: mode }),
+  };
 }
 
-/** The claim of most tests. It asks for 3Gi. */
-export const data = claim('data', '3Gi');
+/** The claim that most tests use. */
+export const dataClaim = claim('data', '3Gi');
 
-/** What a volume says that belongs to this claim. */
-export const ofData = { name: 'data', uid: 'uid-data' };
+/** The `claimRef` of a volume that's bound to `dataClaim`. */
+export const dataClaimRef = { name: 'data', uid: 'uid-data' };
 
-/** A refusal that a test plans. */
-export const failed = new ApiError({
+/** An error for tests to inject. */
+export const serverError = new ApiError({
   code: 500,
   reason: 'InternalError',
   message: 'etcd is unavailable',

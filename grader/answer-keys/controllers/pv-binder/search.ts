@@ -4,10 +4,13 @@ import { attachCalls, callAll } from '#suite';
 import type { Claim, Volume } from './objects.ts';
 import { describeCall, describeClaim, describeVolume } from './sentences.ts';
 
-/** What one call of `findVolume` is given. */
+/** The arguments of one `findVolume` call. */
 export type Search = readonly [claim: Claim, volumes: readonly Volume[], waits?: boolean];
 
-/** The names of the volumes that the searches find, `none` where there is none. A failure tells the searches in words. */
+/**
+ * Returns the name of the volume that each search finds, or `none`. Logs the calls, to be shown if
+ * the test fails.
+ */
 export function findAll(...searches: readonly Search[]): string[] {
   const found = callAll(
     searches.map(([claim, volumes, waits = false]) => ({
@@ -26,7 +29,7 @@ export function findAll(...searches: readonly Search[]): string[] {
   return found;
 }
 
-/** The same for one search. */
+/** Returns the name of the volume that one search finds, or `none`. */
 export function find(...search: Search): string {
   return findAll(search)[0]!;
 }
@@ -36,20 +39,20 @@ function nameOf(found: unknown): string {
   return name ?? (found ? `${found}` : 'none');
 }
 
-/** What `canServe` or `isReservedFor` says of each pair. */
-export function askAll(
-  question: typeof canServe | typeof isReservedFor,
+/** Calls `canServe` or `isReservedFor` on each pair and returns the results. */
+export function checkPairs(
+  predicate: typeof canServe | typeof isReservedFor,
   pairs: readonly (readonly [Volume, Claim])[],
 ): unknown[] {
-  const name = question === canServe ? 'canServe' : 'isReservedFor';
-  const answers = callAll(pairs.map((args) => ({ on: question, args })));
+  const name = predicate === canServe ? 'canServe' : 'isReservedFor';
+  const results = callAll(pairs.map((args) => ({ on: predicate, args })));
   attachCalls(() =>
     pairs.map(([volume, claim], i) =>
-      describeCall(`${name}(volume, claim) -> ${answers[i]}`, [
+      describeCall(`${name}(volume, claim) -> ${results[i]}`, [
         describeVolume(volume),
         `${describeClaim(claim)} (${claim.metadata.uid})`,
       ]),
     ),
   );
-  return answers;
+  return results;
 }

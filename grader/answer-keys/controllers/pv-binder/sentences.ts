@@ -1,25 +1,31 @@
 import type { LabelSelector, PersistentVolume, PersistentVolumeClaim } from 'course/kit';
 
-/** `volume disk: 5Gi, ReadWriteOnce, class fast, for default/data (uid-data), Available` */
+/**
+ * Describes a volume for a failure message: `volume disk: 5Gi, ReadWriteOnce, class fast, for
+ * default/data (uid-data), Available`.
+ */
 export function describeVolume({ metadata, spec = {}, status }: PersistentVolume): string {
   const { capacity, accessModes = [], storageClassName, volumeMode, claimRef } = spec;
   const uid = claimRef?.uid ? ` (${claimRef.uid})` : '';
-  return join(`volume ${metadata?.name}`, [
+  return formatDetails(`volume ${metadata?.name}`, [
     capacity?.storage,
     accessModes.join(' + '),
     volumeMode,
     storageClassName && `class ${storageClassName}`,
-    metadata?.labels && `labels ${inWords(metadata.labels)}`,
+    metadata?.labels && `labels ${formatLabels(metadata.labels)}`,
     spec.persistentVolumeReclaimPolicy && `policy ${spec.persistentVolumeReclaimPolicy}`,
     claimRef && `for ${claimRef.namespace ?? '(no namespace)'}/${claimRef.name}${uid}`,
     status?.phase,
   ]);
 }
 
-/** `claim data: wants 3Gi, ReadWriteOnce, on disk, Pending` */
+/**
+ * Describes a claim for a failure message: `claim data: wants 3Gi, ReadWriteOnce, names the volume
+ * disk, Pending`.
+ */
 export function describeClaim({ metadata, spec = {}, status }: PersistentVolumeClaim): string {
   const { resources, accessModes = [], storageClassName, volumeMode, selector, volumeName } = spec;
-  return join(`claim ${metadata?.name}`, [
+  return formatDetails(`claim ${metadata?.name}`, [
     `wants ${resources?.requests?.storage}`,
     accessModes.join(' + '),
     volumeMode,
@@ -31,24 +37,24 @@ export function describeClaim({ metadata, spec = {}, status }: PersistentVolumeC
   ]);
 }
 
-/** A call with its objects below it, a line each. */
+/** Formats a call, followed by an indented line for each object passed to it. */
 export function describeCall(call: string, lines: readonly string[]): string {
   return [call, ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
-function join(name: string, facts: readonly (string | undefined | false)[]): string {
-  return `${name}: ${facts.filter(Boolean).join(', ')}`;
+function formatDetails(name: string, details: readonly (string | undefined | false)[]): string {
+  return `${name}: ${details.filter(Boolean).join(', ')}`;
 }
 
-function inWords(labels: Readonly<Record<string, string>> = {}): string {
+function formatLabels(labels: Readonly<Record<string, string>> = {}): string {
   return Object.entries(labels)
     .map(([key, value]) => `${key}=${value}`)
     .join(' ');
 }
 
 function describeSelector({ matchLabels, matchExpressions = [] }: LabelSelector): string {
-  const questions = matchExpressions.map(
+  const expressions = matchExpressions.map(
     ({ key, operator, values = [] }) => `${key} ${operator} ${values.join(' or ')}`,
   );
-  return [inWords(matchLabels), ...questions].filter(Boolean).join(', ');
+  return [formatLabels(matchLabels), ...expressions].filter(Boolean).join(', ');
 }

@@ -1,4 +1,4 @@
-// The groups in the order of the brief. Each is a step.
+// One group per step, in the same order as the brief.
 // @seed 285665639
 
 import { testBestFit } from './groups/best-fit.ts';

@@ -1,15 +1,15 @@
-// What Kubernetes v1.32 tests of its volume controller, as data of our own:
-// pkg/controller/volume/persistentvolume/index_test.go and binder_test.go.
+// Volume controller test cases from Kubernetes v1.32, rewritten as data.
+// Upstream: pkg/controller/volume/persistentvolume/index_test.go and binder_test.go.
 import {
   type Claim,
-  type ClaimFacts,
+  type ClaimOptions,
   claim,
   type Volume,
-  type VolumeFacts,
+  type VolumeOptions,
   volume,
 } from './objects.ts';
 
-/** Which volume a claim gets: `none` for no volume. */
+/** A search for a claim's volume. `found` is the expected volume's name, or `none`. */
 export interface SearchCase {
   readonly origin: string;
   readonly claim: Claim;
@@ -17,40 +17,40 @@ export interface SearchCase {
   readonly found: string;
 }
 
-const two = { modes: ['RWO', 'ROX'] } as const;
-const three = { modes: ['RWO', 'ROX', 'RWX'] } as const;
+const twoModes = { modes: ['RWO', 'ROX'] } as const;
+const threeModes = { modes: ['RWO', 'ROX', 'RWX'] } as const;
 const taken = { claim: { name: 'taken', uid: 'uid-taken' } };
 const labels = { 'should-exist': 'true' };
 
-/** createTestVolumes. */
-const shelf = [
-  volume('gce-pd-10', '10G', two),
-  volume('gce-pd-20', '20G', { ...two, ...taken }),
-  volume('nfs-5', '5G', three),
-  volume('gce-pd-1', '1G', { ...two, ...taken }),
-  volume('nfs-10', '10G', three),
-  volume('gce-pd-5', '5G', two),
-  volume('nfs-1', '1G', three),
+/** Upstream: createTestVolumes. */
+const testVolumes = [
+  volume('gce-pd-10', '10G', twoModes),
+  volume('gce-pd-20', '20G', { ...twoModes, ...taken }),
+  volume('nfs-5', '5G', threeModes),
+  volume('gce-pd-1', '1G', { ...twoModes, ...taken }),
+  volume('nfs-10', '10G', threeModes),
+  volume('gce-pd-5', '5G', twoModes),
+  volume('nfs-1', '1G', threeModes),
   volume('gce-pd-2', '20000G', { labels }),
   volume('gce-pd-silver1', '10000G', { labels, type: 'silver' }),
   volume('gce-pd-silver2', '100G', { type: 'silver' }),
   volume('gce-pd-gold', '50G', { type: 'gold' }),
 ];
 
-const fromShelf = (origin: string, size: string, facts: ClaimFacts, found: string) => ({
-  ...{ origin: `TestMatchVolume ${origin}`, volumes: shelf, found },
-  claim: claim('claim01', size, { ...two, ...facts }),
+const matchCase = (origin: string, size: string, options: ClaimOptions, found: string) => ({
+  ...{ origin: `TestMatchVolume ${origin}`, volumes: testVolumes, found },
+  claim: claim('claim01', size, { ...twoModes, ...options }),
 });
 
-/** Three disks of one size, which differ in their access modes. */
-const disks = (ebs: VolumeFacts = {}, gce: VolumeFacts = {}) => [
-  volume('gce', '10G', { ...two, ...gce }),
+/** Builds three volumes of the same size with different access modes. */
+const disks = (ebs: VolumeOptions = {}, gce: VolumeOptions = {}) => [
+  volume('gce', '10G', { ...twoModes, ...gce }),
   volume('ebs', '10G', ebs),
-  volume('nfs', '10G', three),
+  volume('nfs', '10G', threeModes),
 ];
 
-const byModes = (
-  modes: NonNullable<ClaimFacts['modes']>,
+const accessModeCase = (
+  modes: NonNullable<ClaimOptions['modes']>,
   volumes: readonly Volume[],
   found: string,
 ): SearchCase => ({
@@ -58,80 +58,86 @@ const byModes = (
   claim: claim('claim01', '1G', { modes }),
 });
 
-const mine = { claim: { name: 'claim01', uid: 'uid-claim01' } };
-const sizes = (facts: Readonly<Record<string, VolumeFacts>>) => [
-  ...[volume('pv1', '1Gi', facts.pv1), volume('pv5', '5Gi', facts.pv5)],
-  ...[volume('pv8', '8Gi', facts.pv8), volume('pvBadSize', '1Mi', facts.pvBadSize)],
-  volume('pvBadMode', '1Gi', { modes: ['ROX'], ...facts.pvBadMode }),
+const boundToClaim01 = { claim: { name: 'claim01', uid: 'uid-claim01' } };
+const sizedVolumes = (options: Readonly<Record<string, VolumeOptions>>) => [
+  ...[volume('pv1', '1Gi', options.pv1), volume('pv5', '5Gi', options.pv5)],
+  ...[volume('pv8', '8Gi', options.pv8), volume('pvBadSize', '1Mi', options.pvBadSize)],
+  volume('pvBadMode', '1Gi', { modes: ['ROX'], ...options.pvBadMode }),
 ];
 
-const reserved = (facts: Readonly<Record<string, VolumeFacts>>, found: string): SearchCase => ({
-  origin: `TestFindingPreboundVolumes ${Object.keys(facts)}`,
-  ...{ claim: claim('claim01', '1Gi'), volumes: sizes(facts), found },
+const preboundCase = (
+  options: Readonly<Record<string, VolumeOptions>>,
+  found: string,
+): SearchCase => ({
+  origin: `TestFindingPreboundVolumes ${Object.keys(options)}`,
+  ...{ claim: claim('claim01', '1Gi'), volumes: sizedVolumes(options), found },
 });
 
 export const searchCases: readonly SearchCase[] = [
-  fromShelf('match-gce-10', '8G', {}, 'gce-pd-10'),
-  fromShelf('match-nfs-5', '5G', three, 'nfs-5'),
-  fromShelf('skip-1g-bound-volume', '1G', {}, 'gce-pd-5'),
-  fromShelf('no-match', '999G', {}, 'none'),
-  fromShelf('no-match-due-to-label', '999G', { selector: { 'should-not-exist': 'true' } }, 'none'),
-  fromShelf('no-match-due-to-size', '20000G', { selector: labels }, 'none'),
-  fromShelf('match-with-label', '20000G', { selector: labels, modes: ['RWO'] }, 'gce-pd-2'),
-  fromShelf(
+  matchCase('match-gce-10', '8G', {}, 'gce-pd-10'),
+  matchCase('match-nfs-5', '5G', threeModes, 'nfs-5'),
+  matchCase('skip-1g-bound-volume', '1G', {}, 'gce-pd-5'),
+  matchCase('no-match', '999G', {}, 'none'),
+  matchCase('no-match-due-to-label', '999G', { selector: { 'should-not-exist': 'true' } }, 'none'),
+  matchCase('no-match-due-to-size', '20000G', { selector: labels }, 'none'),
+  matchCase('match-with-label', '20000G', { selector: labels, modes: ['RWO'] }, 'gce-pd-2'),
+  matchCase(
     ...(['match-with-class', '1G'] as const),
     ...([{ selector: labels, modes: ['RWO'], type: 'silver' }, 'gce-pd-silver1'] as const),
   ),
-  fromShelf('match-with-class-alone', '1G', { modes: ['RWO'], type: 'silver' }, 'gce-pd-silver2'),
+  matchCase('match-with-class-alone', '1G', { modes: ['RWO'], type: 'silver' }, 'gce-pd-silver2'),
   {
     origin: 'TestMatchingWithBoundVolumes',
-    claim: claim('claim01', '1G', two),
-    volumes: [volume('gce001', '1G', { ...two, ...taken }), volume('gce002', '1G', two)],
+    claim: claim('claim01', '1G', twoModes),
+    volumes: [volume('gce001', '1G', { ...twoModes, ...taken }), volume('gce002', '1G', twoModes)],
     found: 'gce002',
   },
-  byModes(['RWO'], disks(), 'ebs'),
-  byModes(['RWO', 'ROX'], disks(), 'gce'),
-  byModes(['RWX', 'RWO', 'ROX'], disks(), 'nfs'),
-  byModes(['RWX'], disks(), 'nfs'),
-  byModes(['RWO'], disks(taken), 'gce'),
-  byModes(['RWO'], disks(taken, taken), 'nfs'),
-  byModes(['ROX'], disks(taken), 'gce'),
-  reserved({}, 'pv1'),
-  reserved({ pv1: { claim: { namespace: 'bar', name: 'foo' } } }, 'pv5'),
-  reserved({ pv8: mine }, 'pv8'),
-  reserved({ pvBadSize: mine }, 'pv1'),
-  reserved({ pvBadMode: mine }, 'pv1'),
+  accessModeCase(['RWO'], disks(), 'ebs'),
+  accessModeCase(['RWO', 'ROX'], disks(), 'gce'),
+  accessModeCase(['RWX', 'RWO', 'ROX'], disks(), 'nfs'),
+  accessModeCase(['RWX'], disks(), 'nfs'),
+  accessModeCase(['RWO'], disks(taken), 'gce'),
+  accessModeCase(['RWO'], disks(taken, taken), 'nfs'),
+  accessModeCase(['ROX'], disks(taken), 'gce'),
+  preboundCase({}, 'pv1'),
+  preboundCase({ pv1: { claim: { namespace: 'bar', name: 'foo' } } }, 'pv5'),
+  preboundCase({ pv8: boundToClaim01 }, 'pv8'),
+  preboundCase({ pvBadSize: boundToClaim01 }, 'pv1'),
+  preboundCase({ pvBadMode: boundToClaim01 }, 'pv1'),
 ];
 
-/** What becomes of volumes and a claim. Claims begin as Pending: our controller never takes Bound back. */
+/**
+ * Volumes and a claim, and their expected state after syncing. Claims start as Pending, because our
+ * controller never reverts Bound.
+ */
 export interface SyncCase {
   readonly origin: string;
   readonly volumes: readonly Volume[];
   readonly claim?: Claim;
-  /** By name. */
+  /** The expected state of each object, keyed by name. */
   readonly after: Readonly<Record<string, string>>;
-  /** The reason of the event. */
-  readonly told?: string;
+  /** The reason of the event that should be recorded. */
+  readonly eventReason?: string;
 }
 
 const bound = { v: 'Bound for c', c: 'Bound on v' };
 const unbound = { v: 'Available', c: 'Pending' };
-const v = (size = '1Gi', facts: VolumeFacts = {}) => volume('v', size, facts);
-const c = (size = '1Gi', facts: ClaimFacts = {}) => claim('c', size, facts);
+const v = (size = '1Gi', options: VolumeOptions = {}) => volume('v', size, options);
+const c = (size = '1Gi', options: ClaimOptions = {}) => claim('c', size, options);
 const byName = { claim: { name: 'c' } };
 const byUid = { claim: { name: 'c', uid: 'uid-c' } };
 const old = { claim: { name: 'c', uid: 'uid-old' } };
 const other = { claim: { name: 'other', uid: 'uid-other' } };
 const block = { mode: 'Block' } as const;
 const file = { mode: 'Filesystem' } as const;
-const east = { foo: 'true', bar: 'false' };
+const selectorLabels = { foo: 'true', bar: 'false' };
 const [gold, silver, wait] = ['gold', 'silver', 'wait'].map((type) => ({ type }));
 
 export const syncCases: readonly SyncCase[] = [
   { origin: '1-1 successful bind', volumes: [v()], claim: c(), after: bound },
   {
     ...{ origin: '1-2 noop', volumes: [v()], claim: c('10Gi'), after: unbound },
-    told: 'FailedBinding',
+    eventReason: 'FailedBinding',
   },
   {
     ...{ origin: '1-4 smallest volume', volumes: [volume('large', '10Gi'), v()], claim: c() },
@@ -147,7 +153,7 @@ export const syncCases: readonly SyncCase[] = [
   },
   {
     ...{ origin: '1-7 prebound to another uid', volumes: [v('10Gi', old)], claim: c() },
-    ...{ after: { v: 'Released for c', c: 'Pending' }, told: 'FailedBinding' },
+    ...{ after: { v: 'Released for c', c: 'Pending' }, eventReason: 'FailedBinding' },
   },
   { origin: '1-8 crash after the volume', volumes: [v('1Gi', byUid)], claim: c(), after: bound },
   {
@@ -159,16 +165,20 @@ export const syncCases: readonly SyncCase[] = [
     volumes: [v('1Gi', { ...byUid, phase: 'Bound' })],
   },
   {
-    ...{ origin: '1-11 selector matches', volumes: [v('1Gi', { labels: east })], after: bound },
-    claim: c('1Gi', { selector: east }),
+    ...{
+      origin: '1-11 selector matches',
+      volumes: [v('1Gi', { labels: selectorLabels })],
+      after: bound,
+    },
+    claim: c('1Gi', { selector: selectorLabels }),
   },
   {
     ...{ origin: '1-12 selector does not match', volumes: [v()], after: unbound },
-    ...{ claim: c('1Gi', { selector: east }), told: 'FailedBinding' },
+    ...{ claim: c('1Gi', { selector: selectorLabels }), eventReason: 'FailedBinding' },
   },
   {
     ...{ origin: '1-13 delayed binding', volumes: [v('1Gi', wait)], claim: c('1Gi', wait) },
-    ...{ after: unbound, told: 'WaitForFirstConsumer' },
+    ...{ after: unbound, eventReason: 'WaitForFirstConsumer' },
   },
   {
     ...{ origin: '1-14 delayed, but prebound', claim: c('1Gi', wait), after: bound },
@@ -208,7 +218,7 @@ export const syncCases: readonly SyncCase[] = [
   },
   {
     ...{ origin: '2-8 prebound, selector does not match', volumes: [v()], after: bound },
-    claim: c('1Gi', { on: 'v', selector: east }),
+    claim: c('1Gi', { on: 'v', selector: selectorLabels }),
   },
   {
     ...{ origin: '2-9 prebound, too small', volumes: [v()], claim: c('2Gi', { on: 'v' }) },
@@ -260,19 +270,27 @@ export const syncCases: readonly SyncCase[] = [
   { origin: '14-2 filesystem', volumes: [v('10Gi', file)], claim: c('10Gi', file), after: bound },
   {
     ...{ origin: '14-3 file for block', volumes: [v('10Gi', file)], claim: c('10Gi', block) },
-    ...{ after: unbound, told: 'FailedBinding' },
+    ...{ after: unbound, eventReason: 'FailedBinding' },
   },
   {
     ...{ origin: '14-4 block for file', volumes: [v('10Gi', block)], claim: c('10Gi', file) },
-    ...{ after: unbound, told: 'FailedBinding' },
+    ...{ after: unbound, eventReason: 'FailedBinding' },
   },
   {
     ...{ origin: '14-5 class, but not the mode', volumes: [v('10Gi', { ...file, ...gold })] },
-    ...{ claim: c('10Gi', { ...block, ...gold }), after: unbound, told: 'ProvisioningFailed' },
+    ...{
+      claim: c('10Gi', { ...block, ...gold }),
+      after: unbound,
+      eventReason: 'ProvisioningFailed',
+    },
   },
   {
     ...{ origin: '14-5-1 mode, but not the class', volumes: [v('10Gi', { ...file, ...gold })] },
-    ...{ claim: c('10Gi', { ...file, ...silver }), after: unbound, told: 'ProvisioningFailed' },
+    ...{
+      claim: c('10Gi', { ...file, ...silver }),
+      after: unbound,
+      eventReason: 'ProvisioningFailed',
+    },
   },
   {
     ...{ origin: '14-5-2 prebound, other class', volumes: [v('10Gi', { ...file, ...gold })] },
@@ -290,7 +308,7 @@ export const syncCases: readonly SyncCase[] = [
   {
     ...{ origin: '14-8-1 prebound volume, other mode', claim: c('10Gi', file) },
     volumes: [v('10Gi', { ...block, ...byName })],
-    ...{ after: { v: 'Available for c', c: 'Pending' }, told: 'FailedBinding' },
+    ...{ after: { v: 'Available for c', c: 'Pending' }, eventReason: 'FailedBinding' },
   },
   {
     ...{ origin: '14-9 prebound claim, block', volumes: [v('10Gi', block)], after: bound },

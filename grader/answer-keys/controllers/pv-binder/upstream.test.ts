@@ -12,15 +12,15 @@ const classes: StorageClass[] = [
   },
 ];
 
-describe('the reference agrees with the tests of Kubernetes', () => {
+describe('the reference solution passes the upstream Kubernetes tests', () => {
   it.each(searchCases)('$origin: $found', ({ claim, volumes, found }) => {
     expect(findVolume(claim, volumes, false)?.metadata.name ?? 'none').toBe(found);
   });
 
-  it.each(syncCases)('$origin', ({ volumes, claim, after, told }) => {
-    const w = new World(VolumeBinder, { volumes, claims: claim ? [claim] : [], classes });
-    w.rest();
-    expect({ ...w.volumes(), ...w.claims() }).toEqual(after);
-    expect(w.cluster.told[0]?.reason).toBe(told);
+  it.each(syncCases)('$origin', ({ volumes, claim, after, eventReason }) => {
+    const world = new World(VolumeBinder, { volumes, claims: claim ? [claim] : [], classes });
+    world.syncUntilStable();
+    expect({ ...world.volumes(), ...world.claims() }).toEqual(after);
+    expect(world.cluster.told[0]?.reason).toBe(eventReason);
   });
 });

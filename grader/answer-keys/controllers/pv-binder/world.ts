@@ -3,80 +3,83 @@ import { attachCalls, FakeCluster, type PlannedFailure } from '#suite';
 import type { Claim, Volume } from './objects.ts';
 import { describeCall, describeClaim, describeVolume } from './sentences.ts';
 
-type Make = new (given: { client: Client; events: FakeCluster['events'] }) => Controller;
+type ControllerClass = new (options: {
+  client: Client;
+  events: FakeCluster['events'];
+}) => Controller;
 
-/** How a test begins. */
-export interface Beginning {
+/** The objects that exist when a test starts. */
+export interface InitialState {
   readonly volumes?: readonly Volume[];
   readonly claims?: readonly Claim[];
   readonly classes?: readonly StorageClass[];
   readonly pods?: readonly Pod[];
 }
 
-/** No refusal of the apiserver: the controller's program ends. */
-const powerCut = 'the controller crashes';
+/** The message of a simulated crash, which isn't an API error. */
+const crashMessage = 'the controller crashes';
 
-/** A cluster with the volume binder in it. */
+/** A simulated cluster that runs the volume binder. */
 export class World {
   readonly cluster = new FakeCluster();
-  readonly #make: Make;
+  readonly #controllerClass: ControllerClass;
   #controller: Controller;
-  /** Each sync in words. */
-  readonly #told: string[] = [];
+  /** A description of each sync, shown if the test fails. */
+  readonly #log: string[] = [];
 
-  constructor(make: Make, { volumes, claims, classes, pods }: Beginning) {
+  constructor(controllerClass: ControllerClass, { volumes, claims, classes, pods }: InitialState) {
     const { server } = this.cluster;
     for (const each of volumes ?? []) server.place('persistentvolumes', each);
     for (const each of claims ?? []) server.place('persistentvolumeclaims', each);
     for (const each of classes ?? []) server.place('storageclasses', each);
     for (const each of pods ?? []) server.place('pods', each);
-    this.#make = make;
-    this.#controller = this.#start(this.cluster.client);
-    attachCalls(() => this.#told);
+    this.#controllerClass = controllerClass;
+    this.#controller = this.#createController(this.cluster.client);
+    attachCalls(() => this.#log);
   }
 
   get server(): FakeCluster['server'] {
     return this.cluster.server;
   }
 
-  /** Plans a refusal. */
+  /** Makes the API server reject a future request. */
   fail(plan: PlannedFailure): void {
     const { verb, resource, nth, error } = plan;
-    const which = nth === undefined ? 'every request' : `request ${nth}`;
-    this.#told.push(
-      `The apiserver will reject ${which} to ${verb} ${resource} (${error.message}).`,
+    const requests = nth === undefined ? 'every request' : `request ${nth}`;
+    this.#log.push(
+      `The apiserver will reject ${requests} to ${verb} ${resource} (${error.message}).`,
     );
     this.cluster.fail(plan);
   }
 
-  /** Somebody else does something. */
-  meanwhile(sentence: string, work: () => void): void {
-    this.#told.push(sentence);
-    work();
+  /** Logs and performs an action by another client. */
+  meanwhile(description: string, action: () => void): void {
+    this.#log.push(description);
+    action();
   }
 
-  /** One sync. Gives the message of the error that came out, `done` if there was none. */
+  /** Runs one sync. Returns the message of the API error or crash that ended it, or `done`. */
   sync(): string {
     const { writes } = this.cluster;
     const before = this.#describeAll();
     const { length } = writes;
-    let ending = 'done';
+    let outcome = 'done';
     try {
       this.#controller.sync('all');
-      return ending;
+      return outcome;
     } catch (error) {
-      ending = (error as Error).message;
-      if (error instanceof ApiError || ending === powerCut) return ending;
+      outcome = (error as Error).message;
+      if (error instanceof ApiError || outcome === crashMessage) return outcome;
       throw error;
     } finally {
-      const steps = writes.slice(length).map((write) => `your code wrote: ${inWords(write)}`);
-      const end = ending === 'done' ? [] : [`then: ${ending}`];
-      this.#told.push(describeCall("sync('all')", [...before, ...steps, ...end]));
+      const steps = writes.slice(length).map((write) => `your code wrote: ${describeWrite(write)}`);
+      const outcomeLines = outcome === 'done' ? [] : [`then: ${outcome}`];
+      this.#log.push(describeCall("sync('all')", [...before, ...steps, ...outcomeLines]));
     }
   }
 
-  /** Syncs until one writes nothing. */
-  rest(): void {
+  /** Syncs until a sync writes nothing. Throws after 9 syncs. */
+  syncUntilStable(): void {
     for (let syncs = 0; syncs < 9; syncs++) {
       const { revision } = this.server;
       this.sync();
@@ -85,32 +88,35 @@ export class World {
     throw new Error('the controller never converges: it wrote something in each of 9 syncs');
   }
 
-  /** One sync that ends after so many writes, because the controller crashes. False if it was done before. */
+  /**
+   * Runs one sync that crashes after this many writes, then restarts the controller. Returns false
+   * if the sync finished first.
+   */
   crashAfter(writes: number): boolean {
     const { client } = this.cluster;
-    let left = writes;
-    const mortal =
+    let writesLeft = writes;
+    const crashing =
       <Args extends unknown[], Result>(write: (...args: Args) => Result) =>
       (...args: Args) => {
-        if (left === 0) throw new Error(powerCut);
-        left -= 1;
+        if (writesLeft === 0) throw new Error(crashMessage);
+        writesLeft -= 1;
         return write(...args);
       };
     const { create, update, updateStatus, delete: remove } = client;
-    this.#controller = this.#start({
+    this.#controller = this.#createController({
       ...client,
-      create: mortal(create) as Client['create'],
-      update: mortal(update) as Client['update'],
-      updateStatus: mortal(updateStatus) as Client['updateStatus'],
-      delete: mortal(remove),
+      create: crashing(create) as Client['create'],
+      update: crashing(update) as Client['update'],
+      updateStatus: crashing(updateStatus) as Client['updateStatus'],
+      delete: crashing(remove),
     });
-    const hasCrashed = this.sync() === powerCut;
-    this.#told.push('A new controller starts. It remembers nothing.');
-    this.#controller = this.#start(client);
+    const hasCrashed = this.sync() === crashMessage;
+    this.#log.push('A new controller starts. It remembers nothing.');
+    this.#controller = this.#createController(client);
     return hasCrashed;
   }
 
-  /** The volumes by name: `Bound for data`, `Available`. */
+  /** Returns each volume's state, keyed by name: `Bound for data`, `Available`. */
   volumes(): Record<string, string> {
     const { items } = this.server.list('persistentvolumes');
     return Object.fromEntries(
@@ -121,7 +127,7 @@ export class World {
     );
   }
 
-  /** The claims by name: `Bound on disk`, `Pending`. */
+  /** Returns each claim's state, keyed by name: `Bound on disk`, `Pending`. */
   claims(): Record<string, string> {
     const { items } = this.server.list('persistentvolumeclaims');
     return Object.fromEntries(
@@ -133,16 +139,19 @@ export class World {
     );
   }
 
-  /** What was written since the last question, without the phases of volumes: `update persistentvolumes disk`. */
-  writes(): string[] {
+  /**
+   * Returns the writes since the last call, except for volume status updates:
+   * `update persistentvolumes disk`.
+   */
+  takeWrites(): string[] {
     return this.cluster
       .takeWrites()
       .filter(({ verb, resource }) => `${verb} ${resource}` !== 'updateStatus persistentvolumes')
-      .map(inWords);
+      .map(describeWrite);
   }
 
-  #start(client: Client): Controller {
-    return new this.#make({ client, events: this.cluster.events });
+  #createController(client: Client): Controller {
+    return new this.#controllerClass({ client, events: this.cluster.events });
   }
 
   #describeAll(): string[] {
@@ -153,6 +162,6 @@ export class World {
   }
 }
 
-function inWords({ verb, resource, key, refused }: FakeCluster['writes'][number]): string {
+function describeWrite({ verb, resource, key, refused }: FakeCluster['writes'][number]): string {
   return `${verb} ${resource} ${key}${refused ? `, rejected with ${refused}` : ''}`;
 }

@@ -18,61 +18,61 @@ export function testWriteOrder(): void {
   const fiveCompletions = createJob({ completions: 5, parallelism: 1 });
 
   it('writes the uid to the status before removing the finalizer', () => {
-    const w = createWorld(fiveCompletions, [pod('a', { phase: 'Succeeded' }), pod('b')]);
-    w.sync();
-    expect(w.takeWrites(), 'rule 13: a has succeeded. The writes').toEqual([
+    const world = createWorld(fiveCompletions, [pod('a', { phase: 'Succeeded' }), pod('b')]);
+    world.sync();
+    expect(world.takeWrites(), 'rule 13: a has succeeded. The writes').toEqual([
       'writes the status',
       'removes the finalizer of a',
     ]);
-    expect(w.status.uncountedTerminatedPods, 'The status').toEqual({ succeeded: ['a'] });
-    expect(w.podsWithFinalizer, 'Pods with a finalizer').toEqual(['b']);
+    expect(world.status.uncountedTerminatedPods, 'The status').toEqual({ succeeded: ['a'] });
+    expect(world.podsWithFinalizer, 'Pods with a finalizer').toEqual(['b']);
   });
 
   it('writes the status even if no Pod has finished', () => {
-    const w = createWorld(createJob({ completions: 1, activeDeadlineSeconds: 60 }));
-    w.runFor(1);
+    const world = createWorld(createJob({ completions: 1, activeDeadlineSeconds: 60 }));
+    world.runFor(1);
     const message =
       'rule 13: the status records when the Job started, which determines its deadline';
-    expect(w.status, message).toMatchObject({ startTime: formatTime(startMs), active: 1 });
-    w.runFor(59);
-    expect(w.conditions, 'A minute later, with activeDeadlineSeconds 60').toContain(
+    expect(world.status, message).toMatchObject({ startTime: formatTime(startMs), active: 1 });
+    world.runFor(59);
+    expect(world.conditions, 'A minute later, with activeDeadlineSeconds 60').toContain(
       'FailureTarget: DeadlineExceeded',
     );
   });
 
   it('also lists the Pods of a suspended Job', () => {
     const suspended = createJob({ completions: 5, suspend: true });
-    const w = createWorld(suspended, [pod('a', { phase: 'Succeeded' })]);
-    w.sync();
-    expect(w.status.uncountedTerminatedPods, 'rule 13: a has succeeded. The status').toEqual({
+    const world = createWorld(suspended, [pod('a', { phase: 'Succeeded' })]);
+    world.sync();
+    expect(world.status.uncountedTerminatedPods, 'rule 13: a has succeeded. The status').toEqual({
       succeeded: ['a'],
     });
-    w.sync();
-    expect(w.status.succeeded, 'The count one sync later').toBe(1);
+    world.sync();
+    expect(world.status.succeeded, 'The count one sync later').toBe(1);
   });
 
   it('removes no finalizers if the status write is rejected', () => {
     for (const error of [conflict, serverError]) {
-      const w = createWorld(fiveCompletions, [pod('a', { phase: 'Failed' }), pod('b')]);
-      w.cluster.fail({ verb: 'updateStatus', resource: 'jobs', nth: 1, error });
+      const world = createWorld(fiveCompletions, [pod('a', { phase: 'Failed' }), pod('b')]);
+      world.cluster.fail({ verb: 'updateStatus', resource: 'jobs', nth: 1, error });
       expect(
-        w.sync(),
+        world.sync(),
         `rule 14: the apiserver responds with ${error.code}. The result of sync`,
       ).toBe(error.code);
-      expect(w.podsWithFinalizer, 'rule 14: a is not listed yet. Pods with a finalizer').toEqual([
-        'a',
-        'b',
-      ]);
+      expect(
+        world.podsWithFinalizer,
+        'rule 14: a is not listed yet. Pods with a finalizer',
+      ).toEqual(['a', 'b']);
     }
   });
 
   it('also removes the finalizer from a Pod that was listed earlier', () => {
     const status = { uncountedTerminatedPods: { succeeded: ['a'], failed: ['b'] } };
     const pods = [pod('a', { phase: 'Succeeded' }), pod('b', { phase: 'Failed' }), pod('c')];
-    const w = createWorld({ ...fiveCompletions, status }, pods);
-    w.sync();
+    const world = createWorld({ ...fiveCompletions, status }, pods);
+    world.sync();
     expect(
-      w.podsWithFinalizer,
+      world.podsWithFinalizer,
       'rule 13: another controller listed a and b, then stopped. Pods with a finalizer',
     ).toEqual(['c']);
   });
@@ -80,86 +80,87 @@ export function testWriteOrder(): void {
   it('releases every listed Pod, but none whose name and uid only share a prefix', () => {
     const names = Array.from({ length: 12 }, (_, i) => `a${i + 10}`);
     const finished = names.map((name) => pod(name, { phase: 'Succeeded' }));
-    const w = createWorld(createJob({ completions: 20, parallelism: 2 }), [
+    const world = createWorld(createJob({ completions: 20, parallelism: 2 }), [
       ...finished,
       pod('a1'),
       pod('a101'),
     ]);
-    w.sync();
+    world.sync();
     expect(
-      w.podsWithFinalizer,
+      world.podsWithFinalizer,
       'rule 13: a10 to a21 have succeeded. Pods with a finalizer',
     ).toEqual(['a1', 'a101']);
   });
 
   it('leaves an unlisted Pod alone', () => {
     const pods = [pod('a', { phase: 'Succeeded', held: false }), pod('b')];
-    const w = createWorld({ ...fiveCompletions, status: { succeeded: 1 } }, pods);
-    w.sync();
-    expect(w.takeWrites(), 'rule 13: a was counted long ago, and b is active. The writes').toEqual([
-      'writes the status',
-    ]);
+    const world = createWorld({ ...fiveCompletions, status: { succeeded: 1 } }, pods);
+    world.sync();
+    expect(
+      world.takeWrites(),
+      'rule 13: a was counted long ago, and b is active. The writes',
+    ).toEqual(['writes the status']);
   });
 
   it('throws if a Pod update is rejected, and continues on the next sync', () => {
     for (const error of [conflict, serverError]) {
-      const w = createWorld(fiveCompletions, [pod('a', { phase: 'Succeeded' }), pod('b')]);
-      w.cluster.fail({ verb: 'patch', resource: 'pods', nth: 1, error });
-      expect(w.sync(), 'rule 14: removing the finalizer from a fails. The result of sync').toBe(
+      const world = createWorld(fiveCompletions, [pod('a', { phase: 'Succeeded' }), pod('b')]);
+      world.cluster.fail({ verb: 'patch', resource: 'pods', nth: 1, error });
+      expect(world.sync(), 'rule 14: removing the finalizer from a fails. The result of sync').toBe(
         error.code,
       );
-      w.sync();
-      w.sync();
+      world.sync();
+      world.sync();
       expect(
-        { withFinalizer: w.podsWithFinalizer, succeeded: w.status.succeeded },
+        { withFinalizer: world.podsWithFinalizer, succeeded: world.status.succeeded },
         'Pods with a finalizer and the count, two syncs later',
       ).toEqual({ withFinalizer: ['b'], succeeded: 1 });
     }
   });
 
   it('runs a Job to completion', () => {
-    const w = createWorld(createJob({ completions: 3, parallelism: 2 }));
-    w.runFor(1);
-    expect(w.active, 'At the start').toHaveLength(2);
+    const world = createWorld(createJob({ completions: 3, parallelism: 2 }));
+    world.runFor(1);
+    expect(world.active, 'At the start').toHaveLength(2);
     for (const remaining of [2, 1, 0]) {
-      w.finishPod(w.active[0]!, 'Succeeded');
-      w.runFor(1);
-      expect(w.active, `After ${3 - remaining} of 3 have succeeded`).toHaveLength(remaining);
+      world.finishPod(world.active[0]!, 'Succeeded');
+      world.runFor(1);
+      expect(world.active, `After ${3 - remaining} of 3 have succeeded`).toHaveLength(remaining);
     }
-    expect(w.status).toMatchObject({ succeeded: 3, active: 0 });
-    expect(w.conditions).toEqual([
+    expect(world.status).toMatchObject({ succeeded: 3, active: 0 });
+    expect(world.conditions).toEqual([
       'SuccessCriteriaMet: CompletionsReached',
       'Complete: CompletionsReached',
     ]);
   });
 
   it('waits longer after each failure, then gives up', () => {
-    const w = createWorld(createJob({ completions: 1, backoffLimit: 1 }));
-    w.runFor(1);
-    w.finishPod(w.active[0]!, 'Failed');
-    w.runFor(9);
-    expect(w.active, '9 s after the first failure').toEqual([]);
-    w.runFor(1);
-    expect(w.active, '10 s after the first failure').toHaveLength(1);
-    w.finishPod(w.active[0]!, 'Failed');
-    w.runFor(60);
-    expect(w.active, 'A minute after the second failure, with backoffLimit 1').toEqual([]);
-    expect({ failed: w.status.failed, lastCondition: w.conditions.at(-1) }).toEqual({
+    const world = createWorld(createJob({ completions: 1, backoffLimit: 1 }));
+    world.runFor(1);
+    world.finishPod(world.active[0]!, 'Failed');
+    world.runFor(9);
+    expect(world.active, '9 s after the first failure').toEqual([]);
+    world.runFor(1);
+    expect(world.active, '10 s after the first failure').toHaveLength(1);
+    world.finishPod(world.active[0]!, 'Failed');
+    world.runFor(60);
+    expect(world.active, 'A minute after the second failure, with backoffLimit 1').toEqual([]);
+    expect({ failed: world.status.failed, lastCondition: world.conditions.at(-1) }).toEqual({
       failed: 2,
       lastCondition: 'Failed: BackoffLimitExceeded',
     });
   });
 
   it('never lowers a count when Pods disappear as early as possible', () => {
-    const w = createWorld(createJob({ completions: 4, parallelism: 1 }));
-    w.runFor(1);
+    const world = createWorld(createJob({ completions: 4, parallelism: 1 }));
+    world.runFor(1);
     for (const done of [1, 2, 3, 4]) {
-      const name = w.active[0]!;
-      w.finishPod(name, 'Succeeded');
-      w.cluster.server.delete('pods', 'default', name, { gracePeriodSeconds: 0 });
-      w.runFor(1);
+      const name = world.active[0]!;
+      world.finishPod(name, 'Succeeded');
+      world.cluster.server.delete('pods', 'default', name, { gracePeriodSeconds: 0 });
+      world.runFor(1);
       expect(
-        { pods: w.pods.length, succeeded: w.status.succeeded },
+        { pods: world.pods.length, succeeded: world.status.succeeded },
         `Remaining Pods and the count after ${done}`,
       ).toEqual({ pods: done < 4 ? 1 : 0, succeeded: done });
     }
@@ -177,17 +178,17 @@ export function testWriteOrder(): void {
     ] as const)
       for (const done of [false, true])
         for (const nth of [1, 2, 3]) {
-          const w = createWorld(running, finished);
-          w.cluster.fail({ verb, resource, nth, error: serverError, done });
-          w.sync();
-          w.restart();
-          w.runFor(30);
+          const world = createWorld(running, finished);
+          world.cluster.fail({ verb, resource, nth, error: serverError, done });
+          world.sync();
+          world.restart();
+          world.runFor(30);
           const when = `${done ? 'after' : 'before'} write ${nth} to ${resource}`;
           expect(
             {
-              succeeded: w.status.succeeded,
-              pods: w.pods.length,
-              lastCondition: w.conditions.at(-1),
+              succeeded: world.status.succeeded,
+              pods: world.pods.length,
+              lastCondition: world.conditions.at(-1),
             },
             `3 Pods succeed. The controller stops ${when}, and another one takes over`,
           ).toEqual({ succeeded: 3, pods: 3, lastCondition: 'Complete: CompletionsReached' });

@@ -9,7 +9,7 @@ import { timeAt } from '../objects.ts';
 /**
  * Tests `TaintQueue`, which releases waiting nodes one per turn at a limited rate (rules 8 to 11).
  */
-export function rate(): void {
+export function testRateLimiting(): void {
   type Call = readonly [method: string, ...args: unknown[]];
   const add = (...names: string[]): Call[] => names.map((name) => ['add', name]);
   const next = (seconds: number): Call => ['next', timeAt(seconds)];

@@ -3,8 +3,8 @@ import { notReady, taint } from '../objects.ts';
 import { catchError, serverError } from '../world.ts';
 import { createThreeNodes, createWorld } from './harness.ts';
 
-/** When a node gets its eviction taint (rules 12 and 16). */
-export function turns(): void {
+/** Tests the order and rate at which nodes get their NoExecute taint (rules 12 and 16). */
+export function testTaintOrder(): void {
   it('taints the node that has waited longest first', () => {
     const world = createWorld();
     world.addNodes({ ready: 'True' }, 'n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7');
@@ -31,11 +31,11 @@ export function turns(): void {
     world.addNodes({ ready: 'True' }, 'n3');
     const findEvicted = () =>
       ['n1', 'n2'].filter((name) => world.taints(name).includes('not-ready:NoExecute'));
-    const why = 'Rules 13 and 16: n1 and n2 are cordoned. The nodes with an eviction taint';
+    const message = 'Rules 13 and 16: n1 and n2 are cordoned. The nodes with an eviction taint';
     world.monitor(0);
-    expect(findEvicted(), `${why} at 0 s`).toHaveLength(1);
+    expect(findEvicted(), `${message} at 0 s`).toHaveLength(1);
     world.monitor(10);
-    expect(findEvicted(), `${why} at 10 s`).toHaveLength(2);
+    expect(findEvicted(), `${message} at 10 s`).toHaveLength(2);
   });
 
   it('distinguishes node names that share a prefix or suffix', () => {
@@ -91,11 +91,11 @@ export function turns(): void {
     for (const [zone, names] of Object.entries(zones))
       world.addNodes({ ready: 'True', zone }, ...names);
     world.monitor(0);
-    const broken = ['a1', 'a2', 'a3', 'b1', 'c1', 'c2', 'c3'];
-    world.postStatus('False', ...broken);
+    const unready = ['a1', 'a2', 'a3', 'b1', 'c1', 'c2', 'c3'];
+    world.postStatus('False', ...unready);
     world.monitor(5);
     expect(
-      world.tainted(...broken),
+      world.tainted(...unready),
       'Rule 12: three of four are not ready in zones a and c (rate 0), and one of two in zone b',
     ).toEqual(['b1']);
   });

@@ -3,17 +3,24 @@ import { evictionRates, zoneState } from '#exercise/controllers/node-lifecycle';
 import { batch, copyBack } from '#suite';
 import { node } from '../objects.ts';
 
-/** The tests of this group. */
-export function zones(): void {
-  /** So many nodes that are ready and that are not. */
+/**
+ * Tests `zoneState` and `evictionRates`, which slow down evictions when much of a zone is
+ * unhealthy.
+ */
+export function testZones(): void {
+  /** Returns the zone state for each pair of ready and unready node counts. */
   const states = (...counts: [ready: number, not: number][]) =>
     batch(
       zoneState,
-      counts.map(([ready, not]) => [[...Array(ready).fill('True'), ...Array(not).fill('Unknown')]]),
+      counts.map(([ready, notReady]) => [
+        [...Array(ready).fill('True'), ...Array(notReady).fill('Unknown')],
+      ]),
     ).map((each) => ('value' in each ? each.value : each.error));
-  const zone = (name: string, ready: number, not: number) => [
+  const zone = (name: string, ready: number, notReady: number) => [
     ...Array.from({ length: ready }, (_, i) => node(`${name}${i}`, { zone: name, ready: 'True' })),
-    ...Array.from({ length: not }, (_, i) => node(`${name}x${i}`, { zone: name, ready: 'False' })),
+    ...Array.from({ length: notReady }, (_, i) =>
+      node(`${name}x${i}`, { zone: name, ready: 'False' }),
+    ),
   ];
 
   it('reports Normal while most of a zone is ready', () => {
@@ -42,8 +49,8 @@ export function zones(): void {
   });
 
   it('reports PartialDisruption at exactly 55%', () => {
-    const nearly = 'Rule 5: 11 of 20, 6 of 11, 55 of 100 and 54 of 100 are not ready';
-    expect(states([9, 11], [5, 6], [45, 55], [46, 54]), nearly).toEqual([
+    const message = 'Rule 5: 11 of 20, 6 of 11, 55 of 100 and 54 of 100 are not ready';
+    expect(states([9, 11], [5, 6], [45, 55], [46, 54]), message).toEqual([
       'PartialDisruption',
       'Normal',
       'PartialDisruption',

@@ -4,7 +4,7 @@ import { casesOf } from '#cases';
 import { findVolume } from '#exercise/controllers/pv-binder';
 import { copyBack } from '#suite';
 import { expectedVolume, randomSearch } from '../model.ts';
-import { claim, data, volume } from '../objects.ts';
+import { claim, dataClaim, volume } from '../objects.ts';
 import { find, findAll } from '../search.ts';
 
 /** Which of the free volumes a claim gets. */
@@ -17,17 +17,17 @@ export function testBestFit(): void {
         volume('right', '5Gi'),
         volume('larger', '9Gi'),
       ];
-      expect(find(data, volumes)).toBe('right');
+      expect(find(dataClaim, volumes)).toBe('right');
     });
 
     it('compares sizes as quantities (rule 6)', () => {
       const sizes = ['10Gi', '9Gi', '9000Mi', '1Ti'].map((size) => volume(size, size));
-      expect(find(data, sizes)).toBe('9000Mi');
+      expect(find(dataClaim, sizes)).toBe('9000Mi');
     });
 
     it('returns undefined if no volume fits (rule 6)', () => {
       const small = [volume('small', '1Gi')];
-      expect(findAll([data, small], [data, []])).toEqual(['none', 'none']);
+      expect(findAll([dataClaim, small], [dataClaim, []])).toEqual(['none', 'none']);
     });
 
     it("skips a volume that can't serve the claim, however good a fit it is otherwise (rules 4 and 6)", () => {
@@ -37,7 +37,7 @@ export function testBestFit(): void {
         volume('tiny', '1Gi'),
         volume('right', '9Gi', { modes: ['RWO', 'ROX'] }),
       ];
-      expect(find(data, volumes)).toBe('right');
+      expect(find(dataClaim, volumes)).toBe('right');
     });
 
     it('skips a volume that belongs to another claim, whatever its status (rule 4)', () => {
@@ -48,12 +48,15 @@ export function testBestFit(): void {
         volume('promised', '5Gi', { claim: { name: 'other' }, phase: 'Available' }),
         volume('free', '9Gi', { phase: 'Available' }),
       ];
-      expect(findAll([data, volumes], [data, volumes.slice(0, 3)])).toEqual(['free', 'none']);
+      expect(findAll([dataClaim, volumes], [dataClaim, volumes.slice(0, 3)])).toEqual([
+        'free',
+        'none',
+      ]);
     });
 
     it('treats a volume with no claimRef as free, whatever its status (rule 4)', () => {
       const searches = ['Pending', 'Released'].map(
-        (phase) => [data, [volume('disk', '5Gi', { phase })]] as const,
+        (phase) => [dataClaim, [volume('disk', '5Gi', { phase })]] as const,
       );
       expect(findAll(...searches)).toEqual(['disk', 'disk']);
     });
@@ -66,7 +69,7 @@ export function testBestFit(): void {
       ];
       const fast = claim('data', '3Gi', { type: 'fast' });
       const slow = claim('data', '3Gi', { type: 'slow' });
-      expect(findAll([fast, volumes], [data, volumes], [slow, volumes])).toEqual([
+      expect(findAll([fast, volumes], [dataClaim, volumes], [slow, volumes])).toEqual([
         'fast',
         'plain',
         'none',
@@ -78,7 +81,7 @@ export function testBestFit(): void {
       const volumes = [volume('fast', '3Gi', { type: 'fast' })];
       const plain = [...volumes, volume('plain', '5Gi')];
       const blank = [...volumes, volume('blank', '5Gi', { type: '' })];
-      expect(findAll([empty, plain], [data, blank])).toEqual(['plain', 'blank']);
+      expect(findAll([empty, plain], [dataClaim, blank])).toEqual(['plain', 'blank']);
     });
 
     it("requires the selector to match the volume's labels (rule 5)", () => {
@@ -89,7 +92,7 @@ export function testBestFit(): void {
       ];
       const east = claim('data', '3Gi', { selector: { zone: 'east' } });
       const north = claim('data', '3Gi', { selector: { zone: 'north' } });
-      expect(findAll([east, volumes], [north, volumes], [data, volumes])).toEqual([
+      expect(findAll([east, volumes], [north, volumes], [dataClaim, volumes])).toEqual([
         'east',
         'none',
         'bare',
@@ -98,14 +101,14 @@ export function testBestFit(): void {
 
     it('supports matchExpressions in the selector (rule 5)', () => {
       const selector = { matchExpressions: [{ key: 'zone', operator: 'In', values: ['east'] }] };
-      const picky = { ...data, spec: { ...data.spec, selector } };
+      const picky = { ...dataClaim, spec: { ...dataClaim.spec, selector } };
       const volumes = [
         volume('west', '3Gi', { labels: { zone: 'west' } }),
         volume('east', '5Gi', { labels: { zone: 'east' } }),
       ];
       expect(find(picky, volumes)).toBe('east');
       const notWest = { matchExpressions: [{ key: 'zone', operator: 'NotIn', values: ['west'] }] };
-      const other = { ...data, spec: { ...data.spec, selector: notWest } };
+      const other = { ...dataClaim, spec: { ...dataClaim.spec, selector: notWest } };
       const bare = volume('bare', '4Gi');
       expect(find(other, [...volumes, bare]), 'A volume without labels can match').toBe('bare');
     });
@@ -119,13 +122,13 @@ export function testBestFit(): void {
         volume('last', '3Gi', { modes: ['RWO', 'ROX', 'RWX'] }),
       ];
       const readers = claim('data', '3Gi', { modes: ['ROX'] });
-      expect(findAll([data, volumes], [readers, volumes])).toEqual(['plain', 'read']);
+      expect(findAll([dataClaim, volumes], [readers, volumes])).toEqual(['plain', 'read']);
     });
 
     it("doesn't modify the input array (rule 6)", () => {
       const volumes = [volume('large', '20Gi'), volume('right', '5Gi'), volume('small', '1Gi')];
-      const { args } = copyBack(findVolume, data, volumes, false);
-      expect(args).toEqual([data, volumes, false]);
+      const { args } = copyBack(findVolume, dataClaim, volumes, false);
+      expect(args).toEqual([dataClaim, volumes, false]);
     });
   });
 }

@@ -1,22 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { claim, data, failed, ofData, volume } from '../objects.ts';
+import { claim, dataClaim, dataClaimRef, serverError, volume } from '../objects.ts';
 import { world } from './graded-world.ts';
 
 /** What becomes of volumes, above all when their claim is gone. */
 export function testDeletedClaims(): void {
   describe('Deleted claims', () => {
     it('marks a volume Released when its claim is gone, and keeps the claimRef (rule 16)', () => {
-      const w = world({ volumes: [volume('disk', '5Gi', { policy: 'Retain', claim: ofData })] });
+      const w = world({
+        volumes: [volume('disk', '5Gi', { policy: 'Retain', claim: dataClaimRef })],
+      });
       w.sync();
       expect(w.volumes()).toEqual({ disk: 'Released for data' });
     });
 
     it('deletes a volume only if its policy is Delete (rule 16)', () => {
       const volumes = [
-        volume('keep', '5Gi', { policy: 'Retain', claim: ofData }),
-        volume('temp', '5Gi', { policy: 'Delete', claim: ofData }),
-        volume('plain', '5Gi', { claim: ofData }),
-        volume('aged', '5Gi', { policy: 'Recycle', claim: ofData }),
+        volume('keep', '5Gi', { policy: 'Retain', claim: dataClaimRef }),
+        volume('temp', '5Gi', { policy: 'Delete', claim: dataClaimRef }),
+        volume('plain', '5Gi', { claim: dataClaimRef }),
+        volume('aged', '5Gi', { policy: 'Recycle', claim: dataClaimRef }),
       ];
       const w = world({ volumes });
       expect(w.sync()).toBe('done');
@@ -28,8 +30,10 @@ export function testDeletedClaims(): void {
     });
 
     it('throws from sync if the apiserver rejects the deletion (rule 16)', () => {
-      const w = world({ volumes: [volume('temp', '5Gi', { policy: 'Delete', claim: ofData })] });
-      w.fail({ verb: 'delete', resource: 'persistentvolumes', error: failed });
+      const w = world({
+        volumes: [volume('temp', '5Gi', { policy: 'Delete', claim: dataClaimRef })],
+      });
+      w.fail({ verb: 'delete', resource: 'persistentvolumes', error: serverError });
       expect(w.sync()).toBe('etcd is unavailable');
     });
 
@@ -49,15 +53,15 @@ export function testDeletedClaims(): void {
     });
 
     it('marks a volume Bound while its claim exists, whatever its policy (rule 15)', () => {
-      const volumes = [volume('disk', '5Gi', { claim: ofData, policy: 'Delete' })];
+      const volumes = [volume('disk', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
       const w = world({ volumes, claims: [claim('data', '3Gi', { on: 'disk', phase: 'Bound' })] });
       w.sync();
       expect(w.volumes()).toEqual({ disk: 'Bound for data' });
     });
 
     it('marks a volume Bound even before its claim points to it (rule 15)', () => {
-      const volumes = [volume('begun', '5Gi', { claim: ofData, policy: 'Delete' })];
-      const w = world({ volumes, claims: [data] });
+      const volumes = [volume('begun', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
+      const w = world({ volumes, claims: [dataClaim] });
       w.sync();
       expect(w.volumes(), 'The controller crashed after its first write').toEqual({
         begun: 'Bound for data',
@@ -69,7 +73,7 @@ export function testDeletedClaims(): void {
       for (const phase of ['Pending', 'Available', 'Bound', 'Released']) {
         const volumes = [
           volume('free', '1Gi', { phase }),
-          volume('taken', '5Gi', { phase, claim: ofData }),
+          volume('taken', '5Gi', { phase, claim: dataClaimRef }),
           volume('left', '5Gi', { phase, claim: gone, policy: 'Retain' }),
           volume('useless', '5Gi', { phase, claim: gone, policy: 'Delete' }),
         ];
@@ -87,8 +91,8 @@ export function testDeletedClaims(): void {
     });
 
     it('treats a claim that is being deleted as still existing (rule 15)', () => {
-      const leaving = claim('data', '3Gi', { on: 'disk', phase: 'Bound', leaving: true });
-      const volumes = [volume('disk', '5Gi', { claim: ofData, policy: 'Delete' })];
+      const leaving = claim('data', '3Gi', { on: 'disk', phase: 'Bound', isTerminating: true });
+      const volumes = [volume('disk', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
       const w = world({ volumes, claims: [leaving] });
       w.sync();
       expect(w.volumes()).toEqual({ disk: 'Bound for data' });
@@ -97,7 +101,7 @@ export function testDeletedClaims(): void {
     it("doesn't give the old data to a new claim with the same name (rules 7 and 15)", () => {
       const old = { name: 'data', uid: 'uid-old' };
       const volumes = [volume('disk', '5Gi', { claim: old, policy: 'Retain', phase: 'Bound' })];
-      const w = world({ volumes, claims: [data] });
+      const w = world({ volumes, claims: [dataClaim] });
       w.sync();
       expect(w.volumes()).toEqual({ disk: 'Released for data' });
       expect(w.claims()).toEqual({ data: 'Pending' });
@@ -128,17 +132,17 @@ export function testDeletedClaims(): void {
       w.sync();
       expect(w.volumes()).toEqual({ disk: 'Available', spare: 'Available' });
       w.meanwhile('Someone creates the claim data.', () => {
-        w.server.create('persistentvolumeclaims', data);
+        w.server.create('persistentvolumeclaims', dataClaim);
       });
-      w.rest();
+      w.syncUntilStable();
       expect(w.volumes()).toEqual({ disk: 'Bound for data', spare: 'Available' });
       w.meanwhile('Someone deletes it.', removeData);
-      w.rest();
+      w.syncUntilStable();
       expect(w.volumes()).toEqual({ disk: 'Released for data', spare: 'Available' });
       w.meanwhile('Someone recreates it.', () => {
         w.server.create('persistentvolumeclaims', claim('data', '3Gi', { uid: 'uid-new' }));
       });
-      w.rest();
+      w.syncUntilStable();
       expect(w.claims()).toEqual({ data: 'Bound on spare' });
       expect(w.volumes()).toEqual({ disk: 'Released for data', spare: 'Bound for data' });
     });

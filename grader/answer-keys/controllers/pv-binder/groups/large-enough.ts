@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { canServe } from '#exercise/controllers/pv-binder';
 import { claim, volume } from '../objects.ts';
-import { askAll } from '../search.ts';
+import { checkPairs } from '../search.ts';
 
 /** What a volume must be able to do. */
 export function testLargeEnough(): void {
   describe('Claim requirements', () => {
     /** Whether a volume of the first size serves a claim that asks for the second. */
     const compare = (pairs: readonly (readonly [string, string])[]) =>
-      askAll(
+      checkPairs(
         canServe,
         pairs.map(([size, request]) => [volume('disk', size), claim('data', request)]),
       );
@@ -50,7 +50,7 @@ export function testLargeEnough(): void {
         [['RWX'], ['RWO']],
         [['RWOP'], ['RWO']],
       ] as const;
-      const answers = askAll(
+      const answers = checkPairs(
         canServe,
         pairs.map(([has, wants]) => [
           volume('disk', '5Gi', { modes: has }),
@@ -70,7 +70,7 @@ export function testLargeEnough(): void {
         [undefined, 'Block'],
         ['Block', undefined],
       ] as const;
-      const answers = askAll(
+      const answers = checkPairs(
         canServe,
         pairs.map(([has, wants]) => [
           volume('disk', '5Gi', has && { mode: has }),

@@ -1,37 +1,37 @@
 import { describe, expect, it } from 'vitest';
 import { isReservedFor } from '#exercise/controllers/pv-binder';
-import { claim, data, ofData, volume } from '../objects.ts';
-import { askAll, find, findAll } from '../search.ts';
+import { claim, dataClaim, dataClaimRef, volume } from '../objects.ts';
+import { checkPairs, find, findAll } from '../search.ts';
 import { testRandomSearches } from './best-fit.ts';
 
 /** Volumes and claims that have already chosen each other. */
 export function testReserved(): void {
   describe('Reserved volumes', () => {
     const namedBy = (...owners: readonly object[]) =>
-      askAll(
+      checkPairs(
         isReservedFor,
-        owners.map((owner) => [volume('disk', '5Gi', { claim: owner }), data]),
+        owners.map((owner) => [volume('disk', '5Gi', { claim: owner }), dataClaim]),
       );
 
     it("matches the claimRef against the claim's namespace, name and uid (rule 7)", () => {
       const owners = [
-        ofData,
+        dataClaimRef,
         { name: 'other', uid: 'uid-other' },
-        { ...ofData, namespace: 'shop' },
+        { ...dataClaimRef, namespace: 'shop' },
         { name: 'other', uid: 'uid-data' },
       ];
       expect(namedBy(...owners)).toEqual([true, false, false, false]);
     });
 
     it('treats a volume with no claimRef as unreserved (rule 7)', () => {
-      expect(askAll(isReservedFor, [[volume('disk', '5Gi'), data]])).toEqual([false]);
+      expect(checkPairs(isReservedFor, [[volume('disk', '5Gi'), dataClaim]])).toEqual([false]);
     });
 
     it('treats a different uid as an older claim with the same name (rule 7)', () => {
       expect(namedBy({ name: 'data', uid: 'uid-old' })).toEqual([false]);
-      expect(find(data, [volume('old', '5Gi', { claim: { name: 'data', uid: 'uid-old' } })])).toBe(
-        'none',
-      );
+      expect(
+        find(dataClaim, [volume('old', '5Gi', { claim: { name: 'data', uid: 'uid-old' } })]),
+      ).toBe('none');
     });
 
     it('matches by name if the claimRef has no uid (rule 7)', () => {
@@ -51,35 +51,39 @@ export function testReserved(): void {
 
     it('prefers a reserved volume to one that fits better (rule 8)', () => {
       const better = [volume('a-fit', '3Gi'), volume('z-fit', '3Gi')];
-      const begun = volume('begun', '20Gi', { claim: ofData, modes: ['RWO', 'ROX'] });
+      const begun = volume('begun', '20Gi', { claim: dataClaimRef, modes: ['RWO', 'ROX'] });
       const promised = volume('promised', '9Gi', { claim: { name: 'data' } });
       const [first, last] = better as [(typeof better)[0], (typeof better)[0]];
-      expect(findAll([data, [first, begun, last]], [data, [first, promised, last]])).toEqual([
-        'begun',
-        'promised',
-      ]);
+      expect(
+        findAll([dataClaim, [first, begun, last]], [dataClaim, [first, promised, last]]),
+      ).toEqual(['begun', 'promised']);
     });
 
     it("ignores a reserved volume's class and labels (rule 8)", () => {
       const picky = claim('data', '3Gi', { type: 'fast', selector: { zone: 'east' } });
       const fits = volume('fits', '3Gi', { type: 'fast', labels: { zone: 'east' } });
-      expect(find(picky, [fits, volume('reserved', '3Gi', { claim: ofData })])).toBe('reserved');
+      expect(find(picky, [fits, volume('reserved', '3Gi', { claim: dataClaimRef })])).toBe(
+        'reserved',
+      );
     });
 
     it('skips a reserved volume that is too small (rule 8)', () => {
-      const volumes = [volume('tiny', '1Gi', { claim: ofData }), volume('free', '5Gi')];
-      expect(findAll([data, volumes], [data, volumes.slice(0, 1)])).toEqual(['free', 'none']);
+      const volumes = [volume('tiny', '1Gi', { claim: dataClaimRef }), volume('free', '5Gi')];
+      expect(findAll([dataClaim, volumes], [dataClaim, volumes.slice(0, 1)])).toEqual([
+        'free',
+        'none',
+      ]);
       const second = volume('second', '9Gi', { claim: { name: 'data' } });
-      expect(find(data, [...volumes, second]), 'Two volumes are reserved').toBe('second');
+      expect(find(dataClaim, [...volumes, second]), 'Two volumes are reserved').toBe('second');
     });
 
     it('still checks the access modes and volumeMode of a reserved volume (rule 8)', () => {
       for (const facts of [{ modes: ['ROX'] }, { mode: 'Block' }] as const) {
         const volumes = [
-          volume('reserved', '5Gi', { claim: ofData, ...facts }),
+          volume('reserved', '5Gi', { claim: dataClaimRef, ...facts }),
           volume('free', '9Gi'),
         ];
-        expect(findAll([data, volumes], [data, volumes, true])).toEqual(['free', 'none']);
+        expect(findAll([dataClaim, volumes], [dataClaim, volumes, true])).toEqual(['free', 'none']);
       }
     });
 
@@ -91,19 +95,19 @@ export function testReserved(): void {
       ];
       for (const other of others) {
         const volumes = [volume('theirs', '3Gi', { claim: other }), volume('free', '9Gi')];
-        expect(findAll([data, volumes], [data, volumes, true])).toEqual(['free', 'none']);
+        expect(findAll([dataClaim, volumes], [dataClaim, volumes, true])).toEqual(['free', 'none']);
       }
     });
 
     it("ignores a reserved volume's class, even if the claim waits or names it (rules 8 to 10)", () => {
-      const volumes = [volume('disk', '5Gi', { claim: ofData, type: 'fast' })];
+      const volumes = [volume('disk', '5Gi', { claim: dataClaimRef, type: 'fast' })];
       const named = claim('data', '3Gi', { on: 'disk' });
-      expect(findAll([data, volumes, true], [named, volumes])).toEqual(['disk', 'disk']);
+      expect(findAll([dataClaim, volumes, true], [named, volumes])).toEqual(['disk', 'disk']);
     });
 
     it('considers only the named volume if the claim has a volumeName (rule 9)', () => {
       const volumes = [volume('small', '3Gi'), volume('wanted', '9Gi')];
-      const begun = [...volumes, volume('begun', '5Gi', { claim: ofData })];
+      const begun = [...volumes, volume('begun', '5Gi', { claim: dataClaimRef })];
       const named = claim('data', '3Gi', { on: 'wanted' });
       const lost = claim('data', '3Gi', { on: 'lost' });
       const alike = ['wanted2', 'wante', 'my-wanted'].map((name) => volume(name, '3Gi'));
@@ -118,7 +122,7 @@ export function testReserved(): void {
         volume('disk', '5Gi', { claim: other }),
         volume('disk', '1Gi'),
         volume('disk', '5Gi', { type: 'fast' }),
-        volume('disk', '5Gi', { claim: ofData }),
+        volume('disk', '5Gi', { claim: dataClaimRef }),
       ];
       expect(findAll(...volumes.map((each) => [named, [each]] as const))).toEqual([
         'none',
@@ -136,7 +140,7 @@ export function testReserved(): void {
     it('gives a waiting claim only a reserved volume (rule 10)', () => {
       const free = volume('free', '3Gi');
       const reserved = volume('reserved', '9Gi', { claim: { name: 'data' } });
-      expect(findAll([data, [free], true], [data, [free, reserved], true])).toEqual([
+      expect(findAll([dataClaim, [free], true], [dataClaim, [free, reserved], true])).toEqual([
         'none',
         'reserved',
       ]);

@@ -1,6 +1,6 @@
 import { apiResources, conflict, referToClaim } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { claim, data, failed, ofData, volume } from '../objects.ts';
+import { claim, dataClaim, dataClaimRef, serverError, volume } from '../objects.ts';
 import type { World } from '../world.ts';
 import { world } from './graded-world.ts';
 
@@ -14,17 +14,17 @@ const wholeBinding = [
 export function testTwoWrites(): void {
   describe('Binding', () => {
     it('points the volume and the claim at each other (rules 11 and 12)', () => {
-      const w = world({ volumes: [volume('disk', '5Gi')], claims: [data] });
+      const w = world({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       expect(w.sync()).toBe('done');
       expect(w.claims()).toEqual({ data: 'Bound on disk' });
       const { spec } = w.server.get('persistentvolumes', '', 'disk');
-      expect(spec?.claimRef).toEqual(referToClaim(data));
+      expect(spec?.claimRef).toEqual(referToClaim(dataClaim));
     });
 
     it('writes the volume, then the claim, then its status (rules 11 and 12)', () => {
-      const w = world({ volumes: [volume('disk', '5Gi')], claims: [data] });
+      const w = world({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       w.sync();
-      expect(w.writes()).toEqual(wholeBinding);
+      expect(w.takeWrites()).toEqual(wholeBinding);
     });
 
     it('keeps everything else in both objects (rule 13)', () => {
@@ -51,7 +51,7 @@ export function testTwoWrites(): void {
 
     it('adds the uid to a volume that was reserved by name (rule 11)', () => {
       const disk = volume('disk', '5Gi', { claim: { name: 'data' } });
-      const w = world({ volumes: [disk], claims: [data] });
+      const w = world({ volumes: [disk], claims: [dataClaim] });
       w.sync();
       expect(w.server.get('persistentvolumes', '', 'disk').spec?.claimRef?.uid).toBe('uid-data');
     });
@@ -64,16 +64,16 @@ export function testTwoWrites(): void {
     });
 
     it('leaves the claim alone if the first write is rejected (rule 13)', () => {
-      const w = world({ volumes: [volume('disk', '5Gi')], claims: [data] });
-      w.fail({ verb: 'update', resource: 'persistentvolumes', error: failed });
+      const w = world({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+      w.fail({ verb: 'update', resource: 'persistentvolumes', error: serverError });
       expect(w.sync()).toBe('etcd is unavailable');
-      expect(w.writes()).toEqual(['update persistentvolumes disk, rejected with 500']);
+      expect(w.takeWrites()).toEqual(['update persistentvolumes disk, rejected with 500']);
       expect(w.claims()).toEqual({ data: 'Pending' });
     });
 
     /** A world in which somebody changes something just before the first write of this resource. */
     const interrupted = (resource: string, sentence: string, change: (w: World) => void) => {
-      const w = world({ volumes: [volume('disk', '5Gi')], claims: [data] });
+      const w = world({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       const { client } = w.cluster;
       const { update } = client;
       client.update = (written, object) => {
@@ -117,7 +117,7 @@ export function testTwoWrites(): void {
 
     /** A world in which somebody changes something as soon as the controller has looked for a volume. */
     const overtaken = (sentence: string, change: (w: World) => void) => {
-      const w = world({ volumes: [volume('disk', '5Gi')], claims: [data] });
+      const w = world({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       const { client } = w.cluster;
       const { list } = client;
       let readings = 0;
@@ -156,11 +156,11 @@ export function testTwoWrites(): void {
     });
 
     it("doesn't mark the claim Bound if the second write is rejected (rules 12 and 13)", () => {
-      const w = world({ volumes: [volume('disk', '5Gi')], claims: [data] });
+      const w = world({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       const error = conflict(apiResources.persistentvolumeclaims, 'data');
       w.fail({ verb: 'update', resource: 'persistentvolumeclaims', nth: 1, error });
       expect(w.sync()).toBe(error.message);
-      expect(w.writes()).toEqual([
+      expect(w.takeWrites()).toEqual([
         'update persistentvolumes disk',
         'update persistentvolumeclaims default/data, rejected with 409',
       ]);
@@ -172,12 +172,15 @@ export function testTwoWrites(): void {
       for (let writes = 1; ; writes++) {
         const volumes = [volume('disk', '5Gi', { phase: 'Available' })];
         // The controller comes to the rival first.
-        const w = world({ volumes, claims: [claim('rival', '3Gi', { leaving: true }), data] });
+        const w = world({
+          volumes,
+          claims: [claim('rival', '3Gi', { isTerminating: true }), dataClaim],
+        });
         const hasCrashed = w.crashAfter(writes);
         w.meanwhile('Someone creates a new claim called rival.', () => {
           w.server.place('persistentvolumeclaims', claim('rival', '3Gi', { uid: 'uid-new' }));
         });
-        w.rest();
+        w.syncUntilStable();
         const when = hasCrashed
           ? `The controller crashed after write ${writes}`
           : 'Without a crash';
@@ -187,8 +190,8 @@ export function testTwoWrites(): void {
     });
 
     it('finishes an interrupted binding, even if a better volume is free (rule 8)', () => {
-      const volumes = [volume('better', '3Gi'), volume('begun', '5Gi', { claim: ofData })];
-      const w = world({ volumes, claims: [data] });
+      const volumes = [volume('better', '3Gi'), volume('begun', '5Gi', { claim: dataClaimRef })];
+      const w = world({ volumes, claims: [dataClaim] });
       w.sync();
       expect(w.claims()).toEqual({ data: 'Bound on begun' });
     });
