@@ -3,9 +3,9 @@ import { describe } from 'vitest';
 import { testEvictionTaints } from './groups/eviction-taints.ts';
 import { testHeartbeats } from './groups/heartbeats.ts';
 import { testRateLimiting } from './groups/rate-limiting.ts';
+import { testScenarios } from './groups/scenarios.ts';
 import { testSilence } from './groups/silence.ts';
-import { testScenarios } from './groups/stories.ts';
-import { testTaintOrder } from './groups/turns.ts';
+import { testTaintOrder } from './groups/taint-order.ts';
 import { testZones } from './groups/zones.ts';
 
 describe('Heartbeats', () => {

@@ -42,8 +42,8 @@ import {
   switchToUdp,
   takeName,
   touchAll,
-} from './moves.ts';
-import { checkAnyWrite, checkEachWrite, checkScenario, passesAllRules } from './story.ts';
+} from './actions.ts';
+import { checkAnyWrite, checkEachWrite, checkScenario, passesAllRules } from './scenario.ts';
 
 const newImage = change({ image: 'nginx:1.28' });
 const newSpec = change({ html: '<h1>Sale</h1>', replicas: 3 });

@@ -9,7 +9,7 @@ import {
   tellAttempt,
   WebsiteCluster,
 } from '#small-cluster';
-import { SandboxedOperator } from './near-operator.ts';
+import { SandboxedOperator } from './sandboxed-operator.ts';
 
 /** A violation of one of the brief's rules. */
 export interface Violation {

@@ -1,8 +1,8 @@
 import type { PersistentVolume } from 'course/kit';
 import { canServe, findVolume, type isReservedFor } from '#exercise/controllers/pv-binder';
 import { attachCalls, callAll } from '#suite';
+import { describeCall, describeClaim, describeVolume } from './describe.ts';
 import type { Claim, Volume } from './objects.ts';
-import { describeCall, describeClaim, describeVolume } from './sentences.ts';
 
 /** The arguments of one `findVolume` call. */
 export type Search = readonly [claim: Claim, volumes: readonly Volume[], waits?: boolean];

@@ -1,7 +1,7 @@
 import { ApiError, type Client, type Controller, type Pod, type StorageClass } from 'course/kit';
 import { attachCalls, FakeCluster, type PlannedFailure } from '#suite';
+import { describeCall, describeClaim, describeVolume } from './describe.ts';
 import type { Claim, Volume } from './objects.ts';
-import { describeCall, describeClaim, describeVolume } from './sentences.ts';
 
 type ControllerClass = new (options: {
   client: Client;

@@ -1,6 +1,6 @@
 import type { Mishap } from '#small-cluster';
 import { attachCalls, attachTrace } from '#suite';
-import { type Action, atWrite, atWrites, catchUp, start } from './moves.ts';
+import { type Action, atWrite, atWrites, catchUp, start } from './actions.ts';
 import { checkSettledState, checkWrite, describeViolation } from './rules.ts';
 import { World } from './world.ts';
 
