@@ -32,7 +32,7 @@ interface Request {
 interface Overtakers {
   readonly isAloneInLevel: boolean;
   readonly startsByFlow: Map<string, number>;
-  all: number;
+  total: number;
 }
 
 const maxOvertakesPerFlow = 20;
@@ -77,7 +77,8 @@ export class RuleChecker {
     )!;
     const request = { id, flow, level, sender, arrivedAt: now };
     const isAloneInLevel = level.waiting + level.running === 0;
-    if (sender.pause) this.#quiet.set(request, { isAloneInLevel, startsByFlow: new Map(), all: 0 });
+    if (sender.pause)
+      this.#quiet.set(request, { isAloneInLevel, startsByFlow: new Map(), total: 0 });
     this.#requests.set(id, request);
     countWaiting(request, 1);
     this.#checkResult(result, now);
@@ -173,10 +174,10 @@ export class RuleChecker {
         );
       const allShares = sum(this.#levels.map((it) => it.shares));
       const maxOvertakes = Math.floor((10 * allShares) / level.shares);
-      if (overtakers.isAloneInLevel && ++overtakers.all > maxOvertakes)
+      if (overtakers.isAloneInLevel && ++overtakers.total > maxOvertakes)
         throw new RuleViolation(
           10,
-          `${describeWait()} Since it arrived, you've started ${overtakers.all} other requests. Its level, ${level.name}, has ${level.shares} of ${allShares} shares, so the limit is ${maxOvertakes}.`,
+          `${describeWait()} Since it arrived, you've started ${overtakers.total} other requests. Its level, ${level.name}, has ${level.shares} of ${allShares} shares, so the limit is ${maxOvertakes}.`,
         );
     }
   }

@@ -145,7 +145,7 @@ const formatting: [text: string, ...Row[]][] = [
 /** Requirements and how they're formatted. */
 export const formatCases = formatting.map(([formatted, ...rows]) => ({
   origin: [selectorFile, 'TestToString', formatted] as Origin,
-  written: formatted,
+  formatted,
   requirements: rows.map(([key, operator, ...values]) => ({ key, operator, values })),
 }));
 

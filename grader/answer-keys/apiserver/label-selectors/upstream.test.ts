@@ -19,7 +19,7 @@ describe('the reference solution agrees with the Kubernetes test tables', () => 
       expect(matches(parseSelector(selector), labels)).toBe(expected);
     });
 
-  for (const { origin, requirements, written: formatted } of cases.formatCases)
+  for (const { origin, requirements, formatted } of cases.formatCases)
     it(formatTitle(origin), () => {
       expect(formatSelector(requirements)).toBe(formatted);
     });

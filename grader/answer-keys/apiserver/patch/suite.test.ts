@@ -1,18 +1,18 @@
 // @seed 1661644906
 import { describe } from 'vitest';
-import { mergeAnyObject, patchAnyObject } from './groups/any-patch.ts';
-import { deleteEntries } from './groups/deleting-entries.ts';
-import { mergeByFields } from './groups/fields.ts';
-import { mergeByKey } from './groups/lists-by-key.ts';
-import { mergeSimply } from './groups/merge-patch.ts';
+import { testRandomMergePatches, testRandomStrategicPatches } from './groups/any-patch.ts';
+import { testDeletingEntries } from './groups/deleting-entries.ts';
+import { testFields } from './groups/fields.ts';
+import { testListsByKey } from './groups/lists-by-key.ts';
+import { testMergePatch } from './groups/merge-patch.ts';
 
 describe('Merge patch', () => {
-  mergeSimply();
-  mergeAnyObject();
+  testMergePatch();
+  testRandomMergePatches();
 });
-describe('Fields', mergeByFields);
-describe('Lists by key', mergeByKey);
+describe('Fields', testFields);
+describe('Lists by key', testListsByKey);
 describe('Deleting entries', () => {
-  deleteEntries();
-  patchAnyObject();
+  testDeletingEntries();
+  testRandomStrategicPatches();
 });

@@ -1,27 +1,34 @@
 import type { KubernetesObject } from 'course/kit';
 import { RbacAuthorizer, type RbacListers } from '#exercise/apiserver/rbac-authorizer';
 import { runBeside, shown } from '#suite';
-import { shelves, type World } from './objects.ts';
+import { createListers, type RbacObjects } from './objects.ts';
 
-/** A graded authorizer over a world, or over shelves that the test changes. A learner reads the listers' names. */
-export function authorizer(world: World, changing: Partial<ReturnType<typeof shelves>> = {}) {
-  const listers = { ...shelves(world), ...changing };
-  const graded = new RbacAuthorizer(listers);
-  for (const [name, lister] of Object.entries(listers)) shown(lister, name, graded);
-  return graded;
+/**
+ * Creates the learner's authorizer for a cluster. A test can pass its own listers to change their
+ * contents later. The listers' names appear in failure messages.
+ */
+export function createAuthorizer(
+  cluster: RbacObjects,
+  overrides: Partial<ReturnType<typeof createListers>> = {},
+) {
+  const listers = { ...createListers(cluster), ...overrides };
+  const authorizer = new RbacAuthorizer(listers);
+  for (const [name, lister] of Object.entries(listers)) shown(lister, name, authorizer);
+  return authorizer;
 }
 
 /**
- * A graded authorizer whose listers stand beside it. Their calls take no time and are not shown. As real caches do, they give
- * the very same objects each time.
+ * Creates the learner's authorizer with listers that run inside the sandbox, so their calls are
+ * fast and don't appear in failure messages. Like real caches, they return the same object
+ * instances every time.
  */
-export function makeQuickAuthorizer(world: World): RbacAuthorizer {
-  return new RbacAuthorizer(runBeside(RbacAuthorizer, makeListers, world));
+export function createFastAuthorizer(cluster: RbacObjects): RbacAuthorizer {
+  return new RbacAuthorizer(runBeside(RbacAuthorizer, createSandboxListers, cluster));
 }
 
-/** Goes to the graded code as text, so it uses nothing of this file. */
-function makeListers(world: World): RbacListers {
-  const makeLister = (items: readonly KubernetesObject[] = []) => ({
+/** Sent to the sandbox as source text, so it can't use anything else in this file. */
+function createSandboxListers(cluster: RbacObjects): RbacListers {
+  const createLister = (items: readonly KubernetesObject[] = []) => ({
     get: (namespace: string, name: string) =>
       items.find(
         ({ metadata }) => metadata?.name === name && (metadata.namespace ?? '') === namespace,
@@ -30,9 +37,9 @@ function makeListers(world: World): RbacListers {
       items.filter(({ metadata }) => !namespace || metadata?.namespace === namespace),
   });
   return {
-    roles: makeLister(world.roles),
-    clusterRoles: makeLister(world.clusterRoles),
-    roleBindings: makeLister(world.roleBindings),
-    clusterRoleBindings: makeLister(world.clusterRoleBindings),
+    roles: createLister(cluster.roles),
+    clusterRoles: createLister(cluster.clusterRoles),
+    roleBindings: createLister(cluster.roleBindings),
+    clusterRoleBindings: createLister(cluster.clusterRoleBindings),
   } as RbacListers;
 }

@@ -1,91 +1,112 @@
 import type { PolicyRule, RequestAttributes, RoleRef, Subject, User } from 'course/kit';
-import type { World } from './objects.ts';
+import type { RbacObjects } from './objects.ts';
 
-// The model looks at the whole at once: it lists every grant of the world, and asks patterns about texts.
+// An independent model of RBAC. It lists every grant in the cluster and matches requests against
+// rules with regular expressions.
 
-/** A rule, to whom it is given, and where: a namespace, or `*` for everywhere. */
+/** A rule, the subject it's granted to, and its scope: a namespace, or `*` for cluster-wide. */
 interface Grant {
   readonly to: string;
   readonly where: string;
   readonly rule: PolicyRule;
 }
 
-function grants(world: World): Grant[] {
-  const { clusterRoleBindings = [], roleBindings = [] } = world;
+function listGrants(cluster: RbacObjects): Grant[] {
+  const { clusterRoleBindings = [], roleBindings = [] } = cluster;
   const all = [
     ...clusterRoleBindings.map((binding) => ({ ...binding, where: '*' })),
     ...roleBindings.map((binding) => ({ ...binding, where: binding.metadata?.namespace ?? '' })),
   ];
-  return all.flatMap(({ subjects = [], roleRef, where }) =>
-    rulesOf(world, roleRef, where).flatMap((rule) =>
-      subjects.map((each) => ({ to: identity(each, where), where, rule })),
+  return all.flatMap(({ subjects = [], roleRef, where: scope }) =>
+    rulesOf(cluster, roleRef, scope).flatMap((rule) =>
+      subjects.map((each) => ({ to: formatSubject(each, scope), where: scope, rule })),
     ),
   );
 }
 
-function rulesOf(world: World, { kind, name }: RoleRef, where: string): readonly PolicyRule[] {
-  const { roles = [], clusterRoles = [] } = world;
+function rulesOf(
+  cluster: RbacObjects,
+  { kind, name }: RoleRef,
+  scope: string,
+): readonly PolicyRule[] {
+  const { roles = [], clusterRoles = [] } = cluster;
   const candidates = kind === 'ClusterRole' ? clusterRoles : kind === 'Role' ? roles : [];
-  const home = kind === 'Role' ? where : undefined;
-  const found = candidates.find(
-    ({ metadata }) => metadata?.name === name && metadata.namespace === home,
+  const roleNamespace = kind === 'Role' ? scope : undefined;
+  const boundRole = candidates.find(
+    ({ metadata }) => metadata?.name === name && metadata.namespace === roleNamespace,
   );
-  return found?.rules ?? [];
+  return boundRole?.rules ?? [];
 }
 
-/** A service account is the user of that name. */
-function identity({ kind, name, namespace }: Subject, where: string): string {
+/** Formats a subject as `Kind name`. A service account becomes its equivalent user. */
+function formatSubject({ kind, name, namespace }: Subject, scope: string): string {
   if (kind !== 'ServiceAccount') return `${kind} ${name}`;
-  return `User system:serviceaccount:${namespace ?? where}:${name}`;
+  return `User system:serviceaccount:${namespace ?? scope}:${name}`;
 }
 
-function rulesOfUser(world: World, { name, groups }: User, namespace: string): PolicyRule[] {
+function rulesOfUser(
+  cluster: RbacObjects,
+  { name, groups }: User,
+  namespace: string,
+): PolicyRule[] {
   const identities = [`User ${name}`, ...groups.map((group) => `Group ${group}`)];
-  return grants(world)
-    .filter(({ to }) => identities.includes(to))
-    .filter(({ where }) => where === '*' || where === namespace)
+  return listGrants(cluster)
+    .filter(({ to: grantee }) => identities.includes(grantee))
+    .filter(({ where: scope }) => scope === '*' || scope === namespace)
     .map(({ rule }) => rule);
 }
 
-/** One of these texts; `*` stands for `any`, and `*` in front of `/` for a word. */
-function oneOf(texts: readonly string[] = [], any = '.*'): string {
-  const patterns = texts.map((text) => {
+/**
+ * Builds a regex that matches any of the entries. `*` becomes the `any` pattern, and `*` before a
+ * `/` matches one segment.
+ */
+function alternation(entries: readonly string[] = [], any = '.*'): string {
+  const patterns = entries.map((text) => {
     if (text === '*') return any;
-    return text.startsWith('*/') ? `[^/ ]*${escaped(text.slice(1))}` : escaped(text);
+    return text.startsWith('*/') ? `[^/ ]*${escapeRegExp(text.slice(1))}` : escapeRegExp(text);
   });
   return `(${patterns.length > 0 ? patterns.join('|') : '(?!)'})`;
 }
 
-function escaped(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }
 
-/** All texts `verb group resource name` or `verb url` that a rule covers. */
-function pattern({ verbs, apiGroups, resources, resourceNames = [], nonResourceURLs }: PolicyRule) {
-  const names = resourceNames.length > 0 ? `(${resourceNames.map(escaped).join('|')})` : '.*';
+/**
+ * Builds a regex for the requests that a rule allows, written as
+ * `resource verb group resource name` or `url verb path`.
+ */
+function ruleToRegExp({
+  verbs,
+  apiGroups,
+  resources,
+  resourceNames = [],
+  nonResourceURLs,
+}: PolicyRule) {
+  const names = resourceNames.length > 0 ? `(${resourceNames.map(escapeRegExp).join('|')})` : '.*';
   const urls = (nonResourceURLs ?? []).map((url) =>
-    url.endsWith('*') ? `${escaped(url.slice(0, -1))}.*` : escaped(url),
+    url.endsWith('*') ? `${escapeRegExp(url.slice(0, -1))}.*` : escapeRegExp(url),
   );
-  const verb = oneOf(verbs, '[^ ]*');
-  const what = `${oneOf(apiGroups, '[^ ]*')} ${oneOf(resources, '[^ ]*')} ${names}`;
-  return new RegExp(`^(resource ${verb} ${what}|url ${verb} (${urls.join('|') || '(?!)'}))$`);
+  const verb = alternation(verbs, '[^ ]*');
+  const target = `${alternation(apiGroups, '[^ ]*')} ${alternation(resources, '[^ ]*')} ${names}`;
+  return new RegExp(`^(resource ${verb} ${target}|url ${verb} (${urls.join('|') || '(?!)'}))$`);
 }
 
-/** What the authorizer should answer. */
-export function allowed(world: World, asked: RequestAttributes): boolean {
-  const { verb, apiGroup, resource, subresource, name, path } = asked;
+/** Returns the decision that the authorizer should make. */
+export function isAllowed(cluster: RbacObjects, attributes: RequestAttributes): boolean {
+  const { verb, apiGroup, resource, subresource, name, path } = attributes;
   const combined = subresource ? `${resource}/${subresource}` : resource;
-  const text = asked.isResourceRequest
+  const text = attributes.isResourceRequest
     ? `resource ${verb} ${apiGroup} ${combined} ${name}`
     : `url ${verb} ${path}`;
-  const rules = rulesOfUser(world, asked.user, asked.namespace);
-  return rules.some((rule) => pattern(rule).test(text));
+  const rules = rulesOfUser(cluster, attributes.user, attributes.namespace);
+  return rules.some((rule) => ruleToRegExp(rule).test(text));
 }
 
-/** What rulesFor should list, each rule once, as sorted texts. */
-export function listed(world: World, who: User, namespace: string): string[] {
-  const rules = rulesOfUser(world, who, namespace);
-  return texts([
+/** Returns the rules that `rulesFor` should list, in the format of `formatRuleSet`. */
+export function expectedRules(cluster: RbacObjects, user: User, namespace: string): string[] {
+  const rules = rulesOfUser(cluster, user, namespace);
+  return formatRuleSet([
     ...rules.filter((r) => r.resources?.length).map((r) => ({ ...r, nonResourceURLs: [] })),
     ...rules
       .filter((r) => r.nonResourceURLs?.length)
@@ -93,10 +114,16 @@ export function listed(world: World, who: User, namespace: string): string[] {
   ]);
 }
 
-/** Which pieces of `wanted` are in no rule of `owned`, as sorted texts. */
-export function uncovered(owned: readonly PolicyRule[], wanted: readonly PolicyRule[]): string[] {
-  const patterns = owned.map(pattern);
-  const pieces = wanted.flatMap((rule) =>
+/**
+ * Splits `wanted` into single permissions and returns those that `owned` doesn't cover, as sorted
+ * strings.
+ */
+export function uncoveredPermissions(
+  owned: readonly PolicyRule[],
+  wanted: readonly PolicyRule[],
+): string[] {
+  const patterns = owned.map(ruleToRegExp);
+  const permissions = wanted.flatMap((rule) =>
     rule.verbs.flatMap((verb) => [
       ...(rule.apiGroups ?? []).flatMap((group) =>
         (rule.resources ?? []).flatMap((resource) =>
@@ -108,27 +135,32 @@ export function uncovered(owned: readonly PolicyRule[], wanted: readonly PolicyR
       ...(rule.nonResourceURLs ?? []).map((url) => `url ${verb} ${url}`),
     ]),
   );
-  return [...new Set(pieces)].filter((piece) => !patterns.some((each) => each.test(piece))).sort();
+  return [...new Set(permissions)]
+    .filter((permission) => !patterns.some((each) => each.test(permission)))
+    .sort();
 }
 
-/** The same texts for the pieces that the graded code gave. */
-export function pieceTexts(rules: readonly PolicyRule[]): string[] {
-  const written = rules.map(({ verbs, apiGroups, resources, resourceNames = [], ...rest }) =>
+/**
+ * Formats the single-permission rules from the code under test the same way as
+ * `uncoveredPermissions`.
+ */
+export function formatPermissions(rules: readonly PolicyRule[]): string[] {
+  const lines = rules.map(({ verbs, apiGroups, resources, resourceNames = [], ...rest }) =>
     rest.nonResourceURLs?.length
       ? `url ${verbs} ${rest.nonResourceURLs}`
       : `resource ${verbs} ${apiGroups} ${resources} ${resourceNames}`,
   );
-  return [...new Set(written)].sort();
+  return [...new Set(lines)].sort();
 }
 
-/** Rules as texts, sorted, each once; absent and empty parts are the same. */
-export function texts(rules: readonly Partial<PolicyRule>[]): string[] {
+/** Formats rules as sorted, unique strings. Missing and empty fields are treated alike. */
+export function formatRuleSet(rules: readonly Partial<PolicyRule>[]): string[] {
   const parts = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs'] as const;
-  const written = rules.map((rule) =>
+  const lines = rules.map((rule) =>
     parts
       .filter((part) => rule[part]?.length)
       .map((part) => `${part}: ${rule[part]?.map((each) => each || "''").join(' ')}`)
       .join(', '),
   );
-  return [...new Set(written)].sort();
+  return [...new Set(lines)].sort();
 }

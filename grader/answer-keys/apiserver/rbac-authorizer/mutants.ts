@@ -1,8 +1,8 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: parts of the reference
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are fragments of the reference solution
 
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with roles and bindings. */
+/** Common mistakes with roles and bindings. */
 export const mutants: Mutant[] = [
   {
     name: 'resource-covers-its-subresources',

@@ -17,66 +17,79 @@ import type {
 /** The API group of roles and bindings. */
 export const rbacGroup = 'rbac.authorization.k8s.io';
 
-type Parts = Partial<Pick<PolicyRule, 'apiGroups' | 'resourceNames' | 'nonResourceURLs'>>;
+type RuleOverrides = Partial<Pick<PolicyRule, 'apiGroups' | 'resourceNames' | 'nonResourceURLs'>>;
 
 const words = (text: string) => text.split(' ').filter((word) => word !== '');
 
-/** `allow('get list', 'pods pods/log')`, of the core group unless `parts` says otherwise. */
-export function allow(verbs: string, resources: string, parts: Parts = {}): PolicyRule {
-  return { verbs: words(verbs), resources: words(resources), apiGroups: [''], ...parts };
+/**
+ * Builds a resource rule, as in `allow('get list', 'pods pods/log')`. The API group defaults to
+ * core.
+ */
+export function allow(verbs: string, resources: string, overrides: RuleOverrides = {}): PolicyRule {
+  return { verbs: words(verbs), resources: words(resources), apiGroups: [''], ...overrides };
 }
 
-/** `allowPath('get', '/healthz /healthz/*')`. */
+/** Builds a non-resource rule, as in `allowPath('get', '/healthz /healthz/*')`. */
 export function allowPath(verbs: string, urls: string): PolicyRule {
   return { verbs: words(verbs), nonResourceURLs: words(urls) };
 }
 
-/** `request('get', 'pods/log', { name: 'web' })`, of the core group unless `parts` says otherwise. */
+/**
+ * Builds a resource request, as in `request('get', 'pods/log', { name: 'web' })`. The API group
+ * defaults to core.
+ */
 export function request(
   verb: string,
-  what: string,
-  parts: Partial<Pick<RequestInfo, 'apiGroup' | 'name' | 'namespace' | 'apiVersion'>> = {},
+  fullResource: string,
+  overrides: Partial<Pick<RequestInfo, 'apiGroup' | 'name' | 'namespace' | 'apiVersion'>> = {},
 ): RequestInfo {
-  const [resource = '', subresource = ''] = what.split('/');
-  const asked = { verb, apiGroup: '', resource, subresource, name: '', namespace: '', ...parts };
-  const apiPrefix = asked.apiGroup === '' ? 'api' : 'apis';
-  const apiVersion = parts.apiVersion ?? 'v1';
-  const path = pathOf({ ...asked, apiVersion, apiPrefix });
-  return { ...asked, apiVersion, isResourceRequest: true, apiPrefix, path };
+  const [resource = '', subresource = ''] = fullResource.split('/');
+  const info = { verb, apiGroup: '', resource, subresource, name: '', namespace: '', ...overrides };
+  const apiPrefix = info.apiGroup === '' ? 'api' : 'apis';
+  const apiVersion = overrides.apiVersion ?? 'v1';
+  const path = pathOf({ ...info, apiVersion, apiPrefix });
+  return { ...info, apiVersion, isResourceRequest: true, apiPrefix, path };
 }
 
-/** The name of a list or watch stands in its query, not in its path. */
-function pathOf(asked: Omit<RequestInfo, 'isResourceRequest' | 'path'>): string {
-  const { verb, apiPrefix, apiGroup, apiVersion, namespace, resource, name, subresource } = asked;
-  const within = namespace ? `namespaces/${namespace}` : '';
+/**
+ * Builds a request's URL path. A list or watch has the name in its query string, not in its path.
+ */
+function pathOf(info: Omit<RequestInfo, 'isResourceRequest' | 'path'>): string {
+  const { verb, apiPrefix, apiGroup, apiVersion, namespace, resource, name, subresource } = info;
+  const namespacePath = namespace ? `namespaces/${namespace}` : '';
   const object = ['list', 'watch'].includes(verb) ? '' : name;
-  const parts = [apiPrefix, apiGroup, apiVersion, within, resource, object, subresource];
+  const parts = [apiPrefix, apiGroup, apiVersion, namespacePath, resource, object, subresource];
   return `/${parts.filter(Boolean).join('/')}`;
 }
 
-/** `visit('get', '/healthz')`. */
-export function visit(verb: string, path: string): RequestInfo {
-  const nothing = { apiPrefix: '', apiGroup: '', apiVersion: '', namespace: '', name: '' };
-  return { verb, path, isResourceRequest: false, resource: '', subresource: '', ...nothing };
+/** Builds a non-resource request, as in `pathRequest('get', '/healthz')`. */
+export function pathRequest(verb: string, path: string): RequestInfo {
+  const emptyFields = { apiPrefix: '', apiGroup: '', apiVersion: '', namespace: '', name: '' };
+  return { verb, path, isResourceRequest: false, resource: '', subresource: '', ...emptyFields };
 }
 
-/** A user of no groups, or of these. */
 export function user(name: string, ...groups: string[]): User {
   return { name, groups, uid: '', extra: {} };
 }
 
-/** Most tests' user. */
+/** The default user in the tests. */
 export const ann = user('ann', 'devs');
 
-/** What decides comes first, because of what a learner reads only the beginning is shown. */
-export function by(who: User, asked: RequestInfo): RequestAttributes {
-  const { verb, path, resource, namespace, ...rest } = asked;
-  return asked.isResourceRequest
-    ? { verb, resource, namespace, user: who, path, ...rest }
-    : { verb, path, user: who, resource, namespace, ...rest };
+/**
+ * Combines a user and a request. The most relevant fields come first, because failure messages
+ * truncate long values.
+ */
+export function attributesFor(caller: User, info: RequestInfo): RequestAttributes {
+  const { verb, path, resource, namespace, ...rest } = info;
+  return info.isResourceRequest
+    ? { verb, resource, namespace, user: caller, path, ...rest }
+    : { verb, path, user: caller, resource, namespace, ...rest };
 }
 
-/** `User ann`, `Group devs`, `ServiceAccount builder` or `ServiceAccount ci/builder`. */
+/**
+ * Parses a subject: `User ann`, `Group devs`, `ServiceAccount builder` or
+ * `ServiceAccount ci/builder`.
+ */
 export function subject(text: string): Subject {
   const [kind = '', full = ''] = text.split(' ');
   const [name = '', namespace] = full.split('/').reverse();
@@ -85,7 +98,7 @@ export function subject(text: string): Subject {
     : { kind, name: full };
 }
 
-/** `Role reader`, `ClusterRole view`. */
+/** Parses a role reference: `Role reader` or `ClusterRole view`. */
 function roleRef(text: string): RoleRef {
   const [kind = '', name = ''] = text.split(' ');
   return { kind, name, apiGroup: rbacGroup };
@@ -99,8 +112,11 @@ export function clusterRole(name: string, ...rules: PolicyRule[]): ClusterRole {
   return { metadata: { name }, rules };
 }
 
-/** `bind('dev', 'read', 'Role reader', 'User ann', 'Group devs')`. */
-export function bind(
+/**
+ * Builds a RoleBinding, as in `roleBinding('dev', 'read', 'Role reader', 'User ann', 'Group
+ * devs')`.
+ */
+export function roleBinding(
   namespace: string,
   name: string,
   ref: string,
@@ -113,20 +129,23 @@ export function bind(
   };
 }
 
-export function bindAll(name: string, ref: string, ...subjects: string[]): ClusterRoleBinding {
+export function clusterRoleBinding(
+  name: string,
+  ref: string,
+  ...subjects: string[]
+): ClusterRoleBinding {
   return { subjects: subjects.map(subject), roleRef: roleRef(ref), metadata: { name } };
 }
 
-/** A lister of a few objects. As client-go's, it takes '' for all namespaces when it lists. */
-export class Shelf<T extends KubernetesObject> implements Lister<T> {
+/** A lister backed by an array. As in client-go, `list('')` lists all namespaces. */
+export class FakeLister<T extends KubernetesObject> implements Lister<T> {
   #items: readonly T[];
 
   constructor(items: readonly T[]) {
     this.#items = items;
   }
 
-  /** These are there from now on, and no others. */
-  hold(...items: T[]): void {
+  setItems(...items: T[]): void {
     this.#items = items;
   }
 
@@ -145,20 +164,20 @@ export class Shelf<T extends KubernetesObject> implements Lister<T> {
   }
 }
 
-/** What there is; each list may be left out. */
-export interface World {
+/** The RBAC objects in a test cluster. */
+export interface RbacObjects {
   readonly roles?: Role[];
   readonly clusterRoles?: ClusterRole[];
   readonly roleBindings?: RoleBinding[];
   readonly clusterRoleBindings?: ClusterRoleBinding[];
 }
 
-/** The four listers of a world. */
-export function shelves(world: World) {
+/** Creates the four listers that the authorizer reads from. */
+export function createListers(cluster: RbacObjects) {
   return {
-    clusterRoleBindings: new Shelf(world.clusterRoleBindings ?? []),
-    roleBindings: new Shelf(world.roleBindings ?? []),
-    roles: new Shelf(world.roles ?? []),
-    clusterRoles: new Shelf(world.clusterRoles ?? []),
+    clusterRoleBindings: new FakeLister(cluster.clusterRoleBindings ?? []),
+    roleBindings: new FakeLister(cluster.roleBindings ?? []),
+    roles: new FakeLister(cluster.roles ?? []),
+    clusterRoles: new FakeLister(cluster.clusterRoles ?? []),
   };
 }

@@ -1,32 +1,32 @@
 import type { PolicyRule, RequestAttributes, RequestInfo, User } from 'course/kit';
 import fc from 'fast-check';
 import {
-  bind,
-  bindAll,
-  by,
+  attributesFor,
   clusterRole,
+  clusterRoleBinding,
+  pathRequest,
+  type RbacObjects,
   request,
   role,
+  roleBinding,
   user,
-  visit,
-  type World,
 } from './objects.ts';
 
-const some = <T>(...values: T[]) => fc.subarray(values, { minLength: 1, maxLength: 2 });
+const oneOrTwoOf = <T>(...values: T[]) => fc.subarray(values, { minLength: 1, maxLength: 2 });
 
 const resourceRule: fc.Arbitrary<PolicyRule> = fc.record({
-  verbs: some('get', 'list', 'watch', 'create', '*'),
-  apiGroups: some('', 'batch', '*'),
-  resources: some('pods', 'pods/log', 'jobs', 'jobs/scale', '*/scale', '*/log', '*'),
+  verbs: oneOrTwoOf('get', 'list', 'watch', 'create', '*'),
+  apiGroups: oneOrTwoOf('', 'batch', '*'),
+  resources: oneOrTwoOf('pods', 'pods/log', 'jobs', 'jobs/scale', '*/scale', '*/log', '*'),
   resourceNames: fc.constantFrom([], [], ['web'], ['web', 'db'], ['*']),
 });
 
 const pathRule: fc.Arbitrary<PolicyRule> = fc.record({
-  verbs: some('get', 'post', '*'),
-  nonResourceURLs: some('/a', '/a/*', '/a/b', '/a*', '*'),
+  verbs: oneOrTwoOf('get', 'post', '*'),
+  nonResourceURLs: oneOrTwoOf('/a', '/a/*', '/a/b', '/a*', '*'),
 });
 
-/** Rules of both kinds, no more than three. */
+/** Generates one to three resource or non-resource rules. */
 export const rules: fc.Arbitrary<PolicyRule[]> = fc.array(
   fc.oneof({ weight: 3, arbitrary: resourceRule }, { weight: 1, arbitrary: pathRule }),
   { minLength: 1, maxLength: 3 },
@@ -54,23 +54,25 @@ const ref = fc.constantFrom(
   ...['Role view', 'Role view2', 'ClusterRole view', 'ClusterRole view2'],
 );
 
-/** No two objects of a kind share a name. */
-const distinct = <T>(each: fc.Arbitrary<T>, key: (value: T) => string, maxLength = 3) =>
-  fc.uniqueArray(each, { selector: key, maxLength });
+/** Generates an array with unique keys, because no two objects of a kind can share a name. */
+const distinct = <T>(element: fc.Arbitrary<T>, key: (value: T) => string, maxLength = 3) =>
+  fc.uniqueArray(element, { selector: key, maxLength });
 
-/** Two roles of each name at most, in a namespace or cluster-wide, and who has them. */
-export const worlds: fc.Arbitrary<World> = fc
+/** Generates a small cluster of roles and bindings, both namespaced and cluster-wide. */
+export const clusters: fc.Arbitrary<RbacObjects> = fc
   .record({
-    roles: distinct(fc.tuple(namespace, name, rules), ([at, named]) => `${at}/${named}`),
-    clusterRoles: distinct(fc.tuple(name, rules), ([named]) => named, 2),
+    roles: distinct(fc.tuple(namespace, name, rules), ([ns, roleName]) => `${ns}/${roleName}`),
+    clusterRoles: distinct(fc.tuple(name, rules), ([roleName]) => roleName, 2),
     local: fc.array(fc.tuple(namespace, ref, subjects), { maxLength: 4 }),
     global: fc.array(fc.tuple(ref, subjects), { maxLength: 2 }),
   })
   .map(({ roles, clusterRoles, local, global }) => ({
-    roles: roles.map(([at, named, given]) => role(at, named, ...given)),
-    clusterRoles: clusterRoles.map(([named, given]) => clusterRole(named, ...given)),
-    roleBindings: local.map(([at, to, who], i) => bind(at, `r${i}`, to, ...who)),
-    clusterRoleBindings: global.map(([to, who], i) => bindAll(`c${i}`, to, ...who)),
+    roles: roles.map(([ns, roleName, roleRules]) => role(ns, roleName, ...roleRules)),
+    clusterRoles: clusterRoles.map(([roleName, roleRules]) => clusterRole(roleName, ...roleRules)),
+    roleBindings: local.map(([ns, roleRef, who], i) => roleBinding(ns, `r${i}`, roleRef, ...who)),
+    clusterRoleBindings: global.map(([roleRef, who], i) =>
+      clusterRoleBinding(`c${i}`, roleRef, ...who),
+    ),
   }));
 
 export const users: fc.Arbitrary<User> = fc.constantFrom(
@@ -80,7 +82,7 @@ export const users: fc.Arbitrary<User> = fc.constantFrom(
   user('system:serviceaccount:dev:ci', 'system:serviceaccounts', 'system:serviceaccounts:dev'),
 );
 
-const asked: fc.Arbitrary<RequestInfo> = fc.oneof(
+const requestInfo: fc.Arbitrary<RequestInfo> = fc.oneof(
   {
     weight: 3,
     arbitrary: fc
@@ -93,24 +95,24 @@ const asked: fc.Arbitrary<RequestInfo> = fc.oneof(
           namespace: fc.constantFrom('dev', 'dev', 'dev2', 'default', ''),
         }),
       )
-      .map(([verb, what, parts]) => request(verb, what, parts)),
+      .map(([verb, target, parts]) => request(verb, target, parts)),
   },
   {
     weight: 1,
     arbitrary: fc
       .tuple(fc.constantFrom('get', 'post'), fc.constantFrom('/a', '/a/b', '/ab', '/b'))
-      .map(([verb, path]) => visit(verb, path)),
+      .map(([verb, path]) => pathRequest(verb, path)),
   },
 );
 
-/** A few questions. */
-export const questions: fc.Arbitrary<RequestAttributes[]> = fc.array(
-  fc.tuple(users, asked).map(([who, what]) => by(who, what)),
+/** Generates three to five requests with their users. */
+export const requests: fc.Arbitrary<RequestAttributes[]> = fc.array(
+  fc.tuple(users, requestInfo).map(([who, target]) => attributesFor(who, target)),
   { minLength: 3, maxLength: 5 },
 );
 
-/** A user and a namespace of which to ask for all rules. */
-export const places: fc.Arbitrary<[User, string]> = fc.tuple(
+/** Generates a user and a namespace to list rules for. */
+export const usersAndNamespaces: fc.Arbitrary<[User, string]> = fc.tuple(
   users,
   fc.constantFrom('dev', 'dev2', ''),
 );

@@ -1,44 +1,49 @@
 import type { PolicyRule, RequestAttributes, RoleBinding } from 'course/kit';
-import { texts } from './model.ts';
-import type { World } from './objects.ts';
+import { formatRuleSet } from './model.ts';
+import type { RbacObjects } from './objects.ts';
 
-/** A world in a few lines, for whoever reads why a random one failed. */
-export function told(world: World): string {
-  const { roles = [], clusterRoles = [], roleBindings = [], clusterRoleBindings = [] } = world;
+/** Formats a cluster with one line per object, for the failure message of a random test. */
+export function formatCluster(cluster: RbacObjects): string {
+  const { roles = [], clusterRoles = [], roleBindings = [], clusterRoleBindings = [] } = cluster;
   return [
-    ...roles.map(({ metadata, rules }) => toldRole(`Role ${at(metadata)}`, rules)),
-    ...clusterRoles.map(({ metadata, rules }) => toldRole(`ClusterRole ${at(metadata)}`, rules)),
-    ...roleBindings.map((each) => toldBinding('RoleBinding', each)),
-    ...clusterRoleBindings.map((each) => toldBinding('ClusterRoleBinding', each)),
+    ...roles.map(({ metadata, rules }) => formatRole(`Role ${formatKey(metadata)}`, rules)),
+    ...clusterRoles.map(({ metadata, rules }) =>
+      formatRole(`ClusterRole ${formatKey(metadata)}`, rules),
+    ),
+    ...roleBindings.map((each) => formatBinding('RoleBinding', each)),
+    ...clusterRoleBindings.map((each) => formatBinding('ClusterRoleBinding', each)),
   ].join('\n');
 }
 
-/** `ann (devs): get web of jobs/scale in group batch, namespace dev`. */
-export function toldRequest(asked: RequestAttributes): string {
-  const { user, verb, path, apiGroup, resource, subresource, name, namespace } = asked;
-  const who = `${user.name} (${user.groups.join(', ')})`;
-  if (!asked.isResourceRequest) return `${who}: ${verb} ${path}`;
-  const what = subresource ? `${resource}/${subresource}` : resource;
-  return `${who}: ${verb} ${what} named '${name}', group '${apiGroup}', namespace '${namespace}'`;
+/**
+ * Formats a request as `ann (devs): get jobs/scale named 'web', group 'batch', namespace 'dev'`.
+ */
+export function formatRequest(attributes: RequestAttributes): string {
+  const { user, verb, path, apiGroup, resource, subresource, name, namespace } = attributes;
+  const caller = `${user.name} (${user.groups.join(', ')})`;
+  if (!attributes.isResourceRequest) return `${caller}: ${verb} ${path}`;
+  const fullResource = subresource ? `${resource}/${subresource}` : resource;
+  return `${caller}: ${verb} ${fullResource} named '${name}', group '${apiGroup}', namespace '${namespace}'`;
 }
 
-export function toldRules(rules: readonly PolicyRule[]): string {
-  return texts(rules).join('; ');
+export function formatRules(rules: readonly PolicyRule[]): string {
+  return formatRuleSet(rules).join('; ');
 }
 
-function at(metadata: { namespace?: string; name?: string } = {}): string {
+function formatKey(metadata: { namespace?: string; name?: string } = {}): string {
   const { namespace, name } = metadata;
   return namespace ? `${namespace}/${name}` : `${name}`;
 }
 
-function toldRole(title: string, rules: readonly PolicyRule[] = []): string {
-  return `${title}: ${toldRules(rules)}`;
+function formatRole(title: string, rules: readonly PolicyRule[] = []): string {
+  return `${title}: ${formatRules(rules)}`;
 }
 
-function toldBinding(
+function formatBinding(
   kind: string,
   { metadata, roleRef, subjects = [] }: Pick<RoleBinding, 'metadata' | 'roleRef' | 'subjects'>,
 ): string {
-  const whom = subjects.map((each) => `${each.kind} ${at(each)}`).join(', ') || 'nobody';
-  return `${kind} ${at(metadata)}: ${roleRef.kind} ${roleRef.name} to ${whom}`;
+  const subjectList =
+    subjects.map((each) => `${each.kind} ${formatKey(each)}`).join(', ') || 'nobody';
+  return `${kind} ${formatKey(metadata)}: ${roleRef.kind} ${roleRef.name} to ${subjectList}`;
 }

@@ -1,11 +1,11 @@
 // @seed 1141796168
 import { describe } from 'vitest';
-import { bindings } from './groups/bindings.ts';
-import { namespaces } from './groups/namespaces.ts';
-import { resources } from './groups/resources.ts';
+import { testBindings } from './groups/bindings.ts';
+import { testNamespaces } from './groups/namespaces.ts';
+import { testResources } from './groups/resources.ts';
 import { subjects } from './groups/subjects.ts';
 
-describe('Resources', resources);
+describe('Resources', testResources);
 describe('Subjects', subjects);
-describe('Bindings', bindings);
-describe('Namespaces', namespaces);
+describe('Bindings', testBindings);
+describe('Namespaces', testNamespaces);

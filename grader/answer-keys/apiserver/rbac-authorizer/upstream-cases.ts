@@ -1,43 +1,43 @@
 import type { PolicyRule, RequestInfo, Subject, User } from 'course/kit';
 import {
   allowPath,
-  bind,
-  bindAll,
   clusterRole,
+  clusterRoleBinding,
+  pathRequest,
+  type RbacObjects,
   request,
   role,
+  roleBinding,
   user,
-  visit,
-  type World,
 } from './objects.ts';
 
-// What Kubernetes' own test tables settle, retyped as data of this course (kubernetes v1.32, component-helpers v0.32).
-// Left out: the subject locator (who may do this?), which the exercise does not have.
+// Cases adapted from the Kubernetes test tables (kubernetes v1.32, component-helpers v0.32).
+// Omitted: the subject locator ("who can do this?"), which the exercise doesn't cover.
 
-/** Where a case comes from: file, test and what the case is about, in our words. */
+/** The upstream file and test of a case, and our own description of it. */
 export type Origin = readonly [file: string, test: string, about: string];
 
-const authorizer = 'plugin/pkg/auth/authorizer/rbac/rbac_test.go';
-const resolver = 'pkg/registry/rbac/validation/rule_test.go';
-const comparator = 'component-helpers/auth/rbac/validation/policy_comparator_test.go';
+const authorizerFile = 'plugin/pkg/auth/authorizer/rbac/rbac_test.go';
+const resolverFile = 'pkg/registry/rbac/validation/rule_test.go';
+const comparatorFile = 'component-helpers/auth/rbac/validation/policy_comparator_test.go';
 
 const list = (text: string) => text.split(' ');
 
-/** A rule, written as `verbs | groups | resources`; `-` is the core group. */
+/** Parses a rule written as `verbs | groups | resources`, where `-` is the core group. */
 function rule(text: string): PolicyRule {
   const [verbs = '', groups = '', resources = ''] = text.split(' | ');
   const apiGroups = list(groups).map((group) => (group === '-' ? '' : group));
   return { verbs: list(verbs), apiGroups, resources: list(resources) };
 }
 
-/** Upstream's admin: all resources and all paths in one rule. */
+/** Upstream's admin rule, which covers all resources and all paths. */
 const everything: PolicyRule = { ...rule('* | * | *'), nonResourceURLs: ['*'] };
 
-/** Questions to an authorizer: who, what, and the answer. */
-export interface WorldCase {
+/** A cluster, and requests with their expected decisions. */
+export interface AuthorizerCase {
   readonly origin: Origin;
-  readonly world: World;
-  readonly asked: readonly (readonly [who: User, what: RequestInfo, allowed: boolean])[];
+  readonly cluster: RbacObjects;
+  readonly requests: readonly (readonly [who: User, what: RequestInfo, allowed: boolean])[];
 }
 
 const toAdmins = ['User admin', 'Group admins'] as const;
@@ -50,19 +50,25 @@ const inAdmin = user('', 'admin');
 const prefixed = user('prefixed');
 const inPrefixed = user('', 'prefixed');
 
-/** An admin of one namespace by ClusterRole and RoleBinding, with these rules. */
-function adminOfNs1(...rules: PolicyRule[]): World {
+/**
+ * Builds a cluster in which a RoleBinding grants the admins a ClusterRole with these rules in ns1.
+ */
+function adminOfNs1(...rules: PolicyRule[]): RbacObjects {
   return {
     clusterRoles: [clusterRole('admin', ...rules)],
-    roleBindings: [bind('ns1', 'b', 'ClusterRole admin', ...toAdmins)],
+    roleBindings: [roleBinding('ns1', 'b', 'ClusterRole admin', ...toAdmins)],
   };
 }
 
-export const worldCases: readonly WorldCase[] = [
+export const authorizerCases: readonly AuthorizerCase[] = [
   {
-    origin: [authorizer, 'TestAuthorizer', 'a ClusterRole with all rights, bound in one namespace'],
-    world: adminOfNs1(everything),
-    asked: [
+    origin: [
+      authorizerFile,
+      'TestAuthorizer',
+      'a ClusterRole with all rights, bound in one namespace',
+    ],
+    cluster: adminOfNs1(everything),
+    requests: [
       [admin, request('get', 'Pods', inNs1), true],
       [admin, request('watch', 'Pods', inNs1), true],
       [user('admin', 'group1'), request('watch', 'Foobar', inNs1), true],
@@ -75,52 +81,52 @@ export const worldCases: readonly WorldCase[] = [
     ],
   },
   {
-    origin: [authorizer, 'TestAuthorizer', 'paths: exact, any verb, and a prefix'],
-    world: {
+    origin: [authorizerFile, 'TestAuthorizer', 'paths: exact, any verb, and a prefix'],
+    cluster: {
       clusterRoles: [
         clusterRole('getter', allowPath('get', '/apis')),
         clusterRole('any-verb', allowPath('*', '/apis')),
         clusterRole('prefix', allowPath('get', '/apis/*')),
       ],
       clusterRoleBindings: [
-        bindAll('b1', 'ClusterRole getter', 'User foo', 'Group bar'),
-        bindAll('b2', 'ClusterRole any-verb', 'User admin', 'Group admin'),
-        bindAll('b3', 'ClusterRole prefix', 'User prefixed', 'Group prefixed'),
+        clusterRoleBinding('b1', 'ClusterRole getter', 'User foo', 'Group bar'),
+        clusterRoleBinding('b2', 'ClusterRole any-verb', 'User admin', 'Group admin'),
+        clusterRoleBinding('b3', 'ClusterRole prefix', 'User prefixed', 'Group prefixed'),
       ],
     },
-    asked: [
-      [foo, visit('get', '/apis'), true],
-      [bar, visit('get', '/apis'), true],
-      [admin, visit('get', '/apis'), true],
-      [inAdmin, visit('get', '/apis'), true],
-      [admin, visit('watch', '/apis'), true],
-      [inAdmin, visit('watch', '/apis'), true],
-      [prefixed, visit('get', '/apis/v1'), true],
-      [inPrefixed, visit('get', '/apis/v1'), true],
-      [prefixed, visit('get', '/apis/v1/foobar'), true],
-      [inPrefixed, visit('get', '/apis/v1/foorbar'), true],
-      [foo, visit('watch', '/apis'), false],
-      [bar, visit('watch', '/apis'), false],
-      [foo, visit('get', '/api/v1'), false],
-      [bar, visit('get', '/api/v1'), false],
-      [admin, visit('get', '/api/v1'), false],
-      [inAdmin, visit('get', '/api/v1'), false],
-      [prefixed, visit('get', '/api/v1'), false],
-      [inPrefixed, visit('get', '/api/v1'), false],
+    requests: [
+      [foo, pathRequest('get', '/apis'), true],
+      [bar, pathRequest('get', '/apis'), true],
+      [admin, pathRequest('get', '/apis'), true],
+      [inAdmin, pathRequest('get', '/apis'), true],
+      [admin, pathRequest('watch', '/apis'), true],
+      [inAdmin, pathRequest('watch', '/apis'), true],
+      [prefixed, pathRequest('get', '/apis/v1'), true],
+      [inPrefixed, pathRequest('get', '/apis/v1'), true],
+      [prefixed, pathRequest('get', '/apis/v1/foobar'), true],
+      [inPrefixed, pathRequest('get', '/apis/v1/foorbar'), true],
+      [foo, pathRequest('watch', '/apis'), false],
+      [bar, pathRequest('watch', '/apis'), false],
+      [foo, pathRequest('get', '/api/v1'), false],
+      [bar, pathRequest('get', '/api/v1'), false],
+      [admin, pathRequest('get', '/api/v1'), false],
+      [inAdmin, pathRequest('get', '/api/v1'), false],
+      [prefixed, pathRequest('get', '/api/v1'), false],
+      [inPrefixed, pathRequest('get', '/api/v1'), false],
     ],
   },
   {
-    origin: [authorizer, 'TestAuthorizer', 'a resource does not cover its subresources'],
-    world: adminOfNs1(rule('* | * | pods')),
-    asked: [
+    origin: [authorizerFile, 'TestAuthorizer', 'a resource does not cover its subresources'],
+    cluster: adminOfNs1(rule('* | * | pods')),
+    requests: [
       [admin, request('get', 'pods', inNs1), true],
       [admin, request('get', 'pods/status', inNs1), false],
     ],
   },
   {
-    origin: [authorizer, 'TestAuthorizer', 'one subresource, and */scale'],
-    world: adminOfNs1(rule('* | * | pods/status'), rule('* | * | */scale')),
-    asked: [
+    origin: [authorizerFile, 'TestAuthorizer', 'one subresource, and */scale'],
+    cluster: adminOfNs1(rule('* | * | pods/status'), rule('* | * | */scale')),
+    requests: [
       [admin, request('get', 'pods/status', inNs1), true],
       [admin, request('get', 'pods/scale', inNs1), true],
       [admin, request('get', 'deployments/scale', inNs1), true],
@@ -130,34 +136,38 @@ export const worldCases: readonly WorldCase[] = [
   },
 ];
 
-/** A rule and requests `verb group resource`, allowed and refused. */
+/** A rule, and the requests that it allows and denies, written as `verb group resource`. */
 export interface RuleCase {
   readonly origin: Origin;
   readonly rule: PolicyRule;
   readonly allowed: readonly string[];
-  readonly refused: readonly string[];
+  readonly denied: readonly string[];
 }
 
-const ruleMatches = (about: string): Origin => [authorizer, 'TestRuleMatches', about];
+const ruleMatches = (description: string): Origin => [
+  authorizerFile,
+  'TestRuleMatches',
+  description,
+];
 
 export const ruleCases: readonly RuleCase[] = [
   {
     origin: ruleMatches('any verb'),
     rule: rule('* | g1 | r1'),
     allowed: ['v1 g1 r1', 'v2 g1 r1'],
-    refused: ['v1 g2 r1', 'v1 g1 r2', 'v1 g2 r2', 'v2 g2 r1', 'v2 g1 r2', 'v2 g2 r2'],
+    denied: ['v1 g2 r1', 'v1 g1 r2', 'v1 g2 r2', 'v2 g2 r1', 'v2 g1 r2', 'v2 g2 r2'],
   },
   {
     origin: ruleMatches('any group'),
     rule: rule('v1 | * | r1'),
     allowed: ['v1 g1 r1', 'v1 g2 r1'],
-    refused: ['v1 g1 r2', 'v1 g2 r2', 'v2 g1 r1', 'v2 g2 r1', 'v2 g1 r2', 'v2 g2 r2'],
+    denied: ['v1 g1 r2', 'v1 g2 r2', 'v2 g1 r1', 'v2 g2 r1', 'v2 g1 r2', 'v2 g2 r2'],
   },
   {
     origin: ruleMatches('any resource'),
     rule: rule('v1 | g1 | *'),
     allowed: ['v1 g1 r1', 'v1 g1 r2'],
-    refused: ['v1 g2 r1', 'v1 g2 r2', 'v2 g1 r1', 'v2 g2 r1', 'v2 g1 r2', 'v2 g2 r2'],
+    denied: ['v1 g2 r1', 'v1 g2 r2', 'v2 g1 r1', 'v2 g2 r1', 'v2 g1 r2', 'v2 g2 r2'],
   },
   {
     origin: ruleMatches('every combination of two verbs, groups and resources'),
@@ -166,13 +176,13 @@ export const ruleCases: readonly RuleCase[] = [
       ...['v1 g1 r1', 'v1 g2 r1', 'v1 g1 r2', 'v1 g2 r2'],
       ...['v2 g1 r1', 'v2 g2 r1', 'v2 g1 r2', 'v2 g2 r2'],
     ],
-    refused: [],
+    denied: [],
   },
   {
     origin: ruleMatches('a subresource of one resource'),
     rule: rule('* | * | r1/s1'),
     allowed: ['v1 g1 r1/s1', 'v2 g1 r1/s1'],
-    refused: [
+    denied: [
       ...['v1 g2 r1/s2', 'v1 g1 r2/s1', 'v1 g2 r2/s1'],
       ...['v2 g2 r1/s2', 'v2 g1 r2/s1', 'v2 g2 r2/s1'],
     ],
@@ -181,13 +191,13 @@ export const ruleCases: readonly RuleCase[] = [
     origin: ruleMatches('all paths'),
     rule: allowPath('v1', '*'),
     allowed: ['v1 /foo', 'v1 /foo/bar', 'v1 /foo/baz', 'v1 /foo/bar/one', 'v1 /foo/baz/one'],
-    refused: ['v2 /foo', 'v2 /foo/bar', 'v2 /foo/baz', 'v2 /foo/bar/one', 'v2 /foo/baz/one'],
+    denied: ['v2 /foo', 'v2 /foo/bar', 'v2 /foo/baz', 'v2 /foo/bar/one', 'v2 /foo/baz/one'],
   },
   {
     origin: ruleMatches('all paths below one'),
     rule: allowPath('v1', '/foo/*'),
     allowed: ['v1 /foo/bar', 'v1 /foo/baz', 'v1 /foo/bar/one', 'v1 /foo/baz/one'],
-    refused: [
+    denied: [
       ...['v1 /foo', 'v1 /notfoo', 'v1 /notfoo/bar', 'v1 /notfoo/baz'],
       ...['v1 /notfoo/bar/one', 'v1 /notfoo/baz/one'],
     ],
@@ -196,14 +206,14 @@ export const ruleCases: readonly RuleCase[] = [
     origin: ruleMatches('two paths, any verb'),
     rule: allowPath('*', '/foo /foo/bar/one'),
     allowed: ['v1 /foo', 'v1 /foo/bar/one', 'v2 /foo', 'v2 /foo/bar/one'],
-    refused: [
+    denied: [
       ...['v1 /foo/bar', 'v1 /foo/baz', 'v1 /foo/baz/one'],
       ...['v2 /foo/bar', 'v2 /foo/baz', 'v2 /foo/baz/one'],
     ],
   },
 ];
 
-/** Subjects of a binding, and whether one of them is the user. */
+/** A binding's subjects, and whether any of them matches the user. */
 export interface SubjectCase {
   readonly origin: Origin;
   readonly subjects: readonly Subject[];
@@ -226,20 +236,20 @@ const everybody: Subject[] = [
 ];
 
 const appliesTo = (
-  about: string,
+  description: string,
   subjects: readonly Subject[],
-  who: User,
+  caller: User,
   namespace: string,
   expected: boolean,
 ): SubjectCase => ({
-  origin: [resolver, 'TestAppliesTo', about],
+  origin: [resolverFile, 'TestAppliesTo', description],
   subjects,
-  user: who,
+  user: caller,
   namespace,
   expected,
 });
 
-// biome-ignore format: a table, a case a line
+// biome-ignore format: one case per line
 export const subjectCases: readonly SubjectCase[] = [
   appliesTo('the only subject is the user', [foobar], user('foobar'), '', true),
   appliesTo('one of several is the user', [barfoo, foobar], user('foobar'), '', true),
@@ -256,18 +266,20 @@ const readPods = rule('GET WATCH | v1 | pods');
 const readServices = rule('GET WATCH | v1 | services');
 const allRights = rule('* | * | *');
 
-/** The world of TestDefaultRuleResolver. */
-export const resolverWorld: World = {
+/** The objects from TestDefaultRuleResolver. */
+export const resolverCluster: RbacObjects = {
   roles: [role('namespace1', 'readthings', readPods, readServices)],
   clusterRoles: [
     clusterRole('cluster-admin', allRights),
     clusterRole('write-nodes', rule('PUT CREATE UPDATE | v1 | nodes')),
   ],
-  roleBindings: [bind('namespace1', 'b1', 'Role readthings', 'User foobar', 'Group group1')],
-  clusterRoleBindings: [bindAll('b2', 'ClusterRole cluster-admin', 'User admin', 'Group admin')],
+  roleBindings: [roleBinding('namespace1', 'b1', 'Role readthings', 'User foobar', 'Group group1')],
+  clusterRoleBindings: [
+    clusterRoleBinding('b2', 'ClusterRole cluster-admin', 'User admin', 'Group admin'),
+  ],
 };
 
-/** Who, where, and the rules that they have there. */
+/** A user, a namespace, and the rules that apply to the user there. */
 export interface ResolverCase {
   readonly origin: Origin;
   readonly user: User;
@@ -276,13 +288,13 @@ export interface ResolverCase {
 }
 
 const resolves = (
-  about: string,
-  who: User,
+  description: string,
+  caller: User,
   namespace: string,
   ...rules: PolicyRule[]
 ): ResolverCase => ({
-  origin: [resolver, 'TestDefaultRuleResolver', about],
-  user: who,
+  origin: [resolverFile, 'TestDefaultRuleResolver', description],
+  user: caller,
   namespace,
   rules,
 });
@@ -294,7 +306,7 @@ export const resolverCases: readonly ResolverCase[] = [
   resolves('nobody', user(''), ''),
 ];
 
-/** Owned and wanted rules, and the pieces that are not covered. */
+/** Owned and requested rules, and the permissions that the owned rules don't cover. */
 export interface CoversCase {
   readonly origin: Origin;
   readonly owned: readonly PolicyRule[];
@@ -308,7 +320,7 @@ const covers = (
   wanted: readonly PolicyRule[],
   ...uncovered: PolicyRule[]
 ): CoversCase => ({
-  origin: [comparator, `TestCovers${test}`, uncovered.length === 0 ? 'covered' : 'not covered'],
+  origin: [comparatorFile, `TestCovers${test}`, uncovered.length === 0 ? 'covered' : 'not covered'],
   ...{ owned, wanted, uncovered },
 });
 
@@ -323,7 +335,7 @@ const buildsAndApis: PolicyRule = { ...builds, nonResourceURLs: ['/apis'] };
 const allVerbs = rule('get list watch create update delete exec | v1 | roles');
 const twoGroups = [rule('delete update | group1 group2 | builds deployments')];
 
-// biome-ignore format: a table, a case a line
+// biome-ignore format: one case per line
 export const coversCases: readonly CoversCase[] = [
   covers('ExactMatch', [builds], [builds]),
   covers('SubresourceWildcard', [rule('get | v1 | */scale')], [rule('get | v1 | foo/scale')]),
@@ -355,9 +367,9 @@ export const coversCases: readonly CoversCase[] = [
   covers('NonResourceURLsWithOtherFieldsFailure', [builds], [buildsAndApis], allowPath('get', '/apis')),
 ];
 
-const urlTest: Origin = [comparator, 'TestNonResourceURLCovers', 'one URL and another'];
+const urlTest: Origin = [comparatorFile, 'TestNonResourceURLCovers', 'URL coverage'];
 
-/** An owned URL, a wanted one, and whether it is covered. */
+/** An owned URL, a requested URL, and whether the first covers the second. */
 export const urlCases: readonly (readonly [Origin, string, string, boolean])[] = [
   [urlTest, '*', '/api', true],
   [urlTest, '/api', '/api', true],

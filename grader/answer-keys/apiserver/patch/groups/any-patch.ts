@@ -16,18 +16,21 @@ const schema = createSchema({
 });
 
 const name = oneOf([...namesLike('web'), 'constructor']);
-const texts = fc.uniqueArray(name, { maxLength: 3 });
+const strings = fc.uniqueArray(name, { maxLength: 3 });
 const value = oneOf<unknown>(['', 'a', 0, 1, false, {}]);
 const removed = fc.constant(null);
 
-/** An object, or a patch of one if `gone` can stand in the place of a value. */
-function objects(gone: fc.Arbitrary<unknown>[], directives: object[]): fc.Arbitrary<JsonObject> {
-  const port = fc.record({ port: oneOf([80, 8080, 443]), protocol: fc.oneof(value, ...gone) });
+/** Generates objects, or patches if `deletions` and `directives` aren't empty. */
+function anyObject(
+  deletions: fc.Arbitrary<unknown>[],
+  directives: object[],
+): fc.Arbitrary<JsonObject> {
+  const port = fc.record({ port: oneOf([80, 8080, 443]), protocol: fc.oneof(value, ...deletions) });
   const container = fc.record(
     {
       name,
-      image: fc.oneof(value, ...gone),
-      args: texts,
+      image: fc.oneof(value, ...deletions),
+      args: strings,
       ports: fc.uniqueArray(port, { selector: (each) => each.port, maxLength: 3 }),
     },
     { requiredKeys: ['name'] },
@@ -37,40 +40,52 @@ function objects(gone: fc.Arbitrary<unknown>[], directives: object[]): fc.Arbitr
     .map(([each, directive]) => ('$patch' in directive ? { name: each.name, ...directive } : each));
   const containers = fc.uniqueArray(entry, { selector: (each) => each.name, maxLength: 5 });
   return withGaps({
-    labels: fc.dictionary(name, fc.oneof(value, ...gone), { maxKeys: 3, noNullPrototype: true }),
-    finalizers: texts,
+    labels: fc.dictionary(name, fc.oneof(value, ...deletions), {
+      maxKeys: 3,
+      noNullPrototype: true,
+    }),
+    finalizers: strings,
     spec: fc.record({ containers }),
-    note: fc.oneof(value, ...gone),
+    note: fc.oneof(value, ...deletions),
   }) as fc.Arbitrary<JsonObject>;
 }
 
-const before = objects([], []);
+const anyOriginal = anyObject([], []);
 
-/** Expects each answer to be that of the reference. */
-function compare(answers: readonly unknown[], expected: readonly unknown[], rules: string): void {
-  for (const [i, value] of expected.entries()) expect(answers[i], rules).toEqual({ value });
+/** Expects each result to equal the reference solution's. */
+function expectResults(
+  results: readonly unknown[],
+  expected: readonly unknown[],
+  rules: string,
+): void {
+  for (const [i, value] of expected.entries()) expect(results[i], rules).toEqual({ value });
 }
 
-export function mergeAnyObject(): void {
+/** Tests JSON merge patch with random objects (rules 1 to 4). */
+export function testRandomMergePatches(): void {
   it('follows rules 1 to 4 for random objects and patches', () => {
-    const property = fc.property(casesOf(fc.tuple(before, objects([removed], [])), 30), (cases) => {
-      const expected = cases.map(([object, patch]) => reference.mergePatch(object, patch));
-      compare(batch(mergePatch, cases), expected, 'rules 1 to 4');
-    });
+    const property = fc.property(
+      casesOf(fc.tuple(anyOriginal, anyObject([removed], [])), 30),
+      (cases) => {
+        const expected = cases.map(([object, patch]) => reference.mergePatch(object, patch));
+        expectResults(batch(mergePatch, cases), expected, 'rules 1 to 4');
+      },
+    );
     fc.assert(property, { numRuns: 1 });
   });
 }
 
-export function patchAnyObject(): void {
+/** Tests strategic merge patch with random objects (rules 5 to 12). */
+export function testRandomStrategicPatches(): void {
   const directives = [{ $patch: 'delete' }];
 
   it('follows rules 5 to 12 for random objects and patches', () => {
     const property = fc.property(
-      casesOf(fc.tuple(before, objects([removed], directives)), 40),
+      casesOf(fc.tuple(anyOriginal, anyObject([removed], directives)), 40),
       (cases) => {
         const calls = cases.map(([object, patch]) => [object, patch, schema] as const);
         const expected = calls.map((each) => reference.strategicMergePatch(...each));
-        compare(batch(strategicMergePatch, calls), expected, 'rules 5 to 12');
+        expectResults(batch(strategicMergePatch, calls), expected, 'rules 5 to 12');
       },
     );
     fc.assert(property, { numRuns: 1 });

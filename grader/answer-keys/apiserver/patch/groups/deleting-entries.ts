@@ -7,8 +7,8 @@ const schema = createSchema({ containers: keyedList('name') });
 const web = { name: 'web', image: 'web:1' };
 const log = { name: 'log', image: 'log:1' };
 
-/** Rules 11 and 12. */
-export function deleteEntries(): void {
+/** Tests the `$patch: delete` and `$patch: replace` directives in lists (rules 11 and 12). */
+export function testDeletingEntries(): void {
   it('removes one container with $patch: delete and keeps the other', () => {
     const patch = { containers: [{ name: 'log', $patch: 'delete' }] };
     const after = strategicMergePatch({ containers: [web, log] }, patch, schema);
@@ -123,7 +123,7 @@ export function deleteEntries(): void {
   });
 
   it("doesn't modify the old list", () => {
-    const given = [
+    const input = [
       { containers: [web, log] },
       {
         containers: [
@@ -132,8 +132,8 @@ export function deleteEntries(): void {
         ],
       },
     ];
-    const { args } = copyBack(strategicMergePatch, ...given, schema);
-    expect(args.slice(0, 2), 'rule 10: the arguments').toEqual(given);
+    const { args } = copyBack(strategicMergePatch, ...input, schema);
+    expect(args.slice(0, 2), 'rule 10: the arguments').toEqual(input);
   });
 
   it('applies a kubectl apply patch that adds a variable and removes a container', () => {

@@ -4,8 +4,8 @@ import { strategicMergePatch } from '#exercise/apiserver/patch';
 import { copyBack } from '#suite';
 import { createSchema, objectOf, primitiveList, replacedList } from '../schemas.ts';
 
-/** Rules 5 to 8. */
-export function mergeByFields(): void {
+/** Tests how a strategic merge patch merges each kind of field (rules 5 to 8). */
+export function testFields(): void {
   it('replaces old values with new ones, and removes null fields', () => {
     const object = { replicas: 1, paused: true, note: 'x' };
     const patch = { replicas: 0, paused: null, none: null };
@@ -155,8 +155,8 @@ export function mergeByFields(): void {
   });
 
   it('allows any field name, even constructor and __proto__', () => {
-    const read = (text: string): JsonObject => JSON.parse(text);
-    const patch = read('{"__proto__":{"a":1},"constructor":"b"}');
+    const parse = (text: string): JsonObject => JSON.parse(text);
+    const patch = parse('{"__proto__":{"a":1},"constructor":"b"}');
     const result = strategicMergePatch({ x: 1 }, patch, createSchema({}));
     const fields = new Map<string, unknown>([
       ['x', 1],

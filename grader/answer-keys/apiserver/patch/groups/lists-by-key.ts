@@ -7,8 +7,8 @@ const containers = createSchema({ containers: keyedList('name') });
 const web = { name: 'web', image: 'web:1' };
 const log = { name: 'log', image: 'log:1' };
 
-/** Rules 9 and 10. */
-export function mergeByKey(): void {
+/** Tests merging lists by their merge key (rules 9 and 10). */
+export function testListsByKey(): void {
   it('changes one container and keeps the other', () => {
     const patch = { containers: [{ name: 'log', image: 'log:2' }] };
     const after = strategicMergePatch({ containers: [web, log] }, patch, containers);
@@ -139,11 +139,11 @@ export function mergeByKey(): void {
   });
 
   it("doesn't modify the old list", () => {
-    const given = [
+    const input = [
       { containers: [web, log] },
       { containers: [{ name: 'new' }, { name: 'web', image: 'web:2' }] },
     ];
-    const { args } = copyBack(strategicMergePatch, ...given, containers);
-    expect(args.slice(0, 2), 'rule 10: the arguments').toEqual(given);
+    const { args } = copyBack(strategicMergePatch, ...input, containers);
+    expect(args.slice(0, 2), 'rule 10: the arguments').toEqual(input);
   });
 }

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { mergePatch } from '#exercise/apiserver/patch';
 import { copyBack } from '#suite';
 
-/** Rules 1 to 4. */
-export function mergeSimply(): void {
+/** Tests JSON merge patch (rules 1 to 4). */
+export function testMergePatch(): void {
   it('replaces an old value and keeps the other fields', () => {
     expect(mergePatch({ app: 'web', tier: 'test' }, { tier: 'live' }), 'rule 1').toEqual({
       app: 'web',
@@ -97,17 +97,17 @@ export function mergeSimply(): void {
   });
 
   it("doesn't modify the target or the patch", () => {
-    const given = [
+    const input = [
       { a: { b: 1, c: 2 }, d: 3 },
       { a: { b: null, e: { f: null } }, d: null },
     ];
-    const { args } = copyBack(mergePatch, ...given);
-    expect(args, 'rule 4: the arguments').toEqual(given);
+    const { args } = copyBack(mergePatch, ...input);
+    expect(args, 'rule 4: the arguments').toEqual(input);
   });
 
   it('allows any field name, even constructor and __proto__', () => {
-    const read = (text: string): JsonObject => JSON.parse(text);
-    const patch = read('{"__proto__":{"a":1},"constructor":{"b":null,"c":2}}');
+    const parse = (text: string): JsonObject => JSON.parse(text);
+    const patch = parse('{"__proto__":{"a":1},"constructor":{"b":null,"c":2}}');
     const result = mergePatch({ x: 1 }, patch);
     const fields = new Map<string, unknown>([
       ['x', 1],

@@ -1,9 +1,15 @@
 import type { RequestInfo, User } from 'course/kit';
-import { authorizer } from '../authorizer.ts';
-import { by, type World } from '../objects.ts';
+import { createAuthorizer } from '../authorizer.ts';
+import { attributesFor, type RbacObjects } from '../objects.ts';
 
-/** The answers to some requests of one user. */
-export function answers(world: World, who: User, ...requests: RequestInfo[]): boolean[] {
-  const graded = authorizer(world);
-  return requests.map((each) => graded.authorize(by(who, each)).allowed);
+/**
+ * Authorizes each of a user's requests with the learner's code and returns whether it was allowed.
+ */
+export function authorizeAll(
+  cluster: RbacObjects,
+  user: User,
+  ...requests: RequestInfo[]
+): boolean[] {
+  const authorizer = createAuthorizer(cluster);
+  return requests.map((each) => authorizer.authorize(attributesFor(user, each)).allowed);
 }

@@ -1,7 +1,7 @@
-import { shelves, type World } from '../objects.ts';
+import { createListers, type RbacObjects } from '../objects.ts';
 import { RbacAuthorizer } from '../reference.ts';
 
 /** Our authorizer over a world. */
-export function authorizer(world: World): RbacAuthorizer {
-  return new RbacAuthorizer(shelves(world));
+export function authorizer(cluster: RbacObjects): RbacAuthorizer {
+  return new RbacAuthorizer(createListers(cluster));
 }

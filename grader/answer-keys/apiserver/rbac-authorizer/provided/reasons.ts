@@ -2,15 +2,15 @@ import { expect, it } from 'vitest';
 import {
   allow,
   ann,
-  bind,
-  bindAll,
-  by,
+  attributesFor,
   clusterRole,
+  clusterRoleBinding,
+  type RbacObjects,
   rbacGroup,
   request,
   role,
+  roleBinding,
   user,
-  type World,
 } from '../objects.ts';
 import { authorizer } from './authorizer.ts';
 
@@ -19,35 +19,37 @@ export function reasons(): void {
   const get = request('get', 'pods', { namespace: 'dev' });
   const reader = allow('get', 'pods');
   const notFound = (kind: string, name: string) => `${kind}.${rbacGroup} "${name}" not found`;
-  const reason = (world: World, who = ann, asked = get) =>
-    authorizer(world).authorize(by(who, asked)).reason;
+  const reason = (cluster: RbacObjects, who = ann, asked = get) =>
+    authorizer(cluster).authorize(attributesFor(who, asked)).reason;
 
   it('a yes names the RoleBinding, the role and the subject', () => {
-    const world = {
+    const cluster = {
       roles: [role('dev', 'reader', reader)],
-      roleBindings: [bind('dev', 'read', 'Role reader', 'User ann')],
+      roleBindings: [roleBinding('dev', 'read', 'Role reader', 'User ann')],
     };
-    expect(reason(world)).toBe(
+    expect(reason(cluster)).toBe(
       'RBAC: allowed by RoleBinding "read/dev" of Role "reader" to User "ann"',
     );
   });
 
   it('a yes names the ClusterRoleBinding', () => {
-    const world = {
+    const cluster = {
       clusterRoles: [clusterRole('view', reader)],
-      clusterRoleBindings: [bindAll('all', 'ClusterRole view', 'Group devs')],
+      clusterRoleBindings: [clusterRoleBinding('all', 'ClusterRole view', 'Group devs')],
     };
-    expect(reason(world)).toBe(
+    expect(reason(cluster)).toBe(
       'RBAC: allowed by ClusterRoleBinding "all" of ClusterRole "view" to Group "devs"',
     );
   });
 
   it('the subject is the first that is the user', () => {
-    const world = {
+    const cluster = {
       clusterRoles: [clusterRole('view', reader)],
-      roleBindings: [bind('dev', 'r', 'ClusterRole view', 'User bob', 'Group devs', 'User ann')],
+      roleBindings: [
+        roleBinding('dev', 'r', 'ClusterRole view', 'User bob', 'Group devs', 'User ann'),
+      ],
     };
-    expect(reason(world), 'devs comes before ann').toBe(
+    expect(reason(cluster), 'devs comes before ann').toBe(
       'RBAC: allowed by RoleBinding "r/dev" of ClusterRole "view" to Group "devs"',
     );
   });
@@ -57,87 +59,89 @@ export function reasons(): void {
     const expected =
       'RBAC: allowed by RoleBinding "r/dev" of ClusterRole "view" to ServiceAccount "ci/dev"';
     for (const text of ['ServiceAccount ci', 'ServiceAccount dev/ci']) {
-      const world = {
+      const cluster = {
         clusterRoles: [clusterRole('view', reader)],
-        roleBindings: [bind('dev', 'r', 'ClusterRole view', text)],
+        roleBindings: [roleBinding('dev', 'r', 'ClusterRole view', text)],
       };
-      expect(reason(world, account), `${text}`).toBe(expected);
+      expect(reason(cluster, account), `${text}`).toBe(expected);
     }
   });
 
   it('the binding is one that allows it', () => {
-    const world = {
+    const cluster = {
       roles: [role('dev', 'a', allow('list', 'pods')), role('dev', 'b', reader)],
       roleBindings: [
-        bind('dev', 'one', 'Role a', 'User ann'),
-        bind('dev', 'two', 'Role b', 'User ann'),
+        roleBinding('dev', 'one', 'Role a', 'User ann'),
+        roleBinding('dev', 'two', 'Role b', 'User ann'),
       ],
     };
-    expect(reason(world), 'binding one does not allow get').toBe(
+    expect(reason(cluster), 'binding one does not allow get').toBe(
       'RBAC: allowed by RoleBinding "two/dev" of Role "b" to User "ann"',
     );
   });
 
   it('a plain no has no reason', () => {
-    const world = {
+    const cluster = {
       roles: [role('dev', 'a', allow('list', 'pods'))],
-      roleBindings: [bind('dev', 'one', 'Role a', 'User ann')],
+      roleBindings: [roleBinding('dev', 'one', 'Role a', 'User ann')],
     };
-    const decision = authorizer(world).authorize(by(ann, get));
+    const decision = authorizer(cluster).authorize(attributesFor(ann, get));
     expect(decision).toEqual({ allowed: false, reason: '' });
   });
 
   it('a role that does not exist is told with a no', () => {
-    const local = { roleBindings: [bind('dev', 'one', 'Role a', 'User ann')] };
+    const local = { roleBindings: [roleBinding('dev', 'one', 'Role a', 'User ann')] };
     expect(reason(local)).toBe(`RBAC: ${notFound('role', 'a')}`);
-    const global = { clusterRoleBindings: [bindAll('one', 'ClusterRole a', 'User ann')] };
+    const global = {
+      clusterRoleBindings: [clusterRoleBinding('one', 'ClusterRole a', 'User ann')],
+    };
     expect(reason(global)).toBe(`RBAC: ${notFound('clusterrole', 'a')}`);
-    const mixed = { clusterRoleBindings: [bindAll('one', 'Role a', 'User ann')] };
+    const mixed = { clusterRoleBindings: [clusterRoleBinding('one', 'Role a', 'User ann')] };
     expect(reason(mixed), 'no Role is cluster-wide').toBe(`RBAC: ${notFound('role', 'a')}`);
   });
 
   it('a reference to another kind is told with a no', () => {
-    const world = { roleBindings: [bind('dev', 'one', 'Team a', 'User ann')] };
-    expect(reason(world)).toBe('RBAC: unsupported role reference kind: "Team"');
+    const cluster = { roleBindings: [roleBinding('dev', 'one', 'Team a', 'User ann')] };
+    expect(reason(cluster)).toBe('RBAC: unsupported role reference kind: "Team"');
   });
 
   it('several problems are told together, each once', () => {
-    const world = {
+    const cluster = {
       roleBindings: [
-        bind('dev', 'one', 'Role a', 'User ann'),
-        bind('dev', 'two', 'ClusterRole b', 'User ann'),
-        bind('dev', 'three', 'Role a', 'Group devs'),
+        roleBinding('dev', 'one', 'Role a', 'User ann'),
+        roleBinding('dev', 'two', 'ClusterRole b', 'User ann'),
+        roleBinding('dev', 'three', 'Role a', 'Group devs'),
       ],
     };
     const [a, b] = [notFound('role', 'a'), notFound('clusterrole', 'b')];
-    expect([`RBAC: [${a}, ${b}]`, `RBAC: [${b}, ${a}]`]).toContain(reason(world));
+    expect([`RBAC: [${a}, ${b}]`, `RBAC: [${b}, ${a}]`]).toContain(reason(cluster));
     const twice = {
-      roleBindings: ['one', 'two'].map((name) => bind('dev', name, 'Role a', 'User ann')),
+      roleBindings: ['one', 'two'].map((name) => roleBinding('dev', name, 'Role a', 'User ann')),
     };
     expect(reason(twice), 'one text, no brackets').toBe(`RBAC: ${a}`);
   });
 
   it('bindings that do not count are no problem', () => {
-    const world = {
+    const cluster = {
       roleBindings: [
-        bind('dev', 'one', 'Role a', 'User bob'),
-        bind('prod', 'two', 'Role a', 'User ann'),
+        roleBinding('dev', 'one', 'Role a', 'User bob'),
+        roleBinding('prod', 'two', 'Role a', 'User ann'),
       ],
-      clusterRoleBindings: [bindAll('three', 'ClusterRole a', 'Group ops')],
+      clusterRoleBindings: [clusterRoleBinding('three', 'ClusterRole a', 'Group ops')],
     };
-    expect(reason(world), "bob's, prod's, and that of ops").toBe('');
+    expect(reason(cluster), "bob's, prod's, and that of ops").toBe('');
   });
 
   it('a problem does not take away what others give', () => {
-    const world = {
+    const cluster = {
       clusterRoles: [clusterRole('view', reader)],
       clusterRoleBindings: [
-        bindAll('one', 'ClusterRole lost', 'User ann'),
-        bindAll('two', 'ClusterRole view', 'User ann'),
+        clusterRoleBinding('one', 'ClusterRole lost', 'User ann'),
+        clusterRoleBinding('two', 'ClusterRole view', 'User ann'),
       ],
-      roleBindings: [bind('dev', 'three', 'Role lost', 'User ann')],
+      roleBindings: [roleBinding('dev', 'three', 'Role lost', 'User ann')],
     };
-    expect(authorizer(world).authorize(by(ann, get))).toEqual({
+    expect(authorizer(cluster).authorize(attributesFor(ann, get))).toEqual({
       allowed: true,
       reason: 'RBAC: allowed by ClusterRoleBinding "two" of ClusterRole "view" to User "ann"',
     });

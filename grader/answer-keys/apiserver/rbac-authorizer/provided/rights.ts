@@ -5,11 +5,11 @@ import {
   allow,
   allowPath,
   ann,
-  bind,
-  bindAll,
   clusterRole,
+  clusterRoleBinding,
   rbacGroup,
   role,
+  roleBinding,
   user,
 } from '../objects.ts';
 import { uncoveredRules } from '../reference.ts';
@@ -22,7 +22,10 @@ export function whatMayIDo(): void {
 
   /** What rulesFor lists, as texts. */
   function rulesOf({ resourceRules, nonResourceRules }: SubjectRulesReviewStatus) {
-    return { resources: model.texts(resourceRules), paths: model.texts(nonResourceRules) };
+    return {
+      resources: model.formatRuleSet(resourceRules),
+      paths: model.formatRuleSet(nonResourceRules),
+    };
   }
 
   it('nothing is bound: nothing is listed', () => {
@@ -31,13 +34,13 @@ export function whatMayIDo(): void {
   });
 
   it('rules of the namespace and of the whole cluster are listed', () => {
-    const world = {
+    const cluster = {
       roles: [role('dev', 'a', read, allow('create', 'jobs', { apiGroups: ['batch'] }))],
       clusterRoles: [clusterRole('b', allow('get', 'nodes', { resourceNames: ['n1'] }))],
-      roleBindings: [bind('dev', 'one', 'Role a', 'User ann')],
-      clusterRoleBindings: [bindAll('two', 'ClusterRole b', 'Group devs')],
+      roleBindings: [roleBinding('dev', 'one', 'Role a', 'User ann')],
+      clusterRoleBindings: [clusterRoleBinding('two', 'ClusterRole b', 'Group devs')],
     };
-    const graded = authorizer(world);
+    const graded = authorizer(cluster);
     const node = "verbs: get, apiGroups: '', resources: nodes, resourceNames: n1";
     expect(rulesOf(graded.rulesFor(ann, 'dev')), 'in dev').toEqual({
       resources: [
@@ -56,11 +59,11 @@ export function whatMayIDo(): void {
   });
 
   it('paths have a list of their own', () => {
-    const world = {
+    const cluster = {
       clusterRoles: [clusterRole('a', health, read)],
-      clusterRoleBindings: [bindAll('one', 'ClusterRole a', 'User ann')],
+      clusterRoleBindings: [clusterRoleBinding('one', 'ClusterRole a', 'User ann')],
     };
-    expect(rulesOf(authorizer(world).rulesFor(ann, 'dev'))).toEqual({
+    expect(rulesOf(authorizer(cluster).rulesFor(ann, 'dev'))).toEqual({
       resources: ["verbs: get list, apiGroups: '', resources: pods"],
       paths: ['verbs: get, nonResourceURLs: /healthz'],
     });
@@ -68,11 +71,11 @@ export function whatMayIDo(): void {
 
   it('a rule with both is in both lists, each with its own parts', () => {
     const both = { ...read, nonResourceURLs: ['/healthz'], resourceNames: [] };
-    const world = {
+    const cluster = {
       clusterRoles: [clusterRole('a', both)],
-      roleBindings: [bind('dev', 'one', 'ClusterRole a', 'User ann')],
+      roleBindings: [roleBinding('dev', 'one', 'ClusterRole a', 'User ann')],
     };
-    expect(rulesOf(authorizer(world).rulesFor(ann, 'dev'))).toEqual({
+    expect(rulesOf(authorizer(cluster).rulesFor(ann, 'dev'))).toEqual({
       resources: ["verbs: get list, apiGroups: '', resources: pods"],
       paths: ['verbs: get list, nonResourceURLs: /healthz'],
     });
@@ -80,25 +83,25 @@ export function whatMayIDo(): void {
 
   it('a rule about nothing is in neither list', () => {
     const empty = { verbs: ['get'], apiGroups: [''], resources: [], nonResourceURLs: [] };
-    const world = {
+    const cluster = {
       clusterRoles: [clusterRole('a', empty, { verbs: ['get'] })],
-      clusterRoleBindings: [bindAll('one', 'ClusterRole a', 'User ann')],
+      clusterRoleBindings: [clusterRoleBinding('one', 'ClusterRole a', 'User ann')],
     };
-    const status = authorizer(world).rulesFor(ann, 'dev');
+    const status = authorizer(cluster).rulesFor(ann, 'dev');
     const lengths = [status.resourceRules.length, status.nonResourceRules.length];
     expect(lengths, 'resources and nonResourceURLs are empty').toEqual([0, 0]);
   });
 
   it('problems are told, and the rest is listed', () => {
-    const world = {
+    const cluster = {
       clusterRoles: [clusterRole('a', read)],
-      clusterRoleBindings: [bindAll('one', 'ClusterRole a', 'User ann')],
+      clusterRoleBindings: [clusterRoleBinding('one', 'ClusterRole a', 'User ann')],
       roleBindings: [
-        bind('dev', 'two', 'Role lost', 'User ann'),
-        bind('dev', 'three', 'Role lost', 'Group devs'),
+        roleBinding('dev', 'two', 'Role lost', 'User ann'),
+        roleBinding('dev', 'three', 'Role lost', 'Group devs'),
       ],
     };
-    const status = authorizer(world).rulesFor(ann, 'dev');
+    const status = authorizer(cluster).rulesFor(ann, 'dev');
     const resources = ["verbs: get list, apiGroups: '', resources: pods"];
     expect(rulesOf(status)).toEqual({ resources, paths: [] });
     expect(status.evaluationError).toBe(`role.${rbacGroup} "lost" not found`);
@@ -110,7 +113,7 @@ export function whatMayIDo(): void {
 export function granting(): void {
   /** What owned rules leave uncovered of the wanted ones, as rules in one order. */
   function left(owned: PolicyRule[], wanted: PolicyRule[]): string[] {
-    return model.texts(uncoveredRules(owned, wanted));
+    return model.formatRuleSet(uncoveredRules(owned, wanted));
   }
   const piece = (verb: string, resource: string) =>
     `verbs: ${verb}, apiGroups: '', resources: ${resource}`;
@@ -217,11 +220,12 @@ export function granting(): void {
     const graded = authorizer({
       roles: [role('dev', 'a', allow('get', 'pods'))],
       clusterRoles: [clusterRole('b', allow('get', 'nodes'))],
-      roleBindings: [bind('dev', 'one', 'Role a', 'User ann')],
-      clusterRoleBindings: [bindAll('two', 'ClusterRole b', 'User ann')],
+      roleBindings: [roleBinding('dev', 'one', 'Role a', 'User ann')],
+      clusterRoleBindings: [clusterRoleBinding('two', 'ClusterRole b', 'User ann')],
     });
     const wanted = [allow('get', 'pods nodes secrets')];
-    const missing = (namespace: string) => model.texts(graded.missingRules(ann, namespace, wanted));
+    const missing = (namespace: string) =>
+      model.formatRuleSet(graded.missingRules(ann, namespace, wanted));
     const secrets = piece('get', 'secrets');
     expect(missing('dev'), 'in dev').toEqual([secrets]);
     const pods = piece('get', 'pods');
@@ -233,7 +237,7 @@ export function granting(): void {
     const graded = authorizer({});
     const wanted = [allow('*', '*', { apiGroups: ['*'] })];
     expect(graded.missingRules(user('root', 'system:masters'), '', wanted)).toEqual([]);
-    const named = model.texts(graded.missingRules(user('system:masters'), '', wanted));
+    const named = model.formatRuleSet(graded.missingRules(user('system:masters'), '', wanted));
     expect(named, 'a user of that name is not in the group').toHaveLength(1);
   });
 }
