@@ -1,10 +1,10 @@
 // @seed 1661644906
 import { describe } from 'vitest';
-import { testRandomMergePatches, testRandomStrategicPatches } from './groups/any-patch.ts';
 import { testDeletingEntries } from './groups/deleting-entries.ts';
 import { testFields } from './groups/fields.ts';
 import { testListsByKey } from './groups/lists-by-key.ts';
 import { testMergePatch } from './groups/merge-patch.ts';
+import { testRandomMergePatches, testRandomStrategicPatches } from './groups/random-patches.ts';
 
 describe('Merge patch', () => {
   testMergePatch();

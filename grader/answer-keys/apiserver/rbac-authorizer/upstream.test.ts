@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { formatRequest } from './format-objects.ts';
 import { formatRuleSet } from './model.ts';
 import { allowPath, attributesFor, createListers, pathRequest, request } from './objects.ts';
 import { RbacAuthorizer, ruleAllows, subjectMatches, uncoveredRules } from './reference.ts';
-import { formatRequest } from './sentences.ts';
 import * as cases from './upstream-cases.ts';
 
 describe('the reference solution agrees with the Kubernetes test tables', () => {

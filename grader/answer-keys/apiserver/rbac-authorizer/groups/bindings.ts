@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { namesLike } from '#lifelike';
 import { attachCalls } from '#suite';
-import { createAuthorizer, createFastAuthorizer } from '../authorizer.ts';
+import { createAuthorizer, createFastAuthorizer } from '../create-authorizer.ts';
 import {
   allow,
   allowPath,
@@ -15,7 +15,7 @@ import {
   request,
   user,
 } from '../objects.ts';
-import { authorizeAll } from './answers.ts';
+import { authorizeAll } from './authorize-all.ts';
 
 /** Returns numbered names: `team-0`, `team-1` and so on. */
 function numberedNames(name: string, length: number): string[] {

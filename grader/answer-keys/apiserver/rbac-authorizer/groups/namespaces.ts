@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { attachCalls, batch } from '#suite';
-import { createAuthorizer, createFastAuthorizer } from '../authorizer.ts';
+import { createAuthorizer, createFastAuthorizer } from '../create-authorizer.ts';
+import { formatCluster, formatRequest } from '../format-objects.ts';
 import * as model from '../model.ts';
 import {
   allow,
@@ -18,8 +19,7 @@ import {
   user,
 } from '../objects.ts';
 import * as random from '../random-clusters.ts';
-import { formatCluster, formatRequest } from '../sentences.ts';
-import { authorizeAll } from './answers.ts';
+import { authorizeAll } from './authorize-all.ts';
 
 /** Tests Roles and RoleBindings, which apply only in their namespace (rules 13 and 14). */
 export function testNamespaces(): void {

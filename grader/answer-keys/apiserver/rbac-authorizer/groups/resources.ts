@@ -2,9 +2,9 @@ import type { PolicyRule, RequestInfo } from 'course/kit';
 import { expect, it } from 'vitest';
 import { ruleAllows } from '#exercise/apiserver/rbac-authorizer';
 import { advise, attachCalls, batch, copyBack } from '#suite';
-import { nearMisses } from '../mistakable-rules.ts';
+import { formatRules } from '../format-objects.ts';
+import { nearMisses } from '../near-misses.ts';
 import { allow, request } from '../objects.ts';
-import { formatRules } from '../sentences.ts';
 
 /**
  * Calls the learner's `ruleAllows`. A failure shows only this call, with the request fields that

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { formatCluster, formatRules } from '../format-objects.ts';
 import * as model from '../model.ts';
 import * as random from '../random-clusters.ts';
 import { uncoveredRules } from '../reference.ts';
-import { formatCluster, formatRules } from '../sentences.ts';
 import { authorizer } from './authorizer.ts';
 
 /** Random clusters and rules against the model. */

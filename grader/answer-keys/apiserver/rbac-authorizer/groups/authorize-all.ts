@@ -1,5 +1,5 @@
 import type { RequestInfo, User } from 'course/kit';
-import { createAuthorizer } from '../authorizer.ts';
+import { createAuthorizer } from '../create-authorizer.ts';
 import { attributesFor, type RbacObjects } from '../objects.ts';
 
 /**
