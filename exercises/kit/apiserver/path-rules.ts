@@ -10,7 +10,7 @@ export function allowsPath(
   { verbs, nonResourceURLs = [] }: PolicyRule,
   { verb, path }: Pick<RequestInfo, 'verb' | 'path'>,
 ): boolean {
-  const fits = (url: string) =>
+  const matchesPath = (url: string) =>
     url === path || (url.endsWith('*') && path.startsWith(url.replace(/\*+$/, '')));
-  return verbs.some((each) => each === '*' || each === verb) && nonResourceURLs.some(fits);
+  return verbs.some((each) => each === '*' || each === verb) && nonResourceURLs.some(matchesPath);
 }

@@ -57,19 +57,20 @@ export function rulesOf(grants: readonly RoleGrant[]): PolicyRule[] {
 }
 
 function describeGrant({ binding: { metadata, roleRef }, subject }: RoleGrant): string {
-  const home = metadata?.namespace ?? '';
-  const title = home
-    ? `RoleBinding "${metadata?.name}/${home}"`
+  const bindingNamespace = metadata?.namespace ?? '';
+  const title = bindingNamespace
+    ? `RoleBinding "${metadata?.name}/${bindingNamespace}"`
     : `ClusterRoleBinding "${metadata?.name}"`;
-  const suffix = subject.kind === 'ServiceAccount' ? `/${subject.namespace || home}` : '';
+  const suffix =
+    subject.kind === 'ServiceAccount' ? `/${subject.namespace || bindingNamespace}` : '';
   return `${title} of ${roleRef.kind} "${roleRef.name}" to ${subject.kind} "${subject.name}${suffix}"`;
 }
 
 /** Lists each distinct problem, in brackets if there are several. Returns '' if there are none. */
 function describeProblems(grants: readonly RoleGrant[]): string {
-  const broken = grants.filter(({ role }) => role === undefined);
-  const texts = [...new Set(broken.map(({ binding }) => describeMissingRole(binding)))];
-  return texts.length > 1 ? `[${texts.join(', ')}]` : texts.join();
+  const missingRoles = grants.filter(({ role }) => role === undefined);
+  const messages = [...new Set(missingRoles.map(({ binding }) => describeMissingRole(binding)))];
+  return messages.length > 1 ? `[${messages.join(', ')}]` : messages.join();
 }
 
 function describeMissingRole({ roleRef: { kind, name } }: RoleGrant['binding']): string {

@@ -32,8 +32,8 @@ export function requirementProblem({
   operator,
   values,
 }: SelectorRequirement): RequirementProblem | undefined {
-  const inKey = labelKeyProblem(key);
-  if (inKey) return { part: 'key', detail: inKey };
+  const keyProblem = labelKeyProblem(key);
+  if (keyProblem) return { part: 'key', detail: keyProblem };
   const detail = countProblem(operator, values) ?? values.map(labelValueProblem).find(Boolean);
   return detail ? { part: 'values', detail } : undefined;
 }

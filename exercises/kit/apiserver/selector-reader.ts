@@ -10,7 +10,7 @@ import { requirementProblem } from './selector-problems.ts';
 export class SelectorReader {
   readonly #text: string;
   readonly #tokens: readonly string[];
-  #place = 0;
+  #position = 0;
 
   constructor(text: string) {
     this.#text = text;
@@ -19,13 +19,13 @@ export class SelectorReader {
 
   /** The next token, without consuming it. Undefined at the end of the input. */
   get next(): string | undefined {
-    return this.#tokens[this.#place];
+    return this.#tokens[this.#position];
   }
 
   /** Consumes the next token if it equals `token`, and reports whether it did. */
   take(token: string): boolean {
     if (this.next !== token) return false;
-    this.#place++;
+    this.#position++;
     return true;
   }
 
@@ -33,7 +33,7 @@ export class SelectorReader {
   takeWord(): string | undefined {
     const { next } = this;
     if (next === undefined || /^[=!<>(),]/.test(next)) return undefined;
-    this.#place++;
+    this.#position++;
     return next;
   }
 

@@ -53,13 +53,15 @@ export function readToken(token: string): ReadToken | undefined {
   if (parts.length !== 3) return undefined;
   const [header, claims, signature] = parts as [string, string, string];
   try {
-    const read = {
+    const parsed = {
       header: JSON.parse(utf8(fromBase64url(header))),
       claims: JSON.parse(utf8(fromBase64url(claims))),
       signed: `${header}.${claims}`,
       signature: fromBase64url(signature),
     };
-    return [read.header, read.claims].every((part) => part instanceof Object) ? read : undefined;
+    return [parsed.header, parsed.claims].every((part) => part instanceof Object)
+      ? parsed
+      : undefined;
   } catch {
     return undefined;
   }
@@ -84,7 +86,7 @@ export type Lookup = (
 ) => KubernetesObject | undefined;
 
 /** Allows time for a deletion to propagate. */
-const leewayMs = 60_000;
+const deletionGraceMs = 60_000;
 
 /**
  * Returns the user for the service account in the claims. Throws CredentialError if the service account, or a Pod or Secret
@@ -93,16 +95,16 @@ const leewayMs = 60_000;
  */
 export function findServiceAccount(claims: Claims, lookup: Lookup, now: number): User {
   const { namespace = '', serviceaccount, pod, secret, node } = claims['kubernetes.io'] ?? {};
-  const mustLive = (resource: Parameters<Lookup>[0], claim: ObjectClaim) => {
+  const requireAlive = (resource: Parameters<Lookup>[0], claim: ObjectClaim) => {
     if (isAlive(lookup(resource, namespace, claim.name), claim, now)) return;
     throw new CredentialError(
       `${resource} ${namespace}/${claim.name} in the token no longer exists`,
     );
   };
   if (!serviceaccount) throw new CredentialError('the token does not name a service account');
-  mustLive('serviceaccounts', serviceaccount);
-  if (pod) mustLive('pods', pod);
-  if (secret) mustLive('secrets', secret);
+  requireAlive('serviceaccounts', serviceaccount);
+  if (pod) requireAlive('pods', pod);
+  if (secret) requireAlive('secrets', secret);
   return {
     name: `system:serviceaccount:${namespace}:${serviceaccount.name}`,
     uid: serviceaccount.uid,
@@ -121,5 +123,5 @@ export function findServiceAccount(claims: Claims, lookup: Lookup, now: number):
 function isAlive(object: KubernetesObject | undefined, claim: ObjectClaim, now: number): boolean {
   if (object?.metadata?.uid !== claim.uid) return false;
   const { deletionTimestamp } = object.metadata;
-  return deletionTimestamp === undefined || parseTime(deletionTimestamp) >= now - leewayMs;
+  return deletionTimestamp === undefined || parseTime(deletionTimestamp) >= now - deletionGraceMs;
 }

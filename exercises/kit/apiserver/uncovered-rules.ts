@@ -2,12 +2,12 @@ import type { PolicyRule } from '../kubernetes.ts';
 import type { RequestInfo } from '../request.ts';
 
 /** The smallest unit of a rule, and the request that another rule must allow in order to cover it. */
-interface Piece {
+interface Subrule {
   readonly rule: PolicyRule;
   readonly request: RequestInfo;
 }
 
-const noRequest: RequestInfo = {
+const emptyRequest: RequestInfo = {
   isResourceRequest: true,
   path: '',
   verb: '',
@@ -31,38 +31,46 @@ export function findUncoveredRules(
   wanted: readonly PolicyRule[],
   allows: (rule: PolicyRule, request: RequestInfo) => boolean,
 ): PolicyRule[] {
-  // A piece without names applies to every name, which is broader than a request without a name and than any list of names.
-  const covers = (rule: PolicyRule, piece: Piece) =>
-    allows(rule, piece.request) &&
-    (piece.rule.resourceNames !== undefined ||
-      !piece.request.isResourceRequest ||
+  // A subrule without names applies to every name, which is broader than a request without a name
+  // and than any list of names.
+  const covers = (rule: PolicyRule, subrule: Subrule) =>
+    allows(rule, subrule.request) &&
+    (subrule.rule.resourceNames !== undefined ||
+      !subrule.request.isResourceRequest ||
       !rule.resourceNames?.length);
   return wanted
-    .flatMap(cutRule)
-    .filter((piece) => !owned.some((rule) => covers(rule, piece)))
+    .flatMap(splitRule)
+    .filter((subrule) => !owned.some((rule) => covers(rule, subrule)))
     .map(({ rule }) => rule);
 }
 
-function cutRule(rule: PolicyRule): Piece[] {
+function splitRule(rule: PolicyRule): Subrule[] {
   const { verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule;
   const names = resourceNames.length > 0 ? resourceNames : [undefined];
   return verbs.flatMap((verb) => [
     ...apiGroups.flatMap((apiGroup) =>
-      resources.flatMap((what) => names.map((name) => makePiece(verb, apiGroup, what, name))),
+      resources.flatMap((resourcePath) =>
+        names.map((name) => createSubrule(verb, apiGroup, resourcePath, name)),
+      ),
     ),
     ...nonResourceURLs.map((path) => ({
       rule: { verbs: [verb], nonResourceURLs: [path] },
-      request: { ...noRequest, isResourceRequest: false, verb, path },
+      request: { ...emptyRequest, isResourceRequest: false, verb, path },
     })),
   ]);
 }
 
-function makePiece(verb: string, apiGroup: string, what: string, name: string | undefined): Piece {
-  const whole = { verbs: [verb], apiGroups: [apiGroup], resources: [what] };
-  const [resource = '', ...rest] = what.split('/');
-  const asked = { verb, apiGroup, resource, subresource: rest.join('/'), name: name ?? '' };
+function createSubrule(
+  verb: string,
+  apiGroup: string,
+  resourcePath: string,
+  name: string | undefined,
+): Subrule {
+  const unnamedRule = { verbs: [verb], apiGroups: [apiGroup], resources: [resourcePath] };
+  const [resource = '', ...rest] = resourcePath.split('/');
+  const attributes = { verb, apiGroup, resource, subresource: rest.join('/'), name: name ?? '' };
   return {
-    rule: name === undefined ? whole : { ...whole, resourceNames: [name] },
-    request: { ...noRequest, ...asked },
+    rule: name === undefined ? unnamedRule : { ...unnamedRule, resourceNames: [name] },
+    request: { ...emptyRequest, ...attributes },
   };
 }

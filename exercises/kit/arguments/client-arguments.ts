@@ -31,7 +31,7 @@ const resource = shape(
 );
 
 // A missing name matches nothing, and callers may rely on that.
-const named = { resource, namespace: optional(text), name: optional(text) };
+const namedObject = { resource, namespace: optional(text), name: optional(text) };
 const object = fields("{ metadata: { name: 'web' }, spec: { ... } }", {
   metadata: optional(anyObject),
 });
@@ -41,9 +41,9 @@ const selection = fields("{ labelSelector: 'app=web' }", {
   limit: optional(numeric),
 });
 
-const aMerge = "{ type: 'merge', patch: { spec: { replicas: 3 } } }";
-const merge = fields(aMerge, { patch: anyObject });
-const patch = variants(aMerge, 'type', {
+const mergeExample = "{ type: 'merge', patch: { spec: { replicas: 3 } } }";
+const merge = fields(mergeExample, { patch: anyObject });
+const patch = variants(mergeExample, 'type', {
   json: fields("{ type: 'json', patch: [{ op: 'remove', path: '/spec/taints/0' }] }", {
     patch: listOf(anyObject),
   }),
@@ -53,15 +53,19 @@ const patch = variants(aMerge, 'type', {
 
 /** Argument checks for a Client. Each throws TypeError if an argument is malformed. */
 export const clientArguments: Readonly<Record<keyof Client, ArgumentCheck>> = {
-  get: signature('client.get', named),
+  get: signature('client.get', namedObject),
   list: signature('client.list', { resource, 'namespace?': text, 'options?': selection }),
   watch: signature('client.watch', { resource, namespace: optional(text), 'options?': selection }),
   create: signature('client.create', { resource, object }),
   update: signature('client.update', { resource, object }),
   updateStatus: signature('client.updateStatus', { resource, object }),
-  patch: signature('client.patch', { ...named, patch, 'subresource?': oneOf('status', 'scale') }),
+  patch: signature('client.patch', {
+    ...namedObject,
+    patch,
+    'subresource?': oneOf('status', 'scale'),
+  }),
   delete: signature('client.delete', {
-    ...named,
+    ...namedObject,
     name: text,
     'options?': fields("{ preconditions: { uid: '...' } }", {
       preconditions: optional(anyObject),

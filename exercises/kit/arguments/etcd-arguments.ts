@@ -25,23 +25,23 @@ const rangeOptions = {
   ),
 };
 
-const aCondition = "{ key: 'a', target: 'mod', result: '=', than: 7 }";
-const comparing = { key: text, result: oneOf('=', '!=', '>', '<') };
-const ofNumbers = fields(aCondition, { ...comparing, than: numeric });
-const condition: Shape = variants(aCondition, 'target', {
-  version: ofNumbers,
-  create: ofNumbers,
-  mod: ofNumbers,
-  lease: ofNumbers,
+const conditionExample = "{ key: 'a', target: 'mod', result: '=', than: 7 }";
+const compareFields = { key: text, result: oneOf('=', '!=', '>', '<') };
+const numericCondition = fields(conditionExample, { ...compareFields, than: numeric });
+const condition: Shape = variants(conditionExample, 'target', {
+  version: numericCondition,
+  create: numericCondition,
+  mod: numericCondition,
+  lease: numericCondition,
   value: fields("{ key: 'a', target: 'value', result: '=', than: 'x' }", {
-    ...comparing,
+    ...compareFields,
     than: text,
   }),
 });
 
-const aPut = "{ op: 'put', key: 'a', value: 'x' }";
-const operation: Shape = variants(aPut, 'op', {
-  put: fields(aPut, { key: text, value: text, ...putOptions }),
+const putExample = "{ op: 'put', key: 'a', value: 'x' }";
+const operation: Shape = variants(putExample, 'op', {
+  put: fields(putExample, { key: text, value: text, ...putOptions }),
   range: fields("{ op: 'range', key: 'a' }", { key: text, ...rangeOptions }),
   deleteRange: fields("{ op: 'deleteRange', key: 'a' }", { key: text, rangeEnd }),
 });

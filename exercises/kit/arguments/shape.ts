@@ -2,7 +2,7 @@
 // what can't work: extra fields are fine, and so is `'5'` for a number.
 
 /** The invalid part of a value. */
-interface Fault {
+interface Issue {
   /** Its path within the argument, such as `.compare[0].target`. */
   readonly path: string;
   readonly value: unknown;
@@ -12,11 +12,11 @@ interface Fault {
 }
 
 /** Returns the first problem with a value, or undefined if it's valid. */
-export type Shape = (value: unknown) => Fault | undefined;
+export type Shape = (value: unknown) => Issue | undefined;
 
-/** Accepts values that pass `fits`. `expected` completes "It must be". */
-export function shape(expected: string, fits: (value: unknown) => boolean): Shape {
-  return (value) => (fits(value) ? undefined : { path: '', value, expected });
+/** Accepts values that pass `test`. `expected` completes "it must be". */
+export function shape(expected: string, test: (value: unknown) => boolean): Shape {
+  return (value) => (test(value) ? undefined : { path: '', value, expected });
 }
 
 export const text: Shape = shape('a string', (value) => typeof value === 'string');
@@ -34,9 +34,9 @@ function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-export function oneOf(...known: readonly string[]): Shape {
-  const expected = `one of ${known.map((word) => `'${word}'`).join(', ')}`;
-  return shape(expected, (value) => known.includes(value as string));
+export function oneOf(...values: readonly string[]): Shape {
+  const expected = `one of ${values.map((word) => `'${word}'`).join(', ')}`;
+  return shape(expected, (value) => values.includes(value as string));
 }
 
 export function optional(present: Shape): Shape {
@@ -49,8 +49,8 @@ export function listOf(item: Shape): Shape {
   return (value) => {
     if (!Array.isArray(value)) return list(value);
     for (let index = 0; index < value.length; index++) {
-      const fault = item(value[index]);
-      if (fault) return { ...fault, path: `[${index}]${fault.path}` };
+      const issue = item(value[index]);
+      if (issue) return { ...issue, path: `[${index}]${issue.path}` };
     }
     return undefined;
   };
@@ -62,8 +62,8 @@ export function fields(example: string, shapes: Readonly<Record<string, Shape>>)
   return (value) => {
     if (!isRecord(value)) return { path: '', value, expected: 'an object', example };
     for (const [name, field] of entries) {
-      const fault = field(value[name]);
-      if (fault) return { example, ...fault, path: `.${name}${fault.path}` };
+      const issue = field(value[name]);
+      if (issue) return { example, ...issue, path: `.${name}${issue.path}` };
     }
     return undefined;
   };
@@ -82,9 +82,9 @@ export function variants(
 /** Accepts an object whose fields are all optional, but not one that has only unknown fields. */
 export function someOf(example: string, ...names: readonly string[]): Shape {
   const expected = `an object with ${names.join(' or ')}`;
-  const fits = (value: unknown) =>
+  const isValid = (value: unknown) =>
     isRecord(value) && (names.some((name) => name in value) || Object.keys(value).length === 0);
-  return (value) => (fits(value) ? undefined : { path: '', value, expected, example });
+  return (value) => (isValid(value) ? undefined : { path: '', value, expected, example });
 }
 
 /** Throws TypeError for a malformed argument, with its name, value and expected shape. */
@@ -104,25 +104,27 @@ export function signature(
       const isOptional = name.endsWith('?');
       if (isOptional && (args[index] === undefined || args[index] === null)) continue;
       if (index >= args.length)
-        throw new TypeError(`${head}: the argument ${name} is missing. You passed ${show(args)}.`);
-      const fault = shapes[index]!(args[index]);
-      if (fault) throw new TypeError(`${head}: ${explain(name.replace('?', ''), fault)}`);
+        throw new TypeError(
+          `${head}: the argument ${name} is missing. You passed ${formatValue(args)}.`,
+        );
+      const issue = shapes[index]!(args[index]);
+      if (issue) throw new TypeError(`${head}: ${formatIssue(name.replace('?', ''), issue)}`);
     }
   };
 }
 
-function explain(name: string, { path, value, expected, example }: Fault): string {
-  const found = value === undefined ? 'missing' : show(value);
-  return `${name}${path} is ${found}, but it must be ${expected}.${example ? ` Example: ${example}` : ''}`;
+function formatIssue(name: string, { path, value, expected, example }: Issue): string {
+  const actual = value === undefined ? 'missing' : formatValue(value);
+  return `${name}${path} is ${actual}, but it must be ${expected}.${example ? ` Example: ${example}` : ''}`;
 }
 
-const longestValue = 80;
+const maxValueLength = 80;
 
-function show(value: unknown): string {
+function formatValue(value: unknown): string {
   if (typeof value === 'function') return 'a function';
   try {
     const json = JSON.stringify(value) ?? String(value);
-    return json.length > longestValue ? `${json.slice(0, longestValue)}...` : json;
+    return json.length > maxValueLength ? `${json.slice(0, maxValueLength)}...` : json;
   } catch {
     // The value is circular or contains a bigint.
     return String(value);

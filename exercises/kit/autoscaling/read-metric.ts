@@ -13,32 +13,32 @@ export function readMetric(
 ): ScalerMetric {
   const { type, containerResource } = spec;
   const container = containerResource?.container;
-  const { name: resource = '', target: wanted } = containerResource ?? spec.resource ?? {};
-  const target: LoadTarget = wanted?.averageValue
-    ? { type: 'AverageValue', value: quantityMilliValue(wanted.averageValue) }
-    : { type: 'Utilization', value: wanted?.averageUtilization ?? 0 };
-  const isShare = target.type === 'Utilization';
-  const title = `${resource}${container ? ' container' : ''} resource${isShare ? ' utilization (percentage of request)' : ''}`;
-  const about = { title, resource, ...(container && { container }), target, pods: [] };
+  const { name: resource = '', target: specTarget } = containerResource ?? spec.resource ?? {};
+  const target: LoadTarget = specTarget?.averageValue
+    ? { type: 'AverageValue', value: quantityMilliValue(specTarget.averageValue) }
+    : { type: 'Utilization', value: specTarget?.averageUtilization ?? 0 };
+  const isUtilization = target.type === 'Utilization';
+  const title = `${resource}${container ? ' container' : ''} resource${isUtilization ? ' utilization (percentage of request)' : ''}`;
+  const base = { title, resource, ...(container && { container }), target, pods: [] };
   if ((type !== 'Resource' && type !== 'ContainerResource') || target.value <= 0) {
     const message = `this cluster has no data for metrics of type ${type}`;
-    return { ...about, problem: { reason: 'InvalidMetricSourceType', message } };
+    return { ...base, problem: { reason: 'InvalidMetricSourceType', message } };
   }
-  const because = (why: string) => ({
+  const toProblem = (detail: string) => ({
     reason: `FailedGet${type}Metric`,
-    message: `failed to get ${resource} ${isShare ? 'utilization' : 'usage'}: ${why}`,
+    message: `failed to get ${resource} ${isUtilization ? 'utilization' : 'usage'}: ${detail}`,
   });
   const names = new Set(pods.map(({ metadata }) => metadata?.name));
   if (!measurements.some(({ metadata }) => names.has(metadata.name))) {
-    const why = `unable to get metrics for resource ${resource}: no metrics returned from resource metrics API`;
-    return { ...about, problem: because(why) };
+    const detail = `unable to get metrics for resource ${resource}: no metrics returned from resource metrics API`;
+    return { ...base, problem: toProblem(detail) };
   }
   try {
     const loads = podLoads({ pods, measurements, resource, container, target, now });
-    if (loads.some(isMeasured)) return { ...about, pods: loads };
-    const why = 'did not receive metrics for targeted pods (pods might be unready)';
-    return { ...about, pods: loads, problem: because(why) };
+    if (loads.some(isMeasured)) return { ...base, pods: loads };
+    const detail = 'did not receive metrics for targeted pods (pods might be unready)';
+    return { ...base, pods: loads, problem: toProblem(detail) };
   } catch (error) {
-    return { ...about, problem: because((error as Error).message) };
+    return { ...base, problem: toProblem((error as Error).message) };
   }
 }

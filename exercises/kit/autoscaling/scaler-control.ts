@@ -17,10 +17,10 @@ import type { PodMeasurement } from './pod-load.ts';
 import { readMetric } from './read-metric.ts';
 import {
   nextScalerStatus,
+  rescaleReason,
   type ScalerMetric,
   type ScalingSteps,
-  tellScaling,
-  whyRescaled,
+  toStatusFields,
 } from './scaler-status.ts';
 
 /** A metrics server's data for the Pods in a namespace. */
@@ -102,18 +102,18 @@ export class ScalerControl {
     const { clock, events } = this.#parts;
     const { scaler, current } = view;
     const { next } = steps;
-    const news = { ...view, ...steps };
+    const input = { ...view, ...steps };
     if (next !== current) {
       this.#scale(view, next);
-      const told = `New size: ${next}; reason: ${whyRescaled(news)}`;
-      events.event(scaler, 'Normal', 'SuccessfulRescale', told);
+      const message = `New size: ${next}; reason: ${rescaleReason(input)}`;
+      events.event(scaler, 'Normal', 'SuccessfulRescale', message);
     }
-    const { conditions, metrics } = tellScaling(news);
+    const { conditions, metrics } = toStatusFields(input);
     const problem = conditions.find(
       ([type, status]) => type === 'ScalingActive' && status === 'False',
     );
-    const known = scaler.status?.conditions?.find(({ type }) => type === 'ScalingActive');
-    if (problem && problem[3] !== known?.message && current > 0)
+    const previous = scaler.status?.conditions?.find(({ type }) => type === 'ScalingActive');
+    if (problem && problem[3] !== previous?.message && current > 0)
       events.event(scaler, 'Warning', problem[2], problem[3]);
     const change: HorizontalPodAutoscalerStatus = {
       currentReplicas: current,
@@ -131,8 +131,9 @@ export class ScalerControl {
     try {
       this.#parts.client.patch(resource, scaler.metadata.namespace ?? '', name, patch, 'scale');
     } catch (error) {
-      const what = 'update the target scale';
-      if (error instanceof ApiError) this.#tellFailure(scaler, 'FailedUpdateScale', what, error);
+      const action = 'update the target scale';
+      if (error instanceof ApiError)
+        this.#reportFailure(scaler, 'FailedUpdateScale', action, error);
       throw error;
     }
   }
@@ -155,25 +156,25 @@ export class ScalerControl {
       return client.get(resource, namespace, name) as Scalable;
     } catch (error) {
       if (!(error instanceof ApiError) || error.code !== 404) throw error;
-      const what = "get the target's current scale";
-      this.#tellFailure(scaler, 'FailedGetScale', what, error);
+      const action = "get the target's current scale";
+      this.#reportFailure(scaler, 'FailedGetScale', action, error);
       return undefined;
     }
   }
 
-  #tellFailure(
+  #reportFailure(
     scaler: Stored<HorizontalPodAutoscaler>,
     reason: string,
-    what: string,
+    action: string,
     error: ApiError,
   ): void {
-    const message = `the HPA controller was unable to ${what}: ${error.message}`;
-    const known = scaler.status?.conditions?.find(({ type }) => type === 'AbleToScale');
-    if (known?.message === message) return;
+    const message = `the HPA controller was unable to ${action}: ${error.message}`;
+    const previous = scaler.status?.conditions?.find(({ type }) => type === 'AbleToScale');
+    if (previous?.message === message) return;
     this.#parts.events.event(scaler, 'Warning', reason, error.message);
-    const news = [['AbleToScale', 'False', reason, message]] as const;
+    const updates = [['AbleToScale', 'False', reason, message]] as const;
     const now = this.#parts.clock.now();
-    this.#writeStatus(scaler, nextScalerStatus(scaler.status, news, {}, now));
+    this.#writeStatus(scaler, nextScalerStatus(scaler.status, updates, {}, now));
   }
 
   #writeStatus(

@@ -35,46 +35,52 @@ export interface ScalingSteps {
 }
 
 /** The inputs for computing a status. */
-export interface ScalingNews extends ScalingSteps {
+export interface SyncInput extends ScalingSteps {
   readonly current: number;
   readonly minReplicas: number;
   readonly maxReplicas: number;
   readonly metrics: readonly ScalerMetric[];
 }
 
-type News = readonly [type: string, status: 'True' | 'False', reason: string, message: string];
+type Condition = readonly [type: string, status: 'True' | 'False', reason: string, message: string];
 
-/** The condition for a target whose current scale was read successfully. */
-export const foundScale: News = [
+/** The condition after the target's scale was read successfully. */
+export const gotScale: Condition = [
   ...(['AbleToScale', 'True', 'SucceededGetScale'] as const),
   "the HPA controller was able to get the target's current scale",
 ];
 
 /**
- * Returns the conditions and measured metrics that result from a sync.
+ * Returns the conditions and metrics that result from a sync.
  * Upstream: kubernetes v1.32, pkg/controller/podautoscaler/horizontal.go.
  */
-export function tellScaling(news: ScalingNews): { conditions: News[]; metrics: MetricStatus[] } {
-  const told = news.metrics.map(tellMetric);
-  const metrics = told.some(({ type }) => type) ? told : [];
-  if (news.current === 0) return { conditions: [foundScale, disabled], metrics: [] };
-  if (news.wanted === undefined)
-    return { conditions: [tellChange(news) ?? foundScale, tellProblem(news)], metrics };
-  const from = news.metrics[news.proposals.indexOf(news.wanted)]?.title ?? 'all metrics';
-  const found = `the HPA was able to successfully calculate a replica count from ${from}`;
+export function toStatusFields(input: SyncInput): {
+  conditions: Condition[];
+  metrics: MetricStatus[];
+} {
+  const statuses = input.metrics.map(toMetricStatus);
+  const metrics = statuses.some(({ type }) => type) ? statuses : [];
+  if (input.current === 0) return { conditions: [gotScale, scalingDisabled], metrics: [] };
+  if (input.wanted === undefined)
+    return {
+      conditions: [rescaleCondition(input) ?? gotScale, metricErrorCondition(input)],
+      metrics,
+    };
+  const from = input.metrics[input.proposals.indexOf(input.wanted)]?.title ?? 'all metrics';
+  const message = `the HPA was able to successfully calculate a replica count from ${from}`;
   return {
     conditions: [
-      tellChange(news) ?? tellWindow(news),
-      ['ScalingActive', 'True', 'ValidMetricFound', found],
-      tellLimit(news),
+      rescaleCondition(input) ?? stabilizationCondition(input),
+      ['ScalingActive', 'True', 'ValidMetricFound', message],
+      limitCondition(input),
     ],
     metrics,
   };
 }
 
-/** Returns why the replica count is changing, for use in the event message. */
-export function whyRescaled(news: ScalingNews): string {
-  const { current, minReplicas, maxReplicas, next, wanted, proposals, metrics } = news;
+/** Returns why the replica count is changing, for the event message. */
+export function rescaleReason(input: SyncInput): string {
+  const { current, minReplicas, maxReplicas, next, wanted, proposals, metrics } = input;
   if (current > maxReplicas) return 'Current number of replicas above Spec.MaxReplicas';
   if (current < minReplicas) return 'Current number of replicas below Spec.MinReplicas';
   if (next < current) return 'All metrics below target';
@@ -85,41 +91,43 @@ export function whyRescaled(news: ScalingNews): string {
 /** Returns the updated status. An unchanged condition keeps its time. */
 export function nextScalerStatus(
   before: HorizontalPodAutoscalerStatus | undefined,
-  news: readonly News[],
+  updates: readonly Condition[],
   change: Partial<HorizontalPodAutoscalerStatus>,
   now: number,
 ): HorizontalPodAutoscalerStatus {
-  const known = before?.conditions ?? [];
-  const told = news.map(([type, status, reason, message]): HorizontalPodAutoscalerCondition => {
-    const old = known.find((each) => each.type === type);
-    const lastTransitionTime = old?.status === status ? old.lastTransitionTime : formatTime(now);
-    return { type, status, reason, message, ...(lastTransitionTime && { lastTransitionTime }) };
-  });
-  const kept = known.filter(({ type }) => !told.some((each) => each.type === type));
-  const conditions = [...told, ...kept];
+  const existing = before?.conditions ?? [];
+  const updated = updates.map(
+    ([type, status, reason, message]): HorizontalPodAutoscalerCondition => {
+      const old = existing.find((each) => each.type === type);
+      const lastTransitionTime = old?.status === status ? old.lastTransitionTime : formatTime(now);
+      return { type, status, reason, message, ...(lastTransitionTime && { lastTransitionTime }) };
+    },
+  );
+  const unchanged = existing.filter(({ type }) => !updated.some((each) => each.type === type));
+  const conditions = [...updated, ...unchanged];
   const next = { desiredReplicas: 0, ...before, ...change, conditions };
   return before && deepEqual(before, next) ? before : next;
 }
 
-const disabled: News = [
+const scalingDisabled: Condition = [
   ...(['ScalingActive', 'False', 'ScalingDisabled'] as const),
   'scaling is disabled since the replica count of the target is zero',
 ];
 
-function tellChange({ current, next }: ScalingNews): News | undefined {
+function rescaleCondition({ current, next }: SyncInput): Condition | undefined {
   if (next === current) return undefined;
   const message = `the HPA controller was able to update the target scale to ${next}`;
   return ['AbleToScale', 'True', 'SucceededRescale', message];
 }
 
-function tellProblem({ metrics }: ScalingNews): News {
+function metricErrorCondition({ metrics }: SyncInput): Condition {
   const { reason = 'FailedGetResourceMetric', message = 'there are no metrics' } =
     metrics.find(({ problem }) => problem)?.problem ?? {};
-  const told = `the HPA was unable to compute the replica count: ${message}`;
-  return ['ScalingActive', 'False', reason, told];
+  const fullMessage = `the HPA was unable to compute the replica count: ${message}`;
+  return ['ScalingActive', 'False', reason, fullMessage];
 }
 
-function tellWindow({ wanted, stable }: ScalingNews): News {
+function stabilizationCondition({ wanted, stable }: SyncInput): Condition {
   if (stable === wanted)
     return [
       ...(['AbleToScale', 'True', 'ReadyForNewScale'] as const),
@@ -131,8 +139,8 @@ function tellWindow({ wanted, stable }: ScalingNews): News {
   ];
 }
 
-function tellLimit({ stable, next, minReplicas, maxReplicas }: ScalingNews): News {
-  const limited = (reason: string, message: string): News => [
+function limitCondition({ stable, next, minReplicas, maxReplicas }: SyncInput): Condition {
+  const limited = (reason: string, message: string): Condition => [
     ...(['ScalingLimited', 'True', reason, `the desired replica count is ${message}`] as const),
   ];
   if (next > stable && next === minReplicas)
@@ -146,7 +154,7 @@ function tellLimit({ stable, next, minReplicas, maxReplicas }: ScalingNews): New
 }
 
 /** Metrics are identified by position, so one without data still gets an empty entry. */
-function tellMetric({ resource, container, target, pods }: ScalerMetric): MetricStatus {
+function toMetricStatus({ resource, container, target, pods }: ScalerMetric): MetricStatus {
   const measured = pods.filter(isMeasured);
   if (measured.length === 0) return { type: '' };
   const average = averageLoad(measured, { type: 'AverageValue', value: 0 });

@@ -2,8 +2,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { manualClock } from '../clock.ts';
 import { DelayingQueue, type PlainQueue } from './delaying-queue.ts';
 
-/** Just a line: a key is in it once. */
-class Line implements PlainQueue {
+/** A minimal FIFO queue without duplicates. */
+class FifoQueue implements PlainQueue {
   readonly #keys = new Set<string>();
 
   add(key: string): void {
@@ -16,7 +16,7 @@ class Line implements PlainQueue {
     return first;
   }
 
-  /** As if the key had been added during the work. */
+  /** Requeues the key, as if it had been added while it was being processed. */
   done(key: string): void {
     this.#keys.add(key);
   }
@@ -27,10 +27,10 @@ class Line implements PlainQueue {
 }
 
 let clock = manualClock(0);
-let queue = new DelayingQueue(clock, new Line(), () => 0);
+let queue = new DelayingQueue(clock, new FifoQueue(), () => 0);
 beforeEach(() => {
   clock = manualClock(0);
-  queue = new DelayingQueue(clock, new Line(), (requeues) => 5 * 2 ** requeues);
+  queue = new DelayingQueue(clock, new FifoQueue(), (requeues) => 5 * 2 ** requeues);
 });
 
 function takeAll(): string[] {
@@ -39,7 +39,7 @@ function takeAll(): string[] {
   return keys;
 }
 
-it('a key comes after its time, to the millisecond, and once', () => {
+it('adds a key exactly once, as soon as its delay has elapsed', () => {
   queue.addAfter('a', 50);
   clock.advance(49);
   expect([queue.length(), queue.get()]).toEqual([0, undefined]);
@@ -49,7 +49,7 @@ it('a key comes after its time, to the millisecond, and once', () => {
   expect(queue.get()).toBeUndefined();
 });
 
-it('0 or less is at once, and leaves an earlier wish for later as it is', () => {
+it('adds a key immediately for a delay of 0 or less, without canceling a pending delay', () => {
   queue.addAfter('a', 50);
   queue.addAfter('a', 0);
   queue.addAfter('b', -5);
@@ -58,7 +58,7 @@ it('0 or less is at once, and leaves an earlier wish for later as it is', () => 
   expect(takeAll()).toEqual(['a']);
 });
 
-it('keys stand in the order of their times, though nobody looked then', () => {
+it("queues keys in order of their due times, even if the queue wasn't polled in between", () => {
   queue.addAfter('late', 30);
   queue.addAfter('early', 10);
   queue.add('first');
@@ -67,14 +67,14 @@ it('keys stand in the order of their times, though nobody looked then', () => {
   expect(takeAll()).toEqual(['first', 'early', 'late', 'last']);
 });
 
-it('a key that comes back at done stands behind those whose time had come', () => {
+it('queues due keys ahead of a key that done requeues', () => {
   queue.addAfter('a', 10);
   clock.advance(20);
   queue.done('b');
   expect(takeAll()).toEqual(['a', 'b']);
 });
 
-it('of several times of a key the earliest counts, and then it is used up', () => {
+it('keeps only the earliest of several due times for a key', () => {
   queue.addAfter('a', 50);
   queue.addAfter('a', 70);
   queue.addAfter('b', 70);
@@ -87,7 +87,7 @@ it('of several times of a key the earliest counts, and then it is used up', () =
   expect(takeAll()).toEqual([]);
 });
 
-it('a new time counts though the one before has come and nobody looked', () => {
+it('accepts a new delay after the previous one elapsed unobserved', () => {
   queue.addAfter('a', 10);
   clock.advance(20);
   queue.addAfter('a', 30);
@@ -96,7 +96,7 @@ it('a new time counts though the one before has come and nobody looked', () => {
   expect(takeAll()).toEqual(['a']);
 });
 
-it('add does not cancel a time', () => {
+it("add doesn't cancel a pending delay", () => {
   queue.addAfter('a', 10);
   queue.add('a');
   expect(takeAll()).toEqual(['a']);
@@ -104,7 +104,7 @@ it('add does not cancel a time', () => {
   expect(takeAll()).toEqual(['a']);
 });
 
-it('each failure of a key makes it wait longer, until it is forgotten', () => {
+it('backs off further with each failure until the key is forgotten', () => {
   for (const ms of [5, 10, 20]) {
     queue.addRateLimited('a');
     clock.advance(ms - 1);
@@ -118,5 +118,5 @@ it('each failure of a key makes it wait longer, until it is forgotten', () => {
   queue.addRateLimited('a');
   queue.forget('a');
   clock.advance(5);
-  expect(takeAll(), 'forget takes nothing out').toEqual(['a']);
+  expect(takeAll(), 'forget does not cancel a pending delay').toEqual(['a']);
 });

@@ -13,56 +13,59 @@ const toleration = (key: string, tolerationSeconds?: number): Toleration => ({
   ...(tolerationSeconds !== undefined && { tolerationSeconds }),
 });
 
-describe('the tolerations that the apiserver adds', () => {
+describe('defaultTolerations', () => {
   const fiveMinutes = [toleration(notReady, 300), toleration(unreachable, 300)];
 
-  it('are for 300 seconds, if the Pod says nothing', () => {
+  it('adds 300-second tolerations for not-ready and unreachable', () => {
     expect(defaultTolerations(undefined)).toEqual(fiveMinutes);
     expect(defaultTolerations([toleration('gpu')])).toEqual([toleration('gpu'), ...fiveMinutes]);
   });
 
-  it('are left out where the Pod has one of its own, whatever its seconds and value', () => {
-    const own = [toleration(unreachable, 5), { key: notReady, value: 'v', effect: 'NoExecute' }];
-    expect(defaultTolerations(own)).toEqual(own);
+  it('skips a taint that the Pod already has a toleration for, whatever its seconds and value', () => {
+    const existing = [
+      toleration(unreachable, 5),
+      { key: notReady, value: 'v', effect: 'NoExecute' },
+    ];
+    expect(defaultTolerations(existing)).toEqual(existing);
   });
 
-  it('are left out for a Pod that tolerates every key or every effect', () => {
+  it('treats an empty key or effect as matching', () => {
     const everything = [{ operator: 'Exists' }, { operator: 'Exists', key: '', effect: '' }];
     for (const each of everything) expect(defaultTolerations([each])).toEqual([each]);
     expect(defaultTolerations([{ key: notReady, operator: 'Exists' }])).toHaveLength(2);
   });
 
-  it('are added to one with another effect', () => {
+  it("still adds a default if the Pod's toleration has a different effect", () => {
     expect(defaultTolerations([{ ...toleration(notReady), effect: 'NoSchedule' }])).toHaveLength(3);
   });
 });
 
-describe('how long a Pod can stay', () => {
+describe('evictionDelayMs', () => {
   const delay = (tolerations: Toleration[] | undefined, ...taints: Taint[]) =>
-    evictionDelayMs(tolerations, taints, ({ key }, asked) => key === asked.key);
+    evictionDelayMs(tolerations, taints, ({ key }, candidate) => key === candidate.key);
 
-  it('for ever without a NoExecute taint', () => {
+  it('returns undefined without a NoExecute taint', () => {
     expect(evictionDelayMs([], undefined, () => true)).toBeUndefined();
     expect(delay(undefined, taint('a', 'NoSchedule'))).toBeUndefined();
   });
 
-  it('not at all if one of the taints is not tolerated', () => {
+  it("returns 0 if any taint isn't tolerated", () => {
     expect(delay(undefined, taint('a'))).toBe(0);
     expect(delay([toleration('a', 5)], taint('a'), taint('b'))).toBe(0);
   });
 
-  it('the least seconds of the tolerations in use, for ever if none has any', () => {
+  it('returns the shortest limit among the matching tolerations, or undefined if none has one', () => {
     const all = [toleration('a', 300), toleration('b', 5), toleration('c')];
     expect(delay(all, taint('a'), taint('b'), taint('c'))).toBe(5000);
     expect(delay(all, taint('c'), taint('a'))).toBe(300_000);
     expect(delay(all, taint('c'))).toBeUndefined();
   });
 
-  it('by the first toleration that fits', () => {
+  it('uses the first toleration that matches a taint', () => {
     expect(delay([toleration('a', 300), toleration('a', 5)], taint('a'))).toBe(300_000);
   });
 
-  it('not at all with 0 seconds and less', () => {
+  it('returns 0 for zero or negative seconds', () => {
     expect([0, -9].map((seconds) => delay([toleration('a', seconds)], taint('a')))).toEqual([0, 0]);
   });
 });

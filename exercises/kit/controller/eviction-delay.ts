@@ -9,21 +9,21 @@ export type TolerationMatcher = (toleration: Toleration, taint: Taint) => boolea
  * Upstream: kubernetes v1.32, plugin/pkg/admission/defaulttolerationseconds/admission.go.
  */
 export function defaultTolerations(tolerations: readonly Toleration[] | undefined): Toleration[] {
-  const own = tolerations ?? [];
+  const existing = tolerations ?? [];
   const keys = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'];
-  const missing = keys.filter((wanted) => !own.some((each) => isAbout(each, wanted)));
+  const missing = keys.filter((taintKey) => !existing.some((each) => coversTaint(each, taintKey)));
   const added = missing.map((key) => ({
     key,
     operator: 'Exists',
     effect: 'NoExecute',
     tolerationSeconds: 300,
   }));
-  return [...own, ...added];
+  return [...existing, ...added];
 }
 
 /** A toleration with no key matches every key, and one with no effect matches every effect. */
-function isAbout({ key, effect }: Toleration, wanted: string): boolean {
-  return (!key || key === wanted) && (!effect || effect === 'NoExecute');
+function coversTaint({ key, effect }: Toleration, taintKey: string): boolean {
+  return (!key || key === taintKey) && (!effect || effect === 'NoExecute');
 }
 
 /**
@@ -35,10 +35,10 @@ export function evictionDelayMs(
   taints: readonly Taint[] | undefined,
   tolerates: TolerationMatcher,
 ): number | undefined {
-  const used = (taints ?? [])
+  const matching = (taints ?? [])
     .filter(({ effect }) => effect === 'NoExecute')
     .map((taint) => tolerations?.find((toleration) => tolerates(toleration, taint)));
-  if (used.includes(undefined)) return 0;
-  const seconds = used.flatMap((toleration) => toleration?.tolerationSeconds ?? []);
+  if (matching.includes(undefined)) return 0;
+  const seconds = matching.flatMap((toleration) => toleration?.tolerationSeconds ?? []);
   return seconds.length === 0 ? undefined : Math.max(0, Math.min(...seconds)) * 1000;
 }

@@ -2,63 +2,68 @@ import { describe, expect, it } from 'vitest';
 import type { Node, Taint } from '../kubernetes.ts';
 import { withConditionTaints, withEvictionTaint, withoutEvictionTaint } from './node-taints.ts';
 
-const named = (name: string, effect: string): Taint => ({
+const nodeTaint = (name: string, effect: string): Taint => ({
   key: `node.kubernetes.io/${name}`,
   effect,
 });
 
-/** A node with conditions such as `Ready: 'True'`. */
-function makeNode(conditions: Readonly<Record<string, string>>, spec: Node['spec'] = {}): Node {
+/** Creates a node with conditions such as `Ready: 'True'`. */
+function createNode(conditions: Readonly<Record<string, string>>, spec: Node['spec'] = {}): Node {
   const all = Object.entries(conditions).map(([type, status]) => ({ type, status }));
   return { metadata: { name: 'n1' }, spec, status: { conditions: all } };
 }
 
-describe('the NoSchedule taints of a node', () => {
-  it('follow from its conditions', () => {
-    const well = { Ready: 'True', MemoryPressure: 'False', NetworkUnavailable: 'False' };
-    expect(withConditionTaints(makeNode(well))).toEqual([]);
-    const pressed = { Ready: 'True', MemoryPressure: 'True', PIDPressure: 'Unknown', Own: 'True' };
-    expect(withConditionTaints(makeNode(pressed))).toEqual([
-      named('memory-pressure', 'NoSchedule'),
+describe('withConditionTaints', () => {
+  it("derives NoSchedule taints from the node's conditions", () => {
+    const healthy = { Ready: 'True', MemoryPressure: 'False', NetworkUnavailable: 'False' };
+    expect(withConditionTaints(createNode(healthy))).toEqual([]);
+    const underPressure = {
+      Ready: 'True',
+      MemoryPressure: 'True',
+      PIDPressure: 'Unknown',
+      Own: 'True',
+    };
+    expect(withConditionTaints(createNode(underPressure))).toEqual([
+      nodeTaint('memory-pressure', 'NoSchedule'),
     ]);
-    expect(withConditionTaints(makeNode({ Ready: 'False' }))).toEqual([
-      named('not-ready', 'NoSchedule'),
+    expect(withConditionTaints(createNode({ Ready: 'False' }))).toEqual([
+      nodeTaint('not-ready', 'NoSchedule'),
     ]);
   });
 
-  it('say that it is cordoned', () => {
-    const cordoned = makeNode({ Ready: 'True' }, { unschedulable: true });
-    expect(withConditionTaints(cordoned)).toEqual([named('unschedulable', 'NoSchedule')]);
+  it('taints a cordoned node as unschedulable', () => {
+    const cordoned = createNode({ Ready: 'True' }, { unschedulable: true });
+    expect(withConditionTaints(cordoned)).toEqual([nodeTaint('unschedulable', 'NoSchedule')]);
   });
 
-  it('go when nothing asks for them any more; those of others stay as they are', () => {
+  it('removes its own taints once they no longer apply, and leaves others alone', () => {
     const others = [
       { key: 'gpu', value: 'v', effect: 'NoSchedule' },
-      named('out-of-service', 'NoSchedule'),
-      named('not-ready', 'NoExecute'),
+      nodeTaint('out-of-service', 'NoSchedule'),
+      nodeTaint('not-ready', 'NoExecute'),
     ];
-    const taints = [named('not-ready', 'NoSchedule'), ...others];
-    expect(withConditionTaints(makeNode({ Ready: 'True' }, { taints }))).toEqual(others);
-    expect(withConditionTaints(makeNode({ Ready: 'False' }, { taints }))).toEqual(taints);
+    const taints = [nodeTaint('not-ready', 'NoSchedule'), ...others];
+    expect(withConditionTaints(createNode({ Ready: 'True' }, { taints }))).toEqual(others);
+    expect(withConditionTaints(createNode({ Ready: 'False' }, { taints }))).toEqual(taints);
   });
 });
 
-describe('the eviction taint of a node', () => {
+describe('withEvictionTaint', () => {
   const gpu = { key: 'gpu', effect: 'NoExecute' };
 
-  it('is the one that Ready asks for, in place of the other one', () => {
-    const silent = makeNode(
+  it('replaces the eviction taint with the one that matches the Ready condition', () => {
+    const unreachableNode = createNode(
       { Ready: 'Unknown' },
-      { taints: [gpu, named('not-ready', 'NoExecute')] },
+      { taints: [gpu, nodeTaint('not-ready', 'NoExecute')] },
     );
-    const taint = { ...named('unreachable', 'NoExecute'), timeAdded: '1970-01-01T00:00:05Z' };
-    expect(withEvictionTaint(silent, 5000)).toEqual([gpu, taint]);
-    expect(withoutEvictionTaint(silent)).toEqual([gpu]);
+    const taint = { ...nodeTaint('unreachable', 'NoExecute'), timeAdded: '1970-01-01T00:00:05Z' };
+    expect(withEvictionTaint(unreachableNode, 5000)).toEqual([gpu, taint]);
+    expect(withoutEvictionTaint(unreachableNode)).toEqual([gpu]);
   });
 
-  it('stays as it is once it is there, and where nobody knows of Ready', () => {
-    const taints = [named('unreachable', 'NoExecute')];
-    expect(withEvictionTaint(makeNode({ Ready: 'Unknown' }, { taints }), 5000)).toEqual(taints);
-    expect(withEvictionTaint(makeNode({}, { taints }), 5000)).toEqual(taints);
+  it('changes nothing if the taint is already there or the node has no Ready condition', () => {
+    const taints = [nodeTaint('unreachable', 'NoExecute')];
+    expect(withEvictionTaint(createNode({ Ready: 'Unknown' }, { taints }), 5000)).toEqual(taints);
+    expect(withEvictionTaint(createNode({}, { taints }), 5000)).toEqual(taints);
   });
 });

@@ -14,7 +14,7 @@ const taintKeys: ReadonlyMap<string, string> = new Map([
   ['PIDPressure True', 'node.kubernetes.io/pid-pressure'],
   ['NetworkUnavailable True', 'node.kubernetes.io/network-unavailable'],
 ]);
-const ownKeys = [unschedulable, ...taintKeys.values()];
+const managedKeys = [unschedulable, ...taintKeys.values()];
 
 /**
  * Returns the NoSchedule taints that a node's conditions and `spec.unschedulable` call for, along with all its other
@@ -23,13 +23,16 @@ const ownKeys = [unschedulable, ...taintKeys.values()];
  */
 export function withConditionTaints(node: Node): Taint[] {
   const conditions = node.status?.conditions ?? [];
-  const wanted = conditions.flatMap(({ type, status }) => taintKeys.get(`${type} ${status}`) ?? []);
-  if (node.spec?.unschedulable) wanted.push(unschedulable);
-  const kept = (node.spec?.taints ?? []).filter(
-    ({ key, effect }) => effect !== 'NoSchedule' || !ownKeys.includes(key) || wanted.includes(key),
+  const desiredKeys = conditions.flatMap(
+    ({ type, status }) => taintKeys.get(`${type} ${status}`) ?? [],
   );
-  const there = kept.filter(({ effect }) => effect === 'NoSchedule').map(({ key }) => key);
-  const added = wanted.filter((key) => !there.includes(key));
+  if (node.spec?.unschedulable) desiredKeys.push(unschedulable);
+  const kept = (node.spec?.taints ?? []).filter(
+    ({ key, effect }) =>
+      effect !== 'NoSchedule' || !managedKeys.includes(key) || desiredKeys.includes(key),
+  );
+  const existingKeys = kept.filter(({ effect }) => effect === 'NoSchedule').map(({ key }) => key);
+  const added = desiredKeys.filter((key) => !existingKeys.includes(key));
   return [...kept, ...added.map((key) => ({ key, effect: 'NoSchedule' }))];
 }
 
@@ -53,7 +56,7 @@ export function withEvictionTaint(node: Node, now: number): Taint[] {
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   const key = taintKeys.get(`Ready ${ready}`);
   if (!key) return node.spec?.taints ?? [];
-  const there = node.spec?.taints?.find((taint) => isEvictionTaint(taint) && taint.key === key);
-  const taint = there ?? { key, effect: 'NoExecute', timeAdded: formatTime(now) };
+  const existing = node.spec?.taints?.find((taint) => isEvictionTaint(taint) && taint.key === key);
+  const taint = existing ?? { key, effect: 'NoExecute', timeAdded: formatTime(now) };
   return [...withoutEvictionTaint(node), taint];
 }

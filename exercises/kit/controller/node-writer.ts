@@ -33,12 +33,12 @@ export class NodeWriter {
   /** Adds the eviction taint that matches the node's `Ready` condition (`not-ready` or `unreachable`) and removes the other one. */
   giveEvictionTaint(node: Stored<Node>): void {
     const taints = withEvictionTaint(node, this.#parts.clock.now());
-    unlessRefused(() => this.setTaints(node, taints));
+    ignoreApiError(() => this.setTaints(node, taints));
   }
 
   /** Removes the node's eviction taint and keeps all its other taints. */
   removeEvictionTaint(node: Stored<Node>): void {
-    unlessRefused(() => this.setTaints(node, withoutEvictionTaint(node)));
+    ignoreApiError(() => this.setTaints(node, withoutEvictionTaint(node)));
   }
 
   /** Sets `Ready` and similar conditions to Unknown. Returns the node, or undefined if the write is rejected. */
@@ -46,7 +46,7 @@ export class NodeWriter {
     const conditions = silentConditions(node, this.#parts.clock.now());
     if (deepEqual(conditions, node.status?.conditions)) return node;
     const status = { ...node.status, conditions };
-    return unlessRefused(() => this.#parts.client.updateStatus('nodes', { ...node, status }));
+    return ignoreApiError(() => this.#parts.client.updateStatus('nodes', { ...node, status }));
   }
 
   /** Marks Pods as not ready if their node's `Ready` is Unknown, so that Services stop sending them traffic. */
@@ -55,7 +55,7 @@ export class NodeWriter {
     const unknown = new Set(nodes.filter(isUnknown).map(({ metadata }) => metadata.name));
     for (const pod of pods.list()) {
       const marked = unknown.has(pod.spec?.nodeName ?? '') && markedNotReady(pod, clock.now());
-      if (marked) unlessRefused(() => client.updateStatus('pods', marked));
+      if (marked) ignoreApiError(() => client.updateStatus('pods', marked));
     }
   }
 }
@@ -64,7 +64,7 @@ function isUnknown({ status }: Node): boolean {
   return status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'Unknown';
 }
 
-function unlessRefused<T>(write: () => T): T | undefined {
+function ignoreApiError<T>(write: () => T): T | undefined {
   try {
     return write();
   } catch (error) {

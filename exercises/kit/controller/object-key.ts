@@ -1,9 +1,9 @@
 import { fields, signature } from '../arguments/shape.ts';
 import type { KubernetesObject, OwnerReference } from '../kubernetes.ts';
 
-const whole = fields("{ metadata: { namespace: 'default', name: 'web' } }", {});
-const checkKeyOf = signature('keyOf', { object: whole });
-const checkControllerOf = signature('controllerOf', { object: whole });
+const objectShape = fields("{ metadata: { namespace: 'default', name: 'web' } }", {});
+const checkKeyOf = signature('keyOf', { object: objectShape });
+const checkControllerOf = signature('controllerOf', { object: objectShape });
 
 /**
  * Returns an object's key for caches and queues: `default/web`, or `node-1` if it has no namespace.
