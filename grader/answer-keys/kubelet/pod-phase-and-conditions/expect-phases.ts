@@ -5,7 +5,7 @@ import { createPod, describeScenario, type Scenario } from './pods.ts';
 
 const policies = ['Always', 'OnFailure', 'Never'] as const;
 
-export type Case = readonly [scene: Scenario, phase: string];
+export type Case = readonly [scenario: Scenario, phase: string];
 
 /**
  * Calls the learner's `podPhase` for all cases in one sandbox round trip, then checks each result.

@@ -1,7 +1,7 @@
 import type { Scenario, StateShorthand } from './pods.ts';
 
 /** A case's source in the Kubernetes repository: the file, the test, and our own description. */
-export type Origin = readonly [file: string, test: string, about: string];
+export type Origin = readonly [file: string, test: string, description: string];
 
 /** A Pod, the `ended` argument to `podPhase`, and the expected phase. */
 export interface PhaseCase {
@@ -12,7 +12,7 @@ export interface PhaseCase {
 }
 
 type Row = readonly [
-  about: string,
+  description: string,
   phase: string,
   main: Readonly<Record<string, StateShorthand>>,
   init?: StateShorthand,

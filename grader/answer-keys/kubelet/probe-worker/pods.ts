@@ -26,7 +26,7 @@ export const running: ContainerState = { running: { startedAt: formatTime(start)
 export const waiting: ContainerState = { waiting: { reason: 'CrashLoopBackOff' } };
 export const terminated: ContainerState = { terminated: { exitCode: 1 } };
 
-/** A deletionTimestamp marks the end of the grace period, so it lies in the future. */
+/** A deletionTimestamp marks the end of the grace period, so it's in the future. */
 const gracePeriodEnd = '2099-01-01T00:00:00Z';
 
 /** The Pod fields that affect a probe worker. */

@@ -2,7 +2,7 @@ import type { Probe, ProbeResult } from 'course/kit';
 import { type PodOptions, type ProbeKind, terminated, waiting } from './pods.ts';
 
 /** A case's source in the Kubernetes repository: the file, the test, and our own description. */
-export type Origin = readonly [file: string, test: string, about: string];
+export type Origin = readonly [file: string, test: string, description: string];
 
 const workerTestFile = 'pkg/kubelet/prober/worker_test.go';
 const managerTestFile = 'pkg/kubelet/prober/prober_manager_test.go';

@@ -8,7 +8,7 @@ import { type PodOptions, webLabels } from './objects.ts';
  * TestReconcile1EndpointSlice and TestReconcileManyPods were written from memory and haven't been
  * checked against the source.
  */
-export type Origin = readonly [file: string, test: string, about: string];
+export type Origin = readonly [file: string, test: string, description: string];
 
 const originIn = (file: string, test: string) => (description: string) =>
   [file, test, description] as const;

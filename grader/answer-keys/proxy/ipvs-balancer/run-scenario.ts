@@ -57,6 +57,7 @@ export function runScenarios(
 }
 
 interface ScenarioResult {
+  /** The real server chosen for each packet. */
   readonly answers: unknown[];
   readonly connections: Record<string, string>;
 }

@@ -3,7 +3,7 @@ import type { RealServerOptions } from './fake-kernel.ts';
 import type { Scenario } from './scenario.ts';
 
 /** A case's upstream source: the file, the function or test, and our own description. */
-export type Origin = readonly [file: string, name: string, about: string];
+export type Origin = readonly [file: string, name: string, description: string];
 
 /**
  * A scenario and the real server chosen for each packet.
@@ -16,8 +16,8 @@ export type Origin = readonly [file: string, name: string, about: string];
 export type KernelCase = readonly [
   origin: Origin,
   scheduler: Scheduler,
-  story: Scenario,
-  answers: string,
+  scenario: Scenario,
+  expected: string,
 ];
 
 /** One client in each of the source hash buckets 0, 1, 2, 3, 4, 5 and 255. */

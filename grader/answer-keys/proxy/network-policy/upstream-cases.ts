@@ -16,7 +16,7 @@ import { policy } from './objects.ts';
  * the Pod x/a, and `*` matches any Pod.
  */
 export interface TruthTable {
-  readonly about: string;
+  readonly description: string;
   readonly policies: readonly NetworkPolicy[];
   /** Defaults to 80. */
   readonly port?: number;
@@ -24,6 +24,7 @@ export interface TruthTable {
   readonly protocol?: string;
   /** Extra labels for a namespace (`y`) or a Pod (`x/b`). */
   readonly labels?: Readonly<Record<string, StringMap>>;
+  /** The pairs whose connections are denied. */
   readonly closed: readonly string[];
   /** Exceptions to `closed`. */
   readonly open?: readonly string[];
@@ -66,8 +67,12 @@ const onlyFrom = (...sources: string[]) => ({
   open: sources.map((source) => `${source} > x/a`),
 });
 
-const byPeers = (about: string, from: NetworkPolicyPeer[], ...sources: string[]): TruthTable => ({
-  about,
+const byPeers = (
+  description: string,
+  from: NetworkPolicyPeer[],
+  ...sources: string[]
+): TruthTable => ({
+  description,
   policies: [ingressPolicy('x/a', { from })],
   ...onlyFrom(...sources),
 });
@@ -91,12 +96,12 @@ const selectors: TruthTable[] = [
     ...['y/b', 'y/c', 'z/b', 'z/c'],
   ),
   {
-    about: 'only the same namespace',
+    description: 'only the same namespace',
     policies: [ingressPolicy('x', { from: [{ podSelector: withLabels({}) }] })],
     closed: ['y > x', 'z > x'],
   },
   {
-    about: 'one Pod is open in a closed namespace',
+    description: 'one Pod is open in a closed namespace',
     policies: [
       ingressPolicy('x'),
       ingressPolicy('x/a', { from: [{ podSelector: {}, namespaceSelector: {} }] }),
@@ -114,14 +119,14 @@ const changes: TruthTable[] = [
   { ...byPeers('a namespace has the label', newNamespace, 'y'), labels: { y: { ns2: 'updated' } } },
   byPeers('a source lacks the label', newPod),
   { ...byPeers('a source has the label', newPod, 'x/b'), labels: { 'x/b': { pod2: 'updated' } } },
-  { about: 'a target lacks the label', policies: byTarget, closed: [] },
+  { description: 'a target lacks the label', policies: byTarget, closed: [] },
   {
-    about: 'a target has the label',
+    description: 'a target has the label',
     policies: byTarget,
     labels: { 'x/a': { target: 'isolated' } },
     ...onlyFrom(),
   },
-  { about: 'all policies were deleted', policies: [], closed: [] },
+  { description: 'all policies were deleted', policies: [], closed: [] },
 ];
 
 const fromXA = { from: [{ ...namespace('x'), ...pod('a') }] };
@@ -136,36 +141,40 @@ const bothDirections = [
 
 const directions: TruthTable[] = [
   {
-    about: 'a namespace is closed both ways',
+    description: 'a namespace is closed both ways',
     policies: [policyFor('x', { policyTypes: ['Ingress', 'Egress'] })],
     closed: ['* > x', 'x > *'],
   },
-  { about: 'an empty rule', policies: [ingressPolicy('x', {})], closed: [] },
-  { about: 'no egress for a Pod', policies: [egressPolicy('x/a')], closed: ['x/a > *'] },
-  { about: 'no egress for a namespace', policies: [egressPolicy('x')], closed: ['x > *'] },
-  { about: 'egress to one Pod', policies: [toYA], closed: ['x/a > *'], open: ['x/a > y/a'] },
+  { description: 'an empty rule', policies: [ingressPolicy('x', {})], closed: [] },
+  { description: 'no egress for a Pod', policies: [egressPolicy('x/a')], closed: ['x/a > *'] },
+  { description: 'no egress for a namespace', policies: [egressPolicy('x')], closed: ['x > *'] },
+  { description: 'egress to one Pod', policies: [toYA], closed: ['x/a > *'], open: ['x/a > y/a'] },
   {
-    about: 'egress to all namespaces but one',
+    description: 'egress to all namespaces but one',
     policies: [egressPolicy('x/a', { to: [notNamespace('y')] })],
     closed: ['x/a > y'],
   },
-  { about: 'both directions, on the open port', policies: bothDirections, ...onlyFrom('x/b') },
   {
-    about: 'both directions, on another port',
+    description: 'both directions, on the open port',
+    policies: bothDirections,
+    ...onlyFrom('x/b'),
+  },
+  {
+    description: 'both directions, on another port',
     policies: bothDirections,
     port: 81,
     closed: ['* > x/a', 'x/a > *'],
     open: ['x/b > x/a'],
   },
   {
-    about: 'client egress denies what server ingress allows',
+    description: 'client egress denies what server ingress allows',
     policies: [toYA, ingressPolicy('y/a', fromXA), ingressPolicy('y/b', fromXA)],
     closed: ['x/a > *', '* > y/a', '* > y/b'],
     open: ['x/a > y/a'],
   },
-  { about: 'all egress', policies: [egressPolicy('x/a', {})], closed: [] },
+  { description: 'all egress', policies: [egressPolicy('x/a', {})], closed: [] },
   {
-    about: 'all egress and no ingress',
+    description: 'all egress and no ingress',
     policies: [egressPolicy('x/a', {}), ingressPolicy('x/a')],
     ...onlyFrom(),
   },
@@ -178,69 +187,77 @@ const namedOut = [egressPolicy('x', onPort('serve-80-tcp'))];
 const allTcp = [ingressPolicy('x/a', { ports: [{ protocol: 'TCP' }] })];
 
 const ports: TruthTable[] = [
-  { about: 'another port', policies: [fromY(81)], ...onlyFrom() },
-  { about: 'a second policy adds a port', policies: [fromY(81), fromY(80)], ...onlyFrom('y') },
-  { about: 'a named port', policies: namedIn, port: 81, closed: [] },
-  { about: 'a port other than the named one', policies: namedIn, closed: ['* > x'] },
-  { about: 'a named port for a namespace', policies: [fromY('serve-80-tcp')], ...onlyFrom('y') },
+  { description: 'another port', policies: [fromY(81)], ...onlyFrom() },
   {
-    about: 'a port other than the named one, for a namespace',
+    description: 'a second policy adds a port',
+    policies: [fromY(81), fromY(80)],
+    ...onlyFrom('y'),
+  },
+  { description: 'a named port', policies: namedIn, port: 81, closed: [] },
+  { description: 'a port other than the named one', policies: namedIn, closed: ['* > x'] },
+  {
+    description: 'a named port for a namespace',
+    policies: [fromY('serve-80-tcp')],
+    ...onlyFrom('y'),
+  },
+  {
+    description: 'a port other than the named one, for a namespace',
     policies: [fromY('serve-80-tcp')],
     port: 81,
     ...onlyFrom(),
   },
-  { about: 'egress to a named port', policies: namedOut, closed: [] },
+  { description: 'egress to a named port', policies: namedOut, closed: [] },
   {
-    about: 'egress to a port other than the named one',
+    description: 'egress to a port other than the named one',
     policies: namedOut,
     port: 81,
     closed: ['x > *'],
   },
-  { about: 'all ports of a protocol', policies: allTcp, closed: [] },
+  { description: 'all ports of a protocol', policies: allTcp, closed: [] },
   {
-    about: 'a protocol other than the allowed one',
+    description: 'a protocol other than the allowed one',
     policies: allTcp,
     protocol: 'UDP',
     ...onlyFrom(),
   },
   {
-    about: 'ingress on another port',
+    description: 'ingress on another port',
     policies: [ingressPolicy('x', onPort(80))],
     port: 81,
     closed: ['* > x'],
   },
   {
-    about: 'all ingress wins',
+    description: 'all ingress wins',
     policies: [ingressPolicy('x', onPort(80)), ingressPolicy('x', {})],
     port: 81,
     closed: [],
   },
   {
-    about: 'egress to another port',
+    description: 'egress to another port',
     policies: [egressPolicy('x', onPort(80))],
     port: 81,
     closed: ['x > *'],
   },
   {
-    about: 'all egress wins',
+    description: 'all egress wins',
     policies: [egressPolicy('x', onPort(80)), egressPolicy('x', {})],
     port: 81,
     closed: [],
   },
   {
-    about: 'SCTP is not TCP',
+    description: 'SCTP is not TCP',
     policies: [ingressPolicy('x'), ingressPolicy('x/a', onPort(81, 'SCTP'))],
     port: 81,
     closed: ['* > x'],
   },
   {
-    about: 'SCTP isolates',
+    description: 'SCTP isolates',
     policies: [ingressPolicy('x/a', onPort(80, 'SCTP'))],
     port: 81,
     ...onlyFrom(),
   },
   {
-    about: 'UDP is not TCP',
+    description: 'UDP is not TCP',
     policies: [ingressPolicy('x/a', onPort(81, 'UDP'))],
     port: 81,
     ...onlyFrom(),
@@ -248,9 +265,14 @@ const ports: TruthTable[] = [
 ];
 
 const protocols = ['TCP', 'UDP', 'SCTP'].flatMap((protocol): TruthTable[] => [
-  { about: `${protocol}: no ingress`, policies: [ingressPolicy('x')], protocol, closed: ['* > x'] },
   {
-    about: `${protocol}: one port`,
+    description: `${protocol}: no ingress`,
+    policies: [ingressPolicy('x')],
+    protocol,
+    closed: ['* > x'],
+  },
+  {
+    description: `${protocol}: one port`,
     policies: [fromY(81, protocol)],
     protocol,
     port: 81,
@@ -267,18 +289,18 @@ const toBlock = (cidr: string, ...except: string[]) =>
 
 const blocks: TruthTable[] = [
   {
-    about: 'the address of a Pod',
+    description: 'the address of a Pod',
     policies: [toBlock(`${addressOf('y/b')}/32`)],
     closed: ['x/a > *'],
     open: ['x/a > y/b'],
   },
   {
-    about: 'a range except one Pod',
+    description: 'a range except one Pod',
     policies: [toBlock(`${addressOf('x/a')}/4`, `${addressOf('x/b')}/32`)],
     closed: ['x/a > x/b'],
   },
   {
-    about: 'the range was replaced by that Pod',
+    description: 'the range was replaced by that Pod',
     policies: [toBlock(`${addressOf('x/b')}/32`)],
     closed: ['x/a > *'],
     open: ['x/a > x/b'],

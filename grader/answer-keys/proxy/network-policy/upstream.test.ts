@@ -10,7 +10,7 @@ const pairs = keys.flatMap((from) =>
 
 describe('the reference solution matches the upstream Kubernetes truth tables', () => {
   for (const table of tables)
-    it(table.about, () => {
+    it(table.description, () => {
       const { policies, port = 80, protocol = 'TCP', closed, open = [] } = table;
       const denied = pairs.filter(([from, to]) => {
         const connection = {

@@ -84,8 +84,8 @@ export function expectShares(
 
 const senderNames = { pod: 'a Pod', node: 'the node', outside: 'outside' } as const;
 
-function joinOutcomes(ends: readonly string[]): string {
-  return ends.join('; ');
+function joinOutcomes(outcomes: readonly string[]): string {
+  return outcomes.join('; ');
 }
 
 function hasOutcomes({ outcomes }: SentPacket, expected: readonly string[]): boolean {

@@ -40,11 +40,11 @@ export function generateRules<Rules extends GeneratedRules>(
 }
 
 /** Generates and parses the iptables rules for a whole node. */
-export function rulesFor(...plans: readonly ServiceFixture[]): RestoreResult {
-  const run = () => iptablesRules(plans.map(createService), plans.map(createSlice), node);
+export function rulesFor(...fixtures: readonly ServiceFixture[]): RestoreResult {
+  const run = () => iptablesRules(fixtures.map(createService), fixtures.map(createSlice), node);
   const call = 'iptablesRules(services, slices, node)';
   return restoreRules(
-    callLearner(call, plans.map(formatFixture), run, (text) =>
+    callLearner(call, fixtures.map(formatFixture), run, (text) =>
       formatRules(extractGeneratedRules(text)),
     ),
   );

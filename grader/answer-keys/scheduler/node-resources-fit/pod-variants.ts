@@ -34,7 +34,7 @@ const variants: Record<string, { metadata?: object; spec?: object; status?: Pod[
 };
 
 /** Returns every variant of a Pod, each with a description such as `owned by a Job`. */
-export function podVariants(base: Pod): [words: string, pod: Pod][] {
+export function podVariants(base: Pod): [description: string, pod: Pod][] {
   return Object.entries(variants).map(([description, overrides]) => [
     description,
     { ...overrides, spec: { ...overrides.spec, ...base.spec! } } as Pod,

@@ -2,7 +2,7 @@ import type { NodeInfo, Pod } from 'course/kit';
 import { container, nodeInfo, pod, podWithInit, type ResourceList } from './objects.ts';
 
 /** A case's source in the Kubernetes repository: the file, the test, and our own description. */
-export type Origin = readonly [file: string, test: string, about: string];
+export type Origin = readonly [file: string, test: string, description: string];
 
 const folder = 'pkg/scheduler/framework/plugins/noderesources';
 const enoughOrigin = (description: string): Origin => [

@@ -4,7 +4,7 @@ import { pod as createPod, node, type PodOptions, selector, spread, term } from 
 // The Kubernetes test tables in our own format, with the same labels, terms and expected results.
 
 /** A case's source in the Kubernetes repository: the file, the test, and our own description. */
-export type Origin = readonly [file: string, test: string, about: string];
+export type Origin = readonly [file: string, test: string, description: string];
 
 /**
  * `expected` has one letter per node: `y` fits, `a` violates affinity, `A` violates anti-affinity,
@@ -443,9 +443,9 @@ export const spreadCases: readonly Case[] = [
     expected: 'ys',
   },
   ...[
-    { about: '2/2/1, fewer than minDomains', minDomains: 4, expected: 'ssy' },
-    { about: '2/2/1, more than minDomains', minDomains: 2, expected: 'yyy' },
-  ].map(({ about: description, minDomains, expected }) => ({
+    { description: '2/2/1, fewer than minDomains', minDomains: 4, expected: 'ssy' },
+    { description: '2/2/1, more than minDomains', minDomains: 2, expected: 'yyy' },
+  ].map(({ description, minDomains, expected }) => ({
     origin: singleConstraint(description),
     pod: byNode({ maxSkew: 2, minDomains }),
     nodes: [
@@ -456,9 +456,9 @@ export const spreadCases: readonly Case[] = [
     expected,
   })),
   ...[
-    { about: 'zones 2/1, fewer than minDomains', minDomains: 3, expected: 'ssyy' },
-    { about: 'zones 2/1, more than minDomains', minDomains: 1, expected: 'yyyy' },
-  ].map(({ about: description, minDomains, expected }) => ({
+    { description: 'zones 2/1, fewer than minDomains', minDomains: 3, expected: 'ssyy' },
+    { description: 'zones 2/1, more than minDomains', minDomains: 1, expected: 'yyyy' },
+  ].map(({ description, minDomains, expected }) => ({
     origin: singleConstraint(description),
     pod: pod('foo', spreading(['foo', 'zone', { maxSkew: 2, minDomains }])),
     nodes: fourNodes([foo], [foo], [], [foo]),

@@ -22,7 +22,7 @@ const variants: Record<string, { metadata?: object; spec?: object; status?: Pod[
 };
 
 /** Returns every variant of a Pod, each with a description such as `owned by a DaemonSet`. */
-export function podVariants({ metadata, spec, status }: Pod): [words: string, pod: Pod][] {
+export function podVariants({ metadata, spec, status }: Pod): [description: string, pod: Pod][] {
   return Object.entries(variants).map(([description, overrides]) => [
     description,
     {

@@ -15,7 +15,7 @@ import {
 // pkg/scheduler/util/utils_test.go.
 
 /** The upstream test function and our own description of the case. */
-export type Origin = readonly [test: string, about: string];
+export type Origin = readonly [test: string, description: string];
 
 /** CPU in millicores. Each node has 500 by default. */
 const [small, medium, large, nodeCapacity] = [100, 200, 300, 500];

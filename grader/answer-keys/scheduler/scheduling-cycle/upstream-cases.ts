@@ -2,7 +2,7 @@ import type { Pod, SchedulerPlugin, Status } from 'course/kit';
 import { fits, node, pod, rejected, scorePlugin } from './objects.ts';
 
 /** A case's source in the Kubernetes repository: the file, the test, and our own description. */
-export type Origin = readonly [file: string, test: string, about: string];
+export type Origin = readonly [file: string, test: string, description: string];
 
 const typesTestFile = 'pkg/scheduler/framework/types_test.go';
 const scheduleOneTestFile = 'pkg/scheduler/schedule_one_test.go';

@@ -2,7 +2,7 @@ import type { Node, Pod, Status, Taint, Toleration } from 'course/kit';
 import { node, pod, taint } from './objects.ts';
 
 /** A case's source in the Kubernetes repository: the file, the test, and our own description. */
-export type Origin = readonly [file: string, test: string, about: string];
+export type Origin = readonly [file: string, test: string, description: string];
 
 const apiTestFile = 'staging/src/k8s.io/api/core/v1/toleration_test.go';
 const helpersTestFile = 'staging/src/k8s.io/component-helpers/scheduling/corev1/helpers_test.go';

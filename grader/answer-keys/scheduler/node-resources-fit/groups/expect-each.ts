@@ -8,7 +8,7 @@ import { batch } from '#suite';
  */
 export function expectEach<Fn extends (...args: never[]) => unknown>(
   fn: Fn,
-  calls: readonly (readonly [why: string, ...args: Parameters<Fn>])[],
+  calls: readonly (readonly [message: string, ...args: Parameters<Fn>])[],
   expected: unknown,
 ): void {
   const outcomes = batch(
