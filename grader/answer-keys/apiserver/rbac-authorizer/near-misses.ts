@@ -30,14 +30,14 @@ function wildcardLookalikes(word: string): [entry: string, word: string][] {
 const verbCases = pairs(verbs).map(([entry, verb]) => ({
   why: `rule 1: the verb ${entry} isn't ${verb}`,
   rule: allow(entry, 'pods'),
-  asked: request(verb, 'pods'),
+  requestInfo: request(verb, 'pods'),
 }));
 
 const groupCases = [...pairs(groups), ...wildcardLookalikes('apps.example.com')].map(
   ([entry, apiGroup]) => ({
     why: `rule 1: the group '${entry}' isn't '${apiGroup}'`,
     rule: allow('get', 'pods', { apiGroups: [entry] }),
-    asked: request('get', 'pods', { apiGroup }),
+    requestInfo: request('get', 'pods', { apiGroup }),
   }),
 );
 
@@ -49,14 +49,14 @@ const patterns = [
 const resourceCases = [...pairs(resources), ...patterns].map(([entry = '', resource = '']) => ({
   why: `rules 3 and 4: ${entry} doesn't match ${resource}`,
   rule: allow('get', entry),
-  asked: request('get', resource),
+  requestInfo: request('get', resource),
 }));
 
 const nameCases = [...pairs(names), ...wildcardLookalikes('web-0.example.com')].map(
   ([entry, name]) => ({
     why: `rule 5: the name '${entry}' isn't '${name}'`,
     rule: allow('get', 'pods', { resourceNames: [entry] }),
-    asked: request('get', 'pods', { name }),
+    requestInfo: request('get', 'pods', { name }),
   }),
 );
 
