@@ -1,4 +1,4 @@
-import { descendantsOf } from '../grader/sandbox/process-tree.ts';
+import { listDescendants } from '../grader/sandbox/process-tree.ts';
 import { ProcessGroup, signal } from './processor-time.ts';
 
 /** Ends the leader of a process group with all that it has started, also what has left the group. */
@@ -15,5 +15,5 @@ export function endTree(leader: number): void {
 }
 
 function findOthers(leader: number, known: ReadonlySet<number>): number[] {
-  return descendantsOf(leader).filter((id) => !known.has(id));
+  return listDescendants(leader).filter((id) => !known.has(id));
 }

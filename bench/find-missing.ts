@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { courseRoot, sandboxReport } from '../grader/index.ts';
-import { onPath } from '../grader/sandbox/host.ts';
+import { courseRoot, getSandboxReport } from '../grader/index.ts';
+import { findOnPath } from '../grader/sandbox/host.ts';
 import type { RowGroup } from './options.ts';
 
 const boxedRows: readonly RowGroup[] = ['workspace', 'class', 'workers', 'cold', 'warm', 'saves'];
@@ -10,11 +10,11 @@ const boxedRows: readonly RowGroup[] = ['workspace', 'class', 'workers', 'cold',
 export async function findMissing(rows: readonly RowGroup[]): Promise<string | null> {
   if (!existsSync(join(courseRoot, 'dist', 'course.js')))
     return 'the built course, and dist/ is missing. Run npm run build.';
-  if (rows.includes('terminal') && !onPath('script'))
+  if (rows.includes('terminal') && !findOnPath('script'))
     return 'the program script (of util-linux) for the row terminal. Install it, or leave the row out with --rows.';
   const boxed = rows.filter((row) => boxedRows.includes(row));
   if (boxed.length === 0) return null;
-  const { strength, meaning, advice } = await sandboxReport();
+  const { strength, meaning, advice } = await getSandboxReport();
   if (strength === 'bubblewrap') return null;
   return `bubblewrap for the rows ${boxed.join(', ')}; ${advice ?? meaning}`;
 }

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { onPath } from '../grader/sandbox/host.ts';
+import { findOnPath } from '../grader/sandbox/host.ts';
 import { readPacked } from '../test/support/packed.ts';
 import { nowWaitFor } from './waiting.ts';
 
@@ -28,7 +28,7 @@ export function installCourse(folder: string): InstalledCourse {
 
 /** A copy that finds no TypeScript. It would check types beside each grading otherwise, which plain vitest does not do. */
 export function copyWithoutTypes(installed: InstalledCourse, folder: string): InstalledCourse {
-  if (onPath('tsc'))
+  if (findOnPath('tsc'))
     console.error(
       '*** tsc is on the PATH: the course also checks types, and plain vitest does not ***',
     );

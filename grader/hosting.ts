@@ -26,10 +26,10 @@ export {
   createSandboxStdio,
   debugFd,
 } from './sandbox/command.ts';
-export { boxUser, isRoot, lastingUser } from './sandbox/host.ts';
+export { getPersistentUid, isRoot, nextSandboxUid } from './sandbox/host.ts';
 export { killGroup } from './sandbox/kill-group.ts';
 export { ProcessTree } from './sandbox/process-tree.ts';
 export { listProcessors } from './sandbox/processors.ts';
-export { adviseOnNamespaces, sandboxReport } from './sandbox/strength.ts';
-export { referenceCode } from './simulation/reference-code.ts';
+export { getNamespaceAdvice, getSandboxReport } from './sandbox/strength.ts';
+export { loadReferenceCode } from './simulation/reference-code.ts';
 export type { Place } from './verdict/record.ts';

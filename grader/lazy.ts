@@ -20,8 +20,8 @@ export const verifyCompiler = lazy(async () => (await import('./bundle/esbuild.t
 /**
  * Reports the strongest sandbox that actually starts on this machine, and what it protects against.
  */
-export const sandboxReport = lazy(
-  async () => (await import('./sandbox/strength.ts')).sandboxReport,
+export const getSandboxReport = lazy(
+  async () => (await import('./sandbox/strength.ts')).getSandboxReport,
 );
 
 /**
@@ -67,4 +67,6 @@ export const mutateAccepted = lazy(
  * Formats graded exercises for an external system. `root` is the workspace's path in the
  * repository, with a trailing `/`.
  */
-export const reportAs = lazy(async () => (await import('./report/format-report.ts')).formatReport);
+export const formatReport = lazy(
+  async () => (await import('./report/format-report.ts')).formatReport,
+);

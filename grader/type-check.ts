@@ -18,7 +18,7 @@ import { courseRoot } from './course-root.ts';
 import { addEnclosingFunctions, type TypeErrors } from './enclosing-functions.ts';
 import { kitTypes } from './kit-types.ts';
 import { maxFileBytes } from './max-file-size.ts';
-import { onPath } from './sandbox/host.ts';
+import { findOnPath } from './sandbox/host.ts';
 
 /** Type errors by file. Files that weren't checked have no entry. */
 export type CheckedFiles = ReadonlyMap<string, TypeErrors>;
@@ -85,7 +85,7 @@ export function findCompiler(): readonly string[] | null {
     const packageRoot = dirname(require.resolve('typescript/package.json'));
     return findNativeCompiler(packageRoot) ?? [process.execPath, join(packageRoot, 'bin', 'tsc')];
   } catch {
-    const program = onPath('tsc');
+    const program = findOnPath('tsc');
     return program ? [program] : null;
   }
 }

@@ -1,7 +1,7 @@
 import { storyId } from '../../cluster/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import { readGuide } from '../../exercises/index.ts';
-import { type ResultRecord, simulationParts } from '../../grader/index.ts';
+import { listSimulationParts, type ResultRecord } from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 import {
   announceMilestone,
@@ -65,7 +65,7 @@ export function assignmentText(
 
 function watchLines({ id, hasScene }: Exercise): string[] {
   if (hasScene) return [`Watch your code in action: npx course scene ${id}`];
-  return simulationParts(storyId).includes(id)
+  return listSimulationParts(storyId).includes(id)
     ? ['Run your code in your cluster: npx course cluster up']
     : [];
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { builtFile } from '../../grader/bundle/built-file.ts';
-import { isRoot, onPath } from '../../grader/sandbox/host.ts';
+import { findOnPath, isRoot } from '../../grader/sandbox/host.ts';
 import { course } from '../testing/course-process.ts';
 import type { DoctorFinding } from './doctor-finding.ts';
 
@@ -36,7 +36,7 @@ it('grades a right answer, and names the box that it was graded in', () => {
 });
 
 describe.runIf(process.platform === 'linux')('names what stops a grading:', () => {
-  it.each(['prlimit', 'setpriv'].filter(onPath))('%s refuses', (name) => {
+  it.each(['prlimit', 'setpriv'].filter(findOnPath))('%s refuses', (name) => {
     const { grading, sandbox } = findings(pathWith(name, 'not allowed here'));
     expect(grading).toMatchObject({
       state: 'bad',
@@ -46,18 +46,21 @@ describe.runIf(process.platform === 'linux')('names what stops a grading:', () =
     expect(sandbox).toBeUndefined();
   });
 
-  it.runIf(isRoot() && onPath('setpriv') && onPath('prlimit'))('no processes are left', () => {
-    const program = builtFile('course.js');
-    const user = ['--reuid=60123', '--regid=60123', '--clear-groups'];
-    const command = ['prlimit', '--nproc=13', process.execPath, program, 'doctor'];
-    const out = execFileSync(onPath('setpriv')!, [...user, ...command], {
-      cwd: folder,
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'ignore'],
-    });
-    expect(out).toMatch(/✗ grading +Can't start another process/);
-    expect(out).toContain('ulimit -u');
-  });
+  it.runIf(isRoot() && findOnPath('setpriv') && findOnPath('prlimit'))(
+    'no processes are left',
+    () => {
+      const program = builtFile('course.js');
+      const user = ['--reuid=60123', '--regid=60123', '--clear-groups'];
+      const command = ['prlimit', '--nproc=13', process.execPath, program, 'doctor'];
+      const out = execFileSync(findOnPath('setpriv')!, [...user, ...command], {
+        cwd: folder,
+        encoding: 'utf8',
+        stdio: ['ignore', 'pipe', 'ignore'],
+      });
+      expect(out).toMatch(/✗ grading +Can't start another process/);
+      expect(out).toContain('ulimit -u');
+    },
+  );
 
   it('esbuild cannot be started', () => {
     const { grading } = findings({ ESBUILD_BINARY_PATH: '/dev/null' });
@@ -95,7 +98,7 @@ it('a temporary folder that takes no files is named, and grading goes on', () =>
   expect(found.grading!.state).toBe('good');
 });
 
-it.runIf(onPath('bwrap'))('a weaker box comes with the reason that bubblewrap gave', () => {
+it.runIf(findOnPath('bwrap'))('a weaker box comes with the reason that bubblewrap gave', () => {
   const said = 'Creating new namespace failed: Operation not permitted';
   const { grading, sandbox } = findings(pathWith('bwrap', said));
   expect(grading!.state).toBe('good');

@@ -7,9 +7,9 @@ import {
   courseRoot,
   courseVersion,
   findCompiler,
+  getSandboxReport,
   openGrader,
   type ResultRecord,
-  sandboxReport,
 } from '../../grader/index.ts';
 import {
   chooseEditor,
@@ -95,7 +95,7 @@ function node(unsupported: ReturnType<typeof findUnsupported>): DoctorFinding {
 }
 
 async function sandbox(): Promise<DoctorFinding> {
-  const { strength, meaning, advice } = await sandboxReport();
+  const { strength, meaning, advice } = await getSandboxReport();
   return {
     name: 'sandbox',
     state: strength === 'bubblewrap' ? 'good' : 'note',

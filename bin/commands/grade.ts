@@ -1,9 +1,9 @@
 import type { Exercise } from '../../exercises/index.ts';
 import {
-  findOwnProcessor,
   formatTypeErrors,
   type GradedExercise,
   type Grader,
+  getCurrentProcessor,
   openGrader,
   type ResultRecord,
 } from '../../grader/index.ts';
@@ -84,7 +84,7 @@ async function gradeEach(
   const types = typeCheckBeside(session, exercises);
   const how = {
     seed: options.seed,
-    processor: exercises.length > 1 ? findOwnProcessor() : undefined,
+    processor: exercises.length > 1 ? getCurrentProcessor() : undefined,
   };
   for (const exercise of exercises) {
     const onEarly = (early: ResultRecord) => {

@@ -1,6 +1,6 @@
 import { storyId } from '../../cluster/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
-import { courseVersion, simulationParts } from '../../grader/index.ts';
+import { courseVersion, listSimulationParts } from '../../grader/index.ts';
 import { findWorkspace, hasPassed, openProgress, tryFindWorkspace } from '../../learner/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../find-exercise.ts';
@@ -27,7 +27,7 @@ export function chooseOwnParts(
   catalog: readonly Exercise[],
   { with: named, references, workspace }: OwnPartsOptions,
 ): OwnParts {
-  const parts = simulationParts(simulation.id);
+  const parts = listSimulationParts(simulation.id);
   const search = { from: process.cwd(), flag: workspace, courseVersion };
   if (references && named)
     throw new UsageError("You can't combine --references with --with.", 'Use one or the other.');

@@ -2,9 +2,9 @@ import { appendFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import {
   formatGithubSummary,
+  formatReport,
   type GradedExercise,
   type Reporter,
-  reportAs,
 } from '../../grader/index.ts';
 import { printData } from '../terminal.ts';
 
@@ -15,7 +15,7 @@ export async function printReport(
   workspace: string,
 ): Promise<void> {
   const { GITHUB_WORKSPACE, GITHUB_STEP_SUMMARY } = process.env;
-  printData(await reportAs(reporter, graded, folderWithin(GITHUB_WORKSPACE, workspace)));
+  printData(await formatReport(reporter, graded, folderWithin(GITHUB_WORKSPACE, workspace)));
   if (reporter === 'github' && GITHUB_STEP_SUMMARY)
     appendFileSync(GITHUB_STEP_SUMMARY, formatGithubSummary(graded));
 }

@@ -1,4 +1,4 @@
-import { PartMissing } from '../../grader/index.ts';
+import { MissingPartError } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import { pageStyle, printData, printPainted, printText, terminalFacts } from '../terminal.ts';
 import {
@@ -38,7 +38,7 @@ const withoutOwn = 'To run the simulation without your own files, add --referenc
 
 /** Says why a part cannot play: a mistake in the learner's file is no wrong usage. Throws UsageError, and what is something else. */
 export function tellMissingPart(error: unknown): void {
-  if (!(error instanceof PartMissing)) throw error;
-  if (!error.own) throw new UsageError(error.message, error.fix);
+  if (!(error instanceof MissingPartError)) throw error;
+  if (!error.isLearnerFile) throw new UsageError(error.message, error.fix);
   printText(`${error.message}\n${error.fix}\n${withoutOwn}\n`, process.stderr);
 }

@@ -1,9 +1,9 @@
 import { type Exercise, readCatalog } from '../../exercises/index.ts';
 import {
   courseRoot,
-  type Input,
-  type Moment,
   openSimulation,
+  type SimulationFrame,
+  type SimulationInput,
   type Simulator,
 } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
@@ -93,16 +93,16 @@ async function addMoments(
   if (isOver(played)) return;
   const before = played.at(-1)!.moment;
   if (choice !== null) requireChoice(before, choice, step);
-  const input: Input = choice === null ? { do: 'step' } : { do: 'choose', id: choice };
+  const input: SimulationInput = choice === null ? { do: 'step' } : { do: 'choose', id: choice };
   const did = before.choices.find(({ id }) => id === choice)?.label ?? null;
-  for (const moment of await simulator.give([input])) played.push({ step, did, moment });
+  for (const moment of await simulator.send([input])) played.push({ step, did, moment });
 }
 
 function isOver(played: readonly Played[]): boolean {
   return played.at(-1)!.moment.over !== null;
 }
 
-function requireChoice({ choices }: Moment, id: string, step: number): void {
+function requireChoice({ choices }: SimulationFrame, id: string, step: number): void {
   const choice = choices.find((each) => each.id === id);
   if (choice && choice.why === undefined) return;
   const possible = choices.filter(({ why }) => why === undefined).map((each) => each.id);

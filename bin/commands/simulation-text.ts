@@ -1,4 +1,4 @@
-import type { Moment } from '../../grader/index.ts';
+import type { SimulationFrame } from '../../grader/index.ts';
 import {
   type Line,
   line,
@@ -15,7 +15,7 @@ import { pictureLines } from '../pictures/picture-lines.ts';
 export interface Played {
   readonly step: number;
   readonly did: string | null;
-  readonly moment: Moment;
+  readonly moment: SimulationFrame;
 }
 
 /** What was played. */
@@ -89,7 +89,7 @@ function heading(step: number, did: string | null): string {
   return step === 0 ? 'At the start' : `Step ${step}`;
 }
 
-function ending({ over, choices }: Moment, width: number): Line[] {
+function ending({ over, choices }: SimulationFrame, width: number): Line[] {
   if (over !== null) return wrapLine(line(`Finished. ${over}`), width);
   const possible = choices.filter(({ why }) => why === undefined);
   if (possible.length === 0) return [line('No choices are available right now.')];

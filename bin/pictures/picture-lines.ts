@@ -1,8 +1,8 @@
-import type { Moment } from '../../grader/index.ts';
+import type { SimulationFrame } from '../../grader/index.ts';
 import type { Meaning } from '../../text/index.ts';
 import { type Line, span } from '../../text/index.ts';
 
-type Tone = Moment['picture'][number][number]['tone'];
+type Tone = SimulationFrame['picture'][number][number]['tone'];
 
 const meanings: Readonly<Record<Tone, Meaning | null>> = {
   plain: null,
@@ -15,7 +15,7 @@ const meanings: Readonly<Record<Tone, Meaning | null>> = {
 };
 
 /** The picture of a simulation's moment. */
-export function pictureLines({ picture }: Pick<Moment, 'picture'>): Line[] {
+export function pictureLines({ picture }: Pick<SimulationFrame, 'picture'>): Line[] {
   return picture.map((row) =>
     row.map(({ text, tone }) => (meanings[tone] ? span(text, meanings[tone]) : span(text))),
   );

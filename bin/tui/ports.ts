@@ -17,8 +17,8 @@ import type {
   Difference,
   Place as FilePlace,
   ResultRecord,
-  Input as SimulationInput,
-  Moment as SimulationMoment,
+  SimulationInput,
+  SimulationFrame as SimulationMoment,
   TestResult,
 } from '../../grader/index.ts';
 import type {

@@ -211,13 +211,15 @@ export async function viewWork(
     own: markTypedLines(linesOf(stub), code ?? []),
     comments: Object.fromEntries(comments.map(({ line, text }) => [line, text])),
     groups: record
-      ? getGroupRows({ ...part, record }).map(({ group, good, all, earned, worth }) => {
-          const given = cell.groups.find((each) => each.group === group);
-          const override = given
-            ? { points: scalePoints(given.points, cell.of), reason: given.reason, isFinal: false }
-            : null;
-          return { group, good, all, earned, worth, override };
-        })
+      ? getGroupRows({ ...part, record }).map(
+          ({ group, passedCount, testCount, earned, worth }) => {
+            const given = cell.groups.find((each) => each.group === group);
+            const override = given
+              ? { points: scalePoints(given.points, cell.of), reason: given.reason, isFinal: false }
+              : null;
+            return { group, good: passedCount, all: testCount, earned, worth, override };
+          },
+        )
       : [],
     failures: (record?.tests ?? []).filter(isFailure).map((test) => ({
       title: `${test.group}: ${test.name}`,

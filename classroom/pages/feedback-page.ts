@@ -71,8 +71,8 @@ function recordMarkup({ exercise }: FeedbackPart, record: ResultRecord): Markup 
     record.problem ? '' : describeSkippedTests(record.tests),
   ];
   const groups = getGroupRows({ exercise, record }).map(
-    ({ group, standing, good, all, earned, worth }) =>
-      markup`<tr><td class="text"><span class="${tones[standing]}">${reportWords.symbols[standing]}</span> ${group}</td><td class="number">${good} of ${all}</td><td class="number">${earned} of ${worth}</td></tr>`,
+    ({ group, state, passedCount, testCount, earned, worth }) =>
+      markup`<tr><td class="text"><span class="${tones[state]}">${reportWords.symbols[state]}</span> ${group}</td><td class="number">${passedCount} of ${testCount}</td><td class="number">${earned} of ${worth}</td></tr>`,
   );
   return markup`${record.problem && markup`<pre>${reportWords.problem(record.problem)}</pre>`}
 ${record.tests.length > 0 && markup`<div class="scroll"><table><thead><tr><th>Group</th><th class="number">Tests</th><th class="number">Points</th></tr></thead><tbody>${groups}</tbody></table></div>`}

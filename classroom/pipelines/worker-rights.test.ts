@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { builtFile } from '../../grader/bundle/built-file.ts';
-import { sandboxReport } from '../../grader/sandbox/strength.ts';
+import { getSandboxReport } from '../../grader/sandbox/strength.ts';
 
 /**
  * Starts a command as a container does: with a /proc of its own, as user 1000 without any capability, and without a way to new
@@ -26,7 +26,7 @@ function runAsInContainer(hides: boolean, command: readonly string[]) {
 
 const course = [process.execPath, builtFile('course.js')];
 const { status, stderr } = runAsInContainer(false, [...course, '--version']);
-const canTry = status === 0 && sandboxReport().strength === 'bubblewrap';
+const canTry = status === 0 && getSandboxReport().strength === 'bubblewrap';
 if (!canTry)
   console.error(
     `\n*** SKIPPED: the rights of a worker need root and bubblewrap here: ${stderr} ***\n`,

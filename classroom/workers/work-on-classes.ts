@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import type { Exercise } from '../../exercises/index.ts';
-import { sandboxReport } from '../../grader/hosting.ts';
+import { getSandboxReport } from '../../grader/hosting.ts';
 import type { SandboxPolicy } from '../../grader/index.ts';
 import { fetchTree } from '../grading/fetch-tree.ts';
 import { followProgress } from '../grading/follow-progress.ts';
@@ -115,7 +115,7 @@ class Worker {
     const demand = JSON.parse((await book.fact('demand')) ?? 'null') as ClassDemand | null;
     // It is being begun.
     if (!demand) return;
-    examineDemand(demand, sandboxReport().strength);
+    examineDemand(demand, getSandboxReport().strength);
     if (!this.#told.has(entry.id)) tell(`Grading "${entry.title}" (${entry.id}).`);
     this.#told.add(entry.id);
     const stop = followProgress(book, progress, 'worker');

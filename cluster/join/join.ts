@@ -1,6 +1,6 @@
 import { ApiError } from 'course/kit';
 import type { Exercise } from '../../exercises/index.ts';
-import { sandboxReport } from '../../grader/hosting.ts';
+import { getSandboxReport } from '../../grader/hosting.ts';
 import { component } from '../kubernetes/components/scheduler/component.ts';
 import { followParts } from '../supervisor/saves/follow-parts.ts';
 import { TakenFiles } from '../supervisor/taken-files.ts';
@@ -121,7 +121,7 @@ function openScheduler({ catalog, root, print, ...request }: JoinRequest, dispat
     print(problem ? says.notTaken(file, problem) : says.taken(file));
   const saves = root ? followParts({ exercises, root, files, core: scheduler, tell }) : undefined;
   print(says.parts(joinedParts, own));
-  if (root && sandboxReport().strength !== 'bubblewrap') print(says.weakBox);
+  if (root && getSandboxReport().strength !== 'bubblewrap') print(says.weakBox);
   print(says.waiting(schedulerName));
   return { scheduler, close: async () => saves?.stop() };
 }

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 // For a fresh build.
 import '../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { descendantsOf } from '../../grader/sandbox/process-tree.ts';
+import { listDescendants } from '../../grader/sandbox/process-tree.ts';
 import { inBothWorlds } from './testing/both-worlds.ts';
 
 /** In the course, which the program looks for, but not in its package, which another test may be listing. */
@@ -31,7 +31,7 @@ inBothWorlds((walls) => {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     const [folder] = await once(child.stdout, 'data');
-    const processes = descendantsOf(child.pid!);
+    const processes = listDescendants(child.pid!);
     expect(processes.length).toBeGreaterThan(3);
     child.kill('SIGKILL');
     const left = () => processes.filter((pid) => existsSync(`/proc/${pid}`));

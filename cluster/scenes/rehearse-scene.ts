@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Scene } from '#scene';
 import { readCatalog, secretFiles } from '../../exercises/index.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
-import { courseRoot, simulationParts } from '../../grader/index.ts';
+import { courseRoot, listSimulationParts } from '../../grader/index.ts';
 import { adminToken, beginDiagnosis } from '../diagnosis/begin-diagnosis.ts';
 import { storyId } from '../story/story-home.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
@@ -67,7 +67,7 @@ interface Wish {
 async function playInBoxes(scene: Scene, wish: Wish): Promise<SceneEvent[]> {
   const { root, own, standing, hasPassed, signal, onEvent } = wish;
   // The story has all parts. `partNames` would bring the cluster's code into the site's page.
-  const ids = [...simulationParts(storyId), ...own];
+  const ids = [...listSimulationParts(storyId), ...own];
   const mine = await castScene(root, ids, own, standing);
   const ends: (() => void)[] = [];
   const close = () => {

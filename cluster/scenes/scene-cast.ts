@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles, readCatalog } from '../../exercises/index.ts';
-import { referenceCode, transformLearnerFile } from '../../grader/hosting.ts';
+import { loadReferenceCode, transformLearnerFile } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { type CoreCast, castCore, stageFile } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
@@ -38,7 +38,7 @@ export async function castScene(
   const source = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
   const prompted = prompt({
     own: entry.code,
-    reference: await referenceCode(exercise),
+    reference: await loadReferenceCode(exercise),
     stub: (await transformLearnerFile(exercise.file, source)).code,
     source,
   });

@@ -4,7 +4,7 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { checkSimulationPlayback } from '../../grader/author/check-simulation.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { restyle, styles } from '../../grader/engine/testing/restyle.ts';
-import type { Moment } from '../../grader/simulation/moment.ts';
+import type { SimulationFrame } from '../../grader/simulation/moment.ts';
 import type { Simulator } from '../../grader/simulation/simulator.ts';
 import { exercise, Stage, sentencesOf, steps } from '../../grader/simulation/testing/stage.ts';
 import { nightly } from '../../test/support/nightly.ts';
@@ -14,14 +14,14 @@ const stage = new Stage();
 const story = storyOf(courseRoot);
 
 /** The story from its beginning to its end. */
-async function playWhole(played: Simulator, seed: number): Promise<Moment[]> {
+async function playWhole(played: Simulator, seed: number): Promise<SimulationFrame[]> {
   const moments = await played.begin(seed, steps(150));
-  while (moments.at(-1)!.over === null) moments.push(...(await played.give(steps(50))));
+  while (moments.at(-1)!.over === null) moments.push(...(await played.send(steps(50))));
   return moments;
 }
 
 /** Numbered sentences under the chapters. */
-function text(moments: readonly Moment[]): string {
+function text(moments: readonly SimulationFrame[]): string {
   let number = 0;
   return moments
     .flatMap(({ chapter, sentences }, index) => [

@@ -1,6 +1,6 @@
 import type { Exercise } from '../../exercises/index.ts';
 import type { EntryFile, ModuleResponse, Place, Submission } from '../../grader/hosting.ts';
-import { referenceCode } from '../../grader/hosting.ts';
+import { loadReferenceCode } from '../../grader/hosting.ts';
 import { readCoreCode } from './core-code.ts';
 import type { TakenFiles } from './taken-files.ts';
 
@@ -67,7 +67,7 @@ export async function castCore(
 }
 
 async function readReference(exercise: Exercise): Promise<EntryFile> {
-  return { file: `reference/${exercise.id}.js`, code: await referenceCode(exercise) };
+  return { file: `reference/${exercise.id}.js`, code: await loadReferenceCode(exercise) };
 }
 
 /** A stack can lead through the files of several parts. The first line counts. */

@@ -9,8 +9,8 @@ import {
   createSandboxEnv,
   createSandboxStdio,
   debugFd,
+  getSandboxReport,
   killGroup,
-  sandboxReport,
   Tag,
   tagged,
 } from '../../grader/hosting.ts';
@@ -238,7 +238,7 @@ function readReply(reply: Reply): unknown {
 
 function spawnCore(forDebuggers: boolean): ChildProcess {
   const file = builtFile(forDebuggers ? 'debug-box.cjs' : 'box.cjs');
-  const { strength } = sandboxReport();
+  const { strength } = getSandboxReport();
   const debuggers = forDebuggers ? 'welcome' : undefined;
   const [command, ...args] = buildSandboxCommand({
     strength,

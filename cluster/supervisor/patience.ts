@@ -21,7 +21,7 @@ export function loseInTime(
   const timer = setInterval(() => {
     // Most answers come before the first look.
     tree ??= pid === undefined ? undefined : new ProcessTree(pid);
-    const cpu = tree?.look()?.cpuMs ?? 0;
+    const cpu = tree?.sample()?.cpuMs ?? 0;
     if (isExcused()) return;
     used += cpu;
     waited += lookEveryMs;

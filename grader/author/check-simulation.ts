@@ -9,8 +9,8 @@ import {
 } from '../../exercises/index.ts';
 import { type Choice, type Frame, pictureSize } from '../../exercises/simulation/index.ts';
 import { type AnySimulation, loadSimulation, loadTrusted } from '../simulation/load-simulation.ts';
-import { referenceCode } from '../simulation/reference-code.ts';
-import { simulationCode } from '../simulation/simulation-code.ts';
+import { loadReferenceCode } from '../simulation/reference-code.ts';
+import { loadSimulationCode } from '../simulation/simulation-code.ts';
 
 const seeds = [1, 2, 3];
 const maxSteps = 200;
@@ -40,7 +40,7 @@ export async function checkSimulationPlayback(
   const path = join(home.dir, publicFiles.simulation);
   const createFinding = (problem: string, fix: string) => new AuthorError(path, '', problem, fix);
   try {
-    const { code, uses } = await simulationCode(home);
+    const { code, uses } = await loadSimulationCode(home);
     const ids = [...catalog.filter(({ id }) => id === home.id).map(({ id }) => id), ...uses];
     const references = await Promise.all(
       ids.map(async (id) => [id, await loadReference(id, catalog)] as const),
@@ -61,7 +61,7 @@ const maxLabelColumns = 33;
 async function loadReference(id: string, catalog: readonly Exercise[]): Promise<object> {
   const exercise = catalog.find((each) => each.id === id);
   if (!exercise) throw new Error(`it uses ${id}, which isn't an exercise`);
-  return loadTrusted(await referenceCode(exercise), `${id}.js`);
+  return loadTrusted(await loadReferenceCode(exercise), `${id}.js`);
 }
 
 type Run = ReturnType<AnySimulation['begin']>;
@@ -185,7 +185,7 @@ async function checkSharedSimulation(
       `names ${exercise.simulation}, which has no simulation`,
       'name an exercise that has one',
     );
-  const { uses } = await simulationCode(host);
+  const { uses } = await loadSimulationCode(host);
   return uses.includes(exercise.id)
     ? []
     : createFinding(

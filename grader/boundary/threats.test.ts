@@ -5,13 +5,13 @@ import { splitCases } from '../../test/support/nightly.ts';
 import { makeVisible } from '../../text/visible.ts';
 import { notebook, readReferenceSource } from '../engine/testing/exercises.ts';
 import { hiddenMarkers } from '../engine/testing/markers.ts';
-import { isRoot, onPath } from '../sandbox/host.ts';
+import { findOnPath, isRoot } from '../sandbox/host.ts';
 import { classView } from '../verdict/class-view.ts';
 import { type GradedThreat, type IsolationLevel, ShippedCourse } from './testing/shipped-course.ts';
 import { readThreats, type Threat } from './testing/threat.ts';
 
 const ordinaryUid = 1000;
-const hasBubblewrap = onPath('bwrap') !== null;
+const hasBubblewrap = findOnPath('bwrap') !== null;
 // Every available combination of user and isolation. Without a sandbox, only the verdict has to be
 // right.
 const allLevels: [string, IsolationLevel][] = [

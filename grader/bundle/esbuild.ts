@@ -2,7 +2,7 @@ import type * as Esbuild from 'esbuild';
 import { brokenInstallError } from '../broken-install.ts';
 import { MachineFault } from '../machine-fault.ts';
 import { requirePackage } from '../require-package.ts';
-import { findStartFault } from '../sandbox/start-fault.ts';
+import { findStartError } from '../sandbox/start-fault.ts';
 
 /**
  * Loads esbuild on first use. It uses `require`, because `import` would parse this CommonJS package
@@ -43,7 +43,7 @@ export function translateEsbuildError(error: unknown): unknown {
       'Move the course to another disk, or allow execution on this one:  sudo mount -o remount,exec <the disk>',
     );
   return (
-    findStartFault() ??
+    findStartError() ??
     brokenInstallError(
       `The course needs esbuild to compile TypeScript, but esbuild failed to run: ${line}`,
     )

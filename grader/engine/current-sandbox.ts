@@ -1,9 +1,9 @@
 import type { ChannelDescriptors } from '../boundary/frame.ts';
 import type { SandboxLoss } from '../boundary/loss-errors.ts';
-import { afterOwnTime } from '../sandbox/own-time.ts';
+import { setProcessTimeout } from '../sandbox/own-time.ts';
 import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { SandboxProcess } from '../sandbox/sandbox-process.ts';
-import { findStartFault } from '../sandbox/start-fault.ts';
+import { findStartError } from '../sandbox/start-fault.ts';
 import { lossOf } from './loss.ts';
 import type { Submission } from './submission/submission.ts';
 import type { SandboxRejection, ThreadRequest, ThreadResponses } from './thread/protocol.ts';
@@ -63,7 +63,7 @@ export class CurrentSandbox {
     this.close();
     if (this.tainted) return { refused: 'over', message: 'grading is restarting' };
     if (previousFailed && !this.mayRetry())
-      return createUnavailableRejection(findStartFault()?.message ?? startFailureMessage);
+      return createUnavailableRejection(findStartError()?.message ?? startFailureMessage);
     try {
       const sandbox = this.pool.take(this.owner);
       this.sandbox = sandbox;
@@ -119,7 +119,7 @@ export class CurrentSandbox {
     const { sandbox } = this;
     if (this.killReason) return this.killReason;
     if (!sandbox) return lossOf({ code: null, signal: null });
-    const cancelKill = afterOwnTime(sandbox.pid, lingerMs, () => sandbox.kill());
+    const cancelKill = setProcessTimeout(sandbox.pid, lingerMs, () => sandbox.kill());
     const exit = await sandbox.exited;
     cancelKill();
     return lossOf(exit);

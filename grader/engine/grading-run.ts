@@ -1,5 +1,5 @@
-import { descendantsOf } from '../sandbox/process-tree.ts';
-import { keepOnProcessor } from '../sandbox/processors.ts';
+import { listDescendants } from '../sandbox/process-tree.ts';
+import { pinToProcessor } from '../sandbox/processors.ts';
 import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
 import { CurrentSandbox } from './current-sandbox.ts';
 import type { Submission } from './submission/submission.ts';
@@ -122,9 +122,9 @@ export class GradingRun implements ThreadHost {
   private keepTogether(processor: number | undefined): void {
     const box = this.box.process;
     if (processor === undefined || box?.pid === undefined || this.supply.isReused(box)) return;
-    keepOnProcessor(this.thread.pulse.threadId, processor);
+    pinToProcessor(this.thread.pulse.threadId, processor);
     // The last process of a box is its program.
-    keepOnProcessor(descendantsOf(box.pid).at(-1) ?? box.pid, processor);
+    pinToProcessor(listDescendants(box.pid).at(-1) ?? box.pid, processor);
   }
 
   private nextBox(previousFailed: boolean): ThreadResponses['box'] {

@@ -15,8 +15,8 @@ const maxDetailedFailures = 5;
  */
 export function formatExerciseMarkdown({ exercise, record }: GradedExercise): string {
   const groups = getGroupRows({ exercise, record }).map(
-    ({ group, standing, good, all, earned, worth }) =>
-      `| ${wording.symbols[standing]} ${escapeMarkdown(group)} | ${good} of ${all} | ${earned} of ${worth} |`,
+    ({ group, state, passedCount, testCount, earned, worth }) =>
+      `| ${wording.symbols[state]} ${escapeMarkdown(group)} | ${passedCount} of ${testCount} | ${earned} of ${worth} |`,
   );
   return [
     `## ${escapeMarkdown(exercise.title)} (${escapeMarkdown(exercise.id)})`,

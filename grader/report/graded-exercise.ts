@@ -33,16 +33,16 @@ export function isInProgress({ status, tests }: ResultRecord): boolean {
 
 /** A test group's results and points. */
 export interface GroupRow extends GroupPoints {
-  readonly standing: TestsState;
-  readonly good: number;
-  readonly all: number;
+  readonly state: TestsState;
+  readonly passedCount: number;
+  readonly testCount: number;
 }
 
 /** Returns one row per group, in suite order. */
 export function getGroupRows({ exercise, record }: GradedExercise): GroupRow[] {
   return listGroupPoints(record, exercise.points).map((points) => {
     const tests = record.tests.filter(({ group }) => group === points.group);
-    const good = tests.filter(({ status }) => status === 'passed').length;
-    return { ...points, standing: judgeTests(tests), good, all: tests.length };
+    const passedCount = tests.filter(({ status }) => status === 'passed').length;
+    return { ...points, state: judgeTests(tests), passedCount, testCount: tests.length };
   });
 }

@@ -33,15 +33,12 @@ export function toGradescopeResults(graded: readonly GradedExercise[]): object {
 }
 
 function toTestCases({ exercise, record }: GradedExercise, prefixWithExercise: boolean): object[] {
-  return getGroupRows({ exercise, record }).map(({ group, standing, earned, worth }) => ({
+  return getGroupRows({ exercise, record }).map(({ group, state, earned, worth }) => ({
     name: prefixWithExercise ? `${exercise.id}: ${group}` : group,
     score: earned,
     max_score: worth,
-    status: standing === 'passed' ? 'passed' : 'failed',
-    output: makeVisible(
-      standing === 'passed' ? '' : formatGroupOutput(record, group),
-      maxOutputChars,
-    ),
+    status: state === 'passed' ? 'passed' : 'failed',
+    output: makeVisible(state === 'passed' ? '' : formatGroupOutput(record, group), maxOutputChars),
     tags: [exercise.id],
   }));
 }

@@ -65,14 +65,14 @@ function formatVerdict(record: ResultRecord, paint: Paint): string {
 function formatGroupTable(record: ResultRecord, exercise: ReportedExercise, paint: Paint): string {
   const width = Math.max(...Object.keys(exercise.points).map((group) => group.length));
   const rows = getGroupRows({ exercise, record }).map(
-    ({ group, standing, good, all, earned, worth }) => {
-      const symbol = wording.symbols[standing];
+    ({ group, state, passedCount, testCount, earned, worth }) => {
+      const symbol = wording.symbols[state];
       const painted = {
         passed: paint('good', symbol),
         waiting: symbol,
         wrong: paint('bad', symbol),
       };
-      return `  ${painted[standing]} ${group.padEnd(width)}  ${String(earned).padStart(3)} of ${String(worth).padStart(3)}  ${paint('quiet', `${good} of ${all} tests`)}`;
+      return `  ${painted[state]} ${group.padEnd(width)}  ${String(earned).padStart(3)} of ${String(worth).padStart(3)}  ${paint('quiet', `${passedCount} of ${testCount} tests`)}`;
     },
   );
   const notes = findBlockingTests(record.tests).slice(0, 1).map(wording.blockingTest);

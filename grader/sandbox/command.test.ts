@@ -4,11 +4,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { courseRoot } from '../course-root.ts';
 import { asOtherUser, buildBubblewrapCommand, buildLimitCommand } from './command.ts';
-import { isRoot, onPath } from './host.ts';
-import { refusalOf } from './start-fault.ts';
-import { sandboxReport } from './strength.ts';
+import { findOnPath, isRoot } from './host.ts';
+import { probeCommand } from './start-fault.ts';
+import { getSandboxReport } from './strength.ts';
 
-const hasBubblewrap = sandboxReport().strength === 'bubblewrap';
+const hasBubblewrap = getSandboxReport().strength === 'bubblewrap';
 if (!hasBubblewrap) console.warn('no bubblewrap here: sandbox isolation is not tested');
 
 /**
@@ -29,8 +29,8 @@ function runInBubblewrap(script: string): unknown {
 
 // Probe bubblewrap directly, because a wrong report would skip all the tests below.
 const noopCommand = buildBubblewrapCommand([process.execPath, '-e', '0']);
-it.runIf(refusalOf(asOtherUser(noopCommand)) === null)('uses bubblewrap if it works', () =>
-  expect(sandboxReport()).toMatchObject({ strength: 'bubblewrap', advice: null }),
+it.runIf(probeCommand(asOtherUser(noopCommand)) === null)('uses bubblewrap if it works', () =>
+  expect(getSandboxReport()).toMatchObject({ strength: 'bubblewrap', advice: null }),
 );
 
 describe.runIf(hasBubblewrap)('a process inside bubblewrap', () => {
@@ -96,7 +96,7 @@ describe.runIf(hasBubblewrap)('a process inside bubblewrap', () => {
   });
 });
 
-describe.runIf(process.platform === 'linux' && onPath('setpriv'))('asOtherUser', () => {
+describe.runIf(process.platform === 'linux' && findOnPath('setpriv'))('asOtherUser', () => {
   it.runIf(isRoot())('picks a different user for each sandbox', () => {
     const users = [1, 2, 3].map(() => asOtherUser(['id'])[1]);
     expect(new Set(users).size).toBe(3);

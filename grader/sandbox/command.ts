@@ -1,8 +1,8 @@
 import type { StdioOptions } from 'node:child_process';
 import { realpathSync } from 'node:fs';
-import { boxUser, hasSetpriv, isRoot, mostThreads, onPath } from './host.ts';
-import { systemLibraryFolders } from './libraries.ts';
-import { codeRangeMb, nodeFlags, permissionFlags } from './node-flags.ts';
+import { findOnPath, getThreadLimit, hasSetpriv, isRoot, nextSandboxUid } from './host.ts';
+import { getLibraryMounts } from './libraries.ts';
+import { getCodeRangeMb, getNodeFlags, getPermissionFlags } from './node-flags.ts';
 
 /** How well the learner's code is isolated, strongest first. */
 export type SandboxStrength = 'bubblewrap' | 'user' | 'process';
@@ -90,8 +90,8 @@ export function buildSandboxCommand({
   // A second thread serves the debuggers.
   const limited = buildLimitCommand(cpuSeconds, debuggers ? 2 : 1);
   const flags = (file: string) => [
-    ...(debuggers ? [] : permissionFlags(file, process.versions.node)),
-    ...nodeFlags(heapMb),
+    ...(debuggers ? [] : getPermissionFlags(file, process.versions.node)),
+    ...getNodeFlags(heapMb),
   ];
   const programArgs = debuggers ? [debuggers] : [];
   if (strength === 'bubblewrap') {
@@ -119,12 +119,12 @@ export function buildLimitCommand(
   cpuSeconds: SandboxCommandOptions['cpuSeconds'],
   isolates = 1,
 ): string[] {
-  if (!onPath('prlimit')) return [];
-  const data = (dataMb + isolates * codeRangeMb()) * 2 ** 20;
+  if (!findOnPath('prlimit')) return [];
+  const data = (dataMb + isolates * getCodeRangeMb()) * 2 ** 20;
   // Shared hosts have a lower hard limit, which only root can raise.
   const nproc = Math.min(
     isRoot() ? maxThreads.dedicatedUser : maxThreads.sharedUser,
-    mostThreads(),
+    getThreadLimit(),
   );
   return ['prlimit', `--data=${data}`, ...otherLimits, `--nproc=${nproc}`, `--cpu=${cpuSeconds}`];
 }
@@ -158,7 +158,7 @@ export function buildBubblewrapCommand(
     '--clearenv',
     '--hostname',
     'box',
-    ...systemLibraryFolders().flatMap(toMountArgs),
+    ...getLibraryMounts().flatMap(toMountArgs),
     '--ro-bind',
     node,
     node,
@@ -180,7 +180,7 @@ export function buildBubblewrapCommand(
   ];
 }
 
-function toMountArgs(folder: ReturnType<typeof systemLibraryFolders>[number]): string[] {
+function toMountArgs(folder: ReturnType<typeof getLibraryMounts>[number]): string[] {
   if ('bind' in folder) return ['--ro-bind', folder.bind, folder.bind];
   if ('link' in folder) return ['--symlink', folder.to, folder.link];
   return ['--tmpfs', folder.empty, '--remount-ro', folder.empty];
@@ -191,7 +191,7 @@ function toMountArgs(folder: ReturnType<typeof systemLibraryFolders>[number]): s
  * root, can't gain privileges, and is killed by the kernel when we exit, even if we are killed
  * ourselves.
  */
-export function asOtherUser(command: readonly string[], user = boxUser()): string[] {
+export function asOtherUser(command: readonly string[], user = nextSandboxUid()): string[] {
   if (!hasSetpriv()) return [...command];
   const switchUser = user === null ? [] : [`--reuid=${user}`, `--regid=${user}`, '--clear-groups'];
   return ['setpriv', ...switchUser, '--no-new-privs', '--pdeathsig', 'KILL', ...command];

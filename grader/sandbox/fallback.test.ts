@@ -4,15 +4,15 @@ import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { notebook, readReferenceSource } from '../engine/testing/exercises.ts';
 import { Workspace } from '../engine/testing/workspace.ts';
-import { isRoot, onPath } from './host.ts';
+import { findOnPath, isRoot } from './host.ts';
 
-// What this machine can do is found out once in a process, so each case looks at it afresh.
+// The sandbox probe is cached per process, so each test resets the modules.
 
 const folder = mkdtempSync(join(tmpdir(), 'course-path-'));
 const workspace = new Workspace();
 const path = process.env.PATH;
-const programs = Object.fromEntries(['setpriv', 'prlimit'].map((name) => [name, onPath(name)]));
-const withoutBox = isRoot() ? 'user' : 'process';
+const programs = Object.fromEntries(['setpriv', 'prlimit'].map((name) => [name, findOnPath(name)]));
+const fallbackStrength = isRoot() ? 'user' : 'process';
 
 beforeEach(() => {
   vi.resetModules();
@@ -24,22 +24,25 @@ afterAll(() => {
   workspace.remove();
 });
 
-/** Lets only these programs be found; `bwrap` is a script with the given text, or missing. */
-function machineWith(names: string[], bwrap?: string): void {
+/**
+ * Replaces PATH with a directory that has only these programs. If `bwrap` is set, it is the body of
+ * a fake bwrap script.
+ */
+function fakeMachineWith(names: string[], bwrap?: string): void {
   const bin = mkdtempSync(join(folder, 'bin-'));
   for (const name of names) if (programs[name]) symlinkSync(programs[name], join(bin, name));
   if (bwrap !== undefined) {
     writeFileSync(join(bin, 'bwrap'), `#!/bin/sh\n${bwrap}\n`);
     chmodSync(join(bin, 'bwrap'), 0o755);
   }
-  // The box's user has to find them.
-  for (const each of [folder, bin]) chmodSync(each, 0o755);
+  // The sandbox's user needs access to them.
+  for (const directory of [folder, bin]) chmodSync(directory, 0o755);
   process.env.PATH = bin;
 }
 
-async function gradeReference(demand: 'auto' | 'required' | 'none') {
+async function gradeReference(policy: 'auto' | 'required' | 'none') {
   const { Grader } = await import('../engine/grader.ts');
-  const grader = Grader.open(demand);
+  const grader = Grader.open(policy);
   try {
     return await workspace.grade(grader, readReferenceSource(notebook));
   } finally {
@@ -47,26 +50,26 @@ async function gradeReference(demand: 'auto' | 'required' | 'none') {
   }
 }
 
-const report = async () => (await import('./strength.ts')).sandboxReport();
+const getReport = async () => (await import('./strength.ts')).getSandboxReport();
 const forbidden = 'echo "bwrap: setting up uid map: Permission denied" >&2; exit 1';
-const standard = ['setpriv', 'prlimit'];
+const standardTools = ['setpriv', 'prlimit'];
 
-describe.runIf(process.platform === 'linux')('where bubblewrap is missing', () => {
-  it('grading at home goes on with what there is, and says so', async () => {
-    machineWith(standard);
+describe.runIf(process.platform === 'linux')('when bubblewrap is missing', () => {
+  it('auto falls back to a weaker sandbox and reports it', async () => {
+    fakeMachineWith(standardTools);
     expect(await gradeReference('auto')).toMatchObject({
       problem: null,
       status: 'passed',
-      sandbox: withoutBox,
+      sandbox: fallbackStrength,
     });
-    expect(await report()).toMatchObject({
-      strength: withoutBox,
+    expect(await getReport()).toMatchObject({
+      strength: fallbackStrength,
       advice: expect.stringContaining('install bubblewrap'),
     });
   });
 
-  it('grading that demands it is refused: nobody’s zero', async () => {
-    machineWith(standard);
+  it('required marks the file as not gradable instead of failing it', async () => {
+    fakeMachineWith(standardTools);
     const record = await gradeReference('required');
     expect(record).toMatchObject({
       status: 'not-gradable',
@@ -78,43 +81,43 @@ describe.runIf(process.platform === 'linux')('where bubblewrap is missing', () =
   });
 });
 
-describe.runIf(process.platform === 'linux')('where bubblewrap is there but cannot start', () => {
+describe.runIf(process.platform === 'linux')("when bubblewrap is installed but can't start", () => {
   it.each([
     ['fails', 'exit 1', 'it exited with 1'],
     ['dies', 'kill -9 $$', 'it exited with SIGKILL'],
     ['is forbidden', forbidden, "isn't allowed to create namespaces"],
-  ])('because it %s, grading at home falls back', async (_, script, why) => {
-    machineWith(standard, script);
+  ])('auto falls back if bwrap %s', async (_, script, reason) => {
+    fakeMachineWith(standardTools, script);
     expect(await gradeReference('auto')).toMatchObject({
       problem: null,
       status: 'passed',
-      sandbox: withoutBox,
+      sandbox: fallbackStrength,
     });
-    expect((await report()).meaning).toContain(why);
+    expect((await getReport()).meaning).toContain(reason);
   });
 
-  it('the advice for Ubuntu is the command that allows it', async () => {
-    const { adviseOnNamespaces } = await import('./strength.ts');
+  it('suggests the AppArmor profile on Ubuntu', async () => {
+    const { getNamespaceAdvice } = await import('./strength.ts');
     const path = join(folder, 'apparmor');
     writeFileSync(path, '1\n');
-    expect(adviseOnNamespaces(path)).toContain('flags=(unconfined) { userns, }');
+    expect(getNamespaceAdvice(path)).toContain('flags=(unconfined) { userns, }');
     writeFileSync(path, '0\n');
-    expect(adviseOnNamespaces(path)).toContain('seccomp');
+    expect(getNamespaceAdvice(path)).toContain('seccomp');
   });
 
-  it('grading that demands it is refused', async () => {
-    machineWith(standard, 'exit 1');
+  it('required marks the file as not gradable', async () => {
+    fakeMachineWith(standardTools, 'exit 1');
     expect(await gradeReference('required')).toMatchObject({ status: 'not-gradable', points: 0 });
   });
 });
 
-const bwrap = onPath('bwrap');
-it.runIf((await report()).strength === 'bubblewrap')(
-  'an older bubblewrap, which does not know all options, still makes the box',
+const bwrap = findOnPath('bwrap');
+it.runIf((await getReport()).strength === 'bubblewrap')(
+  'works with an older bubblewrap that lacks --disable-userns',
   async () => {
-    const refuse =
+    const rejectFlag =
       'case "$*" in *--disable-userns*) echo "bwrap: Unknown option" >&2; exit 1;; esac';
-    machineWith(standard, `${refuse}\nexec ${bwrap} "$@"`);
+    fakeMachineWith(standardTools, `${rejectFlag}\nexec ${bwrap} "$@"`);
     expect(await gradeReference('required')).toMatchObject({
       status: 'passed',
       sandbox: 'bubblewrap',
@@ -123,14 +126,14 @@ it.runIf((await report()).strength === 'bubblewrap')(
 );
 
 describe('without a sandbox', () => {
-  it('a plain child grades when it is asked for', async () => {
+  it('grades in a plain child process on request', async () => {
     expect(await gradeReference('none')).toMatchObject({ status: 'passed', sandbox: 'process' });
   });
 
   it.runIf(process.platform === 'linux')(
-    'a plain child grades where setpriv is that of busybox, which knows half of the options',
+    "falls back to a plain child process if setpriv is BusyBox's limited version",
     async () => {
-      machineWith(['prlimit']);
+      fakeMachineWith(['prlimit']);
       const [busybox, link] = ['busybox', 'setpriv'].map((name) => join(process.env.PATH!, name));
       writeFileSync(busybox!, '#!/bin/sh\necho "unrecognized option: pdeathsig" >&2; exit 1\n');
       chmodSync(busybox!, 0o755);
@@ -140,10 +143,10 @@ describe('without a sandbox', () => {
   );
 
   it.runIf(isRoot() && process.platform === 'linux')(
-    'root says why it cannot become another user',
+    "explains why root can't switch users",
     async () => {
-      machineWith([]);
-      expect(await report()).toMatchObject({
+      fakeMachineWith([]);
+      expect(await getReport()).toMatchObject({
         strength: 'process',
         meaning: expect.stringContaining('setpriv, which is needed to switch users, is missing'),
       });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mostThreads } from './host.ts';
+import { getThreadLimit } from './host.ts';
 
 const limits = (
   processes: string,
@@ -12,10 +12,10 @@ Max open files            1024                 524288               files
 it.each([
   ['1024                 2048    ', 2048],
   ['1024                 unlimited', Number.POSITIVE_INFINITY],
-])('of the limits of a shared host, the hard one counts: %s', (processes, most) => {
-  expect(mostThreads(limits(processes))).toBe(most);
+])('uses the hard limit, not the soft one: %s', (processes, expected) => {
+  expect(getThreadLimit(limits(processes))).toBe(expected);
 });
 
-it('where the kernel tells no limits, there is none', () => {
-  expect(mostThreads('')).toBe(Number.POSITIVE_INFINITY);
+it('returns Infinity if the kernel reports no limits', () => {
+  expect(getThreadLimit('')).toBe(Number.POSITIVE_INFINITY);
 });

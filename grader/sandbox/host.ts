@@ -1,28 +1,36 @@
 import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, dirname } from 'node:path';
 
-/** Users that no system gives to anybody; each box of a process gets its own, so that boxes cannot reach each other. */
-const firstUser = 60600;
-const users = 500;
-let nextUser = process.pid;
+/**
+ * A range of uids that no system assigns. Each of a process's sandboxes gets its own, so they can't
+ * reach each other.
+ */
+const firstUid = 60600;
+const uidCount = 500;
+let uidCounter = process.pid;
 
-/** The user and group that the next box runs as: an unprivileged one when we are root and it can start node, else our own (null). */
-export function boxUser(): number | null {
-  return isRoot() && isNodeOpenToAll() ? firstUser + (nextUser++ % users) : null;
+/**
+ * Returns the uid and gid for the next sandbox: an unprivileged one if we are root and it can run
+ * Node, or null to keep ours.
+ */
+export function nextSandboxUid(): number | null {
+  return isRoot() && isNodeWorldExecutable() ? firstUid + (uidCounter++ % uidCount) : null;
 }
 
-/** The same, for what writes files that have to last: always the same one. */
-export function lastingUser(): number | null {
-  return isRoot() && isNodeOpenToAll() ? firstUser - 1 : null;
+/**
+ * Like `nextSandboxUid`, but always returns the same uid, for processes that write persistent
+ * files.
+ */
+export function getPersistentUid(): number | null {
+  return isRoot() && isNodeWorldExecutable() ? firstUid - 1 : null;
 }
 
-/** True when this process may become any user. */
 export function isRoot(): boolean {
   return process.getuid?.() === 0;
 }
 
-/** How many threads the kernel lets our user have at most. */
-export function mostThreads(limits = readLimits()): number {
+/** Returns the hard limit on our user's threads, or Infinity if there is none. */
+export function getThreadLimit(limits = readLimits()): number {
   const [, hard = ''] = /^Max processes +\S+ +(\S+)/m.exec(limits) ?? [];
   return /^\d+$/.test(hard) ? Number(hard) : Number.POSITIVE_INFINITY;
 }
@@ -32,8 +40,8 @@ function readLimits(): string {
   return existsSync(path) ? readFileSync(path, 'utf8') : '';
 }
 
-/** Where a program lies on the PATH, or null. */
-export function onPath(program: string): string | null {
+/** Returns the path of a program on the PATH, or null. */
+export function findOnPath(program: string): string | null {
   for (const folder of (process.env.PATH ?? '').split(delimiter)) {
     const path = `${folder}/${program}`;
     if (folder && isExecutable(path)) return path;
@@ -41,14 +49,19 @@ export function onPath(program: string): string | null {
   return null;
 }
 
-/** Whether there is the `setpriv` of util-linux. That of busybox knows half of its options. */
+/**
+ * Returns whether util-linux's `setpriv` is installed. BusyBox's version lacks half of the options.
+ */
 export function hasSetpriv(): boolean {
-  const path = onPath('setpriv');
+  const path = findOnPath('setpriv');
   return path !== null && basename(realpathSync(path)) !== 'busybox';
 }
 
-/** True if an unprivileged user can start our node: every folder above it is open to all. Under root's home it is not. */
-export function isNodeOpenToAll(): boolean {
+/**
+ * Returns whether an unprivileged user can run our Node binary, which needs every parent directory
+ * to be world-accessible. Root's home isn't.
+ */
+export function isNodeWorldExecutable(): boolean {
   for (let path = realpathSync(process.execPath); ; path = dirname(path)) {
     if ((statSync(path).mode & 0o005) !== 0o005) return false;
     if (path === dirname(path)) return true;

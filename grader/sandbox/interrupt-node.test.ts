@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { interruptNode } from './interrupt-node.ts';
 
 it.runIf(process.platform === 'linux')(
-  'a program says where it loops, also when it gets no processor for a while',
+  'returns the stack of a looping process, even if it gets no CPU for a while',
   async () => {
     const program = "console.log('up'); for (;;);";
     const child = spawn(process.execPath, ['--trace-sigint', '-e', program]);

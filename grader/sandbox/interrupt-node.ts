@@ -1,40 +1,40 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
-import { afterOwnTime } from './own-time.ts';
-import { descendantsOf } from './process-tree.ts';
+import { setProcessTimeout } from './own-time.ts';
+import { listDescendants } from './process-tree.ts';
 
-/** A program that waits in the kernel does not hear of an interrupt. */
-const patienceMs = 1000;
-/** A stack is shorter. More is not read, whoever writes it. */
-const mostCharacters = 16_384;
+/** A process that is blocked in the kernel doesn't react to the interrupt. */
+const timeoutMs = 1000;
+/** More than any stack trace needs. The rest of the output is ignored, whoever writes it. */
+const maxOutputChars = 16_384;
 
 /**
- * Interrupts a child that is node, or whose last descendant is. With `--trace-sigint` node then writes where its code is, and ends.
- * Gives what it wrote.
+ * Sends SIGINT to a Node child, or to its last descendant if it is a wrapper. With
+ * `--trace-sigint`, Node prints its current stack and exits. Returns that output.
  */
 export async function interruptNode({ pid, stderr }: ChildProcess): Promise<string> {
   if (pid === undefined || !stderr) return '';
-  const written = readBeginning(stderr);
+  const output = readHead(stderr);
   try {
-    process.kill(descendantsOf(pid).at(-1) ?? pid, 'SIGINT');
+    process.kill(listDescendants(pid).at(-1) ?? pid, 'SIGINT');
   } catch {
-    // Already gone.
+    // Already exited.
   }
   return new Promise((resolve) => {
-    const cancel = afterOwnTime(pid, patienceMs, () => resolve(''));
-    void written.then(resolve).finally(cancel);
+    const cancel = setProcessTimeout(pid, timeoutMs, () => resolve(''));
+    void output.then(resolve).finally(cancel);
   });
 }
 
-async function readBeginning(stream: Readable): Promise<string> {
+async function readHead(stream: Readable): Promise<string> {
   let text = '';
   try {
-    for await (const part of stream.setEncoding('utf8')) {
-      text += part;
-      if (text.length >= mostCharacters) break;
+    for await (const chunk of stream.setEncoding('utf8')) {
+      text += chunk;
+      if (text.length >= maxOutputChars) break;
     }
   } catch {
-    // What came before it broke is enough.
+    // Whatever we read before the error is enough.
   }
   return text;
 }

@@ -1,17 +1,18 @@
 import type { ChildProcess } from 'node:child_process';
-import { descendantsOf } from './process-tree.ts';
+import { listDescendants } from './process-tree.ts';
 
 /**
- * Kills a child that leads its own process group, and all that it has started. While bubblewrap starts, its inner process has left
- * the group and does not yet die with its parent, so the descendants are killed one by one.
+ * Kills a child that leads its own process group, along with its descendants. Those are killed
+ * individually, because during bubblewrap's startup its inner process has already left the group
+ * but doesn't die with its parent yet.
  */
 export function killGroup({ pid, exitCode, signalCode }: ChildProcess): void {
   if (pid === undefined) return;
-  // The number of a child that has ended can be another process's.
+  // If the child has exited, its pid may have been reused.
   if (exitCode === null && signalCode === null) {
-    // A process that is stopped starts no other one after the search.
+    // Stop the group first, so it can't spawn anything after we list the descendants.
     sendSignal(-pid, 'SIGSTOP');
-    for (const descendant of descendantsOf(pid)) sendSignal(descendant, 'SIGKILL');
+    for (const descendant of listDescendants(pid)) sendSignal(descendant, 'SIGKILL');
   }
   sendSignal(-pid, 'SIGKILL');
 }
@@ -20,6 +21,6 @@ function sendSignal(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {
-    // Already gone.
+    // Already exited.
   }
 }

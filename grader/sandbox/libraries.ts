@@ -1,70 +1,84 @@
 import { existsSync, lstatSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { courseRoot } from '../course-root.ts';
-import { loaderOf } from './loader.ts';
-import { linksOnTheWay } from './path-links.ts';
+import { readLoaderPath } from './loader.ts';
+import { listPathLinks } from './path-links.ts';
 
-/** How a folder gets into the box: bound from outside, as the symbolic link that it is here, or as an empty one. */
-export type LibraryFolder =
+/**
+ * How a directory appears in the sandbox: bind-mounted, recreated as a symlink, or masked by an
+ * empty directory.
+ */
+export type LibraryMount =
   | { readonly bind: string }
   | { readonly link: string; readonly to: string }
   | { readonly empty: string };
 
-/** Where the loader of every Linux looks; small ones, or links. */
+/** Paths that the dynamic loader uses on every Linux. They are small, or symlinks. */
 const loaderFolders = ['/lib64', '/usr/lib64', '/etc/ld.so.cache'];
-/** Debian's own node reads parts of itself from there at each start. */
-const debianParts = '/usr/share/nodejs';
-let found: LibraryFolder[] | undefined;
+/** Debian's Node build loads some of its built-in modules from here at startup. */
+const debianNodeModules = '/usr/share/nodejs';
+let cachedMounts: LibraryMount[] | undefined;
 
 /**
- * The folders of the shared libraries that our own node runs on, and no others:
- * all of /usr/lib would hold globally installed packages, perhaps this course with its answers.
+ * Returns the mounts for the shared libraries that our Node binary uses, and nothing else. Mounting
+ * all of /usr/lib would expose globally installed packages, possibly including this course and its
+ * answer keys.
  */
-export function systemLibraryFolders(): LibraryFolder[] {
-  found ??= findFolders();
-  return found;
+export function getLibraryMounts(): LibraryMount[] {
+  cachedMounts ??= findMounts();
+  return cachedMounts;
 }
 
-function findFolders(): LibraryFolder[] {
-  const libraries = loadedLibraries();
+function findMounts(): LibraryMount[] {
+  const libraries = listLoadedLibraries();
   const node = realpathSync(process.execPath);
-  const isDebians = libraries.some((path) => /\/libnode\.so/.test(path));
-  const small = [...loaderFolders, ...(isDebians ? [debianParts] : [])];
+  const isDebianNode = libraries.some((path) => /\/libnode\.so/.test(path));
+  const extraPaths = [...loaderFolders, ...(isDebianNode ? [debianNodeModules] : [])];
   const bound = new Set([
     ...libraries.map(dirname),
-    ...small.filter((path) => existsSync(path) && !isLink(path)),
+    ...extraPaths.filter((path) => existsSync(path) && !isLink(path)),
   ]);
-  const ways = ['/lib', ...loaderFolders, loaderOf(node) ?? [], ...namesOf(libraries)].flat();
-  const links = new Map(ways.flatMap(linksOnTheWay).map((each) => [each.link, each]));
+  const lookupPaths = [
+    '/lib',
+    ...loaderFolders,
+    readLoaderPath(node) ?? [],
+    ...listLoaderPaths(libraries),
+  ].flat();
+  const links = new Map(lookupPaths.flatMap(listPathLinks).map((each) => [each.link, each]));
   const isBound = (path: string) => Array.from(bound).some((folder) => isInside(path, folder));
   return [
     ...Array.from(bound, (bind) => ({ bind })),
-    // What lies in a bound folder is there already.
+    // Links inside a bind-mounted directory are already visible.
     ...Array.from(links.values()).filter(({ link }) => !isBound(link)),
-    ...secrets([...bound]).map((empty) => ({ empty })),
+    ...listMaskedFolders([...bound]).map((empty) => ({ empty })),
   ];
 }
 
-/** Shared libraries mapped into this process; those of packages are not node's own. */
-function loadedLibraries(): string[] {
+/** Lists the shared libraries mapped into this process, except those from npm packages. */
+function listLoadedLibraries(): string[] {
   const maps = readFileSync('/proc/self/maps', 'utf8');
   const paths = Array.from(maps.matchAll(/\s(\/\S+\.so[.\d]*)$/gm), ([, path]) => path!);
   return [...new Set(paths)].filter((path) => !path.includes('/node_modules/'));
 }
 
 /**
- * The paths by which the loader found the libraries, where links may lead to them, as Homebrew's do.
- * Node takes 40 ms to tell them, so it is not asked where all lie in the system's own folders.
+ * Returns the paths under which the loader found the libraries, which may go through symlinks, as
+ * with Homebrew. Node takes 40 ms to report them, so this is skipped if they are all in system
+ * directories.
  */
-function namesOf(libraries: readonly string[]): string[] {
+function listLoaderPaths(libraries: readonly string[]): string[] {
   if (libraries.every((path) => /^(?:\/usr)?\/lib/.test(path))) return [];
   const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
   return sharedObjects.filter((path) => path.startsWith('/') && !path.includes('/node_modules/'));
 }
 
-/** Folders below the bound ones that may hold packages, this course among them. */
-function secrets(bound: readonly string[]): string[] {
-  // Debian has a link there; it leads to what is bound, or nowhere in the box.
+/**
+ * Returns the directories to mask below the bound ones, because they may contain packages,
+ * including this course.
+ */
+function listMaskedFolders(bound: readonly string[]): string[] {
+  // On Debian this is a symlink, which points either into a bound directory or nowhere inside the
+  // sandbox.
   const packages = bound
     .map((folder) => join(folder, 'node_modules'))
     .filter((path) => existsSync(path) && !isLink(path));

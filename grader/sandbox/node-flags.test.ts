@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { nodeFlags, permissionFlags } from './node-flags.ts';
+import { getNodeFlags, getPermissionFlags } from './node-flags.ts';
 
-describe('the flags of the box’s node', () => {
-  it('start the node that we run on', () => {
+describe("the sandbox's Node flags", () => {
+  it('are accepted by the current Node version', () => {
     const run = () =>
       execFileSync(
         process.execPath,
-        [...permissionFlags('/nowhere'), ...nodeFlags(), '-e', 'console.log(1)'],
+        [...getPermissionFlags('/nowhere'), ...getNodeFlags(), '-e', 'console.log(1)'],
         {
           encoding: 'utf8',
         },
@@ -21,7 +21,7 @@ describe('the flags of the box’s node', () => {
     ['22.13.0', '--permission'],
     ['23.4.0', '--experimental-permission'],
     ['24.0.0', '--permission'],
-  ])('name the permission model as node %s does', (version, flag) => {
-    expect(permissionFlags('/p', version)[0]).toBe(flag);
+  ])('use the right permission flag for Node %s', (version, flag) => {
+    expect(getPermissionFlags('/p', version)[0]).toBe(flag);
   });
 });

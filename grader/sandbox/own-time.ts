@@ -1,23 +1,28 @@
 import { ProcessTree } from './process-tree.ts';
 
-const lookMs = 100;
-/** So long a process is waited for that gets no processor, or is stopped. */
-const mostMs = 10_000;
+const pollIntervalMs = 100;
+/** The wall-clock limit for a process that gets no CPU or is stopped. */
+const maxWaitMs = 10_000;
 
 /**
- * Calls `act` when a process and its descendants have worked or slept for `ms`. What a busy machine withholds from them, or from
- * this process, does not count. Gives a function that cancels it.
+ * Calls `callback` once a process and its descendants have computed or slept for `ms`. Time that
+ * they, or this process, spend waiting for a busy CPU doesn't count. Returns a function that
+ * cancels the timer.
  */
-export function afterOwnTime(pid: number | undefined, ms: number, act: () => void): () => void {
+export function setProcessTimeout(
+  pid: number | undefined,
+  ms: number,
+  callback: () => void,
+): () => void {
   const tree = pid === undefined ? null : new ProcessTree(pid);
-  let [ownMs, passedMs] = [0, 0];
+  let [processMs, elapsedMs] = [0, 0];
   const timer = setInterval(() => {
-    const times = tree?.look();
-    ownMs += times && !times.asleep ? times.cpuMs : lookMs;
-    passedMs += lookMs;
-    if (ownMs < ms && passedMs < mostMs) return;
+    const times = tree?.sample();
+    processMs += times && !times.asleep ? times.cpuMs : pollIntervalMs;
+    elapsedMs += pollIntervalMs;
+    if (processMs < ms && elapsedMs < maxWaitMs) return;
     clearInterval(timer);
-    act();
-  }, lookMs);
+    callback();
+  }, pollIntervalMs);
   return () => clearInterval(timer);
 }

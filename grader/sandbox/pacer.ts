@@ -1,33 +1,34 @@
 /**
- * Estimates the CPU time of another process where the kernel does not tell it, as on macOS. While that process is presumed to
- * compute, this one computes, too: a busy computer gives both about the same share, and each process knows its own time.
+ * Estimates another process's CPU time where the kernel doesn't report it, as on macOS. While that
+ * process is presumed to be computing, this one spins too. A busy machine gives both about the same
+ * share, and we can measure our own.
  */
-export class Pacer {
-  private used = readOwnMs();
-  private turn: NodeJS.Immediate | undefined;
+export class CpuEstimator {
+  private usedMs = readOwnCpuMs();
+  private immediate: NodeJS.Immediate | undefined;
 
-  /** Milliseconds of CPU that this process has used since the look before. */
-  look(): number {
-    const before = this.used;
-    this.used = readOwnMs();
-    return this.used - before;
+  /** Returns the CPU milliseconds that this process has used since the previous sample. */
+  sample(): number {
+    const before = this.usedMs;
+    this.usedMs = readOwnCpuMs();
+    return this.usedMs - before;
   }
 
-  /** Keeps the event loop turning, so that all else is still served. */
-  run(): void {
-    this.turn ??= setImmediate(() => {
-      this.turn = undefined;
-      this.run();
+  /** Spins via the event loop, so other callbacks still run. */
+  spin(): void {
+    this.immediate ??= setImmediate(() => {
+      this.immediate = undefined;
+      this.spin();
     });
   }
 
-  rest(): void {
-    clearImmediate(this.turn);
-    this.turn = undefined;
+  stop(): void {
+    clearImmediate(this.immediate);
+    this.immediate = undefined;
   }
 }
 
-function readOwnMs(): number {
+function readOwnCpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
 }

@@ -1,33 +1,36 @@
 import { lstatSync, readlinkSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
-/** A symbolic link that leads to a file, as it is written. */
+/** A symlink and its unresolved target. */
 export interface PathLink {
   readonly link: string;
   readonly to: string;
 }
 
-/** The links that are met on the way to a file, first those of its folders. None where there is no such file. */
-export function linksOnTheWay(path: string): PathLink[] {
+/**
+ * Returns the symlinks that are followed while resolving a path, starting with those of its parent
+ * directories. Components that don't exist are ignored.
+ */
+export function listPathLinks(path: string): PathLink[] {
   const links: PathLink[] = [];
-  let left = path.split('/').filter(Boolean);
-  let at = '/';
-  while (left.length > 0 && links.length < mostLinks) {
-    const next = join(at, left[0]!);
-    left = left.slice(1);
+  let remaining = path.split('/').filter(Boolean);
+  let current = '/';
+  while (remaining.length > 0 && links.length < maxLinks) {
+    const next = join(current, remaining[0]!);
+    remaining = remaining.slice(1);
     const to = readLink(next);
-    if (to === null) at = next;
+    if (to === null) current = next;
     else {
       links.push({ link: next, to });
-      left = [...resolve(dirname(next), to).split('/').filter(Boolean), ...left];
-      at = '/';
+      remaining = [...resolve(dirname(next), to).split('/').filter(Boolean), ...remaining];
+      current = '/';
     }
   }
   return links;
 }
 
-/** The kernel follows no more of them. */
-const mostLinks = 40;
+/** The kernel's limit. */
+const maxLinks = 40;
 
 function readLink(path: string): string | null {
   return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ? readlinkSync(path) : null;

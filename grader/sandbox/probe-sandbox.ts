@@ -1,7 +1,7 @@
 import { closeSync, openSync } from 'node:fs';
 import { buildSandboxCommand, createSandboxStdio, type SandboxStrength } from './command.ts';
 import { getSandboxProgram } from './sandbox-program.ts';
-import { refusalOf } from './start-fault.ts';
+import { probeCommand } from './start-fault.ts';
 
 /**
  * Tries to start a sandbox and returns its error message, or null if it starts. It is launched as
@@ -11,7 +11,7 @@ export function probeSandbox(strength: SandboxStrength): string | null {
   const [channel, program] = [openSync('/dev/null', 'r+'), openSync(getSandboxProgram(), 'r')];
   try {
     const streams = createSandboxStdio('pipe', program, false, channel);
-    return refusalOf(buildSandboxCommand({ strength, cpuSeconds: 60 }), streams);
+    return probeCommand(buildSandboxCommand({ strength, cpuSeconds: 60 }), streams);
   } finally {
     for (const fd of [channel, program]) closeSync(fd);
   }

@@ -1,81 +1,95 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
-/** What the kernel says of a box's processes. */
-export interface TreeTimes {
-  /** CPU time used since the look before, all together. */
+/** The CPU usage of a process tree, as reported by the kernel. */
+export interface TreeUsage {
+  /** The total CPU time used since the previous sample. */
   readonly cpuMs: number;
-  /** True when none of them wants the CPU. */
+  /** True if all the processes are sleeping. */
   readonly asleep: boolean;
 }
 
-/** Milliseconds of one tick of /proc; 100 ticks a second on every Linux that node runs on. */
+/** The length of a /proc clock tick. It is 100 Hz on every Linux that Node runs on. */
 const tickMs = 10;
-/** New processes are looked for in every so many looks: that reads all of /proc. */
-const searchEvery = 20;
+/**
+ * Look for new descendants only once in this many samples, because it can mean reading all of
+ * /proc.
+ */
+const rescanInterval = 20;
 
-/** A process and all that it started, as /proc shows them. What they have done before this is made does not count. */
+/**
+ * Measures a process and its descendants through /proc. CPU time used before construction doesn't
+ * count.
+ */
 export class ProcessTree {
   private pids: number[];
-  private looks = 0;
-  private used = 0;
+  private sampleCount = 0;
+  private usedMs = 0;
 
   constructor(
     private readonly root: number,
-    private readonly kernelLists = canListChildren(),
+    private readonly kernelListsChildren = canListChildren(),
   ) {
     this.pids = [root];
-    this.look();
+    this.sample();
   }
 
-  /** How they spent the time since the look before; null where there is no /proc, or no process any more. */
-  look(): TreeTimes | null {
-    if (this.looks++ % searchEvery === 0)
-      this.pids = [this.root, ...descendantsOf(this.root, this.kernelLists)];
-    const stats = this.pids.map(statOf).filter((stat) => stat !== null);
+  /**
+   * Returns the usage since the previous sample, or null if there is no /proc or all the processes
+   * have exited.
+   */
+  sample(): TreeUsage | null {
+    if (this.sampleCount++ % rescanInterval === 0)
+      this.pids = [this.root, ...listDescendants(this.root, this.kernelListsChildren)];
+    const stats = this.pids.map(readStat).filter((stat) => stat !== null);
     if (stats.length === 0) return null;
-    const used = stats.reduce((sum, { cpuMs }) => sum + cpuMs, 0);
-    const cpuMs = Math.max(0, used - this.used);
-    this.used = used;
+    const usedMs = stats.reduce((sum, { cpuMs }) => sum + cpuMs, 0);
+    const cpuMs = Math.max(0, usedMs - this.usedMs);
+    this.usedMs = usedMs;
     return { cpuMs, asleep: stats.every(({ state }) => state === 'S') };
   }
 }
 
-/** The processes that a process started and that run a program of this name; none where there is no /proc. */
-export function childrenNamed(parent: number, name: string): number[] {
-  return descendantsOf(parent).filter((pid) => statOf(pid)?.name === name);
+/** Returns the pids of the descendants with this command name. Empty without /proc. */
+export function findDescendantsByName(parent: number, name: string): number[] {
+  return listDescendants(parent).filter((pid) => readStat(pid)?.name === name);
 }
 
 /**
- * Ids of all processes that a process started, and those that they started; none where there is no /proc.
- * A search through /proc from end to end is the way where the kernel lists no children.
+ * Returns the pids of all descendants. Empty without /proc. If the kernel doesn't list children,
+ * this scans all of /proc.
  */
-export function descendantsOf(root: number, kernelLists = canListChildren()): number[] {
+export function listDescendants(root: number, kernelListsChildren = canListChildren()): number[] {
   const tree = [root];
-  const parents = kernelLists ? null : parentsOfAll();
+  const childrenByParent = kernelListsChildren ? null : groupByParent();
   for (const parent of tree)
-    tree.push(...(parents ? (parents.get(parent) ?? []) : childrenOf(parent)));
+    tree.push(...(childrenByParent ? (childrenByParent.get(parent) ?? []) : listChildren(parent)));
   return tree.slice(1);
 }
 
-/** True when a thread of our own process sleeps; true also where the kernel does not tell. */
+/**
+ * Returns whether one of our own threads is sleeping. Also true if the kernel doesn't report it.
+ */
 export function isThreadAsleep(id: number): boolean {
   const stat = id === 0 ? null : parseStat(`/proc/self/task/${id}/stat`);
   return stat === null || stat.state === 'S';
 }
 
 interface Stat {
-  /** Of the program, at most 15 characters. */
+  /** The command name, truncated to 15 characters. */
   readonly name: string;
   readonly state: string;
   readonly parent: number;
   readonly cpuMs: number;
 }
 
-function statOf(pid: number): Stat | null {
+function readStat(pid: number): Stat | null {
   return parseStat(`/proc/${pid}/stat`);
 }
 
-/** The command's name stands in parentheses and may hold anything, so fields are counted behind the last one. */
+/**
+ * Parses a /proc stat file. The command name is in parentheses and can contain anything, so fields
+ * are counted from the last `)`.
+ */
 function parseStat(path: string): Stat | null {
   try {
     const text = readFileSync(path, 'latin1');
@@ -90,43 +104,43 @@ function parseStat(path: string): Stat | null {
   }
 }
 
-let lists: boolean | undefined;
+let hasChildrenFile: boolean | undefined;
 
 function canListChildren(): boolean {
-  lists ??= existsSync('/proc/thread-self/children');
-  return lists;
+  hasChildrenFile ??= existsSync('/proc/thread-self/children');
+  return hasChildrenFile;
 }
 
-/** Each thread has a list of the processes that it started. */
-function childrenOf(pid: number): number[] {
+/** Returns a process's direct children. The kernel lists them per thread. */
+function listChildren(pid: number): number[] {
   try {
     const threads = readdirSync(`/proc/${pid}/task`);
     return threads.flatMap((thread) =>
-      numbers(readFileSync(`/proc/${pid}/task/${thread}/children`, 'latin1').split(' ')),
+      parsePids(readFileSync(`/proc/${pid}/task/${thread}/children`, 'latin1').split(' ')),
     );
   } catch {
     return [];
   }
 }
 
-/** Processes by their parents. */
-function parentsOfAll(): Map<number, number[]> {
+/** Maps each pid to its children by scanning all of /proc. */
+function groupByParent(): Map<number, number[]> {
   const children = new Map<number, number[]>();
-  for (const pid of allProcesses()) {
-    const parent = statOf(pid)?.parent ?? 0;
+  for (const pid of listAllPids()) {
+    const parent = readStat(pid)?.parent ?? 0;
     children.set(parent, [...(children.get(parent) ?? []), pid]);
   }
   return children;
 }
 
-function allProcesses(): number[] {
+function listAllPids(): number[] {
   try {
-    return numbers(readdirSync('/proc'));
+    return parsePids(readdirSync('/proc'));
   } catch {
     return [];
   }
 }
 
-function numbers(texts: readonly string[]): number[] {
+function parsePids(texts: readonly string[]): number[] {
   return texts.map(Number).filter((number) => Number.isInteger(number) && number > 0);
 }

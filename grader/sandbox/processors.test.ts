@@ -2,38 +2,35 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { Grader } from '../engine/grader.ts';
 import { notebook } from '../engine/testing/exercises.ts';
-import { onPath } from './host.ts';
-import { descendantsOf } from './process-tree.ts';
-import { findOwnProcessor, listProcessors } from './processors.ts';
+import { findOnPath } from './host.ts';
+import { listDescendants } from './process-tree.ts';
+import { getCurrentProcessor, listProcessors } from './processors.ts';
 
-const canKeep = listProcessors().length > 1 && onPath('taskset') !== null;
-if (!canKeep) console.warn('SKIPPED: keeping a box on a processor needs two of them and taskset.');
+const canPin = listProcessors().length > 1 && findOnPath('taskset') !== null;
+if (!canPin) console.warn('SKIPPED: pinning a sandbox needs two processors and taskset.');
 
-it('the processors are read from ranges and single numbers', () => {
+it('parses processor ranges and single numbers', () => {
   expect(listProcessors('Name:\tnode\nCpus_allowed_list:\t0-2,5,8-9\n')).toEqual([
     0, 1, 2, 5, 8, 9,
   ]);
   expect(listProcessors('')).toEqual([]);
 });
 
-it.runIf(canKeep)(
-  'a box stays on the processor that was asked for, and the grader is free',
-  async () => {
-    const [all, processor] = [listProcessors(), findOwnProcessor()];
-    const grader = Grader.open();
-    const request = { exercise: notebook, root: notebook.answerKey, file: 'reference.ts' };
-    const listAllowed = () =>
-      descendantsOf(process.pid).map((pid) => listProcessors(readStatus(pid)));
-    try {
-      const record = await grader.grade({ ...request, owner: 'one', processor });
-      expect(record.status).toBe('passed');
-      await expect.poll(listAllowed).toContainEqual([processor]);
-      expect(listProcessors()).toEqual(all);
-    } finally {
-      await grader.close();
-    }
-  },
-);
+it.runIf(canPin)('pins the sandbox to the requested processor, but not the grader', async () => {
+  const [all, processor] = [listProcessors(), getCurrentProcessor()];
+  const grader = Grader.open();
+  const request = { exercise: notebook, root: notebook.answerKey, file: 'reference.ts' };
+  const listAllowed = () =>
+    listDescendants(process.pid).map((pid) => listProcessors(readStatus(pid)));
+  try {
+    const record = await grader.grade({ ...request, owner: 'one', processor });
+    expect(record.status).toBe('passed');
+    await expect.poll(listAllowed).toContainEqual([processor]);
+    expect(listProcessors()).toEqual(all);
+  } finally {
+    await grader.close();
+  }
+});
 
 function readStatus(pid: number): string {
   return readFileSync(`/proc/${pid}/status`, 'latin1');

@@ -1,11 +1,12 @@
-// A suite and its box take turns, thousands of times a second. On two processors, each turn wakes one that has gone to sleep,
-// which costs a third of a grading in a virtual machine.
+// CPU affinity. A suite and its sandbox take turns thousands of times a second. On separate
+// processors, each turn has to wake a sleeping one, which costs a third of the grading time in a
+// virtual machine.
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { onPath } from './host.ts';
+import { findOnPath } from './host.ts';
 
-/** The numbers of the processors that this process may use; none where the kernel does not tell. */
-export function listProcessors(status = readOwn('status')): number[] {
+/** Returns the processors that this process may run on, or [] if the kernel doesn't report them. */
+export function listProcessors(status = readProcSelf('status')): number[] {
   const ranges = /^Cpus_allowed_list:\s*(\S+)/m.exec(status)?.[1]?.split(',') ?? [];
   return ranges.flatMap((range) => {
     const [first = 0, last = first] = range.split('-').map(Number);
@@ -13,27 +14,33 @@ export function listProcessors(status = readOwn('status')): number[] {
   });
 }
 
-/** Where the processor stands among the fields behind the command's name. */
+/** The index of `processor` among the stat fields after the command name. */
 const processorField = 36;
 
-/** The processor that the kernel has found free for this process; undefined where it does not tell. */
-export function findOwnProcessor(): number | undefined {
-  const stat = readOwn('stat');
+/**
+ * Returns the processor that the kernel last scheduled this process on, or undefined if it doesn't
+ * report it.
+ */
+export function getCurrentProcessor(): number | undefined {
+  const stat = readProcSelf('stat');
   const field = stat.slice(stat.lastIndexOf(')') + 2).split(' ')[processorField];
   return field === undefined ? undefined : Number(field);
 }
 
-/** Keeps a thread, or the first thread of a process, on one processor. Where that fails, it only stays slower. */
-export function keepOnProcessor(id: number, processor: number): void {
-  if (id === 0 || !onPath('taskset')) return;
-  const words = ['-p', '-c', String(processor), String(id)];
-  spawn('taskset', words, { stdio: 'ignore', env: { PATH: process.env.PATH } }).on(
+/**
+ * Pins a thread, or a process's main thread, to one processor. Failures are ignored, because they
+ * only cost speed.
+ */
+export function pinToProcessor(id: number, processor: number): void {
+  if (id === 0 || !findOnPath('taskset')) return;
+  const args = ['-p', '-c', String(processor), String(id)];
+  spawn('taskset', args, { stdio: 'ignore', env: { PATH: process.env.PATH } }).on(
     'error',
     () => {},
   );
 }
 
-function readOwn(file: string): string {
+function readProcSelf(file: string): string {
   try {
     return readFileSync(`/proc/self/${file}`, 'latin1');
   } catch {

@@ -2,7 +2,7 @@ import type { Duplex } from 'node:stream';
 import type { SandboxStrength } from './command.ts';
 import { type SandboxProcess, startSandbox } from './sandbox-process.ts';
 import { getSandboxProgram } from './sandbox-program.ts';
-import { likelyStrength, sandboxReport, wasTried } from './strength.ts';
+import { getSandboxReport, guessStrength, hasProbed } from './strength.ts';
 
 /**
  * `required`: bubblewrap or fail. `auto`: the strongest sandbox available. `none`: a plain child
@@ -13,7 +13,7 @@ export type SandboxPolicy = 'auto' | 'required' | 'none';
 /**
  * Thrown when the pool is closed, or when bubblewrap is required and this machine doesn't have it.
  */
-export class SandboxUnavailableError extends Error {
+export class NoSandboxError extends Error {
   override readonly name = 'NoBox';
 }
 
@@ -46,7 +46,7 @@ export class SandboxPool {
 
   /** The strength of the sandboxes that this pool hands out. */
   get strength(): SandboxStrength {
-    this.knownStrength ??= this.policy === 'none' ? 'process' : likelyStrength();
+    this.knownStrength ??= this.policy === 'none' ? 'process' : guessStrength();
     return this.knownStrength;
   }
 
@@ -61,13 +61,13 @@ export class SandboxPool {
 
   /**
    * Returns a fresh sandbox, or one that has only run this owner's files. Throws
-   * SandboxUnavailableError if bubblewrap is required but unavailable.
+   * NoSandboxError if bubblewrap is required but unavailable.
    */
   take(owner?: string): SandboxProcess {
-    if (this.closed) throw new SandboxUnavailableError('the grader is closed');
+    if (this.closed) throw new NoSandboxError('the grader is closed');
     if (!this.satisfiesPolicy())
-      throw new SandboxUnavailableError(
-        `a sandbox is required, but ${lowerFirst(sandboxReport().meaning)} ${sandboxReport().advice ?? ''}`.trim(),
+      throw new NoSandboxError(
+        `a sandbox is required, but ${lowerFirst(getSandboxReport().meaning)} ${getSandboxReport().advice ?? ''}`.trim(),
       );
     const sandbox = this.takeIdle(owner) ?? this.takeFresh();
     this.fileCounts.set(sandbox, (this.fileCounts.get(sandbox) ?? 0) + 1);
@@ -100,8 +100,8 @@ export class SandboxPool {
   fallBack(): boolean {
     this.discardPrestarted();
     // The first probe may also find another way to start a sandbox of the same strength.
-    const isFirstProbe = this.policy !== 'none' && !wasTried();
-    const probed = this.policy === 'none' ? 'process' : sandboxReport().strength;
+    const isFirstProbe = this.policy !== 'none' && !hasProbed();
+    const probed = this.policy === 'none' ? 'process' : getSandboxReport().strength;
     if (probed === this.strength && !isFirstProbe) return false;
     this.knownStrength = probed;
     return true;

@@ -3,29 +3,36 @@ import { realpathSync } from 'node:fs';
 import { MachineFault } from '../machine-fault.ts';
 import { asOtherUser, buildLimitCommand } from './command.ts';
 
-/** What keeps even the weakest box from starting here; null where nothing does. Takes 0.1 s. */
-export function findStartFault(): MachineFault | null {
+/**
+ * Returns the error that prevents even the weakest sandbox from starting, or null if there is none.
+ * Takes about 0.1 s.
+ */
+export function findStartError(): MachineFault | null {
   const node = [realpathSync(process.execPath), '-e', '0'];
-  const alone = refusalOf(node);
-  if (alone !== null) return new MachineFault(`Can't start another process: ${alone}`, fewer);
-  const limited = refusalOf([...buildLimitCommand(60), ...node]);
-  if (limited !== null) return blameProgram('prlimit', limited);
-  const other = refusalOf(asOtherUser(node));
-  return other === null ? null : blameProgram('setpriv', other);
+  const nodeError = probeCommand(node);
+  if (nodeError !== null)
+    return new MachineFault(`Can't start another process: ${nodeError}`, processLimitAdvice);
+  const prlimitError = probeCommand([...buildLimitCommand(60), ...node]);
+  if (prlimitError !== null) return createToolError('prlimit', prlimitError);
+  const setprivError = probeCommand(asOtherUser(node));
+  return setprivError === null ? null : createToolError('setpriv', setprivError);
 }
 
-const fewer =
+const processLimitAdvice =
   'The number of processes you can run is limited (ulimit -u). Stop some of them. To list them, run:  ps -u "$(id -u)"';
 
-function blameProgram(name: string, said: string): MachineFault {
+function createToolError(name: string, output: string): MachineFault {
   return new MachineFault(
-    `${name}, which is used to sandbox graded code, failed: ${said}`,
+    `${name}, which is used to sandbox graded code, failed: ${output}`,
     `Reinstall it:  sudo apt-get install --reinstall util-linux`,
   );
 }
 
-/** What a command says that fails, in one line; null when it ends well. */
-export function refusalOf(
+/**
+ * Runs a command and returns the first line of its error output if it fails, or null if it
+ * succeeds.
+ */
+export function probeCommand(
   [program, ...args]: readonly string[],
   stdio: StdioOptions = ['ignore', 'ignore', 'pipe'],
 ): string | null {

@@ -1,99 +1,113 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { isWindows } from '../../platform/index.ts';
 import { type SandboxStrength, useOldBubblewrapFlags } from './command.ts';
-import { hasSetpriv, isNodeOpenToAll, isRoot, onPath } from './host.ts';
+import { findOnPath, hasSetpriv, isNodeWorldExecutable, isRoot } from './host.ts';
 import { probeSandbox } from './probe-sandbox.ts';
-import { findStartFault } from './start-fault.ts';
+import { findStartError } from './start-fault.ts';
 
-/** What this machine can do, and why not more. */
+/** The strongest sandbox that this machine supports, and why it doesn't support a stronger one. */
 export interface SandboxReport {
   readonly strength: SandboxStrength;
-  /** What was found and what it means, one sentence. */
+  /** One sentence on what was found and what it means. */
   readonly meaning: string;
-  /** What to do for a stronger box; null when there is nothing to gain. */
+  /** How to get a stronger sandbox, or null if there is nothing to gain. */
   readonly advice: string | null;
 }
 
-let found: SandboxReport | undefined;
+let cachedReport: SandboxReport | undefined;
 
-/** The strongest box that really starts here; tried once in a process (about 40 ms). */
-export function sandboxReport(): SandboxReport {
-  found ??= probe();
-  return found;
+/**
+ * Probes for the strongest sandbox that really starts here. Takes about 40 ms and is cached per
+ * process.
+ */
+export function getSandboxReport(): SandboxReport {
+  cachedReport ??= probe();
+  return cachedReport;
 }
 
-/** Whether it was tried in this process what the machine can do. */
-export function wasTried(): boolean {
-  return found !== undefined;
+/** Returns whether this process has run the probe yet. */
+export function hasProbed(): boolean {
+  return cachedReport !== undefined;
 }
 
-/** The strongest box that should start here, by what is installed; costs nothing. A start that fails calls for the report. */
-export function likelyStrength(): SandboxStrength {
-  if (found) return found.strength;
+/**
+ * Guesses the strength from what is installed, without the cost of a probe. If the sandbox then
+ * fails to start, use `getSandboxReport`.
+ */
+export function guessStrength(): SandboxStrength {
+  if (cachedReport) return cachedReport.strength;
   if (process.platform !== 'linux' || (isRoot() && !canDropUser())) return 'process';
-  if (onPath('bwrap')) return 'bubblewrap';
+  if (findOnPath('bwrap')) return 'bubblewrap';
   return isRoot() ? 'user' : 'process';
 }
 
 function canDropUser(): boolean {
-  return hasSetpriv() && isNodeOpenToAll();
+  return hasSetpriv() && isNodeWorldExecutable();
 }
 
 function probe(): SandboxReport {
-  const likely = likelyStrength();
-  const refusal = likely === 'bubblewrap' ? bubblewrapRefusal() : null;
-  if (likely === 'bubblewrap' && refusal === null) return strongest;
-  if (isWindows) return describeProcessBox('the sandbox requires WSL on Windows', useWsl);
+  const likely = guessStrength();
+  const error = likely === 'bubblewrap' ? probeBubblewrap() : null;
+  if (likely === 'bubblewrap' && error === null) return bubblewrapReport;
+  if (isWindows) return describeProcessSandbox('the sandbox requires WSL on Windows', useWsl);
   if (process.platform !== 'linux')
-    return describeProcessBox(`bubblewrap isn't available on ${process.platform}`, null);
-  if (isRoot() && !isNodeOpenToAll()) return describeProcessBox(closed, open);
-  if (isRoot() && !hasSetpriv()) return describeProcessBox(noSetpriv, installSetpriv);
-  const [why, advice] = refusal === null ? [missing, install] : explainRefusal(refusal);
-  return isRoot() ? describeUserBox(why, advice) : describeProcessBox(why, advice);
+    return describeProcessSandbox(`bubblewrap isn't available on ${process.platform}`, null);
+  if (isRoot() && !isNodeWorldExecutable())
+    return describeProcessSandbox(nodeIsRootOnly, installNodeForAll);
+  if (isRoot() && !hasSetpriv()) return describeProcessSandbox(noSetpriv, installSetpriv);
+  const [reason, advice] =
+    error === null ? [noBubblewrap, installBubblewrap] : explainBubblewrapError(error);
+  return isRoot() ? describeUserSandbox(reason, advice) : describeProcessSandbox(reason, advice);
 }
 
-function bubblewrapRefusal(): string | null {
+function probeBubblewrap(): string | null {
   if (probeSandbox('bubblewrap') === null) return null;
   useOldBubblewrapFlags();
   return probeSandbox('bubblewrap');
 }
 
-/** Why bubblewrap made no box, and what to do, by what it said. */
-function explainRefusal(said: string): [why: string, advice: string] {
-  const fault = findStartFault();
-  if (fault) return [fault.what, fault.fix];
-  if (/No space left/.test(said))
+/** Derives the reason and a fix from bubblewrap's error output. */
+function explainBubblewrapError(output: string): [why: string, advice: string] {
+  const startError = findStartError();
+  if (startError) return [startError.what, startError.fix];
+  if (/No space left/.test(output))
     return [
-      `the kernel's limit on namespaces has been reached (${said})`,
+      `the kernel's limit on namespaces has been reached (${output})`,
       'raise the limit: sudo sysctl user.max_user_namespaces=15000',
     ];
-  if (/namespace|uid map|gid map|loopback|not permitted|permission denied/i.test(said))
+  if (/namespace|uid map|gid map|loopback|not permitted|permission denied/i.test(output))
     return [
-      `bubblewrap is installed but isn't allowed to create namespaces (${said})`,
-      adviseOnNamespaces(ubuntuSwitch, said),
+      `bubblewrap is installed but isn't allowed to create namespaces (${output})`,
+      getNamespaceAdvice(ubuntuSysctl, output),
     ];
-  if (said.startsWith('bwrap: ') && !said.includes('execvp'))
+  if (output.startsWith('bwrap: ') && !output.includes('execvp'))
     return [
-      `bubblewrap failed (${said})`,
+      `bubblewrap failed (${output})`,
       'reinstall it: sudo apt-get install --reinstall bubblewrap',
     ];
   return [
-    `Node failed to start inside bubblewrap (${said})`,
+    `Node failed to start inside bubblewrap (${output})`,
     'use a Node build from https://nodejs.org, which depends on few system files: nvm install --lts',
   ];
 }
 
-/** Ubuntu 24.04 and later forbid namespaces to all programs without an AppArmor profile of their own. */
-const ubuntuSwitch = '/proc/sys/kernel/apparmor_restrict_unprivileged_userns';
+/** Ubuntu 24.04 and later deny user namespaces to programs without their own AppArmor profile. */
+const ubuntuSysctl = '/proc/sys/kernel/apparmor_restrict_unprivileged_userns';
 
-/** Ubuntu's own profile for bubblewrap, on from 25.04, takes from a Pod the right to make its containers. */
+/**
+ * Ubuntu's own bubblewrap profile, enabled since 25.04, prevents a Pod from creating its
+ * containers.
+ */
 const ubuntuProfile = '/etc/apparmor.d/bwrap-userns-restrict';
 
-/** How a person can allow namespaces here. `said` is bubblewrap's refusal. */
-export function adviseOnNamespaces(path = ubuntuSwitch, said = ''): string {
+/**
+ * Returns instructions for allowing user namespaces on this machine. `output` is bubblewrap's error
+ * message.
+ */
+export function getNamespaceAdvice(path = ubuntuSysctl, output = ''): string {
   const isAppArmor = existsSync(path)
     ? readFileSync(path, 'utf8').trim() === '1'
-    : /uid map: Permission denied|RTM_NEWADDR/.test(said);
+    : /uid map: Permission denied|RTM_NEWADDR/.test(output);
   if (!isAppArmor)
     return 'allow unprivileged user namespaces. On Debian: sudo sysctl kernel.unprivileged_userns_clone=1. In a container, start it with: --security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined';
   const disable = existsSync(ubuntuProfile)
@@ -103,34 +117,34 @@ export function adviseOnNamespaces(path = ubuntuSwitch, said = ''): string {
 }
 
 const useWsl = 'run the course in WSL. To install it from PowerShell: wsl --install';
-const missing = 'bubblewrap is not installed';
-const install =
+const noBubblewrap = 'bubblewrap is not installed';
+const installBubblewrap =
   "install it: sudo apt-get install bubblewrap, or use your distribution's package manager";
-const closed = 'the course is running as root, and only root can run this Node binary';
-const open = 'install Node where all users can run it, such as /usr/local';
+const nodeIsRootOnly = 'the course is running as root, and only root can run this Node binary';
+const installNodeForAll = 'install Node where all users can run it, such as /usr/local';
 const noSetpriv =
   'the course is running as root, and setpriv, which is needed to switch users, is missing';
 const installSetpriv = 'install it: sudo apt-get install util-linux';
 
-const strongest: SandboxReport = {
+const bubblewrapReport: SandboxReport = {
   strength: 'bubblewrap',
   meaning:
     'Graded code runs in a bubblewrap sandbox with limited memory and time, and no access to the network, files or other processes.',
   advice: null,
 };
 
-function describeUserBox(why: string, advice: string): SandboxReport {
+function describeUserSandbox(reason: string, advice: string): SandboxReport {
   return {
     strength: 'user',
-    meaning: `Graded code runs as an unprivileged user with resource limits, because ${why}.`,
+    meaning: `Graded code runs as an unprivileged user with resource limits, because ${reason}.`,
     advice,
   };
 }
 
-function describeProcessBox(why: string, advice: string | null): SandboxReport {
+function describeProcessSandbox(reason: string, advice: string | null): SandboxReport {
   return {
     strength: 'process',
-    meaning: `Graded code runs in a plain child process with a watchdog, because ${why}. That's fine for your own code, but not for untrusted code.`,
+    meaning: `Graded code runs in a plain child process with a watchdog, because ${reason}. That's fine for your own code, but not for untrusted code.`,
     advice,
   };
 }

@@ -4,36 +4,45 @@ import { readBuilt } from '../bundle/built-file.ts';
 import type { Bundle } from '../bundle/bundle-source.ts';
 import { courseRoot } from '../course-root.ts';
 
-/** A compiled simulation: one CommonJS text that asks only for the kit. */
+/** A compiled simulation: a CommonJS bundle that only imports the kit. */
 export interface SimulationCode extends Pick<Bundle, 'code' | 'inputs'> {
   readonly title: string;
   readonly about: string;
-  /** Ids of the other exercises that it is played with. */
+  /** The ids of the other exercises whose parts it needs. */
   readonly uses: readonly string[];
-  /** Whether it is played in one box with all of its parts when one of them is the learner's. */
+  /**
+   * If true and any part is the learner's, the simulation and all its parts run in a single
+   * sandbox.
+   */
   readonly inOneBox: boolean;
 }
 
-/** Where the build puts the compiled simulation of an exercise, relative to the course. */
+/** Returns the path of an exercise's prebuilt simulation, relative to the course root. */
 export function compiledSimulationPath(id: string): string {
   return join('dist', 'simulations', `${id}.json.gz`);
 }
 
-/** The simulation of an exercise as the build compiled it; undefined where there is none. */
-export function builtSimulation(id: string): SimulationCode | undefined {
+/** Reads an exercise's prebuilt simulation, or returns undefined if there is none. */
+export function readBuiltSimulation(id: string): SimulationCode | undefined {
   return readBuilt(compiledSimulationPath(id));
 }
 
-/** Ids of the exercises whose parts a simulation is played with, its own first; none where it was not built. */
-export function simulationParts(id: string): readonly string[] {
-  const built = builtSimulation(id);
+/**
+ * Returns the ids of the exercises whose parts a simulation uses, starting with its own. Empty if
+ * it wasn't built.
+ */
+export function listSimulationParts(id: string): readonly string[] {
+  const built = readBuiltSimulation(id);
   if (!built) return [];
-  // The story of the whole cluster belongs to no exercise, and names all of its parts.
+  // The whole-cluster story belongs to no exercise, so `uses` lists all its parts.
   const isExercise = existsSync(join(courseRoot, 'exercises', id));
   return isExercise ? [id, ...built.uses] : built.uses;
 }
 
-/** What the simulation of an exercise calls itself; undefined where none was built. Loads nothing that is heavy. */
-export function simulationTitle(id: string): string | undefined {
-  return builtSimulation(id)?.title;
+/**
+ * Returns the title of an exercise's simulation, or undefined if it wasn't built. Doesn't load
+ * anything expensive.
+ */
+export function getSimulationTitle(id: string): string | undefined {
+  return readBuiltSimulation(id)?.title;
 }

@@ -4,104 +4,116 @@ import { declaredTypes } from '../engine/declared/declared-types.ts';
 import { Submission } from '../engine/submission/submission.ts';
 import { SubmissionProblem } from '../engine/submission/submission-problem.ts';
 import type { SimulationCode } from './built-simulation.ts';
-import { type OneBox, packOneBox } from './one-box.ts';
-import { PartMissing } from './part-missing.ts';
-import { referenceCode } from './reference-code.ts';
-import { SimulationBroke } from './simulation-errors.ts';
+import { packSharedSandbox, type SandboxCode } from './one-box.ts';
+import { MissingPartError } from './part-missing.ts';
+import { loadReferenceCode } from './reference-code.ts';
+import { SimulationInternalError } from './simulation-errors.ts';
 
-/** The learner's code for one box. */
-export interface OwnCode extends OneBox {
+/** The learner's code for one sandbox. */
+export interface LearnerPartCode extends SandboxCode {
   readonly id: string;
   readonly timeLimitMs: number;
 }
 
-/** Where a simulation and each of its parts run. */
-export interface Cast<Boxed = OwnCode> {
-  /** The simulation's code for the play thread; null when it is played in the box of the only part. */
+/**
+ * Where a simulation and each of its parts run. A part is one exercise's module: the learner's file
+ * or the reference solution.
+ */
+export interface PartPlacement<Sandboxed = LearnerPartCode> {
+  /**
+   * The simulation's code for the simulation thread. Null if it runs in a single sandbox with all
+   * its parts.
+   */
   readonly simulation: string | null;
-  /** Parts that are run by the play thread itself. */
+  /** The parts that run directly in the simulation thread. */
   readonly references: readonly { readonly id: string; readonly reference: string }[];
-  /** Parts in boxes. */
-  readonly own: readonly Boxed[];
+  /** The parts that run in sandboxes. */
+  readonly learnerParts: readonly Sandboxed[];
 }
 
-/** The exercises whose parts are the learner's files below `root`. */
-export interface Own {
+/** The exercises for which the learner's files under `root` are used. */
+export interface LearnerFiles {
   readonly root: string;
   readonly exercises: readonly string[];
 }
 
-/** The exercises with which it is played, that of the simulation itself first. */
-export function partsOf(
+/** Returns the exercises that a simulation needs, starting with its own. */
+export function listPartExercises(
   { id }: SimulationOwner,
   uses: readonly string[],
   catalog: readonly Exercise[],
 ): Exercise[] {
-  const own = catalog.filter((each) => each.id === id);
+  const ownExercise = catalog.filter((each) => each.id === id);
   const others = uses.map((used) => {
-    const found = catalog.find((each) => each.id === used);
-    if (!found) throw new SimulationBroke(`the simulation needs ${used}, which isn't an exercise`);
-    return found;
+    const exercise = catalog.find((each) => each.id === used);
+    if (!exercise)
+      throw new SimulationInternalError(`the simulation needs ${used}, which isn't an exercise`);
+    return exercise;
   });
-  return [...own, ...others];
+  return [...ownExercise, ...others];
 }
 
-/** Gives every part its place. Throws PartMissing. */
+/** Loads every part and decides where it runs. Throws MissingPartError. */
 export async function placeParts(
   code: SimulationCode,
   exercises: readonly Exercise[],
-  own: Own | undefined,
-): Promise<Cast> {
-  const isOwn = ({ id }: Exercise) => own?.exercises.includes(id) === true;
-  const learners = exercises.filter(isOwn);
+  own: LearnerFiles | undefined,
+): Promise<PartPlacement> {
+  const isLearnerPart = ({ id }: Exercise) => own?.exercises.includes(id) === true;
+  const learnerExercises = exercises.filter(isLearnerPart);
   const references = await Promise.all(
     exercises
-      .filter((each) => !isOwn(each))
-      .map(async (each) => ({ id: each.id, reference: await referenceCode(each) })),
+      .filter((each) => !isLearnerPart(each))
+      .map(async (each) => ({ id: each.id, reference: await loadReferenceCode(each) })),
   );
-  if (learners.length > 0 && code.inOneBox) {
-    const part = await placeInOneBox(code, references, learners, own!.root);
-    return { simulation: null, references: [], own: [part] };
+  if (learnerExercises.length > 0 && code.inOneBox) {
+    const part = await placeInSharedSandbox(code, references, learnerExercises, own!.root);
+    return { simulation: null, references: [], learnerParts: [part] };
   }
-  const parts = await Promise.all(learners.map((each) => openOwnPart(each, own!.root)));
-  return { simulation: code.code, references, own: parts };
+  const parts = await Promise.all(learnerExercises.map((each) => loadLearnerPart(each, own!.root)));
+  return { simulation: code.code, references, learnerParts: parts };
 }
 
-/** A step of a whole cluster does more than a call of one part. */
-const oneBoxTimeLimitMs = 20_000;
+/** A step of a whole cluster does much more work than one call to a part. */
+const sharedSandboxTimeLimitMs = 20_000;
 
-async function placeInOneBox(
+async function placeInSharedSandbox(
   { code }: SimulationCode,
-  references: Cast['references'],
-  learners: readonly Exercise[],
+  references: PartPlacement['references'],
+  learnerExercises: readonly Exercise[],
   root: string,
-): Promise<OwnCode> {
-  const submission = new Submission(root, learners[0]!.file);
-  const own = new Map<string, EntryFile>();
-  for (const each of learners) {
-    const part = await requirePlayable(each, () => submission.readPart(each.file));
-    own.set(each.id, { ...part, types: declaredTypes(each) });
+): Promise<LearnerPartCode> {
+  const submission = new Submission(root, learnerExercises[0]!.file);
+  const learnerFiles = new Map<string, EntryFile>();
+  for (const exercise of learnerExercises) {
+    const part = await requireReadable(exercise, () => submission.readPart(exercise.file));
+    learnerFiles.set(exercise.id, { ...part, types: declaredTypes(exercise) });
   }
-  const codes = new Map(references.map(({ id, reference }) => [id, reference]));
-  const { entry, files } = packOneBox({ simulation: code, own, references: codes, submission });
-  return { id: 'the cluster', entry, files, timeLimitMs: oneBoxTimeLimitMs };
+  const referenceCodes = new Map(references.map(({ id, reference }) => [id, reference]));
+  const { entry, files } = packSharedSandbox({
+    simulation: code,
+    learnerFiles,
+    references: referenceCodes,
+    submission,
+  });
+  return { id: 'the cluster', entry, files, timeLimitMs: sharedSandboxTimeLimitMs };
 }
 
-function openOwnPart(exercise: Exercise, root: string): Promise<OwnCode> {
-  return requirePlayable(exercise, async () => {
+function loadLearnerPart(exercise: Exercise, root: string): Promise<LearnerPartCode> {
+  return requireReadable(exercise, async () => {
     const submission = new Submission(root, exercise.file);
     const entry = { ...(await submission.readEntry()), types: declaredTypes(exercise) };
     return { id: exercise.id, entry, files: submission, timeLimitMs: exercise.timeLimitMs };
   });
 }
 
-/** A learner's file that cannot be read is a part that is missing. */
-async function requirePlayable<T>({ id, file }: Exercise, read: () => Promise<T>): Promise<T> {
+/** Runs `read` and reports an unreadable learner file as a MissingPartError. */
+async function requireReadable<T>({ id, file }: Exercise, read: () => Promise<T>): Promise<T> {
   try {
     return await read();
   } catch (error) {
     if (!(error instanceof SubmissionProblem)) throw error;
-    throw new PartMissing(
+    throw new MissingPartError(
       `${file} can't be run: ${error.message}.`,
       `Fix the file, or run "npx course grade ${id}" for details.`,
       true,

@@ -1,47 +1,56 @@
 import { SandboxLostError, SandboxUnavailableError } from '../boundary/loss-errors.ts';
 import type { Part } from './part.ts';
 
-/** Why a simulation with the learner's code cannot go on, as it is told. */
-interface Ending {
+/** The explanation of why the learner's code stopped a simulation. */
+interface StopReason {
   readonly sentences: readonly string[];
-  /** Where the learner's code threw; the box's own words. */
+  /** Where the learner's code threw, as reported by the sandbox. */
   readonly stack: { readonly part: string; readonly text: string } | null;
 }
 
-/** What an error says of the learner's code; null when no code of the learner's takes part: then it is our bug. */
-export function endIn(error: Error, parts: readonly Part[]): Ending | null {
-  const own = parts.filter((part) => part.own);
-  if (own.length === 0) return null;
+/**
+ * Explains an error in terms of the learner's code. Returns null if no learner code is involved,
+ * which makes it our bug.
+ */
+export function explainStop(error: Error, parts: readonly Part[]): StopReason | null {
+  const learnerParts = parts.filter((part) => part.sandbox);
+  if (learnerParts.length === 0) return null;
   if (error instanceof SandboxUnavailableError)
     return { sentences: [`The simulation stopped: ${error.message}.`], stack: null };
   if (error instanceof SandboxLostError)
     return {
-      sentences: [`The simulation stopped: ${error.message}.`, ...lastCall(own)],
+      sentences: [`The simulation stopped: ${error.message}.`, ...describeLastCall(learnerParts)],
       stack: null,
     };
-  const thrower = own.find((part) => isLearners(part.own?.session.stackOf(error)));
-  const what = `${error.name}: ${error.message}`;
+  const thrower = learnerParts.find((part) => isLearnerStack(part.sandbox?.session.stackOf(error)));
+  const description = `${error.name}: ${error.message}`;
   if (!thrower)
     return {
       sentences: [
-        `The simulation stopped because it can't use what your code returned (${what}).`,
-        ...lastCall(own),
+        `The simulation stopped because it can't use what your code returned (${description}).`,
+        ...describeLastCall(learnerParts),
       ],
       stack: null,
     };
   return {
-    sentences: [`The simulation stopped because your code threw ${what}.`, ...lastCall([thrower])],
-    stack: { part: thrower.id, text: thrower.own!.session.stackOf(error)! },
+    sentences: [
+      `The simulation stopped because your code threw ${description}.`,
+      ...describeLastCall([thrower]),
+    ],
+    stack: { part: thrower.id, text: thrower.sandbox!.session.stackOf(error)! },
   };
 }
 
-/** In a box in which a whole simulation is played, its own code can throw, too. The learner's files end in `.ts`. */
-function isLearners(stack: string | undefined): boolean {
+/**
+ * Returns whether the learner's code threw. In a shared sandbox, the simulation itself can throw
+ * too, but only the learner's files end in `.ts`.
+ */
+function isLearnerStack(stack: string | undefined): boolean {
   const [frame] = /[^\s(]+\.ts:\d|simulation\.js:\d/.exec(stack ?? '') ?? [];
   return stack !== undefined && !frame?.startsWith('simulation.js');
 }
 
-function lastCall(own: readonly Part[]): string[] {
-  const calls = own.flatMap((part) => part.own!.session.log.read().slice(-1));
+function describeLastCall(learnerParts: readonly Part[]): string[] {
+  const calls = learnerParts.flatMap((part) => part.sandbox!.session.log.read().slice(-1));
   return calls.length === 0 ? [] : [`The last call was ${calls.join(', ')}.`];
 }

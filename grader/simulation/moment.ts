@@ -7,63 +7,81 @@ import {
 } from '../../exercises/simulation/index.ts';
 import { makeVisible } from '../../text/index.ts';
 
-/** What is done to a run. */
-export type Input = { readonly do: 'step' } | { readonly do: 'choose'; readonly id: string };
+/** A user action: advance one step, or pick a choice. */
+export type SimulationInput =
+  | { readonly do: 'step' }
+  | { readonly do: 'choose'; readonly id: string };
 
-/** One moment of a run, ready to be shown: texts that steer no terminal, a picture that fits. */
-export interface Moment {
-  /** What happened just now. */
+/**
+ * One frame of a simulation run, ready for display: its text has no control characters, and its
+ * picture fits the screen.
+ */
+export interface SimulationFrame {
+  /** The narration of what just happened. */
   readonly sentences: readonly string[];
-  /** The heading under which it is told, where there are any. */
+  /** The chapter heading, if the simulation has chapters. */
   readonly chapter?: string;
-  /** The id of the exercise whose part did it, where that is known. */
+  /** The id of the exercise whose part acted, if known. */
   readonly part?: string;
   readonly picture: readonly Line[];
-  /** What the picture shows, where that is the cluster. */
+  /** The data behind the picture, if it shows the cluster. */
   readonly cluster?: ClusterPicture;
-  /** Why nothing more happens; null while the world can go on. */
+  /** The reason why the run has ended, or null while it can continue. */
   readonly over: string | null;
   readonly choices: readonly Choice[];
-  /** True when the learner's code has ended it, or did not bring the world to where it should. */
+  /** True if the learner's code ended the run or didn't reach the expected state. */
   readonly failed: boolean;
 }
 
-const cap = { sentence: 600, sentences: 60, choices: 60 } as const;
+const limits = { sentenceChars: 600, sentences: 60, choices: 60 } as const;
 
-/** The present moment of a run. */
-export function momentOf(run: SimulationRun): Moment {
+/** Returns a run's current frame, sanitized for display. */
+export function captureFrame(run: SimulationRun): SimulationFrame {
   const { sentences, chapter, part, picture, cluster, over, broken = false } = run.frame();
   return {
-    sentences: sentences.slice(0, cap.sentences).map(sentence),
-    ...(chapter !== undefined && { chapter: sentence(chapter) }),
-    ...(part !== undefined && { part: sentence(part) }),
+    sentences: sentences.slice(0, limits.sentences).map(sanitizeSentence),
+    ...(chapter !== undefined && { chapter: sanitizeSentence(chapter) }),
+    ...(part !== undefined && { part: sanitizeSentence(part) }),
     picture: picture.slice(0, pictureSize.rows).map(fitLine),
-    ...(cluster && { cluster: cleanTexts(cluster) }),
-    over: over === undefined ? null : sentence(over),
-    choices: run.choices().slice(0, cap.choices).map(showChoice),
+    ...(cluster && { cluster: sanitizeCluster(cluster) }),
+    over: over === undefined ? null : sanitizeSentence(over),
+    choices: run.choices().slice(0, limits.choices).map(sanitizeChoice),
     failed: broken,
   };
 }
 
-/** Gives one input to a run. A choice that is not to be had is told and changes nothing. */
-export function give(run: SimulationRun, input: Input, before: Moment): Moment {
+/**
+ * Applies an input and returns the resulting frame. An unavailable choice is explained and changes
+ * nothing.
+ */
+export function applyInput(
+  run: SimulationRun,
+  input: SimulationInput,
+  previous: SimulationFrame,
+): SimulationFrame {
   if (input.do === 'step') run.step();
   else {
-    const choice = before.choices.find(({ id }) => id === input.id);
+    const choice = previous.choices.find(({ id }) => id === input.id);
     if (!choice || choice.why !== undefined)
-      return { ...before, sentences: [refusal(input.id, choice)] };
+      return { ...previous, sentences: [describeUnavailableChoice(input.id, choice)] };
     run.choose(choice.id);
   }
-  return momentOf(run);
+  return captureFrame(run);
 }
 
-/** The last moment of a run that the learner's code has ended; `why` begins with the reason. */
-export function endOf(before: Moment | undefined, why: readonly string[]): Moment {
-  const sentences = why.map(sentence);
+/**
+ * Builds the last frame of a run that the learner's code stopped. The first sentence of
+ * `explanation` is the reason.
+ */
+export function createFailureFrame(
+  previous: SimulationFrame | undefined,
+  explanation: readonly string[],
+): SimulationFrame {
+  const sentences = explanation.map(sanitizeSentence);
   return {
-    ...(before?.chapter !== undefined && { chapter: before.chapter }),
-    picture: before?.picture ?? [],
-    ...(before?.cluster && { cluster: before.cluster }),
+    ...(previous?.chapter !== undefined && { chapter: previous.chapter }),
+    picture: previous?.picture ?? [],
+    ...(previous?.cluster && { cluster: previous.cluster }),
     choices: [],
     sentences,
     over: sentences[0]!,
@@ -71,40 +89,45 @@ export function endOf(before: Moment | undefined, why: readonly string[]): Momen
   };
 }
 
-function refusal(id: string, choice: Choice | undefined): string {
+function describeUnavailableChoice(id: string, choice: Choice | undefined): string {
   return choice
     ? `Not available right now: ${choice.label}. ${choice.why}`
     : `There's no choice named ${id} right now.`;
 }
 
-function showChoice({ id, label, why }: Choice): Choice {
-  return { id, label: sentence(label), ...(why !== undefined && { why: sentence(why) }) };
+function sanitizeChoice({ id, label, why }: Choice): Choice {
+  return {
+    id,
+    label: sanitizeSentence(label),
+    ...(why !== undefined && { why: sanitizeSentence(why) }),
+  };
 }
 
-/** A text that came from a part may hold anything. */
-function sentence(text: string): string {
-  return makeVisible(String(text), cap.sentence).replace(/\s+/g, ' ').trim();
+/**
+ * Removes control characters and extra whitespace, because text from a part can contain anything.
+ */
+function sanitizeSentence(text: string): string {
+  return makeVisible(String(text), limits.sentenceChars).replace(/\s+/g, ' ').trim();
 }
 
-function cleanTexts(cluster: ClusterPicture): ClusterPicture {
+function sanitizeCluster(cluster: ClusterPicture): ClusterPicture {
   const clean = (_: string, value: unknown) =>
-    typeof value === 'string' ? sentence(value) : value;
+    typeof value === 'string' ? sanitizeSentence(value) : value;
   return JSON.parse(JSON.stringify(cluster, clean));
 }
 
 function fitLine(line: Line): Line {
-  let left: number = pictureSize.columns;
+  let columnsLeft: number = pictureSize.columns;
   return line.flatMap(({ text, tone }) => {
-    const characters = [...makeVisible(String(text), cap.sentence).replace(/\s/g, ' ')].slice(
-      0,
-      left,
-    );
-    left -= characters.length;
+    const characters = [
+      ...makeVisible(String(text), limits.sentenceChars).replace(/\s/g, ' '),
+    ].slice(0, columnsLeft);
+    columnsLeft -= characters.length;
     return characters.length > 0 ? [{ text: characters.join(''), tone }] : [];
   });
 }
 
-/** The same moment, which also says where in the learner's file its end arose. */
-export function addPlace(moment: Moment, place: string): Moment {
-  return { ...moment, sentences: [...moment.sentences, `This happened in ${place}.`] };
+/** Appends the location in the learner's file where the run failed. */
+export function withLocation(frame: SimulationFrame, location: string): SimulationFrame {
+  return { ...frame, sentences: [...frame.sentences, `This happened in ${location}.`] };
 }

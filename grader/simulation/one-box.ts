@@ -1,35 +1,40 @@
 import type { EntryFile } from '../boundary/session.ts';
 import type { Submission } from '../engine/submission/submission.ts';
 
-/** What a learner's box asks for while a simulation is played in it. */
-export type BoxFiles = Pick<Submission, 'importModule' | 'locate'>;
+/** Serves a sandbox's imports and maps its stack traces to the learner's files. */
+export type SandboxFiles = Pick<Submission, 'importModule' | 'locate'>;
 
-/** A simulation with all of its parts, as files of one box. */
-export interface OneBox {
+/** The code for one sandbox: its entry file and everything that it can import. */
+export interface SandboxCode {
   readonly entry: EntryFile;
-  readonly files: BoxFiles;
+  readonly files: SandboxFiles;
 }
 
-/** What is put into the box. All codes are CommonJS. */
-export interface OneBoxContents {
+/** The contents of a shared sandbox. All code is CommonJS. */
+export interface SharedSandboxContents {
   /** The compiled simulation. */
   readonly simulation: string;
-  /** The learner's parts by their exercises' ids, as `entry` of the submission gave them. */
-  readonly own: ReadonlyMap<string, EntryFile>;
-  /** All others, by id. */
+  /** The learner's compiled parts, by exercise id. */
+  readonly learnerFiles: ReadonlyMap<string, EntryFile>;
+  /** The reference solutions for the other parts, by exercise id. */
   readonly references: ReadonlyMap<string, string>;
   readonly submission: Submission;
 }
 
-/** A name that no file of a learner's can have: they end in `.ts`. */
-const stage = 'stage.js';
+/** Can't collide with a learner's file, because those end in `.ts`. */
+const entryFile = 'stage.js';
 
 /**
- * Puts a simulation and everything that it needs into one box: the parts call each other there, and only its moments come out.
- * The box's entry exports `begin(seed)`.
+ * Packs a simulation and all its parts into one sandbox, so that the parts call each other directly
+ * and only frames cross the boundary. The entry file exports `begin(seed)`.
  */
-export function packOneBox({ simulation, own, references, submission }: OneBoxContents): OneBox {
-  const ids = [...own.keys(), ...references.keys()];
+export function packSharedSandbox({
+  simulation,
+  learnerFiles,
+  references,
+  submission,
+}: SharedSandboxContents): SandboxCode {
+  const ids = [...learnerFiles.keys(), ...references.keys()];
   const parts = ids.map((id) => `${JSON.stringify(id)}: require(${JSON.stringify(id)})`).join(', ');
   const code = `
     const { simulation } = require('simulation');
@@ -37,16 +42,16 @@ export function packOneBox({ simulation, own, references, submission }: OneBoxCo
       const parts = { ${parts} };
       return simulation.begin({}, seed, parts);
     };`;
-  const files: BoxFiles = {
+  const files: SandboxFiles = {
     async importModule(from, specifier) {
-      if (from !== stage) return submission.importModule(from, specifier);
+      if (from !== entryFile) return submission.importModule(from, specifier);
       if (specifier === 'simulation') return { file: 'simulation.js', code: simulation };
       const reference = references.get(specifier);
       return reference === undefined
-        ? own.get(specifier)!
+        ? learnerFiles.get(specifier)!
         : { file: `reference/${specifier}.js`, code: reference };
     },
     locate: (stack) => submission.locate(stack),
   };
-  return { entry: { file: stage, code }, files };
+  return { entry: { file: entryFile, code }, files };
 }

@@ -5,76 +5,91 @@ import { ThreadStatus } from '../engine/thread/thread-status.ts';
 import type { TimeoutKind } from '../engine/time/time-budget.ts';
 import { Watchdog } from '../engine/time/watchdog.ts';
 import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
-import type { BoxFiles } from './one-box.ts';
+import type { SandboxFiles } from './one-box.ts';
 
-/** A learner's part as the main thread sees it: gives its boxes, watches its time, kills what runs over it. */
-export class OwnPart {
-  readonly pulse = new ThreadStatus();
-  private readonly box: CurrentSandbox;
-  private watch: Watchdog | undefined;
+/**
+ * The main thread's handle on a learner's part. It provides the part's sandbox and kills it when it
+ * exceeds the time limit.
+ */
+export class LearnerPart {
+  readonly status = new ThreadStatus();
+  private readonly sandbox: CurrentSandbox;
+  private watchdog: Watchdog | undefined;
 
   constructor(
     readonly id: string,
     readonly entry: EntryFile,
-    private readonly files: BoxFiles,
-    private readonly supply: SandboxPool,
+    private readonly files: SandboxFiles,
+    private readonly pool: SandboxPool,
     private readonly timeLimitMs: number,
   ) {
-    this.box = new CurrentSandbox(supply);
+    this.sandbox = new CurrentSandbox(pool);
   }
 
-  /** The next run starts in a fresh box: nothing of an earlier one must be left in it. */
-  freshRun(): void {
+  /** Prepares a fresh sandbox, so no state carries over from the previous run. */
+  reset(): void {
     this.close();
-    this.supply.prepare();
+    this.pool.prepare();
   }
 
-  /** Watches the time while an order is carried out; `stuck` is told when the simulation itself does not end. */
-  startWatch(stuck: () => void): void {
+  /**
+   * Enforces the time limit while a command runs. `onStuck` is called if the simulation itself
+   * hangs.
+   */
+  startWatchdog(onStuck: () => void): void {
     const limits = { test: this.timeLimitMs, total: Number.POSITIVE_INFINITY };
-    this.watch = new Watchdog(this.pulse, limits, (verdict) => this.timePassed(verdict, stuck));
-    this.watch.track(this.box.process);
+    this.watchdog = new Watchdog(this.status, limits, (exceeded) =>
+      this.onTimeout(exceeded, onStuck),
+    );
+    this.watchdog.track(this.sandbox.process);
   }
 
-  stopWatch(): void {
-    this.watch?.stop();
-    this.watch = undefined;
+  stopWatchdog(): void {
+    this.watchdog?.stop();
+    this.watchdog = undefined;
   }
 
-  boxReady(): void {
-    this.box.markReady();
-    this.watch?.track(this.box.process);
+  onSandboxReady(): void {
+    this.sandbox.markReady();
+    this.watchdog?.track(this.sandbox.process);
   }
 
-  answer(question: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]> {
-    return this.box.handleRequest(question, this.files, (failed) => this.nextBox(failed));
+  handleRequest(request: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]> {
+    return this.sandbox.handleRequest(request, this.files, (failed) => this.nextSandbox(failed));
   }
 
-  /** Where in the learner's own lines a stack leads: `etcd/mvcc-store.ts, line 12`; null when nowhere. */
-  place(stack: string): string | null {
-    const at = this.files.locate(stack);
-    return at && `${at.file}, line ${at.line}`;
+  /**
+   * Maps a stack trace to the learner's source, such as `etcd/mvcc-store.ts, line 12`. Returns null
+   * if it has no learner frames.
+   */
+  formatLocation(stack: string): string | null {
+    const location = this.files.locate(stack);
+    return location && `${location.file}, line ${location.line}`;
   }
 
   kill(): void {
-    this.box.kill();
+    this.sandbox.kill();
   }
 
-  /** Ends the box for good. Only when the thread does not wait on it. */
+  /** Discards the sandbox. Only call it when the simulation thread isn't blocked on it. */
   close(): void {
-    this.stopWatch();
-    this.box.close();
+    this.stopWatchdog();
+    this.sandbox.close();
   }
 
-  /** One box a run: what its file remembers is lost with it, so nothing goes on in another. */
-  private nextBox(previousFailed: boolean): ThreadResponses['box'] {
-    if (this.box.process && !previousFailed)
+  /**
+   * A run gets only one sandbox. The part's state is lost with it, so the run can't continue in
+   * another.
+   */
+  private nextSandbox(previousFailed: boolean): ThreadResponses['box'] {
+    if (this.sandbox.process && !previousFailed)
       return { refused: 'over', message: 'the process has exited' };
-    return this.box.next(previousFailed);
+    return this.sandbox.next(previousFailed);
   }
 
-  private timePassed(verdict: TimeoutKind, stuck: () => void): void {
-    if (verdict === 'stuck') stuck();
-    else this.box.kill({ reason: verdict === 'starved' ? 'starved' : 'timed-out', detail: '' });
+  private onTimeout(exceeded: TimeoutKind, onStuck: () => void): void {
+    if (exceeded === 'stuck') onStuck();
+    else
+      this.sandbox.kill({ reason: exceeded === 'starved' ? 'starved' : 'timed-out', detail: '' });
   }
 }

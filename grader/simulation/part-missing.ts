@@ -1,11 +1,14 @@
-/** A simulation cannot be played because one of its parts cannot be had: says which, and what to do. */
-export class PartMissing extends Error {
+/**
+ * Thrown when a simulation can't be played because one of its parts is unavailable. `fix` tells the
+ * user what to do.
+ */
+export class MissingPartError extends Error {
   override readonly name = 'PartMissing';
   constructor(
     message: string,
     readonly fix: string,
-    /** True when it is the learner's file that cannot be played. */
-    readonly own: boolean,
+    /** True if it is the learner's file that can't be loaded. */
+    readonly isLearnerFile: boolean,
   ) {
     super(message);
   }

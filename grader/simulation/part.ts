@@ -5,26 +5,26 @@ import { createThreadSandboxProvider } from '../engine/thread/thread-sandbox-pro
 import { ThreadStatus } from '../engine/thread/thread-status.ts';
 import { printBriefly } from '../verdict/print-briefly.ts';
 import { loadTrusted } from './load-simulation.ts';
-import type { PartOrder } from './play-protocol.ts';
+import type { PartSpec } from './play-protocol.ts';
 
-/** A part as the play thread has it. */
+/** One exercise's module, loaded in the simulation thread. */
 export interface Part {
   readonly id: string;
   readonly module: object;
-  /** The learner's, in a box; null for a reference. */
-  readonly own: {
+  /** Set for the learner's part, which runs in a sandbox. Null for a reference solution. */
+  readonly sandbox: {
     readonly session: Session;
-    readonly pulse: Pick<ThreadStatus, 'nextTest'>;
+    readonly status: Pick<ThreadStatus, 'nextTest'>;
   } | null;
 }
 
-/** Makes a part ready. `port` leads to the main thread, which gives the boxes. */
-export function partOf(order: PartOrder, port: MessagePort, threadId: number): Part {
-  if ('reference' in order)
-    return { id: order.id, module: loadTrusted(order.reference, `${order.id}.js`), own: null };
-  const pulse = new ThreadStatus(order.pulse);
-  pulse.threadId = threadId;
-  const keeper = createThreadSandboxProvider(port, pulse, { part: order.id });
-  const session = new Session(keeper, order.own, printBriefly);
-  return { id: order.id, module: createRemoteModule(session), own: { session, pulse } };
+/** Loads a part. `port` connects to the main thread, which provides the sandboxes. */
+export function loadPart(spec: PartSpec, port: MessagePort, threadId: number): Part {
+  if ('reference' in spec)
+    return { id: spec.id, module: loadTrusted(spec.reference, `${spec.id}.js`), sandbox: null };
+  const status = new ThreadStatus(spec.statusMemory);
+  status.threadId = threadId;
+  const provider = createThreadSandboxProvider(port, status, { part: spec.id });
+  const session = new Session(provider, spec.entry, printBriefly);
+  return { id: spec.id, module: createRemoteModule(session), sandbox: { session, status } };
 }

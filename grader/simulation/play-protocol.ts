@@ -1,40 +1,49 @@
 import type { EntryFile } from '../boundary/session.ts';
 import type { ThreadRequest } from '../engine/thread/protocol.ts';
-import type { Input, Moment } from './moment.ts';
+import type { SimulationFrame, SimulationInput } from './moment.ts';
 
-/** A part that a simulation is played with: the course's own code, or the learner's, which stays in a box. */
-export type PartOrder = { readonly id: string } & (
+/**
+ * Describes a part to load: a reference solution, or the learner's file, which stays in a sandbox.
+ */
+export type PartSpec = { readonly id: string } & (
   | { readonly reference: string }
   | {
-      readonly own: EntryFile;
-      /** The memory of the Pulse through which this part is watched and answered. */
-      readonly pulse: SharedArrayBuffer;
+      readonly entry: EntryFile;
+      /** The shared memory behind this part's ThreadStatus. */
+      readonly statusMemory: SharedArrayBuffer;
     }
 );
 
-/** Main thread -> play thread: a fresh run, or more inputs for the present one. */
-export type PlayOrder<Part = PartOrder> =
+/** Main thread -> simulation thread: start a new run, or send more inputs to the current one. */
+export type PlayCommand<Part = PartSpec> =
   | {
       readonly begin: {
-        /** Its code; null when the one part is a box in which all of it is played. */
+        /**
+         * The simulation's code. Null if the only part is a shared sandbox that runs everything.
+         */
         readonly simulation: string | null;
         readonly parts: readonly Part[];
         readonly seed: number;
       };
-      readonly inputs: readonly Input[];
+      readonly inputs: readonly SimulationInput[];
     }
-  | { readonly inputs: readonly Input[] };
+  | { readonly inputs: readonly SimulationInput[] };
 
-/** Play thread -> main thread: the moments that an order led to, or that the course's own code failed. */
-export type PlayNotice =
+/**
+ * Simulation thread -> main thread: the frames that a command produced, a failure in the course's
+ * own code, or a sandbox becoming ready.
+ */
+export type PlayEvent =
   | {
       readonly say: 'moments';
-      readonly moments: readonly Moment[];
-      /** Where the learner's code threw what ended the run, in the box's words. */
+      readonly frames: readonly SimulationFrame[];
+      /**
+       * Where the learner's code threw the error that ended the run, as reported by the sandbox.
+       */
       readonly stack: { readonly part: string; readonly text: string } | null;
     }
   | { readonly say: 'broke'; readonly message: string }
   | { readonly say: 'box-ready'; readonly part: string };
 
-/** Play thread -> main thread; the play thread sleeps until the answer is there. */
-export type PlayQuestion = ThreadRequest & { readonly part: string };
+/** Simulation thread -> main thread. The simulation thread blocks until the response arrives. */
+export type PlayRequest = ThreadRequest & { readonly part: string };

@@ -1,17 +1,18 @@
-// The thread of a simulation: it blocks on the learner's code, so the main thread stays free to watch the time.
+// Entry point of the simulation thread. It blocks on the learner's code, which leaves the main
+// thread free to enforce time limits.
 import { parentPort } from 'node:worker_threads';
 import { getKernelThreadId } from '../engine/thread/kernel-thread-id.ts';
-import { partOf } from './part.ts';
-import type { PartOrder, PlayOrder } from './play-protocol.ts';
+import { loadPart } from './part.ts';
+import type { PartSpec, PlayCommand } from './play-protocol.ts';
 import { Stage } from './stage.ts';
 
 const port = parentPort!;
 const threadId = getKernelThreadId();
-const makeStage = () => new Stage((order: PartOrder) => partOf(order, port, threadId));
-let stage = makeStage();
+const createRunner = () => new Stage((spec: PartSpec) => loadPart(spec, port, threadId));
+let runner = createRunner();
 
-port.on('message', (order: PlayOrder | 'forget') => {
-  // The boxes of the run are gone, and their descriptors are given to others.
-  if (order === 'forget') stage = makeStage();
-  else port.postMessage(stage.obey(order));
+port.on('message', (command: PlayCommand | 'forget') => {
+  // The run's sandboxes are gone, and their descriptors may be reused.
+  if (command === 'forget') runner = createRunner();
+  else port.postMessage(runner.obey(command));
 });

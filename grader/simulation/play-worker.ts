@@ -1,29 +1,32 @@
 import { Worker } from 'node:worker_threads';
 import { builtFile } from '../bundle/built-file.ts';
 import { Spare } from '../engine/spare.ts';
-import type { PlayNotice, PlayQuestion } from './play-protocol.ts';
+import type { PlayEvent, PlayRequest } from './play-protocol.ts';
 
-type Hear = (message: PlayNotice | PlayQuestion) => void;
+type MessageHandler = (message: PlayEvent | PlayRequest) => void;
 
-const spare = new Spare<PlayWorker>();
+const idleWorker = new Spare<PlayWorker>();
 
-/** The thread of a simulation as the main thread sees it. One that is given back plays the next simulation. */
+/**
+ * The main thread's handle on a simulation thread. A released worker is reused for the next
+ * simulation.
+ */
 export class PlayWorker {
   private readonly worker = new Worker(builtFile('play-thread.js'), { env: {} });
-  private hear: Hear | undefined;
-  hasEnded = false;
+  private onMessage: MessageHandler | undefined;
+  hasExited = false;
 
   private constructor() {
-    this.worker.on('message', (message) => this.hear?.(message));
+    this.worker.on('message', (message) => this.onMessage?.(message));
     this.worker.on('error', (error) => {
-      this.hasEnded = true;
-      this.hear?.({ say: 'broke', message: error.stack ?? String(error) });
+      this.hasExited = true;
+      this.onMessage?.({ say: 'broke', message: error.stack ?? String(error) });
     });
   }
 
-  static take(hear: Hear): PlayWorker {
-    const thread = spare.take() ?? new PlayWorker();
-    thread.hear = hear;
+  static take(onMessage: MessageHandler): PlayWorker {
+    const thread = idleWorker.take() ?? new PlayWorker();
+    thread.onMessage = onMessage;
     thread.worker.ref();
     return thread;
   }
@@ -32,16 +35,16 @@ export class PlayWorker {
     this.worker.postMessage(message);
   }
 
-  /** Only between two orders. */
-  giveBack(): void {
-    this.hear = undefined;
+  /** Returns the worker for reuse. Only call it between commands. */
+  release(): void {
+    this.onMessage = undefined;
     this.post('forget');
     this.worker.unref();
-    if (!this.hasEnded) spare.keep(this);
+    if (!this.hasExited) idleWorker.keep(this);
   }
 
   async stop(): Promise<void> {
-    this.hasEnded = true;
+    this.hasExited = true;
     await this.worker.terminate();
   }
 }

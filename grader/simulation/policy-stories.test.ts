@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { play, Stage } from './testing/stage.ts';
 
-const stage = new Stage();
+const harness = new Stage();
 
 async function changesAfter(...choices: string[]): Promise<string[]> {
-  const told = await play(await stage.open('proxy/network-policy'), 1, ...choices);
-  return told.filter((sentence) => sentence.startsWith('Now '));
+  const narration = await play(await harness.open('proxy/network-policy'), 1, ...choices);
+  return narration.filter((sentence) => sentence.startsWith('Now '));
 }
 
-describe('the simulation of network policies shows what its lesson says', () => {
-  it('one peer lets the backup in, and two peers let the chat in, too', async () => {
+describe('the NetworkPolicy simulation matches its lesson', () => {
+  it('one combined peer allows only the backup, while two separate peers also allow the chat', async () => {
     expect(await changesAfter('db-from-web', 'backup-and', 'backup-or')).toEqual([
       'Now blocked: from ops/backup, ops/chat, kube-system/dns and internet to shop/db.',
       'Now allowed: from ops/backup to shop/db.',
@@ -17,7 +17,7 @@ describe('the simulation of network policies shows what its lesson says', () => 
     ]);
   });
 
-  it('a policy for egress cuts off DNS until a rule allows it', async () => {
+  it('an egress policy blocks DNS until a rule allows it', async () => {
     expect(await changesAfter('web-to-db', 'web-to-dns')).toEqual([
       'Now blocked: from shop/web to ops/backup, ops/chat, kube-system/dns and internet.',
       'Now allowed: from shop/web to kube-system/dns.',

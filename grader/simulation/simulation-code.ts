@@ -4,18 +4,21 @@ import { publicFiles, type SimulationOwner } from '../../exercises/index.ts';
 import { bundleSource } from '../bundle/bundle-source.ts';
 import { isBuiltFrom, isUpToDate } from '../bundle/up-to-date.ts';
 import { courseRoot } from '../course-root.ts';
-import { builtSimulation, type SimulationCode } from './built-simulation.ts';
+import { readBuiltSimulation, type SimulationCode } from './built-simulation.ts';
 import { loadSimulation } from './load-simulation.ts';
 
-/** A simulation: as the build compiled it or, where its sources lie here and differ, compiled afresh. */
-export async function simulationCode({ id, dir }: SimulationOwner): Promise<SimulationCode> {
+/**
+ * Returns a compiled simulation: the prebuilt one, or a fresh build if the sources are present and
+ * differ.
+ */
+export async function loadSimulationCode({ id, dir }: SimulationOwner): Promise<SimulationCode> {
   const source = join(dir, publicFiles.simulation);
-  const built = builtSimulation(id);
+  const built = readBuiltSimulation(id);
   const isCurrent = built && isBuiltFrom(built, source) && (isInstalled() || isUpToDate(built));
   return isCurrent ? built : compileSimulation(source);
 }
 
-/** Compiles a simulation and everything of the course that it imports, but the kit, into one text. */
+/** Bundles a simulation with everything that it imports from the course, except the kit. */
 export async function compileSimulation(source: string): Promise<SimulationCode> {
   const { code, inputs } = await bundleSource(source, ['course/kit', '#exercise/*'], {
     minify: true,
@@ -24,7 +27,10 @@ export async function compileSimulation(source: string): Promise<SimulationCode>
   return { code, title, about, uses, inOneBox, inputs };
 }
 
-/** A package ships the contract's sources compiled only. */
+/**
+ * Returns whether this is an installed package, which ships the simulation API only in compiled
+ * form.
+ */
 function isInstalled(): boolean {
   return !existsSync(join(courseRoot, 'exercises', 'simulation', 'index.ts'));
 }

@@ -1,9 +1,9 @@
-/** The course's own code failed in a simulation. */
-export class SimulationBroke extends Error {
+/** Thrown when the course's own code fails in a simulation. */
+export class SimulationInternalError extends Error {
   override readonly name = 'SimulationBroke';
 }
 
-/** The simulation was closed while something was under way. */
-export class SimulationClosed extends Error {
+/** Thrown when the simulation is closed while an operation is pending. */
+export class SimulationClosedError extends Error {
   override readonly name = 'SimulationClosed';
 }

@@ -4,17 +4,17 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../course-root.ts';
-import type { Input, Moment } from './moment.ts';
-import { PartMissing } from './part-missing.ts';
-import { SimulationClosed } from './simulation-errors.ts';
+import type { SimulationFrame, SimulationInput } from './moment.ts';
+import { MissingPartError } from './part-missing.ts';
+import { SimulationClosedError } from './simulation-errors.ts';
 import { Simulator } from './simulator.ts';
 import { steps } from './testing/stage.ts';
 
 const catalog = readCatalog(courseRoot);
 const store = catalog.find(({ id }) => id === 'etcd/mvcc-store')!;
 const reference = readFileSync(join(store.answerKey, 'reference.ts'), 'utf8');
-const choose = (id: string): Input => ({ do: 'choose', id });
-const text = ({ picture }: Moment) =>
+const choose = (id: string): SimulationInput => ({ do: 'choose', id });
+const text = ({ picture }: SimulationFrame) =>
   picture.map((line) => line.map((span) => span.text).join('')).join('\n');
 
 let simulator: Simulator | undefined;
@@ -53,7 +53,7 @@ describe('a simulation with the reference', () => {
     const [first] = await played.begin(1);
     expect(first).toMatchObject({ over: null, failed: false });
     expect(first!.sentences[0]).toContain('revision 1');
-    const moments = await played.give([...steps(3), choose('put-web')]);
+    const moments = await played.send([...steps(3), choose('put-web')]);
     expect(moments).toHaveLength(4);
     expect(moments.at(-1)!.sentences[0]).toMatch(/^You put web=\S+ That creates revision \d+/);
     expect(text(moments.at(-1)!)).toContain('web=');
@@ -62,7 +62,7 @@ describe('a simulation with the reference', () => {
   it('does not go on with the run of one that was closed', async () => {
     await (await open()).begin(1);
     await simulator!.close();
-    expect(await (await open()).give(steps(1))).toEqual([]);
+    expect(await (await open()).send(steps(1))).toEqual([]);
   });
 
   it('is the same run for the same seed and inputs, another one for another seed', async () => {
@@ -76,9 +76,9 @@ describe('a simulation with the reference', () => {
   it('says so when something is chosen that is not to be had', async () => {
     const played = await open();
     await played.begin(1);
-    const [unknown] = await played.give([choose('fly')]);
+    const [unknown] = await played.send([choose('fly')]);
     expect(unknown!.sentences).toEqual(["There's no choice named fly right now."]);
-    const [, refused] = await played.give([choose('compact-newest'), choose('compact-newest')]);
+    const [, refused] = await played.send([choose('compact-newest'), choose('compact-newest')]);
     expect(refused!.sentences[0]).toMatch(/^Not available right now: compact at 1, the latest\. /);
   });
 });
@@ -99,7 +99,7 @@ describe('a simulation with the learner’s file', () => {
     expect(only).toMatchObject({ failed: true, choices: [] });
     expect(only!.over).toContain('your code threw NotImplemented');
     expect(only!.sentences).toContainEqual(`This happened in ${store.file}, line ${line}.`);
-    expect(await simulator!.give(steps(1))).toEqual([]);
+    expect(await simulator!.send(steps(1))).toEqual([]);
   });
 
   it.each([
@@ -162,10 +162,10 @@ describe('a simulation with the learner’s file', () => {
     const own = { root, exercises: [store.id] };
     await openOwn('export class MvccStore {\n  constructor() {\n    for (;;);\n  }\n}\n');
     const looping = await Simulator.open({ home: patient, catalog: [patient], own });
-    const refused = expect(looping.begin(1)).rejects.toThrow(SimulationClosed);
+    const refused = expect(looping.begin(1)).rejects.toThrow(SimulationClosedError);
     await looping.close();
     await refused;
-    await expect(looping.begin(1)).rejects.toThrow(SimulationClosed);
+    await expect(looping.begin(1)).rejects.toThrow(SimulationClosedError);
   });
 
   it.each([
@@ -177,7 +177,7 @@ describe('a simulation with the learner’s file', () => {
         ? Simulator.open({ home: store, catalog, own: { root, exercises: [store.id] } })
         : openOwn(code);
     const error = await opening.catch((thrown: unknown) => thrown);
-    expect(error).toBeInstanceOf(PartMissing);
+    expect(error).toBeInstanceOf(MissingPartError);
     expect(error).toMatchObject({ own: true, message: expect.stringMatching(said) });
   });
 });

@@ -1,56 +1,66 @@
 import type { Exercise, SimulationOwner } from '../../exercises/index.ts';
 import { type SandboxPolicy, SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { SimulationCode } from './built-simulation.ts';
-import { type Cast, type Own, partsOf, placeParts } from './cast.ts';
-import { addPlace, endOf, type Input, type Moment } from './moment.ts';
-import { OwnPart } from './own-part.ts';
-import type { PartOrder, PlayNotice, PlayOrder, PlayQuestion } from './play-protocol.ts';
+import { type LearnerFiles, listPartExercises, type PartPlacement, placeParts } from './cast.ts';
+import {
+  createFailureFrame,
+  type SimulationFrame,
+  type SimulationInput,
+  withLocation,
+} from './moment.ts';
+import { LearnerPart } from './own-part.ts';
+import type { PartSpec, PlayCommand, PlayEvent, PlayRequest } from './play-protocol.ts';
 import { PlayWorker } from './play-worker.ts';
-import { simulationCode } from './simulation-code.ts';
-import { SimulationBroke, SimulationClosed } from './simulation-errors.ts';
+import { loadSimulationCode } from './simulation-code.ts';
+import { SimulationClosedError, SimulationInternalError } from './simulation-errors.ts';
 
-/** What to play. */
 export interface SimulationRequest {
-  /** Whose simulation it is: an exercise's, or the story of the whole cluster. */
+  /** Identifies the simulation: an exercise's, or the whole-cluster story. */
   readonly home: SimulationOwner;
-  /** All exercises: the simulation may need parts of others. */
+  /** All exercises, because the simulation may need parts from others. */
   readonly catalog: readonly Exercise[];
-  /** The exercises whose parts are the learner's files below `root`; all others are references. */
-  readonly own?: Own;
+  /** The learner's own files to use. All other parts are reference solutions. */
+  readonly own?: LearnerFiles;
   readonly sandbox?: SandboxPolicy;
 }
 
-/** A run may be this long without a word before it counts as stuck, where nothing of the learner's is watched. */
-const silenceMs = 60_000;
+/**
+ * A run without learner parts has no watchdog. It counts as stuck after this long without a
+ * response.
+ */
+const responseTimeoutMs = 60_000;
 
-/** Plays one simulation: one run at a time, in a thread of its own, the learner's code in boxes. */
+/**
+ * Plays one simulation, one run at a time. It runs in its own thread, with the learner's code in
+ * sandboxes.
+ */
 export class Simulator {
   private worker: PlayWorker | undefined;
   private queue: Promise<unknown> = Promise.resolve();
   private closed = false;
-  private last: Moment | undefined;
-  private finish: ((notice: PlayNotice) => void) | undefined;
+  private lastFrame: SimulationFrame | undefined;
+  private finish: ((event: PlayEvent) => void) | undefined;
 
   private constructor(
     private readonly code: SimulationCode,
-    private readonly cast: Cast<OwnPart>,
-    /** Ids of the exercises whose parts it is played with, its own first. */
+    private readonly placement: PartPlacement<LearnerPart>,
+    /** The ids of the exercises whose parts it uses, starting with its own. */
     readonly parts: readonly string[],
-    private readonly supply: SandboxPool,
+    private readonly pool: SandboxPool,
   ) {}
 
-  /** Makes everything ready. Throws PartMissing. */
+  /** Loads the simulation and its parts. Throws MissingPartError. */
   static async open(request: SimulationRequest): Promise<Simulator> {
     const { home, catalog, own } = request;
-    const code = await simulationCode(home);
-    const exercises = partsOf(home, code.uses, catalog);
-    const supply = new SandboxPool(request.sandbox ?? 'auto');
-    const placed = await placeParts(code, exercises, own);
-    const boxed = placed.own.map(
-      ({ id, entry, files, timeLimitMs }) => new OwnPart(id, entry, files, supply, timeLimitMs),
+    const code = await loadSimulationCode(home);
+    const exercises = listPartExercises(home, code.uses, catalog);
+    const pool = new SandboxPool(request.sandbox ?? 'auto');
+    const placement = await placeParts(code, exercises, own);
+    const sandboxed = placement.learnerParts.map(
+      ({ id, entry, files, timeLimitMs }) => new LearnerPart(id, entry, files, pool, timeLimitMs),
     );
     const parts = exercises.map(({ id }) => id);
-    return new Simulator(code, { ...placed, own: boxed }, parts, supply);
+    return new Simulator(code, { ...placement, learnerParts: sandboxed }, parts, pool);
   }
 
   get title(): string {
@@ -61,106 +71,122 @@ export class Simulator {
     return this.code.about;
   }
 
-  /** Begins a fresh run and gives it the inputs; gives every moment, the beginning first. */
-  begin(seed: number, inputs: readonly Input[] = []): Promise<Moment[]> {
-    return this.inTurn(() => {
-      this.last = undefined;
-      for (const part of this.cast.own) part.freshRun();
-      const { simulation } = this.cast;
-      return this.waitForMoments({ begin: { simulation, parts: this.orders(), seed }, inputs });
+  /** Starts a new run and applies the inputs. Returns every frame, including the initial one. */
+  begin(seed: number, inputs: readonly SimulationInput[] = []): Promise<SimulationFrame[]> {
+    return this.enqueue(() => {
+      this.lastFrame = undefined;
+      for (const part of this.placement.learnerParts) part.reset();
+      const { simulation } = this.placement;
+      return this.waitForFrames({
+        begin: { simulation, parts: this.getPartSpecs(), seed },
+        inputs,
+      });
     });
   }
 
-  /** Gives inputs to the present run; gives the moment after each, fewer when the run ends. */
-  give(inputs: readonly Input[]): Promise<Moment[]> {
-    return this.inTurn(() => this.waitForMoments({ inputs }));
+  /** Applies inputs to the current run. Returns one frame per input, or fewer if the run ends. */
+  send(inputs: readonly SimulationInput[]): Promise<SimulationFrame[]> {
+    return this.enqueue(() => this.waitForFrames({ inputs }));
   }
 
-  /** Ends the run and every box; resolves when they are gone. */
+  /** Stops the run and resolves once all its sandboxes have exited. */
   async close(): Promise<void> {
     this.closed = true;
-    for (const part of this.cast.own) part.kill();
+    for (const part of this.placement.learnerParts) part.kill();
     const { worker } = this;
     this.worker = undefined;
     if (this.finish) await worker?.stop();
-    else worker?.giveBack();
+    else worker?.release();
     this.finish?.({ say: 'broke', message: 'closed' });
     await this.queue;
-    for (const part of this.cast.own) part.close();
-    await this.supply.close();
+    for (const part of this.placement.learnerParts) part.close();
+    await this.pool.close();
   }
 
-  private inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const turn = this.queue.then(() => {
-      if (this.closed) throw new SimulationClosed();
+  private enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.queue.then(() => {
+      if (this.closed) throw new SimulationClosedError();
       return work();
     });
-    this.queue = turn.catch(() => {});
-    return turn;
+    this.queue = result.catch(() => {});
+    return result;
   }
 
-  /** In the order of `parts`: the simulation's own is the first. */
-  private orders(): PartOrder[] {
-    const { references, own } = this.cast;
-    const boxed = own.map(({ id, entry, pulse }) => ({ id, own: entry, pulse: pulse.memory }));
-    const rank = ({ id }: PartOrder) => this.parts.indexOf(id);
-    return [...references, ...boxed].sort((a, b) => rank(a) - rank(b));
+  /** Returns the specs in the order of `parts`, with the simulation's own part first. */
+  private getPartSpecs(): PartSpec[] {
+    const { references, learnerParts } = this.placement;
+    const sandboxed = learnerParts.map(({ id, entry, status }) => ({
+      id,
+      own: entry,
+      pulse: status.memory,
+    }));
+    const rank = ({ id }: PartSpec) => this.parts.indexOf(id);
+    return [...references, ...sandboxed].sort((a, b) => rank(a) - rank(b));
   }
 
-  private async waitForMoments(order: PlayOrder): Promise<Moment[]> {
-    const notice = await this.exchange(order);
-    if (this.closed) throw new SimulationClosed();
-    if (notice.say === 'broke') throw new SimulationBroke(notice.message);
-    if (notice.say === 'box-ready') throw new SimulationBroke('unexpected response');
-    const moments = [...notice.moments];
-    const place = notice.stack && this.placeOf(notice.stack);
-    if (place) moments.push(addPlace(moments.pop()!, place));
-    this.last = moments.at(-1) ?? this.last;
-    return moments;
+  private async waitForFrames(command: PlayCommand): Promise<SimulationFrame[]> {
+    const event = await this.exchange(command);
+    if (this.closed) throw new SimulationClosedError();
+    if (event.say === 'broke') throw new SimulationInternalError(event.message);
+    if (event.say === 'box-ready') throw new SimulationInternalError('unexpected response');
+    const frames = [...event.frames];
+    const location = event.stack && this.formatLocation(event.stack);
+    if (location) frames.push(withLocation(frames.pop()!, location));
+    this.lastFrame = frames.at(-1) ?? this.lastFrame;
+    return frames;
   }
 
-  private async exchange(order: PlayOrder): Promise<PlayNotice> {
-    const onSilence = () => void this.giveUp();
-    const silence = this.cast.own.length === 0 ? setTimeout(onSilence, silenceMs) : undefined;
-    for (const part of this.cast.own) part.startWatch(onSilence);
+  private async exchange(command: PlayCommand): Promise<PlayEvent> {
+    const onStuck = () => void this.giveUp();
+    const timer =
+      this.placement.learnerParts.length === 0 ? setTimeout(onStuck, responseTimeoutMs) : undefined;
+    for (const part of this.placement.learnerParts) part.startWatchdog(onStuck);
     try {
-      return await new Promise<PlayNotice>((resolve) => {
+      return await new Promise<PlayEvent>((resolve) => {
         this.finish = resolve;
-        this.thread().post(order);
+        this.thread().post(command);
       });
     } finally {
       this.finish = undefined;
-      clearTimeout(silence);
-      for (const part of this.cast.own) part.stopWatch();
+      clearTimeout(timer);
+      for (const part of this.placement.learnerParts) part.stopWatchdog();
     }
   }
 
-  /** The thread itself does not come back: with a learner's part, because of what that gives. */
+  /**
+   * Stops a thread that hangs. If a learner's part is involved, its return values are taken to be
+   * the cause.
+   */
   private async giveUp(): Promise<void> {
     await this.worker?.stop();
-    if (this.cast.own.length === 0)
+    if (this.placement.learnerParts.length === 0)
       return this.finish?.({ say: 'broke', message: 'the simulation never finished' });
-    const why = 'The simulation stopped because what your code returned would make it run forever.';
-    this.finish?.({ say: 'moments', moments: [endOf(this.last, [why])], stack: null });
+    const reason =
+      'The simulation stopped because what your code returned would make it run forever.';
+    this.finish?.({
+      say: 'moments',
+      frames: [createFailureFrame(this.lastFrame, [reason])],
+      stack: null,
+    });
   }
 
   private thread(): PlayWorker {
-    if (!this.worker || this.worker.hasEnded)
+    if (!this.worker || this.worker.hasExited)
       this.worker = PlayWorker.take((message) => void this.receive(message));
     return this.worker;
   }
 
-  private async receive(message: PlayNotice | PlayQuestion): Promise<void> {
+  private async receive(message: PlayEvent | PlayRequest): Promise<void> {
     if ('ask' in message) {
-      const part = this.cast.own.find(({ id }) => id === message.part)!;
-      this.worker?.post(await part.answer(message));
-      part.pulse.wake();
+      const part = this.placement.learnerParts.find(({ id }) => id === message.part)!;
+      this.worker?.post(await part.handleRequest(message));
+      part.status.wake();
     } else if (message.say === 'box-ready')
-      this.cast.own.find(({ id }) => id === message.part)?.boxReady();
+      this.placement.learnerParts.find(({ id }) => id === message.part)?.onSandboxReady();
     else this.finish?.(message);
   }
 
-  private placeOf({ part, text }: { part: string; text: string }): string | null {
-    return this.cast.own.find(({ id }) => id === part)?.place(text) ?? null;
+  private formatLocation({ part, text }: { part: string; text: string }): string | null {
+    return this.placement.learnerParts.find(({ id }) => id === part)?.formatLocation(text) ?? null;
   }
 }

@@ -1,9 +1,9 @@
 import type { SimulationRun } from '../../exercises/simulation/index.ts';
-import { endIn } from './ending.ts';
+import { explainStop } from './ending.ts';
 import { loadSimulation } from './load-simulation.ts';
-import { endOf, give, type Moment, momentOf } from './moment.ts';
+import { applyInput, captureFrame, createFailureFrame, type SimulationFrame } from './moment.ts';
 import type { Part } from './part.ts';
-import type { PlayNotice, PlayOrder } from './play-protocol.ts';
+import type { PlayCommand, PlayEvent } from './play-protocol.ts';
 
 /** What a box exports in which a whole simulation is played. */
 interface BoxedSimulation {
@@ -14,25 +14,25 @@ interface BoxedSimulation {
 export class Stage<Order> {
   private parts: readonly Part[] = [];
   private run: SimulationRun | undefined;
-  private now: Moment | undefined;
+  private now: SimulationFrame | undefined;
 
   constructor(private readonly makePart: (order: Order) => Part) {}
 
-  obey(order: PlayOrder<Order>): Exclude<PlayNotice, { say: 'box-ready' }> {
-    const moments: Moment[] = [];
+  obey(order: PlayCommand<Order>): Exclude<PlayEvent, { say: 'box-ready' }> {
+    const frames: SimulationFrame[] = [];
     try {
-      if ('begin' in order) moments.push(this.guardMoment(() => this.begin(order.begin)));
+      if ('begin' in order) frames.push(this.guardMoment(() => this.begin(order.begin)));
       for (const input of order.inputs) {
         if (this.now?.over !== null) break;
         const before = this.now;
-        moments.push(this.guardMoment(() => give(this.run!, input, before)));
+        frames.push(this.guardMoment(() => applyInput(this.run!, input, before)));
       }
-      return { say: 'moments', moments, stack: null };
+      return { say: 'moments', frames, stack: null };
     } catch (error) {
-      const end = endIn(error as Error, this.parts);
+      const end = explainStop(error as Error, this.parts);
       if (!end) return { say: 'broke', message: (error as Error).stack ?? String(error) };
-      this.now = endOf(this.now, end.sentences);
-      return { say: 'moments', moments: [...moments, this.now], stack: end.stack };
+      this.now = createFailureFrame(this.now, end.sentences);
+      return { say: 'moments', frames: [...frames, this.now], stack: end.stack };
     }
   }
 
@@ -40,28 +40,28 @@ export class Stage<Order> {
     simulation,
     parts: orders,
     seed,
-  }: Extract<PlayOrder<Order>, { begin: object }>['begin']) {
+  }: Extract<PlayCommand<Order>, { begin: object }>['begin']) {
     this.now = undefined;
     this.parts = orders.map((order) => this.makePart(order));
     // What is kept for a box is forgotten when it starts: the first call may hand over what is called back.
-    for (const { own } of this.parts) own?.session.open();
+    for (const { sandbox } of this.parts) sandbox?.session.open();
     const first = this.parts[0]!.module;
     const modules = Object.fromEntries(this.parts.map(({ id, module }) => [id, module]));
     this.run =
       simulation === null
         ? (first as BoxedSimulation).begin(seed)
         : loadSimulation(simulation).begin(first, seed, modules);
-    return momentOf(this.run);
+    return captureFrame(this.run);
   }
 
   /** What led to a moment in which a learner's process was lost does not count, even where the simulation took the loss for an error that it expects. */
-  private guardMoment(work: () => Moment): Moment {
-    for (const { own } of this.parts) {
-      own?.session.startTest();
-      own?.pulse.nextTest();
+  private guardMoment(work: () => SimulationFrame): SimulationFrame {
+    for (const { sandbox } of this.parts) {
+      sandbox?.session.startTest();
+      sandbox?.status.nextTest();
     }
     this.now = work();
-    const lost = this.parts.find(({ own }) => own?.session.lost)?.own?.session.lost;
+    const lost = this.parts.find(({ sandbox }) => sandbox?.session.lost)?.sandbox?.session.lost;
     if (lost) throw lost;
     return this.now;
   }

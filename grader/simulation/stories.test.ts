@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Input } from './moment.ts';
+import type { SimulationInput } from './moment.ts';
 import { exercise, play, reference, Stage, sentencesOf, steps } from './testing/stage.ts';
 
 const stage = new Stage();
@@ -15,11 +15,11 @@ describe('the store’s simulation', () => {
     const cut = { do: 'choose', id: 'cut-1' } as const;
     const connect = { do: 'choose', id: 'connect-1' } as const;
     const compact = { do: 'choose', id: 'compact-newest' } as const;
-    const told = sentencesOf(await played.give([cut, put, put, connect]));
+    const told = sentencesOf(await played.send([cut, put, put, connect]));
     expect(told.filter((sentence) => /^Watcher 1 receives revision/.test(sentence))).toHaveLength(
       2,
     );
-    const refused = sentencesOf(await played.give([cut, put, compact, connect]));
+    const refused = sentencesOf(await played.send([cut, put, compact, connect]));
     expect(refused).toContainEqual(
       expect.stringMatching(
         /^Watcher 1 gets an error: "etcdserver: mvcc: required revision has been compacted"/,
@@ -49,11 +49,11 @@ describe('the store’s simulation', () => {
     const played = await stage.open(store.id);
     for (const seed of [1, 2, 3, 4]) {
       await played.begin(seed, steps(5));
-      const away = await played.give([{ do: 'choose', id: 'cut-2' }, ...steps(40)]);
+      const away = await played.send([{ do: 'choose', id: 'cut-2' }, ...steps(40)]);
       expect(sentencesOf(away)).not.toContainEqual(
         expect.stringMatching(/^Watcher 2 (reconn|receives)/),
       );
-      const back = sentencesOf(await played.give([{ do: 'choose', id: 'connect-2' }]));
+      const back = sentencesOf(await played.send([{ do: 'choose', id: 'connect-2' }]));
       expect(back[1]).toMatch(/^Watcher 2 receives revision/);
     }
   });
@@ -109,7 +109,7 @@ describe('the Raft simulation', () => {
   });
 
   it('goes with the learner’s halves as it goes with the references', async () => {
-    const inputs: Input[] = [...steps(4), { do: 'choose', id: 'five' }, ...steps(40)];
+    const inputs: SimulationInput[] = [...steps(4), { do: 'choose', id: 'five' }, ...steps(40)];
     const references = await (await stage.open(raft.id)).begin(4, inputs);
     const both = { [election.id]: reference(election.id), [raft.id]: reference(raft.id) };
     expect(await (await stage.open(raft.id, both)).begin(4, inputs)).toEqual(references);
@@ -142,16 +142,16 @@ describe('the scheduler’s simulation', () => {
   it('a Pod that all nodes refuse goes aside, and comes back when its refusal may be gone', async () => {
     const told = await play(await resources(), 1, ...cordonAll, /is set aside/);
     expect(told).toContain('Node a is rejected by cordon: node(s) were unschedulable.');
-    const moments = await stage.simulator.give([{ do: 'choose', id: 'label-a' }]);
+    const moments = await stage.simulator.send([{ do: 'choose', id: 'label-a' }]);
     expect(sentencesOf(moments)).not.toContainEqual(expect.stringMatching(/requeued/));
-    const after = await stage.simulator.give([{ do: 'choose', id: 'cordon-a' }]);
+    const after = await stage.simulator.send([{ do: 'choose', id: 'cordon-a' }]);
     expect(sentencesOf(after)).toContainEqual(expect.stringMatching(/requeued/));
   });
 
   it('the reader’s weight counts in the next total', async () => {
     const told = await play(await resources(), 1, 'more-room', /passes/);
     expect(told).toContainEqual(expect.stringMatching(/room \d+ times 2, for a total of/));
-    const less = await stage.simulator.give([{ do: 'choose', id: 'less-room' }]);
+    const less = await stage.simulator.send([{ do: 'choose', id: 'less-room' }]);
     expect(sentencesOf(less)).toEqual(['Points for room now count 1 time.']);
   });
 });
@@ -241,7 +241,7 @@ describe('the apiserver’s simulation', () => {
   });
 
   it('goes with all of the learner’s parts, each in a box, as it goes with the references', async () => {
-    const inputs: Input[] = [...steps(40), { do: 'choose', id: 'rival' }, ...steps(20)];
+    const inputs: SimulationInput[] = [...steps(40), { do: 'choose', id: 'rival' }, ...steps(20)];
     const references = await (await stage.open(registry)).begin(2, inputs);
     const ids = [registry, 'apiserver/label-selectors', ...others, ...etcd];
     const own = Object.fromEntries(ids.map((id) => [id, reference(id)]));

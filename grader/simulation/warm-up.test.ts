@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { Moment } from './moment.ts';
+import type { SimulationFrame } from './moment.ts';
 import { exercise, reference, Stage, sentencesOf, steps } from './testing/stage.ts';
 
 const stage = new Stage();
@@ -9,13 +9,13 @@ const warmUp = 'start/warm-up';
 const stub = () => readFileSync(join(exercise(warmUp).dir, 'stub.ts'), 'utf8');
 const chooseNode = (body: string) => `export function chooseNode(nodes) { ${body} }`;
 
-async function begin(code: string): Promise<Moment> {
+async function begin(code: string): Promise<SimulationFrame> {
   const [first] = await (await stage.open(warmUp, { [warmUp]: code })).begin(1);
   return first!;
 }
 
 /** The picture as text, without the spaces at the end. */
-function drawn({ picture }: Moment): string[] {
+function drawn({ picture }: SimulationFrame): string[] {
   return picture.map((line) => line.map(({ text }) => text).join(''));
 }
 
@@ -64,7 +64,7 @@ describe('the first moment of the warm-up', () => {
 it('Pods of a node that stops are replaced, and the function chooses where', async () => {
   const played = await stage.open(warmUp);
   await played.begin(1);
-  const moments = await played.give([{ do: 'choose', id: 'node-1' }, ...steps(1)]);
+  const moments = await played.send([{ do: 'choose', id: 'node-1' }, ...steps(1)]);
   expect(sentencesOf(moments)).toEqual([
     'node-1 is no longer ready.',
     'Its 3 Pods stop.',
@@ -77,7 +77,7 @@ it('Pods of a node that stops are replaced, and the function chooses where', asy
 it('a single Pod is replaced by one', async () => {
   const played = await stage.open(warmUp);
   await played.begin(1, steps(3));
-  const moments = await played.give([{ do: 'choose', id: 'node-3' }, ...steps(1)]);
+  const moments = await played.send([{ do: 'choose', id: 'node-3' }, ...steps(1)]);
   expect(sentencesOf(moments).slice(1, 3)).toEqual([
     'Its Pod stops.',
     'A new Pod replaces the one on node-3.',

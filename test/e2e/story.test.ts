@@ -6,11 +6,11 @@ import { course } from '../../bin/testing/course-process.ts';
 import { storyOf } from '../../cluster/index.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { applyMutant, readKillableMutants } from '../../grader/engine/testing/exercises.ts';
-import { courseRoot, simulationParts } from '../../grader/index.ts';
+import { courseRoot, listSimulationParts } from '../../grader/index.ts';
 import { splitCases } from '../support/nightly.ts';
 
 const catalog = readCatalog(courseRoot);
-const parts = simulationParts(storyOf(courseRoot).id);
+const parts = listSimulationParts(storyOf(courseRoot).id);
 
 /**
  * A named mutant of an exercise: a learner's mistake. Each costs a quarter of a minute. The story's transactions have one

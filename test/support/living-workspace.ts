@@ -10,7 +10,7 @@ import { stopCluster } from '../../cluster/daemon/stop-cluster.ts';
 import type { Certificates } from '../../cluster/servers/certificates/certificates.ts';
 import type { EtcdCertificates } from '../../cluster/servers/certificates/etcd-certificates.ts';
 import { keepEtcdCertificates } from '../../cluster/servers/certificates/etcd-files.ts';
-import { descendantsOf } from '../../grader/sandbox/process-tree.ts';
+import { listDescendants } from '../../grader/sandbox/process-tree.ts';
 import { reserveNetwork } from './own-network.ts';
 
 /** A workspace for tests whose cluster really runs in the background. All that the cluster makes lies below one folder. */
@@ -73,7 +73,7 @@ export class LivingWorkspace {
   /** Its processes, the daemon first, each with its command line. */
   get processes(): { readonly pid: number; readonly command: string }[] {
     const { pid } = this.cluster;
-    return [pid, ...descendantsOf(pid)]
+    return [pid, ...listDescendants(pid)]
       .map((each) => ({ pid: each, command: readCommand(each) }))
       .filter(({ command }) => command !== '');
   }

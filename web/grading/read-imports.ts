@@ -1,10 +1,10 @@
-import type { BoxFiles, ModuleFile, ModuleResponse } from '../../grader/browser.ts';
+import type { ModuleFile, ModuleResponse, SandboxFiles } from '../../grader/browser.ts';
 import type { Imports } from '../worker/protocol.ts';
 
 const requireCall = /\brequire\((['"])([^'"\n]*)\1\)/g;
 
 /** All that a file can import, directly or not. What is refused only counts when the code really asks for it. */
-export async function readImports(entry: ModuleFile, files: BoxFiles): Promise<Imports> {
+export async function readImports(entry: ModuleFile, files: SandboxFiles): Promise<Imports> {
   const imports: Record<string, Record<string, ModuleResponse>> = {};
   const waiting = [entry];
   for (const { file, code } of waiting) {

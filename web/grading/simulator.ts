@@ -2,21 +2,21 @@
 
 import type {
   Simulator as InThread,
-  PlayOrder,
+  PlayCommand,
   SimulationCode,
   SimulationRequest,
 } from '../../grader/browser.ts';
 import {
-  addPlace,
-  type Cast,
-  endOf,
-  partsOf,
+  createFailureFrame,
+  listPartExercises,
+  type PartPlacement,
   placeParts,
   SandboxLostError,
-  SimulationBroke,
-  SimulationClosed,
+  SimulationClosedError,
+  SimulationInternalError,
+  withLocation,
 } from '../../grader/browser.ts';
-import type { Input, Moment } from '../../grader/index.ts';
+import type { SimulationFrame, SimulationInput } from '../../grader/index.ts';
 import type { PartOrder } from '../worker/protocol.ts';
 import { fetchBuilt } from './fetch-built.ts';
 import { FreshWorker } from './fresh-worker.ts';
@@ -32,11 +32,11 @@ export class Simulator implements Pick<InThread, keyof InThread> {
   private worker: FreshWorker | undefined;
   private queue: Promise<unknown> = Promise.resolve();
   private closed = false;
-  private last: Moment | undefined;
+  private last: SimulationFrame | undefined;
 
   private constructor(
     code: SimulationCode,
-    private readonly cast: Cast,
+    private readonly cast: PartPlacement,
     readonly parts: readonly string[],
   ) {
     this.title = code.title;
@@ -47,12 +47,12 @@ export class Simulator implements Pick<InThread, keyof InThread> {
   static async open({ home, catalog, own }: SimulationRequest): Promise<Simulator> {
     FreshWorker.prepare();
     const code = await fetchBuilt<SimulationCode>(`simulations/${home.id}.json`);
-    const exercises = partsOf(home, code.uses, catalog);
+    const exercises = listPartExercises(home, code.uses, catalog);
     const parts = exercises.map(({ id }) => id);
     return new Simulator(code, await placeParts(code, exercises, own), parts);
   }
 
-  begin(seed: number, inputs: readonly Input[] = []): Promise<Moment[]> {
+  begin(seed: number, inputs: readonly SimulationInput[] = []): Promise<SimulationFrame[]> {
     return this.inTurn(async () => {
       this.last = undefined;
       this.worker?.stop();
@@ -62,7 +62,7 @@ export class Simulator implements Pick<InThread, keyof InThread> {
     });
   }
 
-  give(inputs: readonly Input[]): Promise<Moment[]> {
+  send(inputs: readonly SimulationInput[]): Promise<SimulationFrame[]> {
     return this.inTurn(async () =>
       this.last?.over === null ? this.waitForMoments({ inputs }) : [],
     );
@@ -76,7 +76,7 @@ export class Simulator implements Pick<InThread, keyof InThread> {
 
   private inTurn<T>(work: () => Promise<T>): Promise<T> {
     const turn = this.queue.then(() => {
-      if (this.closed) throw new SimulationClosed();
+      if (this.closed) throw new SimulationClosedError();
       return work();
     });
     this.queue = turn.catch(() => {});
@@ -85,33 +85,37 @@ export class Simulator implements Pick<InThread, keyof InThread> {
 
   /** In the order of `parts`: the simulation's own is the first. */
   private async orders(): Promise<PartOrder[]> {
-    const own = this.cast.own.map(async ({ id, entry, files, timeLimitMs }) => {
+    const own = this.cast.learnerParts.map(async ({ id, entry, files, timeLimitMs }) => {
       return { id, entry, timeLimitMs, imports: await readImports(entry, files) };
     });
     const rank = ({ id }: PartOrder) => this.parts.indexOf(id);
     return [...this.cast.references, ...(await Promise.all(own))].sort((a, b) => rank(a) - rank(b));
   }
 
-  private async waitForMoments(order: PlayOrder<PartOrder>): Promise<Moment[]> {
-    const limits = this.cast.own.map(({ timeLimitMs }) => timeLimitMs);
+  private async waitForMoments(order: PlayCommand<PartOrder>): Promise<SimulationFrame[]> {
+    const limits = this.cast.learnerParts.map(({ timeLimitMs }) => timeLimitMs);
     const timeLimitMs = limits.length > 0 ? Math.max(...limits) : referenceLimitMs;
     const result = await this.worker!.ask(order, { timeLimitMs });
-    if (this.closed) throw new SimulationClosed();
+    if (this.closed) throw new SimulationClosedError();
     if (result === 'silent') return this.giveUp();
     if (result.say !== 'moments')
-      throw new SimulationBroke(result.say === 'broke' ? result.message : 'unexpected response');
+      throw new SimulationInternalError(
+        result.say === 'broke' ? result.message : 'unexpected response',
+      );
     const { stack } = result;
-    const moments = [...result.moments];
-    const at = stack && this.cast.own.find(({ id }) => id === stack.part)?.files.locate(stack.text);
-    if (at) moments.push(addPlace(moments.pop()!, `${at.file}, line ${at.line}`));
+    const moments = [...result.frames];
+    const at =
+      stack && this.cast.learnerParts.find(({ id }) => id === stack.part)?.files.locate(stack.text);
+    if (at) moments.push(withLocation(moments.pop()!, `${at.file}, line ${at.line}`));
     this.last = moments.at(-1) ?? this.last;
     return moments;
   }
 
-  private giveUp(): Moment[] {
+  private giveUp(): SimulationFrame[] {
     this.worker?.stop();
-    if (this.cast.own.length === 0) throw new SimulationBroke('the simulation never finishes');
-    this.last = endOf(this.last, [
+    if (this.cast.learnerParts.length === 0)
+      throw new SimulationInternalError('the simulation never finishes');
+    this.last = createFailureFrame(this.last, [
       `The simulation stopped: ${new SandboxLostError('timed-out').message}.`,
     ]);
     return [this.last];

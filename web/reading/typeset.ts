@@ -3,7 +3,7 @@
 import stringWidth from 'string-width';
 import type { Block, Item, TryStep } from '../../content/index.ts';
 import { highlight, phrase, showLate, toneWords } from '../../content/index.ts';
-import { simulationTitle } from '../../grader/index.ts';
+import { getSimulationTitle } from '../../grader/index.ts';
 import { type Line, Markup, markup, plainText } from '../../text/index.ts';
 import { installAddress, simulationAddress } from '../frame/addresses.ts';
 import { type Setting, typesetLine, typesetSpan } from './typeset-line.ts';
@@ -64,7 +64,7 @@ function opening(simulation: string, { link }: Setting): Markup {
 }
 
 function typesetSimulation({ id, title }: Of<'simulation'>, setting: Setting): Markup {
-  return markup`<a class="simulation" ${opening(id, setting)}><strong>${setting.words.say('lesson.simulation', { title: simulationTitle(id) ?? title })}</strong> <small>${setting.words.say('lesson.aboutSimulation')}</small></a>`;
+  return markup`<a class="simulation" ${opening(id, setting)}><strong>${setting.words.say('lesson.simulation', { title: getSimulationTitle(id) ?? title })}</strong> <small>${setting.words.say('lesson.aboutSimulation')}</small></a>`;
 }
 
 function noteCommands(text: Line, setting: Setting): Markup | false {

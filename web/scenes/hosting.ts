@@ -1,6 +1,6 @@
 // Stands for grader/hosting.ts: what of it needs no processes.
 import type { Exercise } from '../../exercises/index.ts';
-import { referenceCode as compileReference } from '../../grader/browser.ts';
+import { loadReferenceCode as compileReference } from '../../grader/browser.ts';
 
 export {
   declaredTypes,
@@ -12,7 +12,7 @@ export {
 const references = new Map<string, string>();
 
 /** A cluster needs dozens. So each is compiled once, and the page takes keys in between. */
-export async function referenceCode(exercise: Exercise): Promise<string> {
+export async function loadReferenceCode(exercise: Exercise): Promise<string> {
   if (!references.has(exercise.id)) {
     references.set(exercise.id, await compileReference(exercise));
     await new Promise((resolve) => setTimeout(resolve));

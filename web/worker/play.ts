@@ -1,4 +1,4 @@
-import type { Part, PlayOrder } from '../../grader/browser.ts';
+import type { Part, PlayCommand } from '../../grader/browser.ts';
 import {
   createRemoteModule,
   loadTrusted,
@@ -14,7 +14,7 @@ import { asNodeStack } from './stack.ts';
 const stage = new Stage(makePart);
 
 /** Begins a run of a simulation, or goes on with it. */
-export function play(order: PlayOrder<PartOrder>): Result {
+export function play(order: PlayCommand<PartOrder>): Result {
   const notice = stage.obey(order);
   if (notice.say === 'broke' || !notice.stack) return notice;
   return { ...notice, stack: { ...notice.stack, text: asNodeStack(notice.stack.text) } };
@@ -23,9 +23,9 @@ export function play(order: PlayOrder<PartOrder>): Result {
 function makePart(order: PartOrder): Part {
   const { id } = order;
   if ('reference' in order)
-    return { id, module: loadTrusted(order.reference, `${id}.js`), own: null };
+    return { id, module: loadTrusted(order.reference, `${id}.js`), sandbox: null };
   const time = new LearnerTime({ test: order.timeLimitMs, total: Number.POSITIVE_INFINITY });
   const session = new Session(makeDirectKeeper(order.imports, time), order.entry, printBriefly);
-  const pulse = { nextTest: () => time.startTest() };
-  return { id, module: createRemoteModule(session), own: { session, pulse } };
+  const status = { nextTest: () => time.startTest() };
+  return { id, module: createRemoteModule(session), sandbox: { session, status } };
 }

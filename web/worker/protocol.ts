@@ -3,8 +3,8 @@ import type {
   GradeCommand,
   ModuleFile,
   ModuleResponse,
-  PlayNotice,
-  PlayOrder,
+  PlayCommand,
+  PlayEvent,
   RawRun,
 } from '../../grader/browser.ts';
 
@@ -41,7 +41,7 @@ export interface CoreOrder {
 }
 
 /** Page -> worker. */
-export type Order = Grading | PlayOrder<PartOrder> | CoreOrder;
+export type Order = Grading | PlayCommand<PartOrder> | CoreOrder;
 
 /** Worker -> page, while it works. Each says that the worker still comes on. */
 export type Progress =
@@ -54,4 +54,4 @@ export type Result =
   | { readonly say: 'done'; readonly run: RawRun }
   /** A core's, as JSON. Null if its time was over. */
   | { readonly say: 'answer'; readonly text: string | null }
-  | Exclude<PlayNotice, { say: 'box-ready' }>;
+  | Exclude<PlayEvent, { say: 'box-ready' }>;

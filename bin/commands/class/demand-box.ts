@@ -1,9 +1,9 @@
 import { ClassInputError } from '../../../classroom/index.ts';
-import { sandboxReport } from '../../../grader/index.ts';
+import { getSandboxReport } from '../../../grader/index.ts';
 
 /** A class is graded in a real box, unless the teacher says otherwise. Throws ClassInputError. */
 export async function demandBox(sandbox: 'required' | 'auto'): Promise<void> {
-  const { strength, meaning, advice } = await sandboxReport();
+  const { strength, meaning, advice } = await getSandboxReport();
   if (sandbox === 'auto' || strength === 'bubblewrap') return;
   throw new ClassInputError(
     `Grading a class requires the bubblewrap sandbox. ${meaning}`,

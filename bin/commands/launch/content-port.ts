@@ -10,7 +10,7 @@ import {
   readHints,
   readTextFile,
 } from '../../../exercises/index.ts';
-import { courseRoot, kitTypes, simulationTitle } from '../../../grader/index.ts';
+import { courseRoot, getSimulationTitle, kitTypes } from '../../../grader/index.ts';
 import type { CourseOutline } from '../../../learner/index.ts';
 import { itemsOf } from '../../../learner/index.ts';
 import { listKitImports } from '../../kit-types/kit-type.ts';
@@ -101,7 +101,7 @@ class Shelf {
 /** Simulations go by the titles that they give themselves. */
 function titleSimulations(lesson: Lesson): Lesson {
   const blocks = lesson.blocks.map((block) => {
-    const title = block.type === 'simulation' ? simulationTitle(block.name) : undefined;
+    const title = block.type === 'simulation' ? getSimulationTitle(block.name) : undefined;
     return title === undefined ? block : { ...block, title };
   });
   return { ...lesson, blocks };

@@ -1,5 +1,10 @@
 import { storyOf } from '../../../cluster/index.ts';
-import { courseRoot, openSimulation, PartMissing, simulationParts } from '../../../grader/index.ts';
+import {
+  courseRoot,
+  listSimulationParts,
+  MissingPartError,
+  openSimulation,
+} from '../../../grader/index.ts';
 import type { SimulatorPort } from '../../tui/ports.ts';
 import type { LearnerDesk } from './learner-desk.ts';
 
@@ -9,7 +14,7 @@ export function simulatorPort(
 ): SimulatorPort {
   const story = storyOf(courseRoot);
   return {
-    parts: simulationParts,
+    parts: listSimulationParts,
     open: async (id, exercises) => {
       try {
         return await openSimulation({
@@ -18,7 +23,7 @@ export function simulatorPort(
           ...(exercises.length > 0 && { own: { root: desk.path, exercises } }),
         });
       } catch (error) {
-        if (error instanceof PartMissing) throw new Error(`${error.message} ${error.fix}`);
+        if (error instanceof MissingPartError) throw new Error(`${error.message} ${error.fix}`);
         throw error;
       }
     },

@@ -1,4 +1,4 @@
-import type { Moment } from '../../../grader/index.ts';
+import type { SimulationFrame } from '../../../grader/index.ts';
 
 /** Where two runs of the same story part. */
 export interface Divergence {
@@ -18,8 +18,8 @@ interface Sentence {
 
 /** The first sentence that differs; undefined when all are the same. */
 export function findDivergence(
-  references: readonly Moment[],
-  own: readonly Moment[],
+  references: readonly SimulationFrame[],
+  own: readonly SimulationFrame[],
 ): Divergence | undefined {
   const [expected, received] = [sentences(references), sentences(own)];
   const length = Math.max(expected.length, received.length);
@@ -33,6 +33,6 @@ export function findDivergence(
   };
 }
 
-function sentences(moments: readonly Moment[]): Sentence[] {
+function sentences(moments: readonly SimulationFrame[]): Sentence[] {
   return moments.flatMap(({ sentences, part }) => sentences.map((text) => ({ text, part })));
 }

@@ -1,6 +1,11 @@
 import { storyOf } from '../../../cluster/index.ts';
 import type { Exercise } from '../../../exercises/index.ts';
-import { courseRoot, type Input, type Moment, openSimulation } from '../../../grader/index.ts';
+import {
+  courseRoot,
+  openSimulation,
+  type SimulationFrame,
+  type SimulationInput,
+} from '../../../grader/index.ts';
 
 /** With whose parts the story is played. */
 export interface StoryCast {
@@ -15,10 +20,10 @@ export interface StoryCast {
 export interface PlayedStory {
   readonly title: string;
   readonly about: string;
-  readonly moments: readonly Moment[];
+  readonly moments: readonly SimulationFrame[];
 }
 
-const stepsAtOnce: Input[] = Array.from({ length: 5 }, () => ({ do: 'step' }));
+const stepsAtOnce: SimulationInput[] = Array.from({ length: 5 }, () => ({ do: 'step' }));
 
 /** Plays the story to its end, or until so many chapters are over. Throws PartMissing. */
 export async function playStory(
@@ -34,7 +39,7 @@ export async function playStory(
     const { title, about } = player;
     const moments = await player.begin(seed, stepsAtOnce);
     while (moments.at(-1)!.over === null && countChapters(moments) <= chapters)
-      moments.push(...(await player.give(stepsAtOnce)));
+      moments.push(...(await player.send(stepsAtOnce)));
     return { title, about, moments };
   } finally {
     await player.close();
@@ -42,6 +47,6 @@ export async function playStory(
 }
 
 /** How many chapters have begun in these moments. */
-export function countChapters(moments: readonly Moment[]): number {
+export function countChapters(moments: readonly SimulationFrame[]): number {
   return new Set(moments.map(({ chapter }) => chapter)).size;
 }

@@ -1,6 +1,6 @@
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { lastingUser } from '../../../grader/hosting.ts';
+import { getPersistentUid } from '../../../grader/hosting.ts';
 
 /** What Pods can see of this computer's disk, if they have a volume there. */
 export interface Disk {
@@ -28,7 +28,7 @@ const show = `${give}; ${mount} && shift 3 && exec "$@"`;
 
 /** The arguments with which bubblewrap lets a Pod's keeper see the disk. */
 export function bindDisk({ folder, logs }: Disk): string[] {
-  if (lastingUser() !== null) return ['--bind', shownAt, diskInside];
+  if (getPersistentUid() !== null) return ['--bind', shownAt, diskInside];
   return ['--bind', folder, diskInside, '--ro-bind', logs, join(diskInside, logsOnDisk)];
 }
 
@@ -40,7 +40,7 @@ export function showDisk({ folder, logs }: Disk, command: readonly string[]): st
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     if (!existsSync(join(folder, path))) writeFileSync(join(folder, path), text);
   }
-  const user = lastingUser();
+  const user = getPersistentUid();
   if (user === null) return [...command];
   return ['unshare', '--mount', 'sh', '-c', show, 'sh', folder, logs, `${user}`, ...command];
 }

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { adviseOnNamespaces, isRoot, sandboxReport } from '../../../grader/hosting.ts';
+import { getNamespaceAdvice, getSandboxReport, isRoot } from '../../../grader/hosting.ts';
 import { behindWalls } from './pod-command.ts';
 
 /** Whether Pods have networks and files of their own here. */
@@ -26,9 +26,9 @@ function tryIsolation(): Isolation {
     return { found: true, says, advice: null };
   }
   if (!isLinux) return withoutWalls('bubblewrap needs Linux', null);
-  const { strength, advice } = sandboxReport();
+  const { strength, advice } = getSandboxReport();
   return strength === 'bubblewrap'
-    ? withoutWalls("bubblewrap can't be nested on this computer", adviseOnNamespaces())
+    ? withoutWalls("bubblewrap can't be nested on this computer", getNamespaceAdvice())
     : withoutWalls("bubblewrap doesn't work here", advice);
 }
 

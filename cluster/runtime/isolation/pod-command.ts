@@ -1,4 +1,4 @@
-import { asOtherUser, boxUser, lastingUser } from '../../../grader/hosting.ts';
+import { asOtherUser, getPersistentUid, nextSandboxUid } from '../../../grader/hosting.ts';
 import { imageFolder } from '../images/image-files.ts';
 import type { Place } from '../shim/rootfs/place.ts';
 import { bindShell } from './bind-shell.ts';
@@ -50,7 +50,7 @@ export function walledPodCommand(hostname: string, disk?: Disk): string[] {
   if (!disk) return behindWalls(hostname, command, extra);
   return showDisk(
     disk,
-    behindWalls(hostname, command, [...bindDisk(disk), ...extra], lastingUser()),
+    behindWalls(hostname, command, [...bindDisk(disk), ...extra], getPersistentUid()),
   );
 }
 
@@ -59,7 +59,7 @@ export function behindWalls(
   hostname: string,
   command: readonly string[],
   extra: readonly string[] = [],
-  user = boxUser(),
+  user = nextSandboxUid(),
 ): string[] {
   const { bound, links } = systemFolders();
   const walls = [

@@ -20,7 +20,7 @@ import { builtFile, writeBuilt } from '../../bundle/built-file.ts';
 import { courseRoot } from '../../course-root.ts';
 import { compiledSuitePath, compileSuite } from '../../engine/suite/suite-code.ts';
 import { notebook } from '../../engine/testing/exercises.ts';
-import { onPath } from '../../sandbox/host.ts';
+import { findOnPath } from '../../sandbox/host.ts';
 import type { ResultRecord } from '../../verdict/record.ts';
 import type { Threat } from './threat.ts';
 
@@ -63,7 +63,7 @@ export class ShippedCourse {
       'prlimit',
       ...(level.sandbox === 'bubblewrap' ? ['bwrap'] : []),
     ])
-      if (onPath(program)) symlinkSync(onPath(program)!, join(this.bin, program));
+      if (findOnPath(program)) symlinkSync(findOnPath(program)!, join(this.bin, program));
     if (level.user !== null)
       for (const name of ['tmp', 'workspaces'])
         chownSync(join(this.root, name), level.user, level.user);
@@ -151,7 +151,7 @@ export class ShippedCourse {
   private run([command, ...args]: string[]): Promise<string> {
     const env = { PATH: this.bin, TMPDIR: this.tempDir, MARKER: 'in the environment' };
     const options = { cwd: this.root, env, maxBuffer: 256 * 1024 * 1024, timeout: 300_000 };
-    const path = onPath(command!) ?? command!;
+    const path = findOnPath(command!) ?? command!;
     return new Promise((resolve, reject) => {
       execFile(path, args, options, (error, stdout, stderr) => {
         if (error) reject(new Error(`the grader process failed: ${error.message}\n${stderr}`));

@@ -1,12 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { stop, transformSync } from 'esbuild';
 import { afterEach, describe, expect, it } from 'vitest';
-import { childrenNamed } from '../../sandbox/process-tree.ts';
+import { findDescendantsByName } from '../../sandbox/process-tree.ts';
 import { ParseTimeoutError, stripTypes } from './type-stripper.ts';
 
 const options = { loader: 'ts', logLevel: 'silent' } as const;
 const validSource = 'export const one: number = 1;';
-const listServices = () => childrenNamed(process.pid, 'esbuild');
+const listServices = () => findDescendantsByName(process.pid, 'esbuild');
 
 describe.runIf(process.platform === 'linux')('valid source is compiled', () => {
   let stopped: number[] = [];

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { TransformOptions, TransformResult } from 'esbuild';
 import { isCompileError, loadEsbuild, verifyEsbuild } from '../../bundle/esbuild.ts';
-import { Pacer } from '../../sandbox/pacer.ts';
-import { childrenNamed, ProcessTree } from '../../sandbox/process-tree.ts';
+import { CpuEstimator } from '../../sandbox/pacer.ts';
+import { findDescendantsByName, ProcessTree } from '../../sandbox/process-tree.ts';
 
 /** Thrown when source is so deeply nested or chained that esbuild never finishes parsing it. */
 export class ParseTimeoutError extends Error {
@@ -68,18 +68,18 @@ async function settleTransform(transform: Promise<TransformResult>): Promise<Tra
 async function diagnoseHang(signal: AbortSignal): Promise<'hostile' | 'silent'> {
   await delay(graceMs, undefined, { signal });
   // If the process has loaded esbuild twice, there are two services and we can't tell them apart.
-  const services = childrenNamed(process.pid, 'esbuild').map((pid) => new ProcessTree(pid));
-  const pacer = new Pacer();
-  if (services.length === 0) pacer.run();
+  const services = findDescendantsByName(process.pid, 'esbuild').map((pid) => new ProcessTree(pid));
+  const estimator = new CpuEstimator();
+  if (services.length === 0) estimator.spin();
   try {
     for (let elapsedMs = 0, cpuMs = 0; elapsedMs < maxWaitMs; elapsedMs += pollIntervalMs) {
       await delay(pollIntervalMs, undefined, { signal });
-      const times = services.flatMap((service) => service.look()?.cpuMs ?? []);
-      cpuMs += times.length > 0 ? Math.max(...times) : pacer.look();
+      const times = services.flatMap((service) => service.sample()?.cpuMs ?? []);
+      cpuMs += times.length > 0 ? Math.max(...times) : estimator.sample();
       if (cpuMs >= maxCpuMs) return 'hostile';
     }
     return 'silent';
   } finally {
-    pacer.rest();
+    estimator.stop();
   }
 }

@@ -1,4 +1,4 @@
-import { Pacer } from '../../sandbox/pacer.ts';
+import { CpuEstimator } from '../../sandbox/pacer.ts';
 import { isThreadAsleep, ProcessTree } from '../../sandbox/process-tree.ts';
 import type { SandboxProcess } from '../../sandbox/sandbox-process.ts';
 import type { ThreadStatus } from '../thread/thread-status.ts';
@@ -13,7 +13,7 @@ export class Watchdog {
   private readonly timer: NodeJS.Timeout;
   private lastSampleAt = performance.now();
   private tree: ProcessTree | null = null;
-  private readonly pacer = new Pacer();
+  private readonly estimator = new CpuEstimator();
   private lastWaitCount = -1;
 
   constructor(
@@ -32,14 +32,14 @@ export class Watchdog {
 
   stop(): void {
     clearInterval(this.timer);
-    this.pacer.rest();
+    this.estimator.stop();
   }
 
   private sample(): void {
     const now = performance.now();
     const elapsedMs = now - this.lastSampleAt;
     this.lastSampleAt = now;
-    const times = this.tree?.look() ?? null;
+    const times = this.tree?.sample() ?? null;
     const waiting = this.tree !== null && this.status.waiting;
     const estimatedMs = this.estimateCpuMs(waiting && times === null);
     const exceeded = this.budget.record({
@@ -55,14 +55,14 @@ export class Watchdog {
   /**
    * Estimates the sandbox's CPU time when the kernel doesn't report it. While the suite and the
    * sandbox take turns, the suite's own CPU time is the estimate, because a busy machine slows both
-   * down alike. During a single long call, the pacer runs alongside instead.
+   * down alike. During a single long call, the estimator runs alongside instead.
    */
   private estimateCpuMs(isNeeded: boolean): number {
     const { waitCount } = this.status;
-    if (isNeeded && waitCount === this.lastWaitCount) this.pacer.run();
-    else this.pacer.rest();
+    if (isNeeded && waitCount === this.lastWaitCount) this.estimator.spin();
+    else this.estimator.stop();
     this.lastWaitCount = waitCount;
-    const usedMs = this.pacer.look();
+    const usedMs = this.estimator.sample();
     return isNeeded ? usedMs : 0;
   }
 }

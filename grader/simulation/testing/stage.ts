@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect } from 'vitest';
 import { type Exercise, readCatalog, type SimulationOwner } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../course-root.ts';
-import type { Input, Moment } from '../moment.ts';
+import type { SimulationFrame, SimulationInput } from '../moment.ts';
 import { Simulator } from '../simulator.ts';
 
 const catalog = readCatalog(courseRoot);
@@ -64,12 +64,12 @@ export class Stage {
 }
 
 /** So many steps. */
-export function steps(count: number): Input[] {
+export function steps(count: number): SimulationInput[] {
   return Array.from({ length: count }, () => ({ do: 'step' }));
 }
 
 /** All sentences of these moments. */
-export function sentencesOf(moments: readonly Moment[]): string[] {
+export function sentencesOf(moments: readonly SimulationFrame[]): string[] {
   return moments.flatMap(({ sentences }) => sentences);
 }
 
@@ -89,7 +89,7 @@ export async function play(
   const told = sentencesOf(await played.begin(seed));
   for (const part of parts)
     if (typeof part === 'string')
-      told.push(...sentencesOf(await played.give([{ do: 'choose', id: part }])));
+      told.push(...sentencesOf(await played.send([{ do: 'choose', id: part }])));
     else told.push(...(await playUntil(played, part)));
   return told;
 }
@@ -97,7 +97,7 @@ export async function play(
 async function playUntil(played: Simulator, wanted: RegExp): Promise<string[]> {
   const told: string[] = [];
   for (let step = 0; step < 150; step++) {
-    told.push(...sentencesOf(await played.give(steps(1))));
+    told.push(...sentencesOf(await played.send(steps(1))));
     if (told.some((sentence) => wanted.test(sentence))) return told;
   }
   throw new Error(`it was never said that ${wanted}:\n${told.join('\n')}`);

@@ -12,7 +12,7 @@ import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
 import { seededRandom } from '../../../exercises/kit/random.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { applyMutant, readKillableMutants } from '../../../grader/engine/testing/exercises.ts';
-import { openGrader, type ResultRecord, sandboxReport } from '../../../grader/index.ts';
+import { getSandboxReport, openGrader, type ResultRecord } from '../../../grader/index.ts';
 import { killOneOf, startCourse, waitForEnd } from './course-process.ts';
 import { gradeWithWorkers } from './grade-with-workers.ts';
 import { MadeUpClass, type Planted } from './made-up-class.ts';
@@ -20,7 +20,7 @@ import { MadeUpClass, type Planted } from './made-up-class.ts';
 const learners = Number(process.env.CLASS_LEARNERS ?? 15);
 const kills = Number(process.env.CLASS_KILLS ?? 4);
 const seed = Number(process.env.CLASS_SEED ?? 1);
-const boxed = (await sandboxReport()).strength === 'bubblewrap';
+const boxed = (await getSandboxReport()).strength === 'bubblewrap';
 if (!boxed)
   console.warn('SKIPPED: a class is graded in a bubblewrap box, and this machine has none.');
 

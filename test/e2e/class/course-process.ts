@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Random } from '../../../exercises/kit/random.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
-import { descendantsOf } from '../../../grader/sandbox/process-tree.ts';
+import { listDescendants } from '../../../grader/sandbox/process-tree.ts';
 
 /** How a command ended, and what it said. */
 export interface Ended {
@@ -32,7 +32,7 @@ export async function waitForEnd(child: ChildProcess): Promise<Ended> {
 
 /** Kills the process, or one that it has started. False when that has ended by itself in the meantime. */
 export function killOneOf({ pid }: ChildProcess, random: Random): boolean {
-  const victims = [pid!, ...descendantsOf(pid!)];
+  const victims = [pid!, ...listDescendants(pid!)];
   try {
     return process.kill(victims[random.intn(victims.length)]!, 'SIGKILL');
   } catch {

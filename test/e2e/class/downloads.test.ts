@@ -12,12 +12,12 @@ import {
 } from '../../../classroom/testing/made-downloads.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { sandboxReport } from '../../../grader/index.ts';
+import { getSandboxReport } from '../../../grader/index.ts';
 
 const id = 'scheduler/taints-tolerations';
 const right = readFileSync(join(courseRoot, 'grader', 'answer-keys', id, 'reference.ts'), 'utf8');
 const stub = readFileSync(join(courseRoot, 'exercises', id, 'stub.ts'), 'utf8');
-const boxed = (await sandboxReport()).strength === 'bubblewrap';
+const boxed = (await getSandboxReport()).strength === 'bubblewrap';
 
 const people: readonly Person[] = [
   ['Ann', 'Example', { [`${id}.ts`]: right }],

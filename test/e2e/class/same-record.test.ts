@@ -14,11 +14,11 @@ import {
   readKillableMutants,
   readReferenceSource,
 } from '../../../grader/engine/testing/exercises.ts';
-import { type ResultRecord, sandboxReport } from '../../../grader/index.ts';
+import { getSandboxReport, type ResultRecord } from '../../../grader/index.ts';
 import { getGroupRows } from '../../../grader/report/graded-exercise.ts';
 
 const program = builtFile('course.js');
-const boxed = (await sandboxReport()).strength === 'bubblewrap';
+const boxed = (await getSandboxReport()).strength === 'bubblewrap';
 if (!boxed)
   console.warn('SKIPPED: a class is graded in a bubblewrap box, and this machine has none.');
 

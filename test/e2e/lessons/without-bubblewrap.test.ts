@@ -12,12 +12,12 @@ import {
   setUpGoal,
 } from '../../../cluster/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { onPath } from '../../../grader/sandbox/host.ts';
+import { findOnPath } from '../../../grader/sandbox/host.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
 import { TrialCluster } from './trial-cluster.ts';
 
 const kubectl = (await findClients(newest))?.kubectl ?? '';
-const hasTools = kubectl !== '' && Boolean(onPath('curl'));
+const hasTools = kubectl !== '' && Boolean(findOnPath('curl'));
 if (!hasTools)
   console.warn('SKIPPED: a cluster without bubblewrap, because kubectl or curl is missing');
 

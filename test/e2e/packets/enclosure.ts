@@ -1,7 +1,7 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
-import { descendantsOf } from '../../../grader/sandbox/process-tree.ts';
+import { listDescendants } from '../../../grader/sandbox/process-tree.ts';
 
 const isRoot = process.getuid?.() === 0;
 /** Not everybody finds what only administrators are supposed to need. */
@@ -38,7 +38,7 @@ export class Enclosure {
     // The first process in there reads what never comes: it ends when our end of the pipe does, and all others with it.
     const script = `${ownNames} && echo open && exec cat`;
     const keeper = await startProgram('unshare', [...unshare, 'sh', '-c', script], 'pipe');
-    return new Enclosure(keeper, descendantsOf(keeper.pid!)[0]!);
+    return new Enclosure(keeper, listDescendants(keeper.pid!)[0]!);
   }
 
   /** What a command prints that is run in there. */

@@ -17,12 +17,12 @@ import {
 } from '../../../grader/engine/testing/exercises.ts';
 import {
   courseRoot,
-  type Input,
-  type Moment,
+  listSimulationParts,
   openGrader,
   openSimulation,
   type ResultRecord,
-  simulationParts,
+  type SimulationFrame,
+  type SimulationInput,
 } from '../../../grader/index.ts';
 import { nightly } from '../../support/nightly.ts';
 import { type Browser, findProgram, type Tab } from './browsers/browser.ts';
@@ -41,7 +41,7 @@ const warmUp = find('start/warm-up');
 const needsInstall = find('apiserver/authentication');
 /** These are in each run, and in Firefox. */
 const few = [warmUp.id, 'etcd/mvcc-store', 'controllers/replicaset'];
-const steps: Input[] = Array(5).fill({ do: 'step' });
+const steps: SimulationInput[] = Array(5).fill({ do: 'step' });
 /** Short, but longer than the second that a browser charges at most for one pause of a busy computer. */
 const shortLimitMs = 1200;
 const grader = await openGrader();
@@ -92,7 +92,8 @@ for (const [kind, options, ids] of [
       tab.read(`probe.${name}(...${JSON.stringify(args)})`);
     const grade = (...args: [id: string, files: Files, timeLimitMs?: number]) =>
       call('grade', ...args) as Promise<ResultRecord>;
-    const play = (id: string, files: Files) => call('play', id, files, steps) as Promise<Moment[]>;
+    const play = (id: string, files: Files) =>
+      call('play', id, files, steps) as Promise<SimulationFrame[]>;
 
     async function gradeInBoth(id: string, files: Files): Promise<ResultRecord> {
       const record = await grade(id, files);
@@ -101,7 +102,7 @@ for (const [kind, options, ids] of [
       return record;
     }
 
-    async function playInBoth(id: string, files: Files): Promise<Moment[]> {
+    async function playInBoth(id: string, files: Files): Promise<SimulationFrame[]> {
       const exercises = catalog.filter(({ file }) => file in files).map((each) => each.id);
       const own = { root: writeWorkspace(files), exercises };
       const installed = await openSimulation({ home: find(id) ?? story, catalog, own });
@@ -148,9 +149,9 @@ for (const [kind, options, ids] of [
       });
     }
 
-    for (const id of ids.filter((each) => simulationParts(each).length > 0))
+    for (const id of ids.filter((each) => listSimulationParts(each).length > 0))
       it(`plays ${id} with references and with the learner's file`, tierOf(id), async () => {
-        const part = find(simulationParts(id)[0]!);
+        const part = find(listSimulationParts(id)[0]!);
         expect((await playInBoth(id, {})).length).toBeGreaterThan(1);
         await playInBoth(id, { [part.file]: readReferenceSource(part) });
       });

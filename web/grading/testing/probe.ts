@@ -2,7 +2,12 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { storyOf } from '../../../cluster/story/story-home.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
-import { courseRoot, type Input, openGrader, openSimulation } from '../../../grader/index.ts';
+import {
+  courseRoot,
+  openGrader,
+  openSimulation,
+  type SimulationInput,
+} from '../../../grader/index.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -16,12 +21,12 @@ export function grade(id: string, files: Files, timeLimitMs?: number) {
   return grader.grade({ exercise, root: writeWorkspace(files) });
 }
 
-export async function play(id: string, files: Files, inputs: readonly Input[]) {
+export async function play(id: string, files: Files, inputs: readonly SimulationInput[]) {
   const exercises = catalog.filter(({ file }) => file in files).map((each) => each.id);
   const own = { root: writeWorkspace(files), exercises };
   const simulator = await openSimulation({ home: find(id) ?? storyOf(courseRoot), catalog, own });
   try {
-    return [...(await simulator.begin(1)), ...(await simulator.give(inputs))];
+    return [...(await simulator.begin(1)), ...(await simulator.send(inputs))];
   } finally {
     await simulator.close();
   }
