@@ -4,7 +4,7 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { checkSimulationPlayback } from '../../grader/author/check-simulation.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { restyle, styles } from '../../grader/engine/testing/restyle.ts';
-import type { SimulationFrame } from '../../grader/simulation/moment.ts';
+import type { SimulationFrame } from '../../grader/simulation/simulation-frame.ts';
 import type { Simulator } from '../../grader/simulation/simulator.ts';
 import { exercise, Stage, sentencesOf, steps } from '../../grader/simulation/testing/stage.ts';
 import { nightly } from '../../test/support/nightly.ts';

@@ -2,7 +2,7 @@ import type * as Esbuild from 'esbuild';
 import { brokenInstallError } from '../broken-install.ts';
 import { MachineFault } from '../machine-fault.ts';
 import { requirePackage } from '../require-package.ts';
-import { findStartError } from '../sandbox/start-fault.ts';
+import { findStartError } from '../sandbox/start-error.ts';
 
 /**
  * Loads esbuild on first use. It uses `require`, because `import` would parse this CommonJS package

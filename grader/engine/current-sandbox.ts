@@ -1,9 +1,9 @@
 import type { ChannelDescriptors } from '../boundary/frame.ts';
 import type { SandboxLoss } from '../boundary/loss-errors.ts';
-import { setProcessTimeout } from '../sandbox/own-time.ts';
+import { setProcessTimeout } from '../sandbox/process-timeout.ts';
 import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { SandboxProcess } from '../sandbox/sandbox-process.ts';
-import { findStartError } from '../sandbox/start-fault.ts';
+import { findStartError } from '../sandbox/start-error.ts';
 import { lossOf } from './loss.ts';
 import type { Submission } from './submission/submission.ts';
 import type { SandboxRejection, ThreadRequest, ThreadResponses } from './thread/protocol.ts';

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { courseRoot } from '../course-root.ts';
 import { asOtherUser, buildBubblewrapCommand, buildLimitCommand } from './command.ts';
 import { findOnPath, isRoot } from './host.ts';
-import { probeCommand } from './start-fault.ts';
+import { probeCommand } from './start-error.ts';
 import { getSandboxReport } from './strength.ts';
 
 const hasBubblewrap = getSandboxReport().strength === 'bubblewrap';

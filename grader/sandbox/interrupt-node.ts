@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
-import { setProcessTimeout } from './own-time.ts';
+import { setProcessTimeout } from './process-timeout.ts';
 import { listDescendants } from './process-tree.ts';
 
 /** A process that is blocked in the kernel doesn't react to the interrupt. */

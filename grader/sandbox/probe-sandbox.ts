@@ -1,7 +1,7 @@
 import { closeSync, openSync } from 'node:fs';
 import { buildSandboxCommand, createSandboxStdio, type SandboxStrength } from './command.ts';
 import { getSandboxProgram } from './sandbox-program.ts';
-import { probeCommand } from './start-fault.ts';
+import { probeCommand } from './start-error.ts';
 
 /**
  * Tries to start a sandbox and returns its error message, or null if it starts. It is launched as

@@ -16,7 +16,7 @@ import {
 import { interruptNode } from './interrupt-node.ts';
 import { killGroup } from './kill-group.ts';
 import type { Channel, SandboxExit, SandboxOptions, SandboxPlatform } from './sandbox-platform.ts';
-import { windowsPlatform } from './windows-box.ts';
+import { windowsPlatform } from './windows-sandbox.ts';
 
 /**
  * A running sandbox: a child process that waits for a learner's file. It serves a single grading,

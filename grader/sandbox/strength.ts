@@ -3,7 +3,7 @@ import { isWindows } from '../../platform/index.ts';
 import { type SandboxStrength, useOldBubblewrapFlags } from './command.ts';
 import { findOnPath, hasSetpriv, isNodeWorldExecutable, isRoot } from './host.ts';
 import { probeSandbox } from './probe-sandbox.ts';
-import { findStartError } from './start-fault.ts';
+import { findStartError } from './start-error.ts';
 
 /** The strongest sandbox that this machine supports, and why it doesn't support a stronger one. */
 export interface SandboxReport {

@@ -1,6 +1,6 @@
 import type { EntryFile } from '../boundary/session.ts';
 import type { ThreadRequest } from '../engine/thread/protocol.ts';
-import type { SimulationFrame, SimulationInput } from './moment.ts';
+import type { SimulationFrame, SimulationInput } from './simulation-frame.ts';
 
 /**
  * Describes a part to load: a reference solution, or the learner's file, which stays in a sandbox.

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { transformLearnerFile } from '../engine/submission/learner-code.ts';
-import { MissingPartError } from './part-missing.ts';
+import { MissingPartError } from './missing-part-error.ts';
 
 /**
  * Compiles an exercise's reference solution to JavaScript. Throws MissingPartError if the answer

@@ -4,9 +4,9 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../course-root.ts';
-import type { SimulationFrame, SimulationInput } from './moment.ts';
-import { MissingPartError } from './part-missing.ts';
+import { MissingPartError } from './missing-part-error.ts';
 import { SimulationClosedError } from './simulation-errors.ts';
+import type { SimulationFrame, SimulationInput } from './simulation-frame.ts';
 import { Simulator } from './simulator.ts';
 import { steps } from './testing/stage.ts';
 

@@ -1,18 +1,23 @@
 import type { Exercise, SimulationOwner } from '../../exercises/index.ts';
 import { type SandboxPolicy, SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { SimulationCode } from './built-simulation.ts';
-import { type LearnerFiles, listPartExercises, type PartPlacement, placeParts } from './cast.ts';
+import { LearnerPart } from './learner-part.ts';
+import {
+  type LearnerFiles,
+  listPartExercises,
+  type PartPlacement,
+  placeParts,
+} from './part-placement.ts';
+import type { PartSpec, PlayCommand, PlayEvent, PlayRequest } from './play-protocol.ts';
+import { PlayWorker } from './play-worker.ts';
+import { loadSimulationCode } from './simulation-code.ts';
+import { SimulationClosedError, SimulationInternalError } from './simulation-errors.ts';
 import {
   createFailureFrame,
   type SimulationFrame,
   type SimulationInput,
   withLocation,
-} from './moment.ts';
-import { LearnerPart } from './own-part.ts';
-import type { PartSpec, PlayCommand, PlayEvent, PlayRequest } from './play-protocol.ts';
-import { PlayWorker } from './play-worker.ts';
-import { loadSimulationCode } from './simulation-code.ts';
-import { SimulationClosedError, SimulationInternalError } from './simulation-errors.ts';
+} from './simulation-frame.ts';
 
 export interface SimulationRequest {
   /** Identifies the simulation: an exercise's, or the whole-cluster story. */

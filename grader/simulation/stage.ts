@@ -1,9 +1,14 @@
 import type { SimulationRun } from '../../exercises/simulation/index.ts';
-import { explainStop } from './ending.ts';
 import { loadSimulation } from './load-simulation.ts';
-import { applyInput, captureFrame, createFailureFrame, type SimulationFrame } from './moment.ts';
 import type { Part } from './part.ts';
 import type { PlayCommand, PlayEvent } from './play-protocol.ts';
+import {
+  applyInput,
+  captureFrame,
+  createFailureFrame,
+  type SimulationFrame,
+} from './simulation-frame.ts';
+import { explainStop } from './stop-reason.ts';
 
 /** What a box exports in which a whole simulation is played. */
 interface BoxedSimulation {

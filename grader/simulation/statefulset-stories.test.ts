@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SimulationInput } from './moment.ts';
+import type { SimulationInput } from './simulation-frame.ts';
 import { reference, Stage, sentencesOf, steps } from './testing/stage.ts';
 
 const stage = new Stage();

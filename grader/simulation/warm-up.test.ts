@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { SimulationFrame } from './moment.ts';
+import type { SimulationFrame } from './simulation-frame.ts';
 import { exercise, reference, Stage, sentencesOf, steps } from './testing/stage.ts';
 
 const stage = new Stage();

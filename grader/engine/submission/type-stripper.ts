@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { TransformOptions, TransformResult } from 'esbuild';
 import { isCompileError, loadEsbuild, verifyEsbuild } from '../../bundle/esbuild.ts';
-import { CpuEstimator } from '../../sandbox/pacer.ts';
+import { CpuEstimator } from '../../sandbox/cpu-estimator.ts';
 import { findDescendantsByName, ProcessTree } from '../../sandbox/process-tree.ts';
 
 /** Thrown when source is so deeply nested or chained that esbuild never finishes parsing it. */

@@ -1,4 +1,4 @@
-import { CpuEstimator } from '../../sandbox/pacer.ts';
+import { CpuEstimator } from '../../sandbox/cpu-estimator.ts';
 import { isThreadAsleep, ProcessTree } from '../../sandbox/process-tree.ts';
 import type { SandboxProcess } from '../../sandbox/sandbox-process.ts';
 import type { ThreadStatus } from '../thread/thread-status.ts';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect } from 'vitest';
 import { type Exercise, readCatalog, type SimulationOwner } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../course-root.ts';
-import type { SimulationFrame, SimulationInput } from '../moment.ts';
+import type { SimulationFrame, SimulationInput } from '../simulation-frame.ts';
 import { Simulator } from '../simulator.ts';
 
 const catalog = readCatalog(courseRoot);

@@ -5,7 +5,7 @@ import { ThreadStatus } from '../engine/thread/thread-status.ts';
 import type { TimeoutKind } from '../engine/time/time-budget.ts';
 import { Watchdog } from '../engine/time/watchdog.ts';
 import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
-import type { SandboxFiles } from './one-box.ts';
+import type { SandboxFiles } from './shared-sandbox.ts';
 
 /**
  * The main thread's handle on a learner's part. It provides the part's sandbox and kills it when it

@@ -4,9 +4,9 @@ import { declaredTypes } from '../engine/declared/declared-types.ts';
 import { Submission } from '../engine/submission/submission.ts';
 import { SubmissionProblem } from '../engine/submission/submission-problem.ts';
 import type { SimulationCode } from './built-simulation.ts';
-import { packSharedSandbox, type SandboxCode } from './one-box.ts';
-import { MissingPartError } from './part-missing.ts';
+import { MissingPartError } from './missing-part-error.ts';
 import { loadReferenceCode } from './reference-code.ts';
+import { packSharedSandbox, type SandboxCode } from './shared-sandbox.ts';
 import { SimulationInternalError } from './simulation-errors.ts';
 
 /** The learner's code for one sandbox. */
