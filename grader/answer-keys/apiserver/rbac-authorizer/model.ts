@@ -6,20 +6,20 @@ import type { RbacObjects } from './objects.ts';
 
 /** A rule, the subject it's granted to, and its scope: a namespace, or `*` for cluster-wide. */
 interface Grant {
-  readonly to: string;
-  readonly where: string;
+  readonly grantee: string;
+  readonly scope: string;
   readonly rule: PolicyRule;
 }
 
 function listGrants(cluster: RbacObjects): Grant[] {
   const { clusterRoleBindings = [], roleBindings = [] } = cluster;
   const all = [
-    ...clusterRoleBindings.map((binding) => ({ ...binding, where: '*' })),
-    ...roleBindings.map((binding) => ({ ...binding, where: binding.metadata?.namespace ?? '' })),
+    ...clusterRoleBindings.map((binding) => ({ ...binding, scope: '*' })),
+    ...roleBindings.map((binding) => ({ ...binding, scope: binding.metadata?.namespace ?? '' })),
   ];
-  return all.flatMap(({ subjects = [], roleRef, where: scope }) =>
+  return all.flatMap(({ subjects = [], roleRef, scope }) =>
     rulesOf(cluster, roleRef, scope).flatMap((rule) =>
-      subjects.map((each) => ({ to: formatSubject(each, scope), where: scope, rule })),
+      subjects.map((each) => ({ grantee: formatSubject(each, scope), scope, rule })),
     ),
   );
 }
@@ -51,8 +51,8 @@ function rulesOfUser(
 ): PolicyRule[] {
   const identities = [`User ${name}`, ...groups.map((group) => `Group ${group}`)];
   return listGrants(cluster)
-    .filter(({ to: grantee }) => identities.includes(grantee))
-    .filter(({ where: scope }) => scope === '*' || scope === namespace)
+    .filter(({ grantee }) => identities.includes(grantee))
+    .filter(({ scope }) => scope === '*' || scope === namespace)
     .map(({ rule }) => rule);
 }
 
