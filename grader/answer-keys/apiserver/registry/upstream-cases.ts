@@ -15,17 +15,17 @@ export interface Step {
   /** Of delete, list or watch. `continue: 'last'` stands for what the last list gave. */
   readonly options?: DeleteOptions & ListOptions & ResourceWatchOptions;
   /** The reason of the refusal. */
-  readonly refused?: string;
+  readonly error?: string;
   /** Part of the answer; `gone` after a delete that leaves nothing. */
-  readonly gives?: object | 'gone';
+  readonly returns?: object | 'gone';
   /** `namespace/name` of a list's items. */
   readonly items?: readonly string[];
   /** Whether a list has a `continue`. */
   readonly more?: boolean;
   /** A list's resourceVersion. */
-  readonly at?: string;
+  readonly listVersion?: string;
   /** What the watch tells now: `TYPE name resourceVersion`. */
-  readonly told?: readonly string[];
+  readonly events?: readonly string[];
   /** etcd is compacted at this revision. */
   readonly compact?: number;
   /** So many seconds pass. */
@@ -62,42 +62,42 @@ export const cases: readonly Case[] = [
   {
     origin: `${stores}: RunTestCreate`,
     steps: [
-      { create: pod('ns/foo'), gives: { metadata: { resourceVersion: '2' } } },
-      { get: 'ns/foo', gives: { metadata: { name: 'foo', resourceVersion: '2' } } },
+      { create: pod('ns/foo'), returns: { metadata: { resourceVersion: '2' } } },
+      { get: 'ns/foo', returns: { metadata: { name: 'foo', resourceVersion: '2' } } },
     ],
   },
   {
     origin: `${stores}: RunTestCreateWithKeyExist`,
-    steps: [bare('ns/foo'), { create: pod('ns/foo'), refused: 'AlreadyExists' }],
+    steps: [bare('ns/foo'), { create: pod('ns/foo'), error: 'AlreadyExists' }],
   },
   {
     origin: `${stores}: RunTestGet, "get existing" and "get non-existing"`,
     steps: [
       bare('ns/foo'),
-      { get: 'ns/foo', gives: { metadata: { namespace: 'ns', name: 'foo' } } },
-      { get: 'ns/non-existing', refused: 'NotFound' },
+      { get: 'ns/foo', returns: { metadata: { namespace: 'ns', name: 'foo' } } },
+      { get: 'ns/non-existing', error: 'NotFound' },
     ],
   },
   {
     origin: `${stores}: RunTestUnconditionalDelete, "existing key"`,
-    steps: [bare('ns/foo'), { delete: 'ns/foo', gives: 'gone' }],
+    steps: [bare('ns/foo'), { delete: 'ns/foo', returns: 'gone' }],
   },
   {
     origin: `${stores}: RunTestUnconditionalDelete, "non-existing key"`,
-    steps: [bare('ns/foo'), { delete: 'ns/non-existing', refused: 'NotFound' }],
+    steps: [bare('ns/foo'), { delete: 'ns/non-existing', error: 'NotFound' }],
   },
   {
     origin: `${stores}: RunTestConditionalDelete, "UID match"`,
     steps: [
       bare('ns/foo'),
-      { delete: 'ns/foo', options: { preconditions: { uid: 'u1' } }, gives: 'gone' },
+      { delete: 'ns/foo', options: { preconditions: { uid: 'u1' } }, returns: 'gone' },
     ],
   },
   {
     origin: `${stores}: RunTestConditionalDelete, "UID mismatch"`,
     steps: [
       bare('ns/foo'),
-      { delete: 'ns/foo', options: { preconditions: { uid: 'B' } }, refused: 'Conflict' },
+      { delete: 'ns/foo', options: { preconditions: { uid: 'B' } }, error: 'Conflict' },
       { get: 'ns/foo' },
     ],
   },
@@ -112,7 +112,7 @@ export const cases: readonly Case[] = [
       {
         list: 'first',
         options: { resourceVersion: '6', resourceVersionMatch: 'Exact' },
-        ...{ items: ['first/bar'], at: '6' },
+        ...{ items: ['first/bar'], listVersion: '6' },
       },
     ],
   },
@@ -142,7 +142,7 @@ export const cases: readonly Case[] = [
     origin: `${stores}: RunTestList, "test List with limit" and "... with pregenerated continue token"`,
     steps: [
       ...seeded,
-      { list: 'second', options: { limit: 1 }, items: ['second/bar'], more: true, at: '6' },
+      { list: 'second', options: { limit: 1 }, items: ['second/bar'], more: true, listVersion: '6' },
       {
         list: 'second',
         options: { limit: 1, continue: 'last' },
@@ -181,23 +181,23 @@ export const cases: readonly Case[] = [
     steps: [
       ...seeded,
       bare('third/baz'),
-      { delete: 'third/baz', gives: 'gone' },
+      { delete: 'third/baz', returns: 'gone' },
       { list: '', options: { ...named('baz'), limit: 5, resourceVersion: '8' }, items: [] },
     ],
   },
   {
     origin: `${stores}: RunTestList, "test consistent List"`,
-    steps: [...seeded, { list: 'empty', items: [], at: '6' }],
+    steps: [...seeded, { list: 'empty', items: [], listVersion: '6' }],
   },
   {
     origin: `${stores}: RunTestListContinuation`,
     steps: [
       ...[bare('first/bar'), bare('second/bar'), bare('second/foo')],
-      { list: '', options: { limit: 1 }, items: ['first/bar'], more: true, at: '4' },
+      { list: '', options: { limit: 1 }, items: ['first/bar'], more: true, listVersion: '4' },
       {
         list: '',
         options: { continue: 'last' },
-        ...{ items: ['second/bar', 'second/foo'], more: false, at: '4' },
+        ...{ items: ['second/bar', 'second/foo'], more: false, listVersion: '4' },
       },
     ],
   },
@@ -208,12 +208,12 @@ export const cases: readonly Case[] = [
       {
         list: '',
         options: { limit: 2, fieldSelector: 'metadata.name!=bar' },
-        ...{ items: ['1/foo', '3/foo'], more: true, at: '5' },
+        ...{ items: ['1/foo', '3/foo'], more: true, listVersion: '5' },
       },
       {
         list: '',
         options: { limit: 2, fieldSelector: 'metadata.name!=bar', continue: 'last' },
-        ...{ items: ['4/foo'], more: false, at: '5' },
+        ...{ items: ['4/foo'], more: false, listVersion: '5' },
       },
     ],
   },
@@ -224,7 +224,7 @@ export const cases: readonly Case[] = [
       { list: '', options: { limit: 1 }, items: ['first/bar'], more: true },
       { update: pod('second/bar', { annotations: { a: 'b' } }) },
       { compact: 5 },
-      { list: '', options: { limit: 1, continue: 'last' }, refused: 'Expired' },
+      { list: '', options: { limit: 1, continue: 'last' }, error: 'Expired' },
     ],
   },
   {
@@ -247,7 +247,7 @@ export const cases: readonly Case[] = [
   },
   {
     origin: `${stores}: RunTestGuaranteedUpdate, "non-existing key, ignoreNotFound=false"`,
-    steps: [{ update: pod('ns/foo'), refused: 'NotFound' }],
+    steps: [{ update: pod('ns/foo'), error: 'NotFound' }],
   },
   {
     origin: `${stores}: RunTestGuaranteedUpdate, "existing key" and "same data"`,
@@ -255,11 +255,11 @@ export const cases: readonly Case[] = [
       bare('ns/foo'),
       {
         update: pod('ns/foo', { annotations: { version: '1' } }),
-        gives: { metadata: { annotations: { version: '1' }, resourceVersion: '3' } },
+        returns: { metadata: { annotations: { version: '1' }, resourceVersion: '3' } },
       },
       {
         update: pod('ns/foo', { annotations: { version: '1' } }),
-        gives: { metadata: { resourceVersion: '3' } },
+        returns: { metadata: { resourceVersion: '3' } },
       },
     ],
   },
@@ -267,8 +267,8 @@ export const cases: readonly Case[] = [
     origin: `${stores}: RunTestGuaranteedUpdate, "UID match" and "UID mismatch"`,
     steps: [
       bare('ns/foo'),
-      { update: pod('ns/foo', { uid: 'u1' }), gives: { metadata: { resourceVersion: '2' } } },
-      { update: pod('ns/foo', { uid: 'B' }), refused: 'Conflict' },
+      { update: pod('ns/foo', { uid: 'u1' }), returns: { metadata: { resourceVersion: '2' } } },
+      { update: pod('ns/foo', { uid: 'B' }), error: 'Conflict' },
     ],
   },
   {
@@ -277,9 +277,9 @@ export const cases: readonly Case[] = [
       { watch: 'ns', options: { resourceVersion: '1' } },
       bare('ns-bad/foo'),
       bare('ns/foo'),
-      { told: ['ADDED foo 3'] },
+      { events: ['ADDED foo 3'] },
       { update: pod('ns/foo', {}, on('bar')) },
-      { told: ['MODIFIED foo 4'] },
+      { events: ['MODIFIED foo 4'] },
     ],
   },
   {
@@ -288,7 +288,7 @@ export const cases: readonly Case[] = [
       { watch: 'ns', options: { resourceVersion: '1', fieldSelector: 'spec.nodeName=bar' } },
       { create: pod('ns/foo', {}, on('')) },
       { update: pod('ns/foo', {}, on('bar')) },
-      { told: ['ADDED foo 3'] },
+      { events: ['ADDED foo 3'] },
     ],
   },
   {
@@ -297,7 +297,7 @@ export const cases: readonly Case[] = [
       { watch: 'ns', options: { resourceVersion: '1', fieldSelector: 'spec.nodeName!=bar' } },
       { create: pod('ns/foo', {}, on('')) },
       { update: pod('ns/foo', {}, on('bar')) },
-      { told: ['ADDED foo 2', 'DELETED foo 3'] },
+      { events: ['ADDED foo 2', 'DELETED foo 3'] },
     ],
   },
   {
@@ -308,8 +308,8 @@ export const cases: readonly Case[] = [
       { update: pod('ns/foo', {}, on('')) },
       { update: pod('ns/foo', selected, on('')) },
       { update: pod('ns/foo', selected, on('bar')) },
-      { delete: 'ns/foo', gives: 'gone' },
-      { told: ['ADDED foo 2', 'DELETED foo 3', 'ADDED foo 4', 'MODIFIED foo 5', 'DELETED foo 6'] },
+      { delete: 'ns/foo', returns: 'gone' },
+      { events: ['ADDED foo 2', 'DELETED foo 3', 'ADDED foo 4', 'MODIFIED foo 5', 'DELETED foo 6'] },
     ],
   },
   {
@@ -317,18 +317,18 @@ export const cases: readonly Case[] = [
     steps: [
       bare('ns/foo'),
       { watch: 'ns', options: { resourceVersion: '0' } },
-      { told: ['ADDED foo 2'] },
+      { events: ['ADDED foo 2'] },
       { update: pod('ns/foo', { annotations: { a: '1' } }) },
-      { told: ['MODIFIED foo 3'] },
+      { events: ['MODIFIED foo 3'] },
       { watch: 'ns', options: { resourceVersion: '0' } },
-      { told: ['ADDED foo 3'] },
+      { events: ['ADDED foo 3'] },
       { update: pod('ns/foo') },
       { compact: 4 },
       { watch: 'ns', options: { resourceVersion: '0' } },
-      { told: ['ADDED foo 4'] },
+      { events: ['ADDED foo 4'] },
       // Upstream watches from 3 here, with etcd compacted at 4: the start is 4, which 3.4.23 gets wrong. One earlier is plain.
       { watch: 'ns', options: { resourceVersion: '2' } },
-      { told: ['ERROR 410'] },
+      { events: ['ERROR 410'] },
     ],
   },
   {
@@ -336,8 +336,8 @@ export const cases: readonly Case[] = [
     steps: [
       bare('ns/foo'),
       { watch: 'ns', options: { resourceVersion: '2' } },
-      { delete: 'ns/foo', gives: 'gone' },
-      { told: ['DELETED foo 3'] },
+      { delete: 'ns/foo', returns: 'gone' },
+      { events: ['DELETED foo 3'] },
     ],
   },
   {
@@ -346,7 +346,7 @@ export const cases: readonly Case[] = [
       bare('ns/foo'),
       { watch: 'ns', options: { resourceVersion: '2' } },
       { update: pod('ns/foo', { annotations: { version: '2' } }) },
-      { told: ['MODIFIED foo 3'] },
+      { events: ['MODIFIED foo 3'] },
     ],
   },
   {
@@ -356,7 +356,7 @@ export const cases: readonly Case[] = [
       ...[bare('ns1/foo1'), bare('ns2/foo1')],
       { update: pod('ns1/foo1', selected) },
       { update: pod('ns2/foo1', selected) },
-      { told: ['ADDED foo1 2', 'MODIFIED foo1 4'] },
+      { events: ['ADDED foo1 2', 'MODIFIED foo1 4'] },
     ],
   },
   {
@@ -364,22 +364,22 @@ export const cases: readonly Case[] = [
     graceful: true,
     steps: [
       bare('test/foo'),
-      { create: pod('test/foo', {}, on('machine2')), refused: 'AlreadyExists' },
-      { delete: 'test/foo', options: { gracePeriodSeconds: 50 }, gives: { metadata: {} } },
-      { create: pod('test/foo'), refused: 'AlreadyExists' },
+      { create: pod('test/foo', {}, on('machine2')), error: 'AlreadyExists' },
+      { delete: 'test/foo', options: { gracePeriodSeconds: 50 }, returns: { metadata: {} } },
+      { create: pod('test/foo'), error: 'AlreadyExists' },
     ],
   },
   {
     origin: `${registry}: TestStoreUpdate`,
     steps: [
-      { update: pod('test/foo'), refused: 'NotFound' },
+      { update: pod('test/foo'), error: 'NotFound' },
       { create: pod('test/foo', {}, on('machine')) },
       {
         update: pod('test/foo', { resourceVersion: '7' }, on('machine')),
-        refused: 'Conflict',
+        error: 'Conflict',
       },
-      { update: pod('test/foo', {}, on('machine2')), gives: { spec: on('machine2') } },
-      { get: 'test/foo', gives: { spec: on('machine2') } },
+      { update: pod('test/foo', {}, on('machine2')), returns: { spec: on('machine2') } },
+      { get: 'test/foo', returns: { spec: on('machine2') } },
     ],
   },
   {
@@ -388,18 +388,18 @@ export const cases: readonly Case[] = [
       { create: pod('default/foo', selected, on('machine')) },
       {
         update: pod('default/foo', selected, on('machine')),
-        gives: { metadata: { resourceVersion: '2', ...selected } },
+        returns: { metadata: { resourceVersion: '2', ...selected } },
       },
-      { get: 'default/foo', gives: { metadata: { resourceVersion: '2' } } },
+      { get: 'default/foo', returns: { metadata: { resourceVersion: '2' } } },
     ],
   },
   {
     origin: `${registry}: TestStoreDelete`,
     steps: [
-      { delete: 'test/foo', refused: 'NotFound' },
+      { delete: 'test/foo', error: 'NotFound' },
       bare('test/foo'),
-      { delete: 'test/foo', gives: 'gone' },
-      { get: 'test/foo', refused: 'NotFound' },
+      { delete: 'test/foo', returns: 'gone' },
+      { get: 'test/foo', error: 'NotFound' },
     ],
   },
   {
@@ -410,7 +410,7 @@ export const cases: readonly Case[] = [
       {
         delete: 'test/foo',
         options: { gracePeriodSeconds: 0, preconditions: { resourceVersion: '2' } },
-        gives: 'gone',
+        returns: 'gone',
       },
     ],
   },
@@ -419,11 +419,11 @@ export const cases: readonly Case[] = [
     graceful: true,
     steps: [
       { create: pod('test/foo', { finalizers: ['foo.com/x'] }, on('machine')) },
-      { delete: 'test/foo', options: { gracePeriodSeconds: 0 }, gives: { metadata: {} } },
+      { delete: 'test/foo', options: { gracePeriodSeconds: 0 }, returns: { metadata: {} } },
       { update: pod('test/foo', { finalizers: ['foo.com/x'] }, on('machine')) },
       { get: 'test/foo' },
       { update: pod('test/foo', {}, on('anothermachine')) },
-      { get: 'test/foo', refused: 'NotFound' },
+      { get: 'test/foo', error: 'NotFound' },
     ],
   },
   {
@@ -432,7 +432,7 @@ export const cases: readonly Case[] = [
       { create: pod('test/foo', { finalizers: ['foo.com/x'] }, on('machine')) },
       {
         delete: 'test/foo',
-        gives: {
+        returns: {
           metadata: {
             ...{ deletionTimestamp: '2025-01-01T00:00:00Z', deletionGracePeriodSeconds: 0 },
             generation: 2,
@@ -442,7 +442,7 @@ export const cases: readonly Case[] = [
       { update: pod('test/foo', { finalizers: ['foo.com/x'] }, on('machine')) },
       { get: 'test/foo' },
       { update: pod('test/foo', {}, on('anothermachine')) },
-      { get: 'test/foo', refused: 'NotFound' },
+      { get: 'test/foo', error: 'NotFound' },
     ],
   },
   {
@@ -450,19 +450,19 @@ export const cases: readonly Case[] = [
     steps: [
       {
         create: pod('test/foo', { uid: 'bad-uid', creationTimestamp: '2024-01-01T00:00:00Z' }),
-        gives: { metadata: { uid: 'u1', creationTimestamp: '2025-01-01T00:00:00Z' } },
+        returns: { metadata: { uid: 'u1', creationTimestamp: '2025-01-01T00:00:00Z' } },
       },
     ],
   },
   {
     origin: `${rest}: testUpdateWithWrongUID`,
-    steps: [bare('test/foo'), { update: pod('test/foo', { uid: 'UID1111' }), refused: 'Conflict' }],
+    steps: [bare('test/foo'), { update: pod('test/foo', { uid: 'UID1111' }), error: 'Conflict' }],
   },
   {
     origin: `${rest}: testUpdateIgnoreGenerationUpdates`,
     steps: [
       bare('test/foo'),
-      { update: pod('test/foo', { generation: 2 }), gives: { metadata: { generation: 1 } } },
+      { update: pod('test/foo', { generation: 2 }), returns: { metadata: { generation: 1 } } },
     ],
   },
   {
@@ -472,9 +472,9 @@ export const cases: readonly Case[] = [
       bare('test/foo'),
       {
         delete: 'test/foo',
-        gives: { metadata: { deletionGracePeriodSeconds: 30, generation: 2 } },
+        returns: { metadata: { deletionGracePeriodSeconds: 30, generation: 2 } },
       },
-      { get: 'test/foo', gives: { metadata: { deletionTimestamp: '2025-01-01T00:00:30Z' } } },
+      { get: 'test/foo', returns: { metadata: { deletionTimestamp: '2025-01-01T00:00:30Z' } } },
     ],
   },
   {
@@ -485,7 +485,7 @@ export const cases: readonly Case[] = [
       {
         delete: 'test/foo',
         options: { gracePeriodSeconds: 32 },
-        gives: { metadata: { deletionGracePeriodSeconds: 32, generation: 2 } },
+        returns: { metadata: { deletionGracePeriodSeconds: 32, generation: 2 } },
       },
     ],
   },
@@ -498,7 +498,7 @@ export const cases: readonly Case[] = [
       {
         delete: 'test/foo',
         options: { gracePeriodSeconds: 32 },
-        gives: { metadata: { deletionGracePeriodSeconds: 30, generation: 2 } },
+        returns: { metadata: { deletionGracePeriodSeconds: 30, generation: 2 } },
       },
     ],
   },
@@ -508,8 +508,8 @@ export const cases: readonly Case[] = [
     steps: [
       bare('test/foo'),
       { delete: 'test/foo', options: { gracePeriodSeconds: 30 } },
-      { delete: 'test/foo', options: { gracePeriodSeconds: 0 }, gives: 'gone' },
-      { get: 'test/foo', refused: 'NotFound' },
+      { delete: 'test/foo', options: { gracePeriodSeconds: 0 }, returns: 'gone' },
+      { get: 'test/foo', error: 'NotFound' },
     ],
   },
   {
@@ -522,7 +522,7 @@ export const cases: readonly Case[] = [
       {
         delete: 'test/foo',
         options: { gracePeriodSeconds: 30 },
-        gives: {
+        returns: {
           metadata: {
             ...{ deletionGracePeriodSeconds: 30, deletionTimestamp: '2025-01-01T00:00:30Z' },
           },

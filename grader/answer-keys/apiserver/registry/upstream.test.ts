@@ -36,7 +36,7 @@ class Bench {
     if (step.compact) this.etcd.compact(step.compact);
     else if (step.seconds) this.clock.advance(step.seconds * 1000);
     else if (step.watch !== undefined) this.#watch = this.registry.watch(step.watch, step.options);
-    else if (step.told) expect(this.#watch?.drain().map(line)).toEqual(step.told);
+    else if (step.events) expect(this.#watch?.drain().map(line)).toEqual(step.events);
     else if (step.list !== undefined) this.#list(step.list, step);
     else this.#write(step);
   }
@@ -44,9 +44,9 @@ class Bench {
   #write(step: Step): void {
     const answer = outcome(() => this.#request(step));
     const what = JSON.stringify(step);
-    if (step.refused) expect(answer, what).toBe(step.refused);
-    else if (step.gives === 'gone') expect(answer, what).toBeUndefined();
-    else expect(answer, what).toMatchObject(step.gives ?? {});
+    if (step.error) expect(answer, what).toBe(step.error);
+    else if (step.returns === 'gone') expect(answer, what).toBeUndefined();
+    else expect(answer, what).toMatchObject(step.returns ?? {});
   }
 
   #request(step: Step): unknown {
@@ -57,17 +57,17 @@ class Bench {
     return this.registry.delete(namespace, name, step.options);
   }
 
-  #list(namespace: string, { options, refused, items, more, at }: Step): void {
+  #list(namespace: string, { options, error, items, more, listVersion }: Step): void {
     const goesOn = options?.continue === 'last' ? { continue: this.#continue } : {};
     const answer = outcome(() => this.registry.list(namespace, { ...options, ...goesOn }));
-    expect(typeof answer === 'string' ? answer : undefined).toBe(refused);
-    if (refused) return;
+    expect(typeof answer === 'string' ? answer : undefined).toBe(error);
+    if (error) return;
     const list = answer as ReturnType<Registry['list']>;
     this.#continue = list.metadata.continue ?? '';
     const keys = list.items.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
     expect(keys).toEqual(items);
     if (more !== undefined) expect(this.#continue !== '').toBe(more);
-    if (at !== undefined) expect(list.metadata.resourceVersion).toBe(at);
+    if (listVersion !== undefined) expect(list.metadata.resourceVersion).toBe(listVersion);
   }
 }
 
