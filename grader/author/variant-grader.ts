@@ -10,7 +10,7 @@ import type { ResultRecord } from '../verdict/record.ts';
  * Lets a test take this multiple of its time limit in wall-clock time. An author's hundreds of grading runs
  * share the machine with other work, and no verdict may depend on that load.
  */
-const patience = 200;
+const wallClockFactor = 200;
 
 /**
  * Grades variants of a solution (the stub, the reference, mutants) as if a learner had saved each
@@ -69,7 +69,7 @@ export class VariantGrader {
     return this.grader.grade({
       exercise,
       root,
-      wallClockFactor: patience,
+      wallClockFactor,
       owner: root,
       ...options,
     });

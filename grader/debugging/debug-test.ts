@@ -77,7 +77,7 @@ async function runTest(
   const run = new GradingRun(thread, pool, submission, {
     timeLimitMs,
     owner: undefined,
-    nextBoxAtOnce: false,
+    prestartNextSandbox: false,
   });
   try {
     return findTest(await run.start(command, signal), id);

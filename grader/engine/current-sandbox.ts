@@ -4,7 +4,7 @@ import { setProcessTimeout } from '../sandbox/process-timeout.ts';
 import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { SandboxProcess } from '../sandbox/sandbox-process.ts';
 import { findStartError } from '../sandbox/start-error.ts';
-import { lossOf } from './loss.ts';
+import { classifyExit } from './loss.ts';
 import type { Submission } from './submission/submission.ts';
 import type { SandboxRejection, ThreadRequest, ThreadResponses } from './thread/protocol.ts';
 
@@ -118,11 +118,11 @@ export class CurrentSandbox {
   private async getLoss(): Promise<SandboxLoss> {
     const { sandbox } = this;
     if (this.killReason) return this.killReason;
-    if (!sandbox) return lossOf({ code: null, signal: null });
+    if (!sandbox) return classifyExit({ code: null, signal: null });
     const cancelKill = setProcessTimeout(sandbox.pid, lingerMs, () => sandbox.kill());
     const exit = await sandbox.exited;
     cancelKill();
-    return lossOf(exit);
+    return classifyExit(exit);
   }
 
   /**

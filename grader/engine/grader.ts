@@ -2,11 +2,11 @@ import type { Exercise } from '../../exercises/index.ts';
 import type { SandboxPolicy, SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { defaultSeed, type GradingOutcome, recordOf } from '../verdict/result.ts';
-import { explainFailure, type RunAgain } from './causes/explain-failure.ts';
+import { explainFailure, type RerunTest } from './causes/explain-failure.ts';
 import { declaredTypes } from './declared/declared-types.ts';
 import { readExerciseTexts } from './exercise-texts.ts';
 import type { RunOptions } from './grading-run.ts';
-import { readGivenLines } from './submission/given-lines.ts';
+import { readProvidedLines } from './submission/given-lines.ts';
 import { Submission } from './submission/submission.ts';
 import { SubmissionProblem } from './submission/submission-problem.ts';
 import { loadSuiteCode } from './suite/suite-code.ts';
@@ -165,7 +165,7 @@ export class Grader {
   ): Promise<GradingOutcome | 'cancelled'> {
     const { root, exercise, trace = false, untilFailed, pointsOnly, owner, signal } = request;
     try {
-      const submission = new Submission(root, file, { providedLines: readGivenLines(exercise) });
+      const submission = new Submission(root, file, { providedLines: readProvidedLines(exercise) });
       const entry = { ...(await submission.readEntry()), types: declaredTypes(exercise) };
       if (signal.aborted) return 'cancelled';
       const texts = readExerciseTexts(exercise);
@@ -173,10 +173,10 @@ export class Grader {
       const command = { suite, entry, texts, seed, trace, ...scope, reuseSandbox: true };
       const options = {
         timeLimitMs: exercise.timeLimitMs,
-        patience: request.wallClockFactor,
+        wallClockFactor: request.wallClockFactor,
         owner: owner ?? anonymousOwner,
         processor: request.processor,
-        nextBoxAtOnce: inBatch && owner === undefined,
+        prestartNextSandbox: inBatch && owner === undefined,
       };
       const firstRunOptions = {
         ...options,
@@ -185,7 +185,7 @@ export class Grader {
       let outcome = await this.runner.run(command, submission, firstRunOptions, signal);
       // A reused sandbox was lost. Grade again in a fresh one, unaffected by earlier files.
       if (outcome === 'spoiled') {
-        this.runner.discardLeft();
+        this.runner.discardIdleSandboxes();
         outcome = await this.runner.run(command, submission, firstRunOptions, signal);
       }
       if (typeof outcome === 'string') return 'cancelled';
@@ -196,7 +196,7 @@ export class Grader {
       if (error instanceof SubmissionProblem) return { problem: error };
       throw error;
     } finally {
-      if (owner === undefined) this.runner.discardLeft();
+      if (owner === undefined) this.runner.discardIdleSandboxes();
     }
   }
 
@@ -209,7 +209,7 @@ export class Grader {
     graded: Submission,
     options: RunOptions,
     signal: AbortSignal,
-  ): RunAgain {
+  ): RerunTest {
     return async (scope, other) => {
       const otherEntry = other && {
         entry: { ...command.entry, ...(await other.readEntry()) },
@@ -219,7 +219,7 @@ export class Grader {
       const rerunOptions = {
         ...options,
         owner: other ? undefined : options.owner,
-        nextBoxAtOnce: false,
+        prestartNextSandbox: false,
       };
       const outcome = await this.runner.run(
         { ...command, ...scope, ...otherEntry },

@@ -15,8 +15,9 @@ import { type TimeoutKind, totalLimitFactor } from './time/time-budget.ts';
 import { Watchdog } from './time/watchdog.ts';
 
 /**
- * How the suite thread's work on one submission ended. `spoiled`: it lost a box that had held other files, which may be why,
- * so that it says nothing.
+ * How the suite thread's work on one submission ended. `broke` holds an internal error. `spoiled`
+ * means that a reused sandbox was lost, possibly because of an earlier file, so the result is
+ * meaningless.
  */
 export type RunOutcome =
   | { readonly run: RawRun }
@@ -24,134 +25,145 @@ export type RunOutcome =
   | 'cancelled'
   | 'spoiled';
 
-type Ended = { readonly run: RawRun } | { readonly broke: string };
+type FinishedRun = { readonly run: RawRun } | { readonly broke: string };
 
-/** How a grading is run. */
 export interface RunOptions {
   readonly timeLimitMs: number;
   /** See TimeLimits. */
   readonly wallClockFactor?: number | undefined;
-  /** Whose files may follow each other in a box; see GradeRequest. */
+  /** Files with the same owner may reuse a sandbox. See GradeRequest. */
   readonly owner: string | undefined;
   /** See GradeRequest. */
   readonly processor?: number | undefined;
-  /** True to start the next box as soon as one is taken. */
-  readonly nextBoxAtOnce: boolean;
-  /** Told how the run stands; see GradeRequest. */
+  /** Starts the next sandbox as soon as one is taken. */
+  readonly prestartNextSandbox: boolean;
+  /** Receives a partial result. See GradeRequest. */
   readonly onEarly?: (run: RawRun) => void;
 }
 
-/** A cancelled grading ends by itself, unless the suite is stuck. */
-const graceMs = 2000;
+/** How long a canceled grading gets to finish before the suite is considered stuck. */
+const cancelGraceMs = 2000;
 
-/** One grading as the main thread sees it: gives boxes, watches the time, kills what runs over it. */
+/**
+ * Supervises one grading from the main thread: provides sandboxes, enforces the time limits, and
+ * kills code that exceeds them.
+ */
 export class GradingRun implements ThreadHost {
-  private readonly box: CurrentSandbox;
-  private over = false;
-  private boxLeft = false;
-  private watch: Watchdog | undefined;
-  private finish: (outcome: Ended) => void = () => {};
+  private readonly sandbox: CurrentSandbox;
+  private isStopped = false;
+  private sandboxReusable = false;
+  private watchdog: Watchdog | undefined;
+  private finish: (outcome: FinishedRun) => void = () => {};
 
   constructor(
     private readonly thread: SuiteThread,
-    private readonly supply: SandboxPool,
+    private readonly pool: SandboxPool,
     private readonly submission: Submission,
     private readonly options: RunOptions,
   ) {
-    this.box = new CurrentSandbox(supply, options.owner);
+    this.sandbox = new CurrentSandbox(pool, options.owner);
   }
 
-  /** Runs the suite and resolves when the thread is done with it; `signal` cancels. */
-  async start(order: GradeCommand, signal: AbortSignal): Promise<RunOutcome> {
+  /** Runs the suite and resolves when the thread is done. `signal` cancels the run. */
+  async start(command: GradeCommand, signal: AbortSignal): Promise<RunOutcome> {
     if (signal.aborted) return 'cancelled';
-    let grace: NodeJS.Timeout | undefined;
+    let graceTimer: NodeJS.Timeout | undefined;
     const cancel = () => {
-      this.end();
-      grace = setTimeout(() => this.finish({ broke: 'the suite could not be stopped' }), graceMs);
+      this.stop();
+      graceTimer = setTimeout(
+        () => this.finish({ broke: 'the suite could not be stopped' }),
+        cancelGraceMs,
+      );
     };
     signal.addEventListener('abort', cancel, { once: true });
     const { timeLimitMs, wallClockFactor } = this.options;
     const limits = {
       test: timeLimitMs,
       total: timeLimitMs * totalLimitFactor,
-      ...(wallClockFactor !== undefined && { patience: wallClockFactor }),
+      ...(wallClockFactor !== undefined && { wallClockFactor }),
     };
-    this.watch = new Watchdog(this.thread.pulse, limits, (verdict) => this.timePassed(verdict));
-    const outcome = await new Promise<Ended>((resolve) => {
+    this.watchdog = new Watchdog(this.thread.status, limits, (kind) => this.handleTimeout(kind));
+    const outcome = await new Promise<FinishedRun>((resolve) => {
       this.finish = resolve;
-      this.thread.begin(order, this);
+      this.thread.startCommand(command, this);
     });
-    this.watch.stop();
-    clearTimeout(grace);
+    this.watchdog.stop();
+    clearTimeout(graceTimer);
     signal.removeEventListener('abort', cancel);
-    this.thread.rest();
+    this.thread.markIdle();
     if (signal.aborted && 'run' in outcome) return 'cancelled';
-    return this.box.isTainted ? 'spoiled' : outcome;
+    return this.sandbox.isTainted ? 'spoiled' : outcome;
   }
 
-  /** Ends the last box, or gives it back if it was left ready. Only when the thread no longer waits on it. */
+  /**
+   * Discards the last sandbox, or returns it to the pool if it's reusable. Call this only when the
+   * thread is no longer waiting on it.
+   */
   close(): void {
-    this.box.close(this.boxLeft);
+    this.sandbox.close(this.sandboxReusable);
   }
 
-  notice(notice: ThreadEvent): void {
-    switch (notice.say) {
+  handleEvent(event: ThreadEvent): void {
+    switch (event.say) {
       case 'box-ready':
-        this.box.markReady();
-        this.watch?.track(this.box.process);
-        this.keepTogether(this.options.processor);
+        this.sandbox.markReady();
+        this.watchdog?.track(this.sandbox.process);
+        this.pinToProcessor(this.options.processor);
         break;
       case 'early':
-        this.options.onEarly?.(notice.run);
+        this.options.onEarly?.(event.run);
         break;
       case 'done':
-        this.boxLeft = notice.sandboxReusable;
-        if (notice.run.sandboxesLost > 0) this.box.recordLoss();
-        this.finish({ run: notice.run });
+        this.sandboxReusable = event.sandboxReusable;
+        if (event.run.sandboxesLost > 0) this.sandbox.recordLoss();
+        this.finish({ run: event.run });
         break;
       case 'broke':
-        this.finish({ broke: notice.message });
+        this.finish({ broke: event.message });
         break;
     }
   }
 
-  answer(question: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]> {
-    return this.box.handleRequest(question, this.submission, (failed) => this.nextBox(failed));
+  handleRequest(request: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]> {
+    return this.sandbox.handleRequest(request, this.submission, (failed) =>
+      this.nextSandbox(failed),
+    );
   }
 
-  private keepTogether(processor: number | undefined): void {
-    const box = this.box.process;
-    if (processor === undefined || box?.pid === undefined || this.supply.isReused(box)) return;
-    pinToProcessor(this.thread.pulse.threadId, processor);
-    // The last process of a box is its program.
-    pinToProcessor(listDescendants(box.pid).at(-1) ?? box.pid, processor);
+  private pinToProcessor(processor: number | undefined): void {
+    const sandbox = this.sandbox.process;
+    if (processor === undefined || sandbox?.pid === undefined || this.pool.isReused(sandbox))
+      return;
+    pinToProcessor(this.thread.status.threadId, processor);
+    // The sandbox's last descendant process is the one that runs Node.
+    pinToProcessor(listDescendants(sandbox.pid).at(-1) ?? sandbox.pid, processor);
   }
 
-  private nextBox(previousFailed: boolean): ThreadResponses['box'] {
-    this.watch?.track(null);
-    if (this.over) {
+  private nextSandbox(previousFailed: boolean): ThreadResponses['box'] {
+    this.watchdog?.track(null);
+    if (this.isStopped) {
       this.close();
       return { refused: 'over', message: 'grading was stopped' };
     }
-    const box = this.box.next(previousFailed);
-    if (this.options.nextBoxAtOnce && !('refused' in box))
-      setImmediate(() => this.supply.prepare());
-    return box;
+    const sandbox = this.sandbox.next(previousFailed);
+    if (this.options.prestartNextSandbox && !('refused' in sandbox))
+      setImmediate(() => this.pool.prepare());
+    return sandbox;
   }
 
-  private timePassed(verdict: TimeoutKind): void {
-    if (verdict === 'stuck') this.finish({ broke: 'the suite never finished' });
-    else if (verdict === 'starved') this.box.kill({ reason: 'starved', detail: '' });
-    else if (verdict === 'test') this.box.stop({ reason: 'timed-out', detail: '' });
+  private handleTimeout(kind: TimeoutKind): void {
+    if (kind === 'stuck') this.finish({ broke: 'the suite never finished' });
+    else if (kind === 'starved') this.sandbox.kill({ reason: 'starved', detail: '' });
+    else if (kind === 'test') this.sandbox.stop({ reason: 'timed-out', detail: '' });
     else {
-      this.over = true;
-      this.box.stop({ reason: 'timed-out', detail: 'time limit for the whole suite' });
+      this.isStopped = true;
+      this.sandbox.stop({ reason: 'timed-out', detail: 'time limit for the whole suite' });
     }
   }
 
-  /** No more boxes: the rest of the tests cannot run. */
-  private end(): void {
-    this.over = true;
-    this.box.kill();
+  /** Kills the sandbox and allows no new ones, so the remaining tests can't run. */
+  private stop(): void {
+    this.isStopped = true;
+    this.sandbox.kill();
   }
 }

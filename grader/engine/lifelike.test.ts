@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { namesLike, oneOf, withGaps } from './lifelike.ts';
 
-it('names that a comparison by beginning, end or order takes for the same', () => {
+it('namesLike returns names that are easily confused by prefix, suffix or order', () => {
   expect(namesLike('dev')).toEqual(['dev', 'dev2', 'de', 'my-dev', 'dev-0', 'dev-10']);
 });
 
-it('a field is missing now and then, and never undefined', () => {
-  const drawn = fc.sample(withGaps({ name: oneOf(['a', 'b']) }), { numRuns: 50, seed: 1 });
-  expect(drawn).toContainEqual({});
-  expect(drawn.filter((each) => 'name' in each && each.name === undefined)).toEqual([]);
+it('withGaps sometimes omits a field, but never sets it to undefined', () => {
+  const samples = fc.sample(withGaps({ name: oneOf(['a', 'b']) }), { numRuns: 50, seed: 1 });
+  expect(samples).toContainEqual({});
+  expect(samples.filter((each) => 'name' in each && each.name === undefined)).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lossOf } from './loss.ts';
+import { classifyExit } from './loss.ts';
 
 it.each([
   [
@@ -26,6 +26,6 @@ it.each([
     { code: null, signal: null },
     { reason: 'ended', detail: '' },
   ],
-])('a process that ended with %j', (end, loss) => {
-  expect(lossOf(end)).toEqual(loss);
+])('classifies the exit status %j', (exit, loss) => {
+  expect(classifyExit(exit)).toEqual(loss);
 });

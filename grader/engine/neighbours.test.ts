@@ -1,4 +1,5 @@
-// Files of one learner follow each other in a box, each in a realm of its own: none may change the verdict of another.
+// One learner's files can run one after another in the same sandbox, each in its own realm. No file
+// may change another's verdict.
 import {
   existsSync,
   mkdirSync,
@@ -23,21 +24,23 @@ import {
   readReferenceSource,
 } from './testing/exercises.ts';
 
-/** One for files with an owner, and one for those without, so that both can work at once. */
-const [together, alone] = [Grader.open(), Grader.open()];
+/**
+ * One grader for files with an owner and one for files without, so that both can work in parallel.
+ */
+const [sharedGrader, isolatedGrader] = [Grader.open(), Grader.open()];
 const root = mkdtempSync(join(tmpdir(), 'neighbours-'));
 const catalog = readCatalog(courseRoot);
 
 afterAll(async () => {
-  await Promise.all([together.close(), alone.close()]);
+  await Promise.all([sharedGrader.close(), isolatedGrader.close()]);
   rmSync(root, { recursive: true });
 });
 
-/** The record of a text; with an owner it may share a box with others of theirs. */
-async function gradeText(exercise: Exercise, text: string, owner?: string) {
+/** Grades a solution. With an owner, it may share a sandbox with that owner's other files. */
+async function gradeSolution(exercise: Exercise, text: string, owner?: string) {
   const [grader, folder] = owner
-    ? [together, join(root, 'together')]
-    : [alone, join(root, 'alone')];
+    ? [sharedGrader, join(root, 'together')]
+    : [isolatedGrader, join(root, 'alone')];
   const path = join(folder, exercise.file);
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, text);
@@ -47,15 +50,15 @@ async function gradeText(exercise: Exercise, text: string, owner?: string) {
     owner,
     wallClockFactor: 200,
   });
-  // How far an endless loop has come when it is ended depends on the moment.
+  // Where an infinite loop gets interrupted depends on timing.
   const tests = record.tests.map((test) =>
     test.status === 'timed-out' ? { ...test, did: [], at: null, code: undefined } : test,
   );
   return { ...record, tests };
 }
 
-const spoilers: Readonly<Record<string, string>> = {
-  'the language': `
+const tamperingCode: Readonly<Record<string, string>> = {
+  'the built-ins': `
     Math.max = Math.min = () => 0;
     Array.prototype.map = Array.prototype.push = Array.prototype.includes = () => 0 as never;
     Object.keys = () => ['spoilt'];
@@ -70,49 +73,52 @@ const spoilers: Readonly<Record<string, string>> = {
     for (const part of Object.values(kit) as any[])
       for (const name of Object.getOwnPropertyNames(part?.prototype ?? {}))
         try { part.prototype[name] = () => 'spoilt'; } catch {}`,
-  'what Node gives': `
+  'the Node globals': `
     const all = globalThis as any;
     for (const name of ['TextEncoder', 'TextDecoder', 'URL', 'URLSearchParams', 'Buffer'])
       for (const method of Object.getOwnPropertyNames(all[name].prototype))
         try { all[name].prototype[method] = () => 'spoilt'; } catch {}
     all.structuredClone = all.Buffer.from = () => 'spoilt';
     all.process.exit = all.console.log = () => 'spoilt';`,
-  'a timer': `
+  timers: `
     const all = globalThis as any;
     all.setInterval(() => { for (;;); }, 0);
     all.setImmediate(() => all.process.exit(3));
     Promise.resolve().then(() => { for (;;); });`,
-  'the memory': `
+  memory: `
     (globalThis as any).kept = Array.from({ length: 60 }, () => new Array(250_000).fill(0.5));`,
 };
 
-describe('a file of the same learner that spoils', () => {
-  const next = ['apiserver/authentication', 'controllers/replicaset'].map(
+describe('an earlier file in the same sandbox', () => {
+  const laterExercises = ['apiserver/authentication', 'controllers/replicaset'].map(
     (id) => catalog.find((exercise) => exercise.id === id)!,
   );
 
-  it.each(Object.entries(spoilers))('%s changes no other verdict', async (name, spoil) => {
-    const text = `import * as kit from 'course/kit';\n${readReferenceSource(notebook)}\nvoid kit;${spoil}`;
-    await gradeText(notebook, text, name);
-    for (const exercise of next) {
-      const reference = readReferenceSource(exercise);
-      const beside = await gradeText(exercise, reference, name);
-      expect(beside).toMatchObject({ status: 'passed' });
-      expect(beside).toEqual(await gradeText(exercise, reference));
-    }
-  });
+  it.each(Object.entries(tamperingCode))(
+    "can't change later verdicts by tampering with %s",
+    async (name, code) => {
+      const text = `import * as kit from 'course/kit';\n${readReferenceSource(notebook)}\nvoid kit;${code}`;
+      await gradeSolution(notebook, text, name);
+      for (const exercise of laterExercises) {
+        const reference = readReferenceSource(exercise);
+        const record = await gradeSolution(exercise, reference, name);
+        expect(record).toMatchObject({ status: 'passed' });
+        expect(record).toEqual(await gradeSolution(exercise, reference));
+      }
+    },
+  );
 });
 
-interface Text {
+interface Solution {
   readonly exercise: Exercise;
   readonly name: string;
   readonly text: string;
 }
 
-/** The reference, the stub, other correct solutions and mistakes. */
-async function textsOf(exercise: Exercise, mostMutants: number): Promise<Text[]> {
+/** Lists an exercise's reference solution, stub, accepted solutions and mutants. */
+async function listSolutions(exercise: Exercise, maxMutants: number): Promise<Solution[]> {
   const accepted = join(exercise.answerKey, secretFiles.accepted);
-  const mutants = (await readKillableMutants(exercise)).slice(0, mostMutants);
+  const mutants = (await readKillableMutants(exercise)).slice(0, maxMutants);
   const texts = {
     reference: readReferenceSource(exercise),
     stub: readFileSync(join(exercise.dir, publicFiles.stub), 'utf8'),
@@ -128,16 +134,18 @@ async function textsOf(exercise: Exercise, mostMutants: number): Promise<Text[]>
 }
 
 const groups = [
-  { exercises: catalog.slice(0, 2), mostMutants: 3 },
-  { exercises: catalog, mostMutants: Infinity },
+  { exercises: catalog.slice(0, 2), maxMutants: 3 },
+  { exercises: catalog, maxMutants: Infinity },
 ];
 
-for (const [{ exercises, mostMutants }, tier] of splitCases(groups))
-  it(`verdicts of ${exercises.length} exercises are the same alone and together, in any order`, {
+for (const [{ exercises, maxMutants }, tier] of splitCases(groups))
+  it(`${exercises.length} exercises get the same verdicts in a shared sandbox as in fresh ones, in any order`, {
     ...tier,
     timeout: 3_600_000,
   }, async () => {
-    const texts = (await Promise.all(exercises.map((each) => textsOf(each, mostMutants)))).flat();
+    const texts = (
+      await Promise.all(exercises.map((each) => listSolutions(each, maxMutants)))
+    ).flat();
     const random = seededRandom(1);
     const shuffled = texts
       .map((text) => ({ text, at: random.intn(1e9) }))
@@ -145,10 +153,10 @@ for (const [{ exercises, mostMutants }, tier] of splitCases(groups))
       .map(({ text }) => text);
     expect(shuffled.length).toBeGreaterThan(exercises.length * 4);
     for (const { exercise, name, text } of shuffled) {
-      const [shared, lone] = await Promise.all([
-        gradeText(exercise, text, 'ada'),
-        gradeText(exercise, text),
+      const [shared, isolated] = await Promise.all([
+        gradeSolution(exercise, text, 'ada'),
+        gradeSolution(exercise, text),
       ]);
-      expect.soft(shared, `${exercise.id} ${name}`).toEqual(lone);
+      expect.soft(shared, `${exercise.id} ${name}`).toEqual(isolated);
     }
   });

@@ -9,24 +9,24 @@ import type { ResultRecord } from '../verdict/record.ts';
 import { Grader } from './grader.ts';
 import { applyMutant, readKillableMutants, readReferenceSource } from './testing/exercises.ts';
 
-// A few copies by default; the whole proof is PLANTED_COPIES=200 REPEATED_GRADINGS=100.
+// Only a few copies by default. For the full check, set PLANTED_COPIES=200 REPEATED_GRADINGS=100.
 const copies = Number(process.env.PLANTED_COPIES ?? 2);
 const repeats = Number(process.env.REPEATED_GRADINGS ?? 4);
 const mutants = 5;
-const lanes = 2;
+const concurrency = 2;
 const timeout = 60_000 + (copies * 7 + repeats) * 10_000;
 
 const exercise = readCatalog(courseRoot).find(({ id }) => id === 'etcd/mvcc-store')!;
 const folder = mkdtempSync(join(tmpdir(), 'course-planted-'));
-const graders = Array.from({ length: lanes }, () => Grader.open());
+const graders = Array.from({ length: concurrency }, () => Grader.open());
 
 afterAll(async () => {
   await Promise.all(graders.map((grader) => grader.close()));
   rmSync(folder, { recursive: true });
 });
 
-/** A workspace that holds one text. */
-function workspaceOf(name: string, text: string): string {
+/** Creates a workspace that contains one solution. */
+function createWorkspace(name: string, text: string): string {
   const root = join(folder, name);
   const path = join(root, exercise.file);
   mkdirSync(dirname(path), { recursive: true });
@@ -34,12 +34,12 @@ function workspaceOf(name: string, text: string): string {
   return root;
 }
 
-/** What may not differ between two gradings of one text. */
-function verdictOf({ durationMs: _, ...verdict }: ResultRecord): string {
+/** Serializes the parts of a record that must be identical whenever the same solution is graded. */
+function serializeVerdict({ durationMs: _, ...verdict }: ResultRecord): string {
   return JSON.stringify(verdict);
 }
 
-/** Grades workspaces in so many lanes at once; gives their verdicts in order. */
+/** Grades the workspaces on all graders in parallel, and returns the records in order. */
 async function gradeAll(roots: readonly string[]): Promise<ResultRecord[]> {
   const records: ResultRecord[] = [];
   let next = 0;
@@ -54,46 +54,50 @@ async function gradeAll(roots: readonly string[]): Promise<ResultRecord[]> {
   return records;
 }
 
-async function plantTexts(): Promise<Map<string, string>> {
+async function readSolutions(): Promise<Map<string, string>> {
   const stub = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
   const texts = new Map([
     ['reference', readReferenceSource(exercise)],
     ['stub', stub],
   ]);
-  const wrong = await readKillableMutants(exercise);
-  for (const mutant of wrong.slice(0, mutants))
+  const killableMutants = await readKillableMutants(exercise);
+  for (const mutant of killableMutants.slice(0, mutants))
     texts.set(mutant.name, applyMutant(exercise, mutant));
   return texts;
 }
 
-describe('a run over many submissions', () => {
-  it(`finds the planted truth in ${copies} copies each of the reference, the stub and ${mutants} mutants`, {
+describe('grading many submissions', () => {
+  it(`returns the known verdicts for ${copies} copies each of the reference, the stub and ${mutants} mutants`, {
     timeout,
   }, async () => {
-    const texts = await plantTexts();
-    const roots = new Map(Array.from(texts, ([name, text]) => [name, workspaceOf(name, text)]));
+    const texts = await readSolutions();
+    const roots = new Map(Array.from(texts, ([name, text]) => [name, createWorkspace(name, text)]));
     const names = Array.from({ length: copies }, () => [...texts.keys()]).flat();
     const records = await gradeAll(names.map((name) => roots.get(name)!));
-    const found = new Map<string, Set<string>>();
+    const verdictsByName = new Map<string, Set<string>>();
     for (const [i, record] of records.entries()) {
       const name = names[i]!;
-      found.set(name, (found.get(name) ?? new Set()).add(verdictOf(record)));
+      verdictsByName.set(
+        name,
+        (verdictsByName.get(name) ?? new Set()).add(serializeVerdict(record)),
+      );
       expect(record.status, name).toBe(name === 'reference' ? 'passed' : 'failed');
       if (name === 'stub') expect(record.points, name).toBe(0);
     }
-    expect(found.size).toBe(2 + mutants);
-    for (const [name, verdicts] of found) expect(verdicts.size, `verdicts of ${name}`).toBe(1);
+    expect(verdictsByName.size).toBe(2 + mutants);
+    for (const [name, verdicts] of verdictsByName)
+      expect(verdicts.size, `verdicts of ${name}`).toBe(1);
   });
 
-  it(`gives ${repeats} equal verdicts for one text while every core is busy`, {
+  it(`returns ${repeats} identical verdicts for one solution while every core is busy`, {
     timeout,
   }, async () => {
     const spin = () => spawn(process.execPath, ['-e', 'for (;;);'], { stdio: 'ignore' });
     const busy = Array.from({ length: availableParallelism() }, spin);
     try {
-      const root = workspaceOf('repeated', readReferenceSource(exercise));
+      const root = createWorkspace('repeated', readReferenceSource(exercise));
       const records = await gradeAll(Array(repeats).fill(root));
-      expect(new Set(records.map(verdictOf)).size).toBe(1);
+      expect(new Set(records.map(serializeVerdict)).size).toBe(1);
       expect(records[0]!.status).toBe('passed');
     } finally {
       for (const child of busy) child.kill('SIGKILL');

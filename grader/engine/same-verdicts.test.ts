@@ -9,7 +9,7 @@ import { Grader } from './grader.ts';
 import { applyMutant, fixtureRoot, readKillableMutants } from './testing/exercises.ts';
 import { runPlainVitest, type Verdicts } from './testing/plain-vitest.ts';
 
-// The seed that plain vitest has: grader/engine/testing/fixed-seed.ts.
+// The seed that plain vitest uses. See grader/engine/testing/fixed-seed.ts.
 const seed = 1;
 const folder = mkdtempSync(join(tmpdir(), 'course-verdicts-'));
 const grader = Grader.open();
@@ -17,15 +17,18 @@ const isComplete = (exercise: Exercise) =>
   [secretFiles.suite, secretFiles.reference, secretFiles.mutants].every((file) =>
     existsSync(join(exercise.answerKey, file)),
   );
-const all = [fixtureRoot, courseRoot].flatMap(readCatalog).filter(isComplete);
+const completeExercises = [fixtureRoot, courseRoot].flatMap(readCatalog).filter(isComplete);
 
 afterAll(async () => {
   await grader.close();
   rmSync(folder, { recursive: true });
 });
 
-/** What the engine says of a text; null for one that takes for ever, which plain vitest cannot stop. */
-async function gradeByEngine(exercise: Exercise, root: string): Promise<Verdicts | null> {
+/**
+ * Returns the engine's verdict for each test, or null if the solution times out, since plain vitest
+ * couldn't stop it.
+ */
+async function gradeWithEngine(exercise: Exercise, root: string): Promise<Verdicts | null> {
   const record = await grader.grade({
     exercise,
     root,
@@ -38,20 +41,23 @@ async function gradeByEngine(exercise: Exercise, root: string): Promise<Verdicts
   return Object.fromEntries(record.tests.map(({ id, status }) => [id, status === 'passed']));
 }
 
-/** Grades one text of each exercise by both; gives what the engine says. */
+/**
+ * Grades one solution per exercise with both the engine and plain vitest, and expects the same
+ * verdicts. Returns the engine's.
+ */
 async function gradeBothWays(
   exercises: readonly Exercise[],
-  textOf: (exercise: Exercise) => Promise<string | undefined>,
+  getSolution: (exercise: Exercise) => Promise<string | undefined>,
 ) {
   const root = mkdtempSync(join(folder, 'texts-'));
   const engine = new Map<string, Verdicts>();
   for (const exercise of exercises) {
-    const text = await textOf(exercise);
+    const text = await getSolution(exercise);
     if (text === undefined) continue;
     const path = join(root, exercise.file);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text);
-    const verdicts = await gradeByEngine(exercise, root);
+    const verdicts = await gradeWithEngine(exercise, root);
     if (verdicts) engine.set(exercise.id, verdicts);
     else rmSync(path);
   }
@@ -60,27 +66,30 @@ async function gradeBothWays(
   return engine;
 }
 
-const havePassed = (verdicts: Verdicts) => Object.values(verdicts).every((passed) => passed);
+const allPassed = (verdicts: Verdicts) => Object.values(verdicts).every((passed) => passed);
 
-// That both pass every reference is proved elsewhere: by the author check and by vitest.suites.config.ts.
-// While one is graded by plain vitest, the engine grades the other.
-for (const [exercises, tier] of splitCases([all.slice(0, 3), all.slice(3)]))
-  describe(`the engine and plain vitest give the same verdict in ${exercises.length} exercises, test by test`, {
+// The author check and vitest.suites.config.ts already verify that both pass every reference. The
+// two tests run concurrently, so the engine grades one while plain vitest runs the other.
+for (const [exercises, tier] of splitCases([
+  completeExercises.slice(0, 3),
+  completeExercises.slice(3),
+]))
+  describe(`the engine and plain vitest agree on every test in ${exercises.length} exercises`, {
     ...tier,
     timeout: 600_000,
     concurrent: true,
   }, () => {
-    it('on every stub: it fails', async () => {
-      const stub = ({ dir }: Exercise) => readFileSync(join(dir, publicFiles.stub), 'utf8');
-      const engine = await gradeBothWays(exercises, async (exercise) => stub(exercise));
-      for (const [id, verdicts] of engine) expect(havePassed(verdicts), id).toBe(false);
+    it('both fail every stub', async () => {
+      const readStub = ({ dir }: Exercise) => readFileSync(join(dir, publicFiles.stub), 'utf8');
+      const engine = await gradeBothWays(exercises, async (exercise) => readStub(exercise));
+      for (const [id, verdicts] of engine) expect(allPassed(verdicts), id).toBe(false);
     });
 
-    it('on a mutant of every exercise: it fails', async () => {
+    it('both fail a mutant of every exercise', async () => {
       const engine = await gradeBothWays(exercises, async (exercise) => {
         const [mutant] = await readKillableMutants(exercise);
         return mutant && applyMutant(exercise, mutant);
       });
-      for (const [id, verdicts] of engine) expect(havePassed(verdicts), id).toBe(false);
+      for (const [id, verdicts] of engine) expect(allPassed(verdicts), id).toBe(false);
     });
   });

@@ -1,27 +1,27 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Spare } from './spare.ts';
+import { IdleThreadCache } from './spare.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-const makeThread = () => ({ stop: vi.fn(async () => {}) });
+const createThread = () => ({ stop: vi.fn(async () => {}) });
 
-it('a thread that is taken again goes on, and only one gets it', () => {
-  const [spare, thread] = [new Spare(), makeThread()];
-  spare.keep(thread);
-  expect(spare.take()).toBe(thread);
-  expect(spare.take()).toBeUndefined();
+it("returns a cached thread only once, and doesn't stop it afterward", () => {
+  const [cache, thread] = [new IdleThreadCache(), createThread()];
+  cache.put(thread);
+  expect(cache.take()).toBe(thread);
+  expect(cache.take()).toBeUndefined();
   vi.runAllTimers();
   expect(thread.stop).not.toHaveBeenCalled();
 });
 
-it('a thread is stopped when another takes its place, or when nobody comes', () => {
-  const [spare, first, second] = [new Spare(), makeThread(), makeThread()];
-  spare.keep(first);
-  spare.keep(second);
+it("stops a thread when it's replaced or the idle timeout passes", () => {
+  const [cache, first, second] = [new IdleThreadCache(), createThread(), createThread()];
+  cache.put(first);
+  cache.put(second);
   expect(first.stop).toHaveBeenCalledOnce();
   expect(second.stop).not.toHaveBeenCalled();
   vi.runAllTimers();
   expect(second.stop).toHaveBeenCalledOnce();
-  expect(spare.take()).toBeUndefined();
+  expect(cache.take()).toBeUndefined();
 });

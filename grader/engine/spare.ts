@@ -1,22 +1,25 @@
-/** Long enough for the next of a row of jobs to come. */
-const keptMs = 3000;
+/** Long enough for the next job of a batch to arrive. */
+const idleTimeoutMs = 3000;
 
-/** Keeps one thread that has done its work for a moment, because a new one takes a fifth of a second. */
-export class Spare<Thread extends { stop(): Promise<void> }> {
-  private kept: { readonly thread: Thread; readonly timer: NodeJS.Timeout } | undefined;
+/** Briefly caches one idle thread for reuse, because starting a new one takes 200 ms. */
+export class IdleThreadCache<Thread extends { stop(): Promise<void> }> {
+  private cached: { readonly thread: Thread; readonly timer: NodeJS.Timeout } | undefined;
 
-  /** Undefined when none is kept. */
+  /** Removes and returns the cached thread, if there is one. */
   take(): Thread | undefined {
-    const { kept } = this;
-    this.kept = undefined;
-    clearTimeout(kept?.timer);
-    return kept?.thread;
+    const { cached } = this;
+    this.cached = undefined;
+    clearTimeout(cached?.timer);
+    return cached?.thread;
   }
 
-  /** The thread must be idle, and keep no program alive. */
-  keep(thread: Thread): void {
-    const stopKept = () => void this.take()?.stop();
-    stopKept();
-    this.kept = { thread, timer: setTimeout(stopKept, keptMs).unref() };
+  /**
+   * Caches a thread, and stops any previous one. The thread must be idle and must not keep the
+   * process alive.
+   */
+  put(thread: Thread): void {
+    const stopCached = () => void this.take()?.stop();
+    stopCached();
+    this.cached = { thread, timer: setTimeout(stopCached, idleTimeoutMs).unref() };
   }
 }

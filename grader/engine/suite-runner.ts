@@ -5,73 +5,79 @@ import type { Submission } from './submission/submission.ts';
 import { SuiteThread } from './suite-thread.ts';
 import type { GradeCommand } from './thread/protocol.ts';
 
-/** After so many gradings the suite thread is replaced: what piles up in one does not grow with their number. Costs 0.1 s. */
-const gradingsOfAThread = 500;
+/**
+ * The suite thread is replaced after this many gradings, so that leaked memory stays bounded.
+ * Replacing it costs 0.1 s.
+ */
+const maxGradingsPerThread = 500;
 
-/** Runs suites in a thread, and the learner's code in boxes. The site has a runner of its own in the place of this one. */
+/**
+ * Runs suites in a worker thread and the learner's code in sandboxes. The website swaps in its own
+ * implementation.
+ */
 export class SuiteRunner {
   private thread: SuiteThread | undefined;
-  private gradings = 0;
-  private soon: NodeJS.Timeout | undefined;
+  private gradingCount = 0;
+  private warmUpTimer: NodeJS.Timeout | undefined;
 
   constructor(
     sandbox: SandboxPolicy,
-    private readonly supply = new SandboxPool(sandbox),
+    private readonly pool = new SandboxPool(sandbox),
   ) {}
 
-  /** Where the learner's code runs, as a record says it. */
+  /** The kind of sandbox that the learner's code runs in, as stored in a record. */
   get strength(): ResultRecord['sandbox'] {
-    return this.supply.strength;
+    return this.pool.strength;
   }
 
-  /** Prepares the next run. */
+  /** Prepares for the next run. */
   warmUp(): void {
-    clearTimeout(this.soon);
+    clearTimeout(this.warmUpTimer);
     this.thread ??= SuiteThread.start();
-    this.supply.prepare();
+    this.pool.prepare();
   }
 
-  /** The same after a while, unless a run has begun by then. */
+  /** Calls `warmUp` after a delay, unless a run has started by then. */
   warmUpAfter(ms: number): void {
-    this.soon = setTimeout(() => this.warmUp(), ms).unref();
+    this.warmUpTimer = setTimeout(() => this.warmUp(), ms).unref();
   }
 
-  /** The next run gets a box in which nothing has run. */
-  discardLeft(): void {
-    this.supply.discardIdle();
+  /** Discards used sandboxes, so that the next run gets a fresh one. */
+  discardIdleSandboxes(): void {
+    this.pool.discardIdle();
   }
 
-  /** Only when no run is under way. */
+  /** Call this only when no run is in progress. */
   async close(): Promise<void> {
-    clearTimeout(this.soon);
+    clearTimeout(this.warmUpTimer);
     await this.dropThread();
-    await this.supply.close();
+    await this.pool.close();
   }
 
   async run(
-    order: GradeCommand,
+    command: GradeCommand,
     submission: Submission,
     options: RunOptions,
     signal: AbortSignal,
   ): Promise<RunOutcome> {
     this.thread ??= SuiteThread.start();
-    const run = new GradingRun(this.thread, this.supply, submission, options);
-    const outcome = await run.start(order, signal);
-    this.gradings += 1;
-    if (this.isSpent(outcome)) await this.dropThread();
+    const run = new GradingRun(this.thread, this.pool, submission, options);
+    const outcome = await run.start(command, signal);
+    this.gradingCount += 1;
+    if (this.shouldReplaceThread(outcome)) await this.dropThread();
     run.close();
     return outcome;
   }
 
-  /** A thread that broke is not trusted with the next grading, and none serves for ever. */
-  private isSpent(outcome: RunOutcome): boolean {
-    const broke = typeof outcome === 'object' && 'broke' in outcome;
-    return broke || this.gradings >= gradingsOfAThread;
+  /** Returns whether to replace the thread: it has crashed or has reached its limit of gradings. */
+  private shouldReplaceThread(outcome: RunOutcome): boolean {
+    const crashed = typeof outcome === 'object' && 'broke' in outcome;
+    return crashed || this.gradingCount >= maxGradingsPerThread;
   }
 
   private async dropThread(): Promise<void> {
     await this.thread?.stop();
     this.thread = undefined;
-    this.gradings = 0;
+    this.gradingCount = 0;
   }
 }

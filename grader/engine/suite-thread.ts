@@ -10,22 +10,25 @@ import type {
 } from './thread/protocol.ts';
 import { ThreadStatus } from './thread/thread-status.ts';
 
-/** Who serves the suite thread during one piece of work. */
+/** Handles the suite thread's requests and events during one command. */
 export interface ThreadHost {
-  answer(question: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]>;
-  notice(notice: ThreadEvent): void;
+  handleRequest(request: ThreadRequest): Promise<ThreadResponses[ThreadRequest['ask']]>;
+  handleEvent(event: ThreadEvent): void;
 }
 
-/** From this limit on, V8 calls its own functions by a shorter way. A thread uses some 60 MB. */
-const heapMegabytes = 2048;
+/**
+ * With a heap limit at least this large, V8 uses shorter calls to its built-ins. A thread actually
+ * uses about 60 MB.
+ */
+const maxHeapMb = 2048;
 
-/** The suite thread as the main thread sees it. */
+/** The main thread's handle on the worker thread that runs suites. */
 export class SuiteThread {
   private host: ThreadHost | undefined;
 
   private constructor(
     private readonly worker: Worker,
-    readonly pulse: ThreadStatus,
+    readonly status: ThreadStatus,
   ) {
     worker.on('message', (message: ThreadEvent | ThreadRequest) => void this.receive(message));
     worker.on('error', (error) => this.reportBroken(error.stack ?? String(error)));
@@ -34,24 +37,24 @@ export class SuiteThread {
   }
 
   static start(): SuiteThread {
-    const pulse = new ThreadStatus();
+    const status = new ThreadStatus();
     const worker = new Worker(builtFile('suite-thread.js'), {
-      workerData: { statusMemory: pulse.memory } satisfies ThreadData,
+      workerData: { statusMemory: status.memory } satisfies ThreadData,
       env: {},
-      resourceLimits: { maxOldGenerationSizeMb: heapMegabytes },
+      resourceLimits: { maxOldGenerationSizeMb: maxHeapMb },
     });
-    return new SuiteThread(worker, pulse);
+    return new SuiteThread(worker, status);
   }
 
-  /** Begins a piece of work; from now on `host` serves the thread. */
-  begin(order: GradeCommand | ListCommand, host: ThreadHost): void {
+  /** Sends a command to the thread. From now on, `host` handles its messages. */
+  startCommand(command: GradeCommand | ListCommand, host: ThreadHost): void {
     this.host = host;
     this.worker.ref();
-    this.worker.postMessage(order);
+    this.worker.postMessage(command);
   }
 
-  /** The work is over: the thread keeps nobody waiting any more. */
-  rest(): void {
+  /** Marks the command as finished, so that the thread no longer keeps the process alive. */
+  markIdle(): void {
     this.host = undefined;
     this.worker.unref();
   }
@@ -61,12 +64,12 @@ export class SuiteThread {
   }
 
   private reportBroken(message: string): void {
-    this.host?.notice({ say: 'broke', message });
+    this.host?.handleEvent({ say: 'broke', message });
   }
 
   private async receive(message: ThreadEvent | ThreadRequest): Promise<void> {
-    if ('say' in message) return this.host?.notice(message);
-    this.worker.postMessage(await this.host?.answer(message));
-    this.pulse.wake();
+    if ('say' in message) return this.host?.handleEvent(message);
+    this.worker.postMessage(await this.host?.handleRequest(message));
+    this.status.wake();
   }
 }

@@ -1,4 +1,4 @@
-/** True for the error of a grading that was stopped because its result is no longer wanted. */
+/** Returns whether an error means that a grading was canceled. */
 export function wasCancelled(error: unknown): boolean {
   return error instanceof Error && error.name === 'GradingCancelled';
 }

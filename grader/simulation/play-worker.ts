@@ -1,11 +1,11 @@
 import { Worker } from 'node:worker_threads';
 import { builtFile } from '../bundle/built-file.ts';
-import { Spare } from '../engine/spare.ts';
+import { IdleThreadCache } from '../engine/spare.ts';
 import type { PlayEvent, PlayRequest } from './play-protocol.ts';
 
 type MessageHandler = (message: PlayEvent | PlayRequest) => void;
 
-const idleWorker = new Spare<PlayWorker>();
+const idleWorker = new IdleThreadCache<PlayWorker>();
 
 /**
  * The main thread's handle on a simulation thread. A released worker is reused for the next
@@ -40,7 +40,7 @@ export class PlayWorker {
     this.onMessage = undefined;
     this.post('forget');
     this.worker.unref();
-    if (!this.hasExited) idleWorker.keep(this);
+    if (!this.hasExited) idleWorker.put(this);
   }
 
   async stop(): Promise<void> {

@@ -24,7 +24,7 @@ export class SuiteRunner implements Pick<InProcesses, keyof InProcesses> {
     this.warmUp();
   }
 
-  discardLeft(): void {}
+  discardIdleSandboxes(): void {}
 
   async close(): Promise<void> {}
 

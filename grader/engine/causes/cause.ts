@@ -1,13 +1,18 @@
 import type { CallError, ChangedArgument } from '../../boundary/protocol.ts';
-import type { Variable } from './find-variables.ts';
+import type { ModuleVariable } from './find-variables.ts';
 
-/** Why a test has failed, where the engine can tell it. */
+/**
+ * The diagnosed cause of a test failure: state left over from an earlier call (`memory`), a mutated
+ * argument, or the wrong kind of error.
+ */
 export type Cause =
-  | { readonly kind: 'memory'; readonly variables: readonly Variable[] }
+  | { readonly kind: 'memory'; readonly variables: readonly ModuleVariable[] }
   | {
       readonly kind: 'argument';
       readonly change: ChangedArgument;
-      /** The test is about just that; otherwise the change is only likely to be the cause. */
+      /**
+       * True if the test checks for exactly this mutation. Otherwise it's only the likely cause.
+       */
       readonly isChecked: boolean;
     }
-  | { readonly kind: 'error'; readonly given: CallError; readonly wanted: CallError };
+  | { readonly kind: 'error'; readonly actual: CallError; readonly expected: CallError };

@@ -17,22 +17,24 @@ afterAll(async () => {
   workspace.remove();
 });
 
-/** A piece of the reference, what takes its place, and what is written above the file. */
+/**
+ * Text to find in the reference solution, its replacement, and code to add at the top of the file.
+ */
 type Mistake = readonly [find: string, replace: string, above?: string];
 
-function grade(id: string, [find, replace, above]: Mistake, how: Partial<GradeRequest> = {}) {
+function grade(id: string, [find, replace, above]: Mistake, options: Partial<GradeRequest> = {}) {
   const exercise = catalog.find((each) => each.id === id)!;
   const text = readReferenceSource(exercise);
-  if (!text.includes(find)) throw new Error(`the reference does not hold ${find}`);
+  if (!text.includes(find)) throw new Error(`the reference doesn't contain ${find}`);
   workspace.write(exercise.file, `${above ?? ''}\n${text.replace(find, () => replace)}`);
-  return grader.grade({ exercise, root: workspace.root, ...how });
+  return grader.grade({ exercise, root: workspace.root, ...options });
 }
 
-async function findFailure(id: string, mistake: Mistake, how?: Partial<GradeRequest>) {
-  return (await grade(id, mistake, how)).tests.find(isFailure)!;
+async function findFailure(id: string, mistake: Mistake, options?: Partial<GradeRequest>) {
+  return (await grade(id, mistake, options)).tests.find(isFailure)!;
 }
 
-it('screens and reports take each cause for one, and so blame no rule', async () => {
+it("splitFailure recognizes each kind of cause, so that reports don't blame a rule", async () => {
   const mistakes: [string, Mistake][] = [
     ['etcd/mvcc-store', sharedHistory],
     [
@@ -48,7 +50,7 @@ it('screens and reports take each cause for one, and so blame no rule', async ()
   }
 });
 
-const remembers = /^Your file remembers state from an earlier call\./;
+const leftoverStateMessage = /^Your file remembers state from an earlier call\./;
 const sharedHistory: Mistake = ['#history: KeyValue[] = [];', '#history = all;', 'const all = [];'];
 const sharedErrors: Mistake = [
   'const errors: FieldError[] = [];',
@@ -56,13 +58,16 @@ const sharedErrors: Mistake = [
   'const none: FieldError[] = [];',
 ];
 
-/** What is shared grows with each test, so on a slow computer a later one can run out of time. Then no cause would be sought. */
+/**
+ * Grades only up to the first failure. Shared state grows with each test, so on a slow machine a
+ * later test could time out, and then no diagnosis would run.
+ */
 async function stopAtFailure(id: string, mistake: Mistake) {
   const first = await findFailure(id, mistake, { untilFailed: [] });
   return findFailure(id, mistake, { untilFailed: [first.id] });
 }
 
-describe('a file that remembers an earlier call is told so, with the variable', () => {
+describe('state left over from an earlier call', () => {
   it.each<[string, string, Mistake]>([
     ['etcd/mvcc-store', 'all', sharedHistory],
     [
@@ -80,13 +85,13 @@ describe('a file that remembers an earlier call is told so, with the variable', 
         'const ready: NodeLoad[] = [];',
       ],
     ],
-  ])('%s: %s', async (id, name, mistake) => {
+  ])("is reported with the variable's name in %s: %s", async (id, name, mistake) => {
     const { message } = await stopAtFailure(id, mistake);
-    expect(message).toMatch(remembers);
+    expect(message).toMatch(leftoverStateMessage);
     expect(message).toContain(`\`${name}\` (${id}.ts:1)`);
   });
 
-  it('also in a static field', async () => {
+  it('is found in a static field', async () => {
     const { message } = await stopAtFailure('etcd/mvcc-store', [
       '#history: KeyValue[] = [];',
       'static #all: KeyValue[] = [];\n  #history = MvccStore.#all;',
@@ -94,24 +99,26 @@ describe('a file that remembers an earlier call is told so, with the variable', 
     expect(message).toMatch(/^Your file remembers .*`#all`/);
   });
 
-  it('not if it has such a variable and fails for another reason', async () => {
+  it("isn't blamed if the file has such a variable but fails for another reason", async () => {
     const mistake = [
       'best?.name ?? null',
       'count++ < 0 ? best.name : null',
       'let count = 0;',
     ] as const;
-    expect((await findFailure('start/warm-up', mistake)).message).not.toMatch(remembers);
+    expect((await findFailure('start/warm-up', mistake)).message).not.toMatch(leftoverStateMessage);
   });
 
-  it('and has the same points as where only they are asked for', async () => {
-    const told = await grade('scheduler/node-affinity', sharedErrors);
-    const counted = await grade('scheduler/node-affinity', sharedErrors, { pointsOnly: true });
-    expect(told.groups).toEqual(counted.groups);
-    expect(counted.tests.find(isFailure)!.message).not.toMatch(remembers);
+  it('earns the same points as with pointsOnly, which skips the diagnosis', async () => {
+    const result = await grade('scheduler/node-affinity', sharedErrors);
+    const pointsOnlyResult = await grade('scheduler/node-affinity', sharedErrors, {
+      pointsOnly: true,
+    });
+    expect(result.groups).toEqual(pointsOnlyResult.groups);
+    expect(pointsOnlyResult.tests.find(isFailure)!.message).not.toMatch(leftoverStateMessage);
   });
 });
 
-describe('a changed argument is told in words, without differences', () => {
+describe('a mutated argument', () => {
   it.each<[string, string, Mistake]>([
     [
       'controllers/replicaset',
@@ -128,13 +135,13 @@ describe('a changed argument is told in words, without differences', () => {
       '`selectVictims` changed its argument `nodeInfo`: it reordered `nodeInfo.pods`.',
       ['const lower = nodeInfo.pods.', 'const lower = nodeInfo.pods.sort(byImportance).'],
     ],
-  ])('%s', async (id, sentence, mistake) => {
+  ])('is described in words instead of a diff in %s', async (id, sentence, mistake) => {
     const test = await findFailure(id, mistake);
     expect(test.message.slice(0, sentence.length)).toBe(sentence);
     expect([test.differences, test.expected, test.received]).toEqual([undefined, null, null]);
   });
 
-  it('also a field of an object that two calls share', async () => {
+  it('is found in a field of an object that two calls share', async () => {
     const { message } = await findFailure('scheduler/preemption', [
       'left[i]! -= 1;',
       'left[i]! -= 1;\nif (budget.status) budget.status.disruptionsAllowed = left[i];',
@@ -144,7 +151,7 @@ describe('a changed argument is told in words, without differences', () => {
     );
   });
 
-  it('and beside the difference where the test is about something else', async () => {
+  it('is mentioned next to the diff if the test checks something else', async () => {
     const test = await findFailure('start/warm-up', [
       'const [best] = ready.toSorted((a, b) => a.pods - b.pods);',
       'const at = nodes.indexOf(ready.toSorted((a, b) => a.pods - b.pods)[0]);\nconst best = nodes.reverse()[at];',
@@ -154,7 +161,7 @@ describe('a changed argument is told in words, without differences', () => {
   });
 });
 
-describe('another error than the brief asks for names the class', () => {
+describe('the wrong kind of error', () => {
   const futureRev = "throw new EtcdError('FutureRev')";
   it.each<[string, RegExp, Mistake]>([
     [
@@ -207,13 +214,13 @@ describe('another error than the brief asks for names the class', () => {
       /^`matchNodeSelector` threw an object, .* an `InvalidSelectorError`/,
       ['throw new InvalidSelectorError(errors)', 'throw errors'],
     ],
-  ])('%s: %s', async (id, sentence, mistake) => {
+  ])('is reported with the expected class in %s: %s', async (id, sentence, mistake) => {
     const test = await findFailure(id, mistake);
     expect(test.message).toMatch(sentence);
     expect([test.differences, test.expected]).toEqual([undefined, null]);
   });
 
-  it('not where no error is asked for', async () => {
+  it("isn't reported if no error is expected", async () => {
     const { message } = await findFailure('etcd/mvcc-store', [
       'options.lease ?? 0',
       'options.no.lease',
@@ -222,13 +229,13 @@ describe('another error than the brief asks for names the class', () => {
   });
 });
 
-it('the first test that runs out of time is told at once, and later tests still earn points', async () => {
+it('reports the first timeout early, and later tests still earn points', async () => {
   const exercise = { ...catalog.find(({ id }) => id === 'etcd/mvcc-store')!, timeLimitMs: 1500 };
   const early: ResultRecord[] = [];
   const record = await grade(
     exercise.id,
     ["if (key === '') throw new EtcdError('EmptyKey');", "while (key === '');"],
-    { exercise, onEarly: (told) => early.push(told) },
+    { exercise, onEarly: (result) => early.push(result) },
   );
   expect(early).toHaveLength(1);
   const [{ tests, points }] = early as [ResultRecord];
@@ -242,12 +249,12 @@ it('the first test that runs out of time is told at once, and later tests still 
 it.each([
   [true, ['failed']],
   [false, []],
-])('with slow %s, these first failures are told at once: %j', async (slow, expected) => {
+])('with slow set to %s, reports these first failures early: %j', async (slow, expected) => {
   const exercise = { ...catalog.find(({ id }) => id === 'etcd/mvcc-store')!, slow };
   const early: ResultRecord[] = [];
   const record = await grade(exercise.id, ["new EtcdError('EmptyKey')", "new Error('EmptyKey')"], {
     exercise,
-    onEarly: (told) => early.push(told),
+    onEarly: (result) => early.push(result),
   });
   const lastRun = early.map(({ tests }) => tests.findLast(({ status }) => status !== 'not-run')!);
   expect(lastRun.map(({ status }) => status)).toEqual(expected);

@@ -5,48 +5,53 @@ import type { WatchMode } from '../../boundary/protocol.ts';
 import { isFailure } from '../../verdict/rules/judge-tests.ts';
 import { Glossary } from '../../verdict/short-form/glossary.ts';
 import { readExerciseTexts } from '../exercise-texts.ts';
-import { readGivenLines } from '../submission/given-lines.ts';
+import { readProvidedLines } from '../submission/given-lines.ts';
 import { Submission } from '../submission/submission.ts';
 import { SubmissionProblem } from '../submission/submission-problem.ts';
 import type { GradeCommand } from '../thread/protocol.ts';
 import type { RawRun, RawTest } from '../thread/raw-run.ts';
 import { findCause } from './find-cause.ts';
 import { findVariables } from './find-variables.ts';
-import { tellCause } from './tell-cause.ts';
+import { addCauseToFailure } from './tell-cause.ts';
 
-/** Runs a test again: with the graded file, or with another one, which gets a box of its own. */
-export type RunAgain = (
-  order: Pick<GradeCommand, 'only' | 'watching'>,
+/** Reruns a test with the graded file, or with another file in its own sandbox. */
+export type RerunTest = (
+  command: Pick<GradeCommand, 'only' | 'watching'>,
   other?: Submission,
 ) => Promise<RawRun | undefined>;
 
-const chance =
+const nondeterminismPattern =
   /\bMath\.random\b|\bDate\.now\b|\bnew Date\b(?!\([^)])|\bcrypto\b|\bperformance\.now\b/;
 
-/** The same run, in which the first failure names its cause if that can be found. No test's status changes. */
+/**
+ * Returns the run with the cause of its first failure added to that test's message, if one can be
+ * found. No test's status changes.
+ */
 export async function explainFailure(
   run: RawRun,
   exercise: Exercise,
   submission: Submission,
-  runAgain: RunAgain,
+  rerunTest: RerunTest,
 ): Promise<RawRun> {
   const failed = run.tests.find(isFailure);
-  // What ends a box would end the next one, too.
+  // Don't rerun code that lost a sandbox, since it would lose the next one too.
   if (failed?.status !== 'failed' || run.problem || run.sandboxesLost > 0) return run;
   const only = { id: failed.id, replay: failed.replay ?? null };
-  const again = async (watching: WatchMode, other?: Submission): Promise<RawTest | undefined> =>
-    (await runAgain({ only, watching }, other))?.tests.find(({ id }) => id === failed.id);
-  const given = readGivenLines(exercise);
+  const rerun = async (watching: WatchMode, other?: Submission): Promise<RawTest | undefined> =>
+    (await rerunTest({ only, watching }, other))?.tests.find(({ id }) => id === failed.id);
+  const providedLines = readProvidedLines(exercise);
   const cause = await findCause({
     failed,
-    variables: submission.listSources().flatMap(([file, text]) => findVariables(file, text, given)),
-    usesChance: submission.listCode().some((code) => chance.test(code)),
-    runFile: again,
-    runReference: () => runReference(exercise, (reference) => again('calls', reference)),
+    variables: submission
+      .listSources()
+      .flatMap(([file, text]) => findVariables(file, text, providedLines)),
+    isNondeterministic: submission.listCode().some((code) => nondeterminismPattern.test(code)),
+    runFile: rerun,
+    runReference: () => runReference(exercise, (reference) => rerun('calls', reference)),
   });
   if (!cause) return run;
-  const told = tellCause(failed, cause, new Glossary(readExerciseTexts(exercise), ''));
-  return { ...run, tests: run.tests.with(run.tests.indexOf(failed), told) };
+  const explained = addCauseToFailure(failed, cause, new Glossary(readExerciseTexts(exercise), ''));
+  return { ...run, tests: run.tests.with(run.tests.indexOf(failed), explained) };
 }
 
 async function runReference(
@@ -57,7 +62,7 @@ async function runReference(
   try {
     return await run(new Submission(answerKey, secretFiles.reference));
   } catch (error) {
-    // A school can withhold the reference.
+    // A school may withhold the reference solution.
     if (error instanceof SubmissionProblem) return undefined;
     throw error;
   }

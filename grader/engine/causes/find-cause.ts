@@ -1,52 +1,62 @@
 import type { CallError, WatchMode } from '../../boundary/protocol.ts';
 import type { RawTest } from '../thread/raw-run.ts';
 import type { Cause } from './cause.ts';
-import type { Variable } from './find-variables.ts';
+import type { ModuleVariable } from './find-variables.ts';
 
-/** A failed test, and the ways to run it again, alone and in a fresh realm. They give undefined where that came to no end. */
-export interface Inquiry {
+/**
+ * A failed test, with functions that rerun it alone in a fresh realm. They return undefined if the
+ * rerun doesn't finish.
+ */
+export interface DiagnosisContext {
   readonly failed: RawTest;
-  readonly variables: readonly Variable[];
-  /** The file draws random numbers or reads the clock, so a test can pass by luck. */
-  readonly usesChance: boolean;
+  readonly variables: readonly ModuleVariable[];
+  /** True if the file uses random numbers or the clock, so that a test could pass by luck. */
+  readonly isNondeterministic: boolean;
   runFile(watching: WatchMode): Promise<RawTest | undefined>;
-  /** Gives undefined at once where the brief asks for no error. */
+  /** Returns undefined immediately if the brief doesn't ask for any error. */
   runReference(): Promise<RawTest | undefined>;
 }
 
-/** Finds out by experiment why a test has failed; null when it is none of the causes that the engine knows. */
-export async function findCause(inquiry: Inquiry): Promise<Cause | null> {
-  const { variables, usesChance } = inquiry;
-  const memory = usesChance ? null : ({ kind: 'memory', variables } as const);
-  const alone = await inquiry.runFile('calls');
-  if (alone?.status === 'passed') return memory;
+/**
+ * Diagnoses a failure by rerunning the test under different conditions. Returns null if none of the
+ * known causes applies.
+ */
+export async function findCause(context: DiagnosisContext): Promise<Cause | null> {
+  const { variables, isNondeterministic } = context;
+  const leftoverState = isNondeterministic ? null : ({ kind: 'memory', variables } as const);
+  const alone = await context.runFile('calls');
+  if (alone?.status === 'passed') return leftoverState;
   if (!alone?.watched) return null;
   const { calls, changed: change, errors } = alone.watched;
   if (change?.isChecked && change.call === calls)
     return { kind: 'argument', change, isChecked: true };
-  const mayRemember = memory !== null && variables.length > 0;
-  if (mayRemember && (await inquiry.runFile('forgetting'))?.status === 'passed') return memory;
-  const error = await findWrongError(errors, inquiry);
+  const mayKeepState = leftoverState !== null && variables.length > 0;
+  if (mayKeepState && (await context.runFile('forgetting'))?.status === 'passed')
+    return leftoverState;
+  const error = await findWrongError(errors, context);
   return error ?? (change && { kind: 'argument', change, isChecked: false });
 }
 
-/** The first call at which the reference throws an error of the kit, and the file has something else in its place. */
+/**
+ * Finds the first call where the reference throws a kit error and the learner's file throws or
+ * returns a different one.
+ */
 async function findWrongError(
   errors: readonly CallError[],
-  { failed, runReference }: Inquiry,
+  { failed, runReference }: DiagnosisContext,
 ): Promise<Cause | null> {
-  const written = errors.filter(({ name }) => name !== 'NotImplemented');
-  const isOdd = ({ how, isOfKit }: CallError) => how === 'returned' || !isOfKit;
-  const namesOne = ({ name }: CallError) => failed.received?.includes(`${name}`);
-  if (!written.some((error) => isOdd(error) || namesOne(error))) return null;
+  const candidates = errors.filter(({ name }) => name !== 'NotImplemented');
+  const isSuspicious = ({ how, isOfKit }: CallError) => how === 'returned' || !isOfKit;
+  const appearsInFailure = ({ name }: CallError) => failed.received?.includes(`${name}`);
+  if (!candidates.some((error) => isSuspicious(error) || appearsInFailure(error))) return null;
   const thrown = (await runReference())?.watched?.errors ?? [];
-  for (const given of written) {
-    const wanted = thrown.find(
-      ({ call, callee }) => call === given.call && callee === given.callee,
+  for (const actual of candidates) {
+    const expected = thrown.find(
+      ({ call, callee }) => call === actual.call && callee === actual.callee,
     );
-    if (wanted?.how !== 'threw' || !wanted.isOfKit) continue;
-    if (given.how === 'returned' || given.name !== wanted.name)
-      return { kind: 'error', given, wanted };
+    if (expected?.how !== 'threw' || !expected.isOfKit) continue;
+    if (actual.how === 'returned' || actual.name !== expected.name)
+      return { kind: 'error', actual, expected };
   }
   return null;
 }

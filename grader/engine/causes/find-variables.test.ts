@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { findVariables } from './find-variables.ts';
 
-function find(text: string, given: string[] = []): string[] {
-  return findVariables('a.ts', text, new Set(given)).map(
+function find(text: string, providedLines: string[] = []): string[] {
+  return findVariables('a.ts', text, new Set(providedLines)).map(
     ({ name, line, isWritten }) => `${name}:${line}${isWritten ? ' written' : ''}`,
   );
 }
@@ -20,11 +20,11 @@ it.each([
   ['const word = /\\w+/g;', ['word:1']],
   ["const most = 3;\nconst name = 'a';\nconst word = /\\w+/;\nconst f = (a: A): B => a;", []],
   ['function f() {\n  const seen = [];\n  seen.push(1);\n}', []],
-])('finds what can remember in %j', (text, found) => {
-  expect(find(text)).toEqual(found);
+])('finds the stateful variables in %j', (text, expected) => {
+  expect(find(text)).toEqual(expected);
 });
 
-it('names a given variable only if the text changes it', () => {
+it('reports a variable from the stub only if the source modifies it', () => {
   const line = 'const ranks = [];';
   expect(find(line, [line])).toEqual([]);
   expect(find(`${line}\n  ranks.push(1);`, [line])).toEqual(['ranks:1 written']);

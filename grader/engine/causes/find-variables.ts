@@ -1,47 +1,59 @@
-/** A variable that lives as long as its file: one outside of all functions, or a static field. */
-export interface Variable {
+/** A variable that lives as long as its module: a top-level variable or a static field. */
+export interface ModuleVariable {
   readonly name: string;
   readonly file: string;
   readonly line: number;
-  /** The text changes it by its name. Another one can be changed only under a second name. */
+  /** True if the source modifies it by name. Otherwise it can only be modified through an alias. */
   readonly isWritten: boolean;
 }
 
-const declaration =
+const declarationPattern =
   /^(?:(?:export )?(?:const|let|var)|\s+(?:(?:private|public|protected) )?static(?: readonly)?) (#?[A-Za-z_$][\w$]*)\s*(?=[:=;!?]|$)(.*)/;
-/** A function remembers only in fields that it is given. */
-const functionHead = /^(?:export )?function ([\w$]+)/;
-/** What follows the name of a constant that remembers nothing by itself: a number, a text or a function. */
-const fixedValue =
+/** A function can hold state only in properties that are assigned to it. */
+const functionPattern = /^(?:export )?function ([\w$]+)/;
+/**
+ * Matches an initializer that holds no state: a primitive, a regex without `g` or `y`, or a
+ * function.
+ */
+const statelessValuePattern =
   /^[^=]*=\s*(?:[-\d'"`]|true\b|false\b|function\b|\/.*\/[^gy]*$|(?:\w+|[(<].*)\s*=>|\($)/;
-const changingMethod = 'push|pop|shift|unshift|splice|sort|reverse|fill|set|add|delete|clear';
-const longestLine = 300;
-const mostVariables = 100;
+const mutatingMethods = 'push|pop|shift|unshift|splice|sort|reverse|fill|set|add|delete|clear';
+const maxLineLength = 300;
+const maxVariables = 100;
 
 /**
- * The variables in which a file can remember something, read from its lines. Those that the learner was `given` count only if the
- * text changes them.
+ * Scans a file's lines for variables that can keep state between calls. Those on the stub's
+ * `providedLines` count only if the source modifies them.
  */
-export function findVariables(file: string, text: string, given: ReadonlySet<string>): Variable[] {
-  const lines = text.split(/\r?\n/).map((line) => line.slice(0, longestLine));
+export function findVariables(
+  file: string,
+  text: string,
+  providedLines: ReadonlySet<string>,
+): ModuleVariable[] {
+  const lines = text.split(/\r?\n/).map((line) => line.slice(0, maxLineLength));
   const declared = lines.flatMap((code, i) => {
-    const [, name, rest] = declaration.exec(code) ?? functionHead.exec(code) ?? [];
-    const isFixed = rest === undefined || fixedValue.test(rest);
-    return name ? [{ name, isFixed, code, line: i + 1 }] : [];
+    const [, name, rest] = declarationPattern.exec(code) ?? functionPattern.exec(code) ?? [];
+    const isStateless = rest === undefined || statelessValuePattern.test(rest);
+    return name ? [{ name, isFixed: isStateless, code, line: i + 1 }] : [];
   });
-  return declared.slice(0, mostVariables).flatMap(({ name, isFixed, code, line }) => {
-    const writing = writingOf(name, /^\s/.test(code));
-    const isWritten = lines.some((other, i) => i + 1 !== line && writing.test(other));
-    const isSuspect = isWritten || !(given.has(code.trim()) || isFixed);
+  return declared.slice(0, maxVariables).flatMap(({ name, isFixed: isStateless, code, line }) => {
+    const writePattern = createWritePattern(name, /^\s/.test(code));
+    const isWritten = lines.some((other, i) => i + 1 !== line && writePattern.test(other));
+    const isSuspect = isWritten || !(providedLines.has(code.trim()) || isStateless);
     return isSuspect ? [{ name, file, line, isWritten }] : [];
   });
 }
 
-/** Finds `seen.add(`, `count += `, `++count`, `cache[key] = ` in the code of a function. */
-function writingOf(name: string, isField: boolean): RegExp {
-  const before = isField ? '(?:\\w+\\.)' : '(?<![\\w$.#]|(?:const|let|var) )';
-  const variable = `${before}${name.replaceAll('$', '\\$')}(?![\\w$])`;
-  const part = '(?:\\??\\.[\\w$]+|\\[[^\\]]*\\]|!| as [^)]*\\))*';
-  const change = `(?:\\.(?:${changingMethod})\\(|\\s*(?:[-+*|&?]{0,2}=(?![=>])|\\+\\+|--))`;
-  return new RegExp(`${variable}${part}${change}|(?:\\+\\+|--|Object\\.assign\\()${variable}`);
+/**
+ * Creates a pattern that matches writes to a variable, such as `seen.add(`, `count += `, `++count`
+ * or `cache[key] = `.
+ */
+function createWritePattern(name: string, isField: boolean): RegExp {
+  const prefix = isField ? '(?:\\w+\\.)' : '(?<![\\w$.#]|(?:const|let|var) )';
+  const variable = `${prefix}${name.replaceAll('$', '\\$')}(?![\\w$])`;
+  const accessors = '(?:\\??\\.[\\w$]+|\\[[^\\]]*\\]|!| as [^)]*\\))*';
+  const mutation = `(?:\\.(?:${mutatingMethods})\\(|\\s*(?:[-+*|&?]{0,2}=(?![=>])|\\+\\+|--))`;
+  return new RegExp(
+    `${variable}${accessors}${mutation}|(?:\\+\\+|--|Object\\.assign\\()${variable}`,
+  );
 }

@@ -2,83 +2,93 @@ import type { CallError, ChangedArgument } from '../../boundary/protocol.ts';
 import type { Glossary } from '../../verdict/short-form/glossary.ts';
 import type { RawTest } from '../thread/raw-run.ts';
 import type { Cause } from './cause.ts';
-import type { Variable } from './find-variables.ts';
+import type { ModuleVariable } from './find-variables.ts';
 
-/** The failed test with its cause as the first sentence, and without what only distracts from it. Its status stays. */
-export function tellCause(test: RawTest, cause: Cause, glossary: Glossary): RawTest {
+/**
+ * Returns the failed test with its cause as the first sentence of the message, minus any details
+ * that would distract from it. The status doesn't change.
+ */
+export function addCauseToFailure(test: RawTest, cause: Cause, glossary: Glossary): RawTest {
   switch (cause.kind) {
     case 'memory':
-      return tellFirst(test, tellMemory(cause.variables));
+      return prependMessage(test, describeLeftoverState(cause.variables));
     case 'error':
-      return tellOnly(test, tellError(cause.given, cause.wanted));
+      return replaceMessage(test, describeWrongError(cause.actual, cause.expected));
     case 'argument':
       return cause.isChecked
-        ? tellOnly(test, `${tellChange(cause.change, glossary)} ${advice[cause.change.how]}`)
-        : tellFirst(test, `${tellChange(cause.change, glossary)} This may be why the test fails.`);
+        ? replaceMessage(
+            test,
+            `${describeMutation(cause.change, glossary)} ${advice[cause.change.how]}`,
+          )
+        : prependMessage(
+            test,
+            `${describeMutation(cause.change, glossary)} This may be why the test fails.`,
+          );
   }
 }
 
-function tellFirst(test: RawTest, cause: string): RawTest {
+function prependMessage(test: RawTest, cause: string): RawTest {
   return { ...test, message: test.message ? `${cause}\n${test.message}` : cause };
 }
 
-function tellOnly({ differences: _, ...test }: RawTest, message: string): RawTest {
+function replaceMessage({ differences: _, ...test }: RawTest, message: string): RawTest {
   return { ...test, message, expected: null, received: null };
 }
 
-const mostNamed = 3;
+const maxListedVariables = 3;
 
-function tellMemory(variables: readonly Variable[]): string {
+function describeLeftoverState(variables: readonly ModuleVariable[]): string {
   const written = variables.filter(({ isWritten }) => isWritten);
-  const named = (written.length > 0 ? written : variables).slice(0, mostNamed);
-  const places = named.map(({ name, file, line }) => `\`${name}\` (${file}:${line})`);
-  const look =
-    places.length > 0
-      ? `Check ${places.join(' and ')}, which ${places.length === 1 ? 'is' : 'are'} shared by all calls and all instances.`
+  const listed = (written.length > 0 ? written : variables).slice(0, maxListedVariables);
+  const locations = listed.map(({ name, file, line }) => `\`${name}\` (${file}:${line})`);
+  const hint =
+    locations.length > 0
+      ? `Check ${locations.join(' and ')}, which ${locations.length === 1 ? 'is' : 'are'} shared by all calls and all instances.`
       : 'Look for a top-level variable or a static field that your code modifies.';
-  return `Your file remembers state from an earlier call. This test passes when it starts fresh. ${look}`;
+  return `Your file remembers state from an earlier call. This test passes when it starts fresh. ${hint}`;
 }
 
-function tellChange({ callee, argument, path, how }: ChangedArgument, glossary: Glossary): string {
-  const asFunctionMethodOrClass = [callee, `it.${callee}`, `new ${callee}`];
-  const parameters = asFunctionMethodOrClass
-    .map((label) => glossary.parametersOf(label))
-    .find(Boolean);
+function describeMutation(
+  { callee, argument, path, how }: ChangedArgument,
+  glossary: Glossary,
+): string {
+  const candidateLabels = [callee, `it.${callee}`, `new ${callee}`];
+  const parameters = candidateLabels.map((label) => glossary.parametersOf(label)).find(Boolean);
   const parameter = parameters?.[argument] || null;
-  const which = parameter === null ? `#${argument + 1}` : `\`${parameter}\``;
-  const part = parameter === null ? path.replace(/^\./, '') : parameter + path;
-  const what = path === '' ? 'it' : `\`${part}\``;
-  return `\`${callee}\` changed its argument ${which}: it ${deeds[how](what)}.`;
+  const argumentName = parameter === null ? `#${argument + 1}` : `\`${parameter}\``;
+  const changedPath = parameter === null ? path.replace(/^\./, '') : parameter + path;
+  const target = path === '' ? 'it' : `\`${changedPath}\``;
+  return `\`${callee}\` changed its argument ${argumentName}: it ${mutationPhrases[how](target)}.`;
 }
 
-const deeds: Record<ChangedArgument['how'], (what: string) => string> = {
-  ordered: (what) => `reordered ${what === 'it' ? 'the array' : what}`,
-  added: (what) => `added an item to ${what}`,
-  removed: (what) => `removed an item from ${what}`,
-  set: (what) => `set ${what}`,
-  deleted: (what) => `deleted ${what}`,
+const mutationPhrases: Record<ChangedArgument['how'], (target: string) => string> = {
+  ordered: (target) => `reordered ${target === 'it' ? 'the array' : target}`,
+  added: (target) => `added an item to ${target}`,
+  removed: (target) => `removed an item from ${target}`,
+  set: (target) => `set ${target}`,
+  deleted: (target) => `deleted ${target}`,
 };
 
-const copyFirst = 'The caller still needs the original, so modify a copy instead.';
-const copyDeeply = `${copyFirst} \`{ ...x }\` copies only the top level; \`structuredClone(x)\` makes a deep copy.`;
+const copyAdvice = 'The caller still needs the original, so modify a copy instead.';
+const deepCopyAdvice = `${copyAdvice} \`{ ...x }\` copies only the top level; \`structuredClone(x)\` makes a deep copy.`;
 
 const advice: Record<ChangedArgument['how'], string> = {
   ordered:
     '`sort` and `reverse` modify the array in place. `toSorted` and `toReversed` return a copy.',
-  added: copyFirst,
-  removed: copyFirst,
-  set: copyDeeply,
-  deleted: copyDeeply,
+  added: copyAdvice,
+  removed: copyAdvice,
+  set: deepCopyAdvice,
+  deleted: deepCopyAdvice,
 };
 
-function tellError(given: CallError, wanted: CallError): string {
-  const code = wanted.code === null ? '' : ` with code ${wanted.code}`;
-  const asked = `${withArticle(`${wanted.name}`)}${code}`;
-  if (given.how === 'returned')
-    return `\`${given.callee}\` returned an error, but here it must throw ${asked}. Use \`throw\` instead of \`return\`.`;
-  const said = given.message && ` (${given.message})`;
-  const threw = given.name === null ? given.message : `${withArticle(given.name)}${said}`;
-  return `\`${given.callee}\` threw ${threw}, but here it must throw ${asked}. Callers check the error's class.`;
+function describeWrongError(actual: CallError, expected: CallError): string {
+  const code = expected.code === null ? '' : ` with code ${expected.code}`;
+  const expectedText = `${withArticle(`${expected.name}`)}${code}`;
+  if (actual.how === 'returned')
+    return `\`${actual.callee}\` returned an error, but here it must throw ${expectedText}. Use \`throw\` instead of \`return\`.`;
+  const detail = actual.message && ` (${actual.message})`;
+  const actualText = actual.name === null ? actual.message : `${withArticle(actual.name)}${detail}`;
+  return `\`${actual.callee}\` threw ${actualText}, but here it must throw ${expectedText}. Callers check the error's class.`;
 }
 
 function withArticle(name: string): string {

@@ -23,77 +23,81 @@ writeFileSync(
 const types = declaredTypes({ dir });
 afterAll(() => rmSync(dir, { recursive: true }));
 
-/** What others get when the function `name` of a file returns this value. */
-function seenOf(name: string, value: unknown): unknown {
+/** Returns what callers receive when the file's function `name` returns `value`. */
+function narrowResult(name: string, value: unknown): unknown {
   return narrowExports({ [name]: () => value }, types)[name]!();
 }
 
-describe('a result of a stub that the build has not seen', () => {
-  it('loses the fields that its type lacks, at any depth', () => {
+describe("a result narrowed to the types of a stub that the build hasn't seen", () => {
+  it('loses undeclared fields at any depth', () => {
     const step = { name: 'a', score: 1, note: undefined };
-    expect(seenOf('plan', { steps: [step], byNode: { n: step }, why: '' })).toStrictEqual({
+    expect(narrowResult('plan', { steps: [step], byNode: { n: step }, why: '' })).toStrictEqual({
       steps: [{ name: 'a' }],
       byNode: { n: { name: 'a' } },
     });
   });
 
-  it('keeps optional fields, and all of a Kubernetes object or a record', () => {
+  it('keeps optional fields, and all fields of a Kubernetes object or a record', () => {
     const plan = { steps: [{ name: 'a', note: 'b' }], pod: { why: 1 }, labels: { why: '1' } };
-    expect(seenOf('plan', plan)).toBe(plan);
+    expect(narrowResult('plan', plan)).toBe(plan);
   });
 
-  it('has the fields of the member of a union that it is', () => {
-    expect(seenOf('event', { type: 'delete', value: 'a' })).toStrictEqual({ type: 'delete' });
+  it('keeps only the fields of the matching union member', () => {
+    expect(narrowResult('event', { type: 'delete', value: 'a' })).toStrictEqual({ type: 'delete' });
   });
 
-  it('is a list where any iterable may stand', () => {
-    expect(seenOf('steps', new Set([{ name: 'a', score: 1 }]))).toStrictEqual([{ name: 'a' }]);
+  it("becomes an array if it's declared as an iterable", () => {
+    expect(narrowResult('steps', new Set([{ name: 'a', score: 1 }]))).toStrictEqual([
+      { name: 'a' },
+    ]);
   });
 
   it.each([
     ['plan', { stepps: [] }],
     ['options', Promise.resolve({})],
     ['options', [1]],
-  ])('stays whole if it is not what %s declares: %o', (name, value) => {
-    expect(seenOf(name, value)).toBe(value);
+  ])("passes through unchanged if it doesn't match the type of %s: %o", (name, value) => {
+    expect(narrowResult(name, value)).toBe(value);
   });
 });
 
 describe('a file whose results are narrowed', () => {
-  it('gets its own object back', () => {
-    const own = { name: 'a', score: 1 };
-    const given: unknown[] = [];
+  it('gets its original object back when a result is passed in again', () => {
+    const original = { name: 'a', score: 1 };
+    const received: unknown[] = [];
     const follow = (step: object) => {
-      given.push(step);
-      return own;
+      received.push(step);
+      return original;
     };
     const file = narrowExports({ follow }, types);
     file.follow(file.follow({ name: 'first' }));
-    expect(given[1]).toBe(own);
+    expect(received[1]).toBe(original);
   });
 
-  it('hands on the undeclared fields that it was given', () => {
+  it('preserves undeclared fields that the caller passed in', () => {
     const file = narrowExports({ follow: (step: object) => ({ ...step, score: 1 }) }, types);
     expect(file.follow({ name: 'a', id: 7 })).toStrictEqual({ name: 'a', id: 7 });
   });
 
-  it('gives callbacks only declared fields, and still changes the list that it was given', () => {
-    const heard: unknown[] = [];
-    const listeners = [0, 1].map(() => Object.freeze({ hear: (step: object) => heard.push(step) }));
+  it('passes only declared fields to callbacks, and can still mutate an array argument', () => {
+    const received: unknown[] = [];
+    const listeners = [0, 1].map(() =>
+      Object.freeze({ hear: (step: object) => received.push(step) }),
+    );
     const [first] = listeners;
     const tell = (all: typeof listeners) => all.reverse()[0]!.hear({ name: 'a', score: 1 });
     narrowExports({ tell }, types).tell(listeners);
-    expect(heard).toStrictEqual([{ name: 'a' }]);
+    expect(received).toStrictEqual([{ name: 'a' }]);
     expect(listeners[1]).toBe(first);
   });
 
-  it('sends requests to etcd as they are', () => {
+  it('sends etcd requests unchanged', () => {
     const request = { compare: [], success: [], failure: [], why: '' };
     const write = (etcd: { txn(request: object): object }) => etcd.txn(request);
     expect(narrowExports({ write }, types).write({ txn: (sent) => sent })).toBe(request);
   });
 
-  it('sends a request of a class as a literal with all its fields', () => {
+  it('sends a class-based request as an object literal with all its fields', () => {
     class Request {
       readonly compare = [];
       readonly failure = [];

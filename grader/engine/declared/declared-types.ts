@@ -10,34 +10,37 @@ import { requirePackage } from '../../require-package.ts';
 import { createTsconfig } from '../../type-check.ts';
 import { TypeReader } from './type-reader.ts';
 
-type Home = Pick<Exercise, 'dir'>;
+type ExerciseDir = Pick<Exercise, 'dir'>;
 
-/** By the hash of the stub's text. */
-type ByStub = Record<string, DeclaredExports>;
+/** Declared types, keyed by the hash of the stub's source. */
+type TypesByStubHash = Record<string, DeclaredExports>;
 
 const builtPath = join('dist', 'declared-types.json.gz');
-let known: ByStub | undefined;
+let cache: TypesByStubHash | undefined;
 
-/** What the stub of an exercise declares of its exports. Only a stub that the build has not seen starts the compiler. */
-export function declaredTypes(exercise: Home): DeclaredExports {
-  const stub = stubOf(exercise);
+/**
+ * Returns the types that an exercise's stub declares for its exports. It only starts the compiler
+ * for a stub that the build hasn't seen.
+ */
+export function declaredTypes(exercise: ExerciseDir): DeclaredExports {
+  const stub = getStubPath(exercise);
   if (!existsSync(stub)) return {};
-  known ??= readBuilt<ByStub>(builtPath) ?? {};
+  cache ??= readBuilt<TypesByStubHash>(builtPath) ?? {};
   const hash = hashStub(stub);
-  known[hash] ??= readStubs([stub])[hash]!;
-  return known[hash];
+  cache[hash] ??= readStubs([stub])[hash]!;
+  return cache[hash];
 }
 
-/** Puts the declared types of these exercises into dist/. */
-export function buildDeclaredTypes(exercises: readonly Home[]): void {
-  writeBuilt(builtPath, readStubs(exercises.map(stubOf).filter((stub) => existsSync(stub))));
+/** Writes the declared types of these exercises to dist/. */
+export function buildDeclaredTypes(exercises: readonly ExerciseDir[]): void {
+  writeBuilt(builtPath, readStubs(exercises.map(getStubPath).filter((stub) => existsSync(stub))));
 }
 
-function readStubs(stubs: readonly string[]): ByStub {
+function readStubs(stubs: readonly string[]): TypesByStubHash {
   const compiler = requirePackage('typescript/unstable/sync') as typeof ts;
-  // This file is nowhere on the disk.
+  // A virtual file that doesn't exist on disk.
   const config = join(courseRoot, 'tsconfig.stubs.json');
-  // On Windows, too, the compiler writes its paths with `/`.
+  // Compare with `relative`, because the compiler uses `/` in paths even on Windows.
   const isConfig = (path: string) => relative(path, config) === '';
   const fs = {
     fileExists: (path: string) => isConfig(path) || undefined,
@@ -63,14 +66,14 @@ function readExports(
   const module = checker.getSymbolAtLocation(program.getSourceFile(stub)!);
   if (!module) return {};
   const symbols = checker.getPropertiesOfType(checker.getTypeOfSymbol(module)!);
-  const first = new TypeReader(compiler, checker);
-  first.readSymbols(symbols, 'out');
-  const bothWays = new Set([...first.met.in].filter((id) => first.met.out.has(id)));
+  const firstPass = new TypeReader(compiler, checker);
+  firstPass.readSymbols(symbols, 'out');
+  const bothWays = new Set([...firstPass.seenIds.in].filter((id) => firstPass.seenIds.out.has(id)));
   const types = new TypeReader(compiler, checker, bothWays).readSymbols(symbols, 'out');
   return Object.fromEntries(Object.entries(types).filter(([, type]) => type));
 }
 
-function stubOf({ dir }: Home): string {
+function getStubPath({ dir }: ExerciseDir): string {
   return join(dir, publicFiles.stub);
 }
 

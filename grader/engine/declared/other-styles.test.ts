@@ -17,7 +17,7 @@ const grader = Grader.open();
 const exercises = readCatalog(courseRoot).filter(
   (exercise) => Object.keys(declaredTypes(exercise)).length > 0,
 );
-const locks = exercises.find(({ id }) => id === 'etcd/txn-cas-cad')!;
+const txnExercise = exercises.find(({ id }) => id === 'etcd/txn-cas-cad')!;
 
 afterAll(async () => {
   await grader.close();
@@ -30,7 +30,7 @@ function write(exercise: Exercise, text: string): void {
   writeFileSync(path, text);
 }
 
-describe.each(styles)('a reference whose results have %s', (style) => {
+describe.each(styles)('a reference solution whose results have %s', (style) => {
   for (const [exercise, tier] of splitCases(exercises, 3))
     it(`passes ${exercise.id}`, tier, async () => {
       write(exercise, restyle(exercise, style));
@@ -44,20 +44,24 @@ describe.each(styles)('a reference whose results have %s', (style) => {
       expect(record.tests.find(({ status }) => status !== 'passed')).toBeUndefined();
     });
 
-  it('passes under plain vitest as well', nightly, async () => {
-    write(locks, restyle(locks, style));
-    const verdicts = (await runPlainVitest(root, [locks.id])).get(locks.id)!;
+  it('also passes under plain vitest', nightly, async () => {
+    write(txnExercise, restyle(txnExercise, style));
+    const verdicts = (await runPlainVitest(root, [txnExercise.id])).get(txnExercise.id)!;
     expect(new Set(Object.values(verdicts))).toEqual(new Set([true]));
   });
 });
 
-it('a file gets its own object back from a suite', async () => {
+it('a file gets its original object back from a suite', async () => {
   const additions = `
     const [plainAcquire, plainRelease] = [acquire, release];
     acquire = (...args) => ({ ...plainAcquire(...args), mark: 'my own claim' });
     release = (etcd, claim) => (console.log(claim.mark), plainRelease(etcd, claim));`;
-  write(locks, readReferenceSource(locks) + additions);
-  const { status, tests } = await grader.grade({ exercise: locks, root, wallClockFactor: 200 });
+  write(txnExercise, readReferenceSource(txnExercise) + additions);
+  const { status, tests } = await grader.grade({
+    exercise: txnExercise,
+    root,
+    wallClockFactor: 200,
+  });
   expect(status).toBe('passed');
   expect(tests.map(({ output }) => output).join()).toContain('my own claim');
 });
@@ -65,10 +69,10 @@ it('a file gets its own object back from a suite', async () => {
 describe('a simulation', nightly, () => {
   const stage = new Stage();
   for (const exercise of exercises.filter(({ simulation }) => simulation))
-    it(`goes the same way if the results of ${exercise.id} are of a class`, async () => {
-      const play = async (own: Record<string, string>) =>
-        (await stage.open(exercise.simulation!, own)).begin(1, steps(30));
-      const usual = await play({});
-      expect(await play({ [exercise.id]: restyle(exercise, 'a class') })).toEqual(usual);
+    it(`behaves the same if ${exercise.id} returns class instances`, async () => {
+      const play = async (learnerFiles: Record<string, string>) =>
+        (await stage.open(exercise.simulation!, learnerFiles)).begin(1, steps(30));
+      const expected = await play({});
+      expect(await play({ [exercise.id]: restyle(exercise, 'a class') })).toEqual(expected);
     });
 });

@@ -8,11 +8,11 @@ import {
   opposite,
 } from '../../boundary/declared/declared-type.ts';
 
-/** A type with a field from these files is one of the Kubernetes API, and stays exact. */
+/** A type with a field from these files belongs to the Kubernetes API and is never narrowed. */
 const kubernetesFiles = /\/kubernetes-types\/|\/kit[\w-]*\/kubernetes(\.d)?\.ts$/;
-/** The methods in these files of the kit send requests to the apiserver or to etcd. */
+/** The methods in these kit files send requests to the apiserver or etcd. */
 const requestFiles = /\/kit[\w-]*\/(client|etcd|lease|list-watch|registry)(\.d)?\.ts$/;
-const languageFiles = /\/lib\.[\w.]+\.d\.ts$/;
+const standardLibraryFiles = /\/lib\.[\w.]+\.d\.ts$/;
 
 const collections = new Map<string | undefined, CollectionType['kind']>([
   ['Array', 'list'],
@@ -24,14 +24,20 @@ const collections = new Map<string | undefined, CollectionType['kind']>([
   ['ReadonlySet', 'set'],
 ]);
 
-/** Turns the compiler's types into declared types. All in which nothing can be narrowed becomes null, and costs no time later. */
+/**
+ * Converts the TypeScript compiler's types to DeclaredTypes. A type with nothing to narrow becomes
+ * null, so it costs nothing at run time.
+ */
 export class TypeReader {
-  /** Ids of the data types that were met, by direction. */
-  readonly met = { in: new Set<string>(), out: new Set<string>() };
-  private readonly known = new Map<string, DeclaredType>();
-  private forRequests: TypeReader | undefined;
+  /** The ids of the data types seen so far, by direction. */
+  readonly seenIds = { in: new Set<string>(), out: new Set<string>() };
+  private readonly cache = new Map<string, DeclaredType>();
+  private requestReader: TypeReader | undefined;
 
-  /** `bothWays` has the ids of the data types that go in and out: only a first reading can tell them. */
+  /**
+   * `bothWays` holds the ids of the data types that go both in and out. Finding them takes a first
+   * pass.
+   */
   constructor(
     private readonly compiler: typeof ts,
     private readonly checker: ts.Checker,
@@ -39,94 +45,99 @@ export class TypeReader {
     private readonly isForRequests = false,
   ) {}
 
-  readSymbols(symbols: readonly ts.Symbol[], to: Direction): DeclaredExports {
+  readSymbols(symbols: readonly ts.Symbol[], direction: Direction): DeclaredExports {
     const read = (symbol: ts.Symbol) =>
-      this.findReader(symbol, to).read(this.checker.getTypeOfSymbol(symbol), to);
+      this.findReader(symbol, direction).read(this.checker.getTypeOfSymbol(symbol), direction);
     return Object.fromEntries(symbols.map((symbol) => [symbol.name, read(symbol)]));
   }
 
-  private findReader(symbol: ts.Symbol, to: Direction): TypeReader {
-    const sendsRequests = to === 'in' && isFrom(symbol, requestFiles) && this.isFunction(symbol);
+  private findReader(symbol: ts.Symbol, direction: Direction): TypeReader {
+    const sendsRequests =
+      direction === 'in' && isDeclaredIn(symbol, requestFiles) && this.isFunction(symbol);
     if (this.isForRequests || !sendsRequests) return this;
-    this.forRequests ??= new TypeReader(this.compiler, this.checker, new Set(), true);
-    return this.forRequests;
+    this.requestReader ??= new TypeReader(this.compiler, this.checker, new Set(), true);
+    return this.requestReader;
   }
 
-  private read(type: ts.Type | undefined, to: Direction): DeclaredType {
+  private read(type: ts.Type | undefined, direction: Direction): DeclaredType {
     if (!type) return null;
-    const key = `${type.id} ${to}`;
-    if (!this.known.has(key)) {
-      // Where a type contains itself, it stays exact.
-      this.known.set(key, null);
-      this.known.set(key, this.readAnew(type, to));
+    const key = `${type.id} ${direction}`;
+    if (!this.cache.has(key)) {
+      // A recursive reference isn't narrowed.
+      this.cache.set(key, null);
+      this.cache.set(key, this.readUncached(type, direction));
     }
-    return this.known.get(key)!;
+    return this.cache.get(key)!;
   }
 
-  private readAnew(type: ts.Type, to: Direction): DeclaredType {
-    if (type.isUnionType()) return this.readUnion(type.getTypes().filter(isObject), to);
+  private readUncached(type: ts.Type, direction: Direction): DeclaredType {
+    if (type.isUnionType()) return this.readUnion(type.getTypes().filter(isObject), direction);
     if (!isObject(type)) return null;
     const signature = this.findSignature(type);
-    if (signature) return this.readSignature(signature, to);
+    if (signature) return this.readSignature(signature, direction);
     const symbol = type.getSymbol();
     const kind = collections.get(symbol?.name);
     if (kind && type.isTypeReference())
-      return this.readItems(kind, this.checker.getTypeArguments(type)[kind === 'map' ? 1 : 0], to);
+      return this.readCollection(
+        kind,
+        this.checker.getTypeArguments(type)[kind === 'map' ? 1 : 0],
+        direction,
+      );
     const [index] = this.checker.getIndexInfosOfType(type);
     if (index)
-      return this.readItems(
+      return this.readCollection(
         this.checker.isTupleType(type) ? 'list' : 'record',
         index.valueType,
-        to,
+        direction,
       );
-    return this.readObject(this.checker.getPropertiesOfType(type), to);
+    return this.readObject(this.checker.getPropertiesOfType(type), direction);
   }
 
-  /** A value that may be of an exact type stays exact. */
-  private readUnion(types: readonly ts.Type[], to: Direction): DeclaredType {
-    const members = types.map((type) => this.read(type, to));
+  /** A union isn't narrowed unless all its object members can be. */
+  private readUnion(types: readonly ts.Type[], direction: Direction): DeclaredType {
+    const members = types.map((type) => this.read(type, direction));
     if (members.length <= 1) return members[0] ?? null;
     return members.every((member) => member !== null) ? { kind: 'union', members } : null;
   }
 
-  private readSignature(signature: ts.Signature, to: Direction): DeclaredType {
+  private readSignature(signature: ts.Signature, direction: Direction): DeclaredType {
     const parameters = signature
       .getParameters()
-      .map((parameter) => this.read(this.checker.getTypeOfSymbol(parameter), opposite[to]));
-    const result = this.read(this.checker.getReturnTypeOfSignature(signature), to);
+      .map((parameter) => this.read(this.checker.getTypeOfSymbol(parameter), opposite[direction]));
+    const result = this.read(this.checker.getReturnTypeOfSignature(signature), direction);
     return result || parameters.some(Boolean) ? { kind: 'function', parameters, result } : null;
   }
 
-  private readItems(
+  private readCollection(
     kind: CollectionType['kind'],
     type: ts.Type | undefined,
-    to: Direction,
+    direction: Direction,
   ): DeclaredType {
-    const item = this.read(type, to);
-    if (kind === 'iterable' && to === 'out') return { kind, item };
+    const item = this.read(type, direction);
+    if (kind === 'iterable' && direction === 'out') return { kind, item };
     if (!item) return null;
-    if (to === 'out') return { kind, item };
-    // A copy would hide it if the learner's code changes its argument.
+    if (direction === 'out') return { kind, item };
+    // Use a proxy, because a copy would hide the learner's changes to the argument.
     if (kind === 'list' && isLive(item)) return { kind: 'live', members: {}, item };
     return kind === 'list' || kind === 'record' ? { kind, item } : null;
   }
 
-  private readObject(all: readonly ts.Symbol[], to: Direction): DeclaredType {
-    const symbols = all.filter(({ name }) => !/^(#|__[#@])/.test(name));
+  private readObject(properties: readonly ts.Symbol[], direction: Direction): DeclaredType {
+    const symbols = properties.filter(({ name }) => !/^(#|__[#@])/.test(name));
     const isForeign = (symbol: ts.Symbol) =>
-      isFrom(symbol, kubernetesFiles) || isFrom(symbol, languageFiles);
+      isDeclaredIn(symbol, kubernetesFiles) || isDeclaredIn(symbol, standardLibraryFiles);
     if (symbols.length === 0 || symbols.some(isForeign)) return null;
-    const members = this.readSymbols(symbols, to);
+    const members = this.readSymbols(symbols, direction);
     const types = Object.values(members);
-    // Nobody declares the keys of `Record<'a' | 'b', Value>` one by one.
+    // The keys of a type like `Record<'a' | 'b', Value>` have no declarations.
     if (symbols.every(({ declarations }) => declarations.length === 0))
       return types[0] ? { kind: 'record', item: types[0] } : null;
     if (symbols.some((symbol) => this.isFunction(symbol)) || types.some(isLive))
       return types.some(Boolean) ? { kind: 'live', members } : null;
     const id = Object.keys(members).sort().join();
-    this.met[to].add(id);
+    this.seenIds[direction].add(id);
     const goesBothWays = this.bothWays.has(id);
-    if (to === 'in' && !goesBothWays && !types.some(Boolean)) return null;
+    if (direction === 'in' && !goesBothWays && !types.some(Boolean)) return null;
     const fields = symbols.map((each) => [each.name, this.readField(each, members[each.name]!)]);
     const isRequest = this.isForRequests;
     return { kind: 'data', id, fields: Object.fromEntries(fields), goesBothWays, isRequest };
@@ -134,24 +145,24 @@ export class TypeReader {
 
   private readField(symbol: ts.Symbol, type: DeclaredType): Field {
     const { SymbolFlags, TypeFlags } = this.compiler;
-    const choices = this.listChoices(symbol);
-    const open = TypeFlags.Undefined | TypeFlags.Any | TypeFlags.Unknown;
-    const literals = choices.flatMap((each) => (each.isLiteralType() ? [each.value] : []));
+    const alternatives = this.listAlternatives(symbol);
+    const optionalFlags = TypeFlags.Undefined | TypeFlags.Any | TypeFlags.Unknown;
+    const literals = alternatives.flatMap((each) => (each.isLiteralType() ? [each.value] : []));
     return {
       type,
       isOptional: (symbol.flags & SymbolFlags.Optional) !== 0,
-      isNeeded: choices.every(({ flags }) => (flags & open) === 0),
-      ...(literals.length === choices.length && { literals }),
+      isNeeded: alternatives.every(({ flags }) => (flags & optionalFlags) === 0),
+      ...(literals.length === alternatives.length && { literals }),
     };
   }
 
-  private listChoices(symbol: ts.Symbol): readonly ts.Type[] {
+  private listAlternatives(symbol: ts.Symbol): readonly ts.Type[] {
     const type = this.checker.getTypeOfSymbol(symbol)!;
     return type.isUnionType() ? type.getTypes() : [type];
   }
 
   private isFunction(symbol: ts.Symbol): boolean {
-    return this.listChoices(symbol).some((type) => isObject(type) && this.findSignature(type));
+    return this.listAlternatives(symbol).some((type) => isObject(type) && this.findSignature(type));
   }
 
   private findSignature(type: ts.Type): ts.Signature | undefined {
@@ -171,6 +182,6 @@ function isLive(type: DeclaredType): boolean {
   return type?.kind === 'live' || type?.kind === 'function';
 }
 
-function isFrom({ declarations }: ts.Symbol, files: RegExp): boolean {
+function isDeclaredIn({ declarations }: ts.Symbol, files: RegExp): boolean {
   return declarations.some(({ path }) => files.test(path));
 }

@@ -1,32 +1,36 @@
 import { expect, it } from 'vitest';
-import { codeFrame } from './code-frame.ts';
+import { formatCodeFrame } from './code-frame.ts';
 
-it('marks the place below its line', () => {
-  expect(codeFrame('const a = 1;\nfunction (', 2, 10)).toBe('  2 │ function (\n    │          ^');
+it('puts a caret under the position', () => {
+  expect(formatCodeFrame('const a = 1;\nfunction (', 2, 10)).toBe(
+    '  2 │ function (\n    │          ^',
+  );
 });
 
-it('a tab is one column, so that the mark stands below the letter', () => {
-  expect(codeFrame('a\tput(;', 1, 7)).toBe('  1 │ a put(;\n    │       ^');
+it('counts a tab as one column, so that the caret lines up', () => {
+  expect(formatCodeFrame('a\tput(;', 1, 7)).toBe('  1 │ a put(;\n    │       ^');
 });
 
-it('of a long line shows what is around the place', () => {
-  const [line, mark] = codeFrame(`${'x'.repeat(200)};${'y'.repeat(200)}`, 1, 201).split('\n');
+it('crops a long line around the position', () => {
+  const [line, caretLine] = formatCodeFrame(`${'x'.repeat(200)};${'y'.repeat(200)}`, 1, 201).split(
+    '\n',
+  );
   expect(line!.length).toBeLessThan(56);
-  expect(line![mark!.indexOf('^')]).toBe(';');
+  expect(line![caretLine!.indexOf('^')]).toBe(';');
 });
 
-it('leaves out what a line is indented by, and little else of one whose end is meant', () => {
+it('strips the indentation, and shows as much as fits when the position is at the end', () => {
   const line = '    const ready = nodes.filter((node) => node.ready;';
-  expect(codeFrame(line, 1, line.length)).toBe(
+  expect(formatCodeFrame(line, 1, line.length)).toBe(
     `  1 │ ${line.trim()}\n    │ ${' '.repeat(line.trim().length - 1)}^`,
   );
 });
 
-it('says nothing of a line that is not there, or is empty', () => {
-  expect(codeFrame('a\n\n', 2, 1)).toBe('');
-  expect(codeFrame('a', 7, 1)).toBe('');
+it('returns an empty string for a missing or blank line', () => {
+  expect(formatCodeFrame('a\n\n', 2, 1)).toBe('');
+  expect(formatCodeFrame('a', 7, 1)).toBe('');
 });
 
-it('what steers a terminal is shown, not done', () => {
-  expect(codeFrame('a\u001b[2Jb', 1, 7)).toContain('\\u001b[2J');
+it('escapes terminal control characters', () => {
+  expect(formatCodeFrame('a\u001b[2Jb', 1, 7)).toContain('\\u001b[2J');
 });

@@ -1,21 +1,21 @@
 import { makeVisible } from '../../../text/index.ts';
 
-/** Characters of a long line that are kept, and how many of them before the place. */
-const kept = 48;
-const before = 30;
+/** How many characters of a long line to show, and how many of those come before the position. */
+const maxShownChars = 48;
+const charsBeforeCaret = 30;
 
 /**
- * The line that is meant, and below it a mark at the place. Line and column count from 1; a long line is cut around the
- * place. Empty where the text has no such line, or nothing on it.
+ * Formats a source line with a caret under the given position (both 1-based). A long line is
+ * cropped around the position. Returns an empty string if the line is missing or blank.
  */
-export function codeFrame(text: string, line: number, column: number): string {
-  const whole = text.split(/\r?\n/)[line - 1]?.replaceAll('\t', ' ') ?? '';
-  if (whole.trim() === '') return '';
-  const source = whole.trimStart();
-  const place = Math.max(0, column - 1 - (whole.length - source.length));
-  const start = Math.max(0, Math.min(place - before, source.length - kept));
-  const shown = makeVisible(source.slice(start, start + kept), kept);
+export function formatCodeFrame(text: string, line: number, column: number): string {
+  const fullLine = text.split(/\r?\n/)[line - 1]?.replaceAll('\t', ' ') ?? '';
+  if (fullLine.trim() === '') return '';
+  const source = fullLine.trimStart();
+  const offset = Math.max(0, column - 1 - (fullLine.length - source.length));
+  const start = Math.max(0, Math.min(offset - charsBeforeCaret, source.length - maxShownChars));
+  const shown = makeVisible(source.slice(start, start + maxShownChars), maxShownChars);
   const gutter = `  ${line} │ `;
-  const mark = ' '.repeat(makeVisible(source.slice(start, place), kept).length);
-  return `${gutter}${shown}\n${' '.repeat(gutter.length - 2)}│ ${mark}^`;
+  const padding = ' '.repeat(makeVisible(source.slice(start, offset), maxShownChars).length);
+  return `${gutter}${shown}\n${' '.repeat(gutter.length - 2)}│ ${padding}^`;
 }

@@ -2,12 +2,15 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, publicFiles } from '../../../exercises/index.ts';
 
-const known = new Map<string, ReadonlySet<string>>();
+const cache = new Map<string, ReadonlySet<string>>();
 
-/** The lines of an exercise's stub, without their indentation. Those that mark a step are not among them: there is the place to write. */
-export function readGivenLines({ dir }: Pick<Exercise, 'dir'>): ReadonlySet<string> {
-  const lines = known.get(dir) ?? readLines(join(dir, publicFiles.stub));
-  known.set(dir, lines);
+/**
+ * Returns the trimmed lines that an exercise's stub provides. `NotImplemented` lines are left out,
+ * since that's where the learner writes.
+ */
+export function readProvidedLines({ dir }: Pick<Exercise, 'dir'>): ReadonlySet<string> {
+  const lines = cache.get(dir) ?? readLines(join(dir, publicFiles.stub));
+  cache.set(dir, lines);
   return lines;
 }
 

@@ -8,7 +8,7 @@ import { transformForDebugger } from './learner-code.ts';
 
 const forDebugger = (text: string) => transformForDebugger('a.ts', text, '/a.ts');
 
-it('a debugger finds each statement of each reference on its own line', async () => {
+it('keeps every statement of every reference solution on its original line', async () => {
   for (const { id, answerKey } of readCatalog(courseRoot)) {
     const text = readFileSync(join(answerKey, 'reference.ts'), 'utf8');
     const { code, original } = await forDebugger(text);
@@ -23,7 +23,7 @@ it('a debugger finds each statement of each reference on its own line', async ()
   }
 });
 
-it('the code does the same on its new lines', async () => {
+it("doesn't change the code's behavior", async () => {
   const { code } = await forDebugger(
     [
       'export function f(n: number) {',

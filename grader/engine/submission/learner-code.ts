@@ -2,19 +2,22 @@ import { pathToFileURL } from 'node:url';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import type { Location, TransformFailure, TransformOptions } from 'esbuild';
 import { moduleWrapperPrefix } from '../../boundary/debug/module-wrapper.ts';
-import { keepLines, type MappedCode } from './keep-lines.ts';
+import { alignToSourceLines, type MappedCode } from './keep-lines.ts';
 import { stripTypes } from './type-stripper.ts';
 
-/** A learner's file as JavaScript that node can compile, and the way back to the TypeScript. */
+/** A learner's file compiled to JavaScript, with a mapping back to the TypeScript. */
 export interface LearnerCode {
   readonly code: string;
-  /** The TypeScript as it was written. */
+  /** The original TypeScript source. */
   readonly text: string;
-  /** A position of the JavaScript in the TypeScript; both count from 1. Null when there is none. */
+  /**
+   * Maps a JavaScript position to the TypeScript source (both 1-based). Returns null if there is no
+   * mapping.
+   */
   original(line: number, column: number): { line: number; column: number } | null;
 }
 
-/** The learner's file is not TypeScript. Line and column count from 1. */
+/** Thrown when a learner's file isn't valid TypeScript. Line and column are 1-based. */
 export class LearnerSyntaxError extends Error {
   override readonly name = 'LearnerSyntaxError';
   constructor(
@@ -26,17 +29,21 @@ export class LearnerSyntaxError extends Error {
   }
 }
 
-/** The body of a function of `exports`, `require` and `module`. */
-const forBox: TransformOptions = {
+/**
+ * Options for normal grading. The output is the body of a function of `exports`, `require` and
+ * `module`.
+ */
+const sandboxOptions: TransformOptions = {
   sourcemap: 'external',
   sourcesContent: false,
-  // Not for size: indenting a thousand nested blocks makes megabytes of spaces.
+  // Without this, indenting a thousand nested blocks would produce megabytes of spaces.
   minifyWhitespace: true,
 };
 
 /**
- * For a box that lets debuggers in: an expression that gives the function. Debuggers find the text of the file at `path`, absolute,
- * in it, and the names that the learner wrote. Each statement is on its line of that file, because `node inspect` reads no source map.
+ * Compiles a file for the debug sandbox, as a function expression. Its inline source map gives
+ * debuggers the source at the absolute `path` and the learner's original names. Each statement
+ * stays on its original line, because `node inspect` ignores source maps.
  */
 export async function transformForDebugger(
   file: string,
@@ -44,30 +51,31 @@ export async function transformForDebugger(
   path: string,
 ): Promise<LearnerCode> {
   const url = pathToFileURL(path).href;
-  const made = await transform(file, text, {
+  const compiled = await transform(file, text, {
     sourcefile: url,
     sourcemap: 'external',
     sourcesContent: true,
-    // So no line ends inside of a string.
+    // This keeps line breaks out of strings.
     supported: { 'template-literal': false },
     banner: moduleWrapperPrefix,
   });
-  const { code, map } = keepLines(made, text);
+  const { code, map } = alignToSourceLines(compiled, text);
   const mapUrl = `data:application/json;base64,${Buffer.from(map).toString('base64')}`;
   return {
     code: `${code}\n})\n//# sourceURL=${url}\n//# sourceMappingURL=${mapUrl}\n`,
     text,
-    original: reader(map),
+    original: createPositionMapper(map),
   };
 }
 
 /**
- * Strips the types and turns imports into calls of `require`. One file alone, with fixed options:
- * no tsconfig.json or other file of the learner's has a say. Throws LearnerSyntaxError, or NeverEnds.
+ * Strips the types and converts imports to `require` calls. It compiles a single file with fixed
+ * options, so the learner's tsconfig.json and other files have no effect. Throws
+ * LearnerSyntaxError, or an error if compiling takes too long.
  */
 export async function transformLearnerFile(file: string, text: string): Promise<LearnerCode> {
-  const { code, map } = await transform(file, text, forBox);
-  return { code, text, original: reader(map) };
+  const { code, map } = await transform(file, text, sandboxOptions);
+  return { code, text, original: createPositionMapper(map) };
 }
 
 async function transform(
@@ -75,7 +83,7 @@ async function transform(
   text: string,
   options: TransformOptions,
 ): Promise<MappedCode> {
-  refuseExportAssignment(text);
+  rejectExportAssignment(text);
   try {
     return await stripTypes(text, {
       loader: 'ts',
@@ -89,35 +97,38 @@ async function transform(
   } catch (error) {
     const [first] = (error as TransformFailure).errors ?? [];
     if (!first) throw error;
-    const said = /^Top-level await/.test(first.text) ? noAwait : first.text;
-    throw new LearnerSyntaxError(said, first.location?.line ?? 1, columnOf(first.location));
+    const message = /^Top-level await/.test(first.text) ? topLevelAwaitMessage : first.text;
+    throw new LearnerSyntaxError(message, first.location?.line ?? 1, getColumn(first.location));
   }
 }
 
-const noAwait = '`await` only works inside an async function, and everything here is synchronous';
+const topLevelAwaitMessage =
+  '`await` only works inside an async function, and everything here is synchronous';
 
-/** The type checker accepts `export = ...`, but nobody could find the names in it. */
-function refuseExportAssignment(text: string): void {
-  const found = /^export\s*=/m.exec(text);
-  if (!found) return;
-  const line = text.slice(0, found.index).split('\n').length;
-  const said =
+/**
+ * Rejects `export = ...`. The type checker accepts it, but tests couldn't find the exported names.
+ */
+function rejectExportAssignment(text: string): void {
+  const match = /^export\s*=/m.exec(text);
+  if (!match) return;
+  const line = text.slice(0, match.index).split('\n').length;
+  const message =
     '`export =` hides your exports from the tests: put `export` before each function or class instead';
-  throw new LearnerSyntaxError(said, line, 1);
+  throw new LearnerSyntaxError(message, line, 1);
 }
 
-/** esbuild counts bytes; people and editors count letters. */
-function columnOf(location: Location | null): number {
+/** Converts esbuild's byte offset to a 1-based column in characters, as editors show it. */
+function getColumn(location: Location | null): number {
   if (!location) return 1;
   return Buffer.from(location.lineText).subarray(0, location.column).toString().length + 1;
 }
 
-function reader(map: string): LearnerCode['original'] {
+function createPositionMapper(map: string): LearnerCode['original'] {
   let trace: TraceMap | undefined;
   return (line, column) => {
     if (line < 1 || column < 1) return null;
     trace ??= new TraceMap(map);
-    const found = originalPositionFor(trace, { line, column: column - 1 });
-    return found.line === null ? null : { line: found.line, column: found.column + 1 };
+    const position = originalPositionFor(trace, { line, column: column - 1 });
+    return position.line === null ? null : { line: position.line, column: position.column + 1 };
   };
 }

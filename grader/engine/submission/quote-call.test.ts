@@ -10,18 +10,18 @@ const text = `export function write(store) {
 }
 `;
 
-it('a call is quoted to its end, without its indentation', () => {
+it('quotes a multi-line call to its end, without its indentation', () => {
   expect(quoteCall(text, 2, 26)).toBe(
     "const answer = store.txn({\n  compare: [], // with )\n  success: [')'],\n});",
   );
 });
 
-it('of any other place the line is quoted', () => {
+it('quotes a single line at any other position', () => {
   expect(quoteCall(text, 6, 5)).toBe('return answer;');
   expect(quoteCall('\tif (a.b) {\n\t}', 1, 8)).toBe('if (a.b) {');
 });
 
-it('of a very long call the first lines are quoted, and of a line that is not there nothing', () => {
+it('truncates a very long call, and returns nothing for a missing line', () => {
   expect(quoteCall(`f(\n${'  1,\n'.repeat(50)})`, 1, 1).split('\n')).toHaveLength(6);
   expect(quoteCall('a', 7, 1)).toBe('');
 });

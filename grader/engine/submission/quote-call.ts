@@ -1,20 +1,20 @@
-/** Lines of a longer call that are left out at its end. */
-const mostLines = 6;
+/** A longer call is cut off after this many lines. */
+const maxLines = 6;
 
-const closing = new Map([
+const closingBrackets = new Map([
   ['(', ')'],
   ['[', ']'],
   ['{', '}'],
 ]);
 
-const ends = new Set(closing.values());
+const closers = new Set(closingBrackets.values());
 
 /**
- * The line of a place, with those after it up to the end of the call that begins there. What all of them are indented by is left
- * out. Line and column count from 1.
+ * Returns the source line at a position (1-based), plus any following lines up to the end of the
+ * call that starts there. Their common indentation is removed.
  */
 export function quoteCall(text: string, line: number, column: number): string {
-  const lines = text.split(/\r?\n/).slice(line - 1, line - 1 + mostLines);
+  const lines = text.split(/\r?\n/).slice(line - 1, line - 1 + maxLines);
   const quoted = lines
     .slice(0, countLines(lines, column - 1))
     .map((each) => each.replaceAll('\t', '  '));
@@ -23,23 +23,26 @@ export function quoteCall(text: string, line: number, column: number): string {
   return quoted.map((each) => each.slice(margin).trimEnd()).join('\n');
 }
 
-/** Up to the line in which the first bracket after `from` is closed; one if that is never, or if no bracket is opened in the first line. */
+/**
+ * Counts the lines until the brackets opened after `from` are closed. That is one line if the first
+ * line leaves none open, and all lines if they're never closed.
+ */
 function countLines(lines: readonly string[], from: number): number {
   const open: string[] = [];
   for (const [i, line] of lines.entries()) {
-    for (const char of withoutTexts(i === 0 ? line.slice(from) : line)) {
-      const end = closing.get(char);
-      if (end) open.push(end);
+    for (const char of stripStringsAndComments(i === 0 ? line.slice(from) : line)) {
+      const closer = closingBrackets.get(char);
+      if (closer) open.push(closer);
       else if (char === open.at(-1)) open.pop();
-      // What is around the place ends here.
-      else if (open.length === 0 && ends.has(char)) return i + 1;
+      // The enclosing expression ends here.
+      else if (open.length === 0 && closers.has(char)) return i + 1;
     }
     if (open.length === 0) return i + 1;
   }
   return lines.length;
 }
 
-/** Brackets in texts open nothing. */
-function withoutTexts(line: string): string {
+/** Removes strings and comments, so that brackets inside them don't count. */
+function stripStringsAndComments(line: string): string {
   return line.replace(/'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`(?:[^`\\]|\\.)*`|\/\/.*/g, '');
 }

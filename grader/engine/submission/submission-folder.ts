@@ -11,14 +11,17 @@ import { dirname, join, relative, sep } from 'node:path';
 import { maxFileBytes } from '../../max-file-size.ts';
 import { SubmissionProblem } from './submission-problem.ts';
 
-/** Neither follows a link nor waits for a writer of a named pipe. */
+/** Don't follow symlinks, and don't block on a named pipe. */
 const openFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
 
-/** A learner's folder: gives ordinary files below it, and nothing to which a link leads. */
+/**
+ * Safe read access to a learner's directory: only regular files inside it, and nothing that a
+ * symlink leads to outside.
+ */
 export class SubmissionFolder {
   private readonly realRoot: string;
 
-  /** Throws SubmissionProblem when there is no such folder. */
+  /** Throws SubmissionProblem if the directory doesn't exist. */
   constructor(root: string) {
     try {
       this.realRoot = realpathSync(root);
@@ -27,8 +30,8 @@ export class SubmissionFolder {
     }
   }
 
-  /** True for an ordinary file, `file` being relative with `/`. */
-  holds(file: string): boolean {
+  /** Returns whether `file` is a regular file. The path is relative and uses `/`. */
+  hasFile(file: string): boolean {
     try {
       return lstatSync(join(this.realRoot, file)).isFile();
     } catch {
@@ -36,27 +39,30 @@ export class SubmissionFolder {
     }
   }
 
-  /** The text of a file. Throws SubmissionProblem. */
+  /** Reads a file as text. Throws SubmissionProblem. */
   read(file: string): string {
     const path = join(this.realRoot, file);
-    if (!this.holds(file))
+    if (!this.hasFile(file))
       throw new SubmissionProblem('missing', `${file} is missing or isn't a regular file`);
     if (!this.contains(realpathSync(dirname(path))))
       throw new SubmissionProblem(
         'unreadable',
         `${file} is outside the workspace: a directory in its path is a symlink`,
       );
-    return readOrdinary(path, file);
+    return readRegularFile(path, file);
   }
 
   private contains(folder: string): boolean {
-    const inside = relative(this.realRoot, folder);
-    return inside === '' || (inside !== '..' && !inside.startsWith(`..${sep}`));
+    const relativePath = relative(this.realRoot, folder);
+    return relativePath === '' || (relativePath !== '..' && !relativePath.startsWith(`..${sep}`));
   }
 }
 
-/** Reads what was opened, not what the path names by then. */
-function readOrdinary(path: string, file: string): string {
+/**
+ * Checks and reads the open descriptor rather than the path, which could be swapped in the
+ * meantime.
+ */
+function readRegularFile(path: string, file: string): string {
   const fd = openFile(path, file);
   try {
     const stat = fstatSync(fd);
@@ -73,10 +79,13 @@ function readOrdinary(path: string, file: string): string {
   }
 }
 
-/** Some editors on Windows save UTF-16, which begins with a mark. TypeScript reads it, too. */
+/**
+ * Decodes UTF-8, or UTF-16 if there is a byte order mark. Some Windows editors save UTF-16, and
+ * TypeScript accepts it.
+ */
 function decodeText(bytes: Uint8Array): string {
-  const mark = bytes.length > 1 ? (bytes[0]! << 8) | bytes[1]! : 0;
-  const encoding = mark === 0xfffe ? 'utf-16le' : mark === 0xfeff ? 'utf-16be' : undefined;
+  const bom = bytes.length > 1 ? (bytes[0]! << 8) | bytes[1]! : 0;
+  const encoding = bom === 0xfffe ? 'utf-16le' : bom === 0xfeff ? 'utf-16be' : undefined;
   return encoding ? new TextDecoder(encoding).decode(bytes) : Buffer.from(bytes).toString('utf8');
 }
 

@@ -1,6 +1,8 @@
 import type { Place } from '../../verdict/record.ts';
 
-/** The learner's file cannot be graded as it is: it is missing, too large, or not TypeScript. */
+/**
+ * Thrown when a learner's file can't be graded: it's missing, too large or not valid TypeScript.
+ */
 export class SubmissionProblem extends Error {
   override readonly name = 'SubmissionProblem';
   constructor(

@@ -4,7 +4,7 @@ import type { ModuleResponse } from '../../boundary/protocol.ts';
 import { hashText } from '../../bundle/hash.ts';
 import { listModulePaths } from '../../module-paths.ts';
 import type { Place } from '../../verdict/record.ts';
-import { codeFrame } from './code-frame.ts';
+import { formatCodeFrame } from './code-frame.ts';
 import {
   type LearnerCode,
   LearnerSyntaxError,
@@ -140,7 +140,7 @@ export class Submission {
       );
     const target = posix.join(posix.dirname(from), specifier);
     const resolved = listModulePaths(target).find(
-      (path) => !path.startsWith('../') && this.folder.holds(path),
+      (path) => !path.startsWith('../') && this.folder.hasFile(path),
     );
     if (resolved) return resolved;
     if (target.endsWith('.json'))
@@ -167,7 +167,7 @@ export class Submission {
       if (!(error instanceof LearnerSyntaxError)) throw error;
       const { line, column } = error;
       const summary = `${file}:${line}:${column}: ${error.message}`;
-      const message = [summary, codeFrame(text, line, column)].filter(Boolean).join('\n');
+      const message = [summary, formatCodeFrame(text, line, column)].filter(Boolean).join('\n');
       throw new SubmissionProblem('syntax', message, { file, line, column });
     }
   }

@@ -1,10 +1,10 @@
-import { Spare } from '../spare.ts';
+import { IdleThreadCache } from '../spare.ts';
 import { SuiteThread } from '../suite-thread.ts';
 import type { SuiteCode } from '../thread/protocol.ts';
 
 type Suite = Pick<SuiteCode, 'code' | 'externals'>;
 
-const idleThread = new Spare<SuiteThread>();
+const idleThread = new IdleThreadCache<SuiteThread>();
 let queue: Promise<unknown> = Promise.resolve();
 
 /**
@@ -22,8 +22,8 @@ async function listInThread(suite: Suite): Promise<string[]> {
   const thread = idleThread.take() ?? SuiteThread.start();
   try {
     const tests = await collectTests(thread, suite);
-    thread.rest();
-    idleThread.keep(thread);
+    thread.markIdle();
+    idleThread.put(thread);
     return tests;
   } catch (error) {
     await thread.stop();
@@ -33,11 +33,12 @@ async function listInThread(suite: Suite): Promise<string[]> {
 
 function collectTests(thread: SuiteThread, suite: Suite): Promise<string[]> {
   return new Promise((resolve, reject) => {
-    thread.begin(
+    thread.startCommand(
       { list: suite },
       {
-        answer: () => Promise.reject(new Error('unexpected request while collecting a suite')),
-        notice: (event) => {
+        handleRequest: () =>
+          Promise.reject(new Error('unexpected request while collecting a suite')),
+        handleEvent: (event) => {
           if (event.say === 'listed') resolve(event.tests);
           if (event.say === 'broke') reject(new Error(event.message));
         },
