@@ -28,7 +28,7 @@ export { hashText } from './bundle/hash.ts';
 export { addEnclosingFunctions, type TypeErrors } from './enclosing-functions.ts';
 export { declaredTypes } from './engine/declared/declared-types.ts';
 export type { RunOptions, RunOutcome } from './engine/grading-run.ts';
-export type { MappedCode } from './engine/submission/keep-lines.ts';
+export type { MappedCode } from './engine/submission/align-to-source-lines.ts';
 export { transformLearnerFile } from './engine/submission/learner-code.ts';
 export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';

@@ -4,7 +4,7 @@ import { setProcessTimeout } from '../sandbox/process-timeout.ts';
 import type { SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { SandboxProcess } from '../sandbox/sandbox-process.ts';
 import { findStartError } from '../sandbox/start-error.ts';
-import { classifyExit } from './loss.ts';
+import { classifyExit } from './classify-exit.ts';
 import type { Submission } from './submission/submission.ts';
 import type { SandboxRejection, ThreadRequest, ThreadResponses } from './thread/protocol.ts';
 

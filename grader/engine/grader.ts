@@ -6,7 +6,7 @@ import { explainFailure, type RerunTest } from './causes/explain-failure.ts';
 import { declaredTypes } from './declared/declared-types.ts';
 import { readExerciseTexts } from './exercise-texts.ts';
 import type { RunOptions } from './grading-run.ts';
-import { readProvidedLines } from './submission/given-lines.ts';
+import { readProvidedLines } from './submission/provided-lines.ts';
 import { Submission } from './submission/submission.ts';
 import { SubmissionProblem } from './submission/submission-problem.ts';
 import { loadSuiteCode } from './suite/suite-code.ts';

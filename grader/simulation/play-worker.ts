@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 import { builtFile } from '../bundle/built-file.ts';
-import { IdleThreadCache } from '../engine/spare.ts';
+import { IdleThreadCache } from '../engine/idle-thread-cache.ts';
 import type { PlayEvent, PlayRequest } from './play-protocol.ts';
 
 type MessageHandler = (message: PlayEvent | PlayRequest) => void;

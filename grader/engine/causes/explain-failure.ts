@@ -5,14 +5,14 @@ import type { WatchMode } from '../../boundary/protocol.ts';
 import { isFailure } from '../../verdict/rules/judge-tests.ts';
 import { Glossary } from '../../verdict/short-form/glossary.ts';
 import { readExerciseTexts } from '../exercise-texts.ts';
-import { readProvidedLines } from '../submission/given-lines.ts';
+import { readProvidedLines } from '../submission/provided-lines.ts';
 import { Submission } from '../submission/submission.ts';
 import { SubmissionProblem } from '../submission/submission-problem.ts';
 import type { GradeCommand } from '../thread/protocol.ts';
 import type { RawRun, RawTest } from '../thread/raw-run.ts';
+import { addCauseToFailure } from './describe-cause.ts';
 import { findCause } from './find-cause.ts';
 import { findVariables } from './find-variables.ts';
-import { addCauseToFailure } from './tell-cause.ts';
 
 /** Reruns a test with the graded file, or with another file in its own sandbox. */
 export type RerunTest = (

@@ -2,7 +2,7 @@ import { pathToFileURL } from 'node:url';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import type { Location, TransformFailure, TransformOptions } from 'esbuild';
 import { moduleWrapperPrefix } from '../../boundary/debug/module-wrapper.ts';
-import { alignToSourceLines, type MappedCode } from './keep-lines.ts';
+import { alignToSourceLines, type MappedCode } from './align-to-source-lines.ts';
 import { stripTypes } from './type-stripper.ts';
 
 /** A learner's file compiled to JavaScript, with a mapping back to the TypeScript. */

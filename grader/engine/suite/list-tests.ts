@@ -1,4 +1,4 @@
-import { IdleThreadCache } from '../spare.ts';
+import { IdleThreadCache } from '../idle-thread-cache.ts';
 import { SuiteThread } from '../suite-thread.ts';
 import type { SuiteCode } from '../thread/protocol.ts';
 

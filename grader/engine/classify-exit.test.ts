@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { classifyExit } from './loss.ts';
+import { classifyExit } from './classify-exit.ts';
 
 it.each([
   [
