@@ -68,20 +68,20 @@ export { readRevision } from './store/read-revision.ts';
 export * from './websites/operator-process.ts';
 export * from './websites/tell-attempt.ts';
 export * from './websites/website-cluster.ts';
-export { findWait } from './workloads/availability.ts';
-export { claim } from './workloads/claim.ts';
-export { countShare } from './workloads/count-share.ts';
-export { failureOf } from './workloads/failure-of.ts';
-export { isMeant } from './workloads/is-meant.ts';
-export { keepRevision, revisionLabel } from './workloads/keep-revision.ts';
+export { msUntilAvailable } from './workloads/availability.ts';
+export { claimObjects } from './workloads/claim.ts';
+export { resolveIntOrPercent } from './workloads/count-share.ts';
+export { captureError } from './workloads/failure-of.ts';
+export { isSelectedBy } from './workloads/is-meant.ts';
+export { recordRevision, revisionLabel } from './workloads/keep-revision.ts';
 export {
-  follow,
-  followOwners,
+  buildPod,
+  enqueueOwnersOnChange,
   isActive,
-  listOwnPods,
-  makePod,
-  referTo,
+  listOwnedPods,
+  newControllerRef,
+  onAnyChange,
 } from './workloads/own-pods.ts';
 export { restoringPatch } from './workloads/restoring-patch.ts';
-export { makeClaims } from './workloads/statefulset/claims.ts';
+export { buildVolumeClaims } from './workloads/statefulset/claims.ts';
 export { StatefulSetController } from './workloads/statefulset/statefulset-controller.ts';

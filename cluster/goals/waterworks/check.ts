@@ -7,7 +7,7 @@ import {
   parseTime,
   type Stored,
 } from 'course/kit';
-import { referTo } from '#small-cluster';
+import { newControllerRef } from '#small-cluster';
 import { findNextTime } from '../../kubernetes/components/cronjob/find-next-time.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 import type { GoalRules } from '../engine/goal.ts';
@@ -24,7 +24,7 @@ export const prepare: GoalRules['prepare'] = async (cluster) => {
   const last = Math.floor(parseTime(cronJob.metadata.creationTimestamp) / minute) - 1;
   for (let ago = mostJobs - 1; ago >= 0; ago--)
     await cluster.create('jobs', {
-      metadata: { name: `${name}-${last - ago}`, ownerReferences: [referTo(cronJob)] },
+      metadata: { name: `${name}-${last - ago}`, ownerReferences: [newControllerRef(cronJob)] },
       spec: cronJob.spec!.jobTemplate.spec!,
     });
   await cluster.waitFor(async () => (await cluster.list('jobs')).every(isComplete));

@@ -1,5 +1,5 @@
 import { type Client, controllerOf, type Stored } from 'course/kit';
-import { claim } from '#small-cluster';
+import { claimObjects } from '#small-cluster';
 
 /**
  * Adopts the ControllerRevisions that an earlier workload has orphaned. Otherwise they would hold the names that this one needs.
@@ -8,5 +8,5 @@ import { claim } from '#small-cluster';
 export function adoptRevisions(client: Client, workload: Stored): void {
   const { items } = client.list('controllerrevisions', workload.metadata.namespace);
   const orphans = items.filter((revision) => !controllerOf(revision));
-  claim(client, 'controllerrevisions', workload, orphans);
+  claimObjects(client, 'controllerrevisions', workload, orphans);
 }

@@ -1,7 +1,7 @@
 import type { Watch, WatchEvent } from 'course/kit';
 import { type AnyObject, type ObjectLog, toWatchEvent } from './object-log.ts';
 
-/** What a watch is about. */
+/** Selects what a watch reports. */
 export interface ObjectWatchOptions {
   readonly resource: string;
   readonly matches: (object: AnyObject) => boolean;
@@ -9,13 +9,13 @@ export interface ObjectWatchOptions {
   readonly resourceVersion: string;
 }
 
-/** A watch: a place in the log of changes that moves on when it is drained. */
+/** A watch implemented as a cursor into the change log. Draining it advances the cursor. */
 export class ObjectWatch implements Watch {
   readonly #log: ObjectLog;
   readonly #resource: string;
   readonly #matches: (object: AnyObject) => boolean;
-  #next: number;
-  #first: WatchEvent[] = [];
+  #cursor: number;
+  #initialEvents: WatchEvent[] = [];
   #stopped = false;
 
   constructor(log: ObjectLog, { resource, matches, resourceVersion }: ObjectWatchOptions) {
@@ -23,18 +23,25 @@ export class ObjectWatch implements Watch {
     this.#resource = resource;
     this.#matches = matches;
     const fromNow = resourceVersion === '' || resourceVersion === '0';
-    this.#next = fromNow ? log.changes(resource).length : this.#indexAfter(Number(resourceVersion));
+    this.#cursor = fromNow
+      ? log.changes(resource).length
+      : this.#indexAfter(Number(resourceVersion));
     if (fromNow)
-      this.#first = log.list(resource, matches).map((object) => ({ type: 'ADDED', object }));
+      this.#initialEvents = log
+        .list(resource, matches)
+        .map((object) => ({ type: 'ADDED', object }));
   }
 
   drain(): WatchEvent[] {
     if (this.#stopped) return [];
-    const changes = this.#log.changes(this.#resource).slice(this.#next);
-    this.#next += changes.length;
-    const first = this.#first;
-    this.#first = [];
-    return [...first, ...changes.map((each) => toWatchEvent(each, this.#matches)).filter(isEvent)];
+    const changes = this.#log.changes(this.#resource).slice(this.#cursor);
+    this.#cursor += changes.length;
+    const initialEvents = this.#initialEvents;
+    this.#initialEvents = [];
+    return [
+      ...initialEvents,
+      ...changes.map((each) => toWatchEvent(each, this.#matches)).filter(isEvent),
+    ];
   }
 
   ended(): boolean {

@@ -8,63 +8,78 @@ import {
   type Unstructured,
 } from 'course/kit';
 
-/** What holds an object until the garbage collector has seen to those that it owns. */
-export const holds = { Foreground: 'foregroundDeletion', Orphan: 'orphan' } as const;
+/**
+ * The finalizers that keep an object until the garbage collector has handled its dependents, by
+ * propagation policy.
+ */
+export const gcFinalizers = { Foreground: 'foregroundDeletion', Orphan: 'orphan' } as const;
 
-/** Namespaces without which a cluster is none. */
-const immortal: readonly string[] = ['default', 'kube-system', 'kube-public'];
+/** The namespaces that can't be deleted. */
+const protectedNamespaces: readonly string[] = ['default', 'kube-system', 'kube-public'];
 
 /**
- * A registry whose deletions say what shall become of the objects that the deleted one owns: nothing, or they go first, or
- * they stay. `always` are finalizers that each deleted object gets besides. Upstream: apiserver pkg/registry/generic/registry/store.go, deletionFinalizersForGarbageCollection, and
+ * Wraps a registry so that a delete honors `propagationPolicy`, which can delete the dependents
+ * first or orphan them. `extraFinalizers` are added to every deleted object.
+ * Upstream: apiserver pkg/registry/generic/registry/store.go,
+ * deletionFinalizersForGarbageCollection, and
  * pkg/admission/plugin/namespace/lifecycle/admission.go.
  */
 export function propagateDeletion(
   registry: ResourceRegistry,
   { group, resource }: ApiResource,
-  always: readonly string[] = [],
+  extraFinalizers: readonly string[] = [],
 ): ResourceRegistry {
   return {
-    get: (...where) => registry.get(...where),
+    get: (...args) => registry.get(...args),
     list: (...selection) => registry.list(...selection),
     watch: (...selection) => registry.watch(...selection),
     create: (object) => registry.create(object),
     update: (object) => registry.update(object),
     updateStatus: (object) => registry.updateStatus(object),
     delete(namespace, name, options = {}) {
-      if (group === '' && resource === 'namespaces' && immortal.includes(name))
+      if (group === '' && resource === 'namespaces' && protectedNamespaces.includes(name))
         throw forbidden(apiResources.namespaces, name, 'this namespace may not be deleted');
-      const rest = holdObject(registry, { namespace, name, always }, options);
-      return rest && registry.delete(namespace, name, rest);
+      const nextOptions = updateFinalizers(
+        registry,
+        { namespace, name, always: extraFinalizers },
+        options,
+      );
+      return nextOptions && registry.delete(namespace, name, nextOptions);
     },
   };
 }
 
 /**
- * Puts the hold on the object that is meant, or takes it off. Gives the options for its deletion, because its revision is
- * another one now; undefined when the hold was all that kept it.
+ * Adds or removes the object's propagation finalizer. That changes its revision, so this returns
+ * new options for the delete. Returns undefined if the finalizer was all that kept the object.
  */
-function holdObject(
+function updateFinalizers(
   registry: ResourceRegistry,
-  { namespace, name, always }: { namespace: string; name: string; always: readonly string[] },
+  {
+    namespace,
+    name,
+    always: extraFinalizers,
+  }: { namespace: string; name: string; always: readonly string[] },
   options: DeleteOptions,
 ): DeleteOptions | undefined {
   const { propagationPolicy, preconditions } = options;
-  if (!propagationPolicy && always.length === 0) return options;
+  if (!propagationPolicy && extraFinalizers.length === 0) return options;
   const stored = registry.get(namespace, name);
   const { uid, deletionTimestamp, finalizers = [] } = stored.metadata;
   const chosen = propagationPolicy ? chooseFinalizers(finalizers, propagationPolicy) : finalizers;
-  const wanted = deletionTimestamp ? chosen : [...new Set([...chosen, ...always])];
-  if (wanted.join() === finalizers.join()) return options;
-  registry.update(withFinalizers(stored, wanted, preconditions));
+  const desired = deletionTimestamp ? chosen : [...new Set([...chosen, ...extraFinalizers])];
+  if (desired.join() === finalizers.join()) return options;
+  registry.update(withFinalizers(stored, desired, preconditions));
   const { items } = registry.list(namespace, { fieldSelector: `metadata.name=${name}` });
   return items.length > 0 ? { ...options, preconditions: { uid } } : undefined;
 }
 
 function chooseFinalizers(finalizers: readonly string[], policy: string): string[] {
-  const others = finalizers.filter((each) => !Object.values<string>(holds).includes(each));
-  const hold = Object.hasOwn(holds, policy) ? [holds[policy as keyof typeof holds]] : [];
-  return [...others, ...hold];
+  const others = finalizers.filter((each) => !Object.values<string>(gcFinalizers).includes(each));
+  const gcFinalizer = Object.hasOwn(gcFinalizers, policy)
+    ? [gcFinalizers[policy as keyof typeof gcFinalizers]]
+    : [];
+  return [...others, ...gcFinalizer];
 }
 
 function withFinalizers(
@@ -73,9 +88,9 @@ function withFinalizers(
   { uid, resourceVersion }: DeleteOptions['preconditions'] = {},
 ): Unstructured {
   const { metadata } = stored;
-  const meant = {
+  const expected = {
     uid: uid ?? metadata.uid,
     resourceVersion: resourceVersion ?? metadata.resourceVersion,
   };
-  return { ...stored, metadata: { ...metadata, ...meant, finalizers } };
+  return { ...stored, metadata: { ...metadata, ...expected, finalizers } };
 }

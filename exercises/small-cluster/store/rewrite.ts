@@ -2,7 +2,7 @@ import { type ApiResource, deepEqual } from 'course/kit';
 import { hasGeneration } from './new-object.ts';
 import type { AnyObject } from './object-log.ts';
 
-/** Metadata that the server alone sets; what a writer says of it does not count. */
+/** The metadata fields that only the server sets. A client's values for them are ignored. */
 const serverOwned = [
   'namespace',
   'uid',
@@ -13,20 +13,26 @@ const serverOwned = [
   'deletionGracePeriodSeconds',
 ] as const;
 
-/** The object after a write: what the server owns as before, the generation counted when the spec differs. */
-export function rewriteObject(type: ApiResource, before: AnyObject, after: AnyObject): AnyObject {
+/**
+ * Returns the object to store for an update. Server-owned fields keep their values, and the
+ * generation increases if the spec changed.
+ */
+export function applyUpdate(type: ApiResource, before: AnyObject, after: AnyObject): AnyObject {
   const { generation = 0 } = before.metadata;
-  const differs = hasGeneration(type) && !deepEqual(after.spec, before.spec);
-  const own = { ...before.metadata, ...(differs && { generation: generation + 1 }) };
+  const specChanged = hasGeneration(type) && !deepEqual(after.spec, before.spec);
+  const serverMetadata = { ...before.metadata, ...(specChanged && { generation: generation + 1 }) };
   const metadata: Record<string, unknown> = { ...after.metadata };
   for (const field of serverOwned) {
-    if (own[field] === undefined) delete metadata[field];
-    else metadata[field] = own[field];
+    if (serverMetadata[field] === undefined) delete metadata[field];
+    else metadata[field] = serverMetadata[field];
   }
   return { ...before, ...after, metadata } as unknown as AnyObject;
 }
 
-/** True when the last finalizer of an object that is being deleted has gone, and no grace period holds it. */
+/**
+ * Reports whether an update removed the last finalizer of an object that is being deleted and has
+ * no grace period.
+ */
 export function isReleased({ metadata: before }: AnyObject, { metadata }: AnyObject): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = metadata;
   const released = finalizers.length === 0 && (before.finalizers ?? []).length > 0;

@@ -2,30 +2,30 @@ import { ApiError, manualClock, type Pod, type ReplicaSet } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { SmallServer } from './small-server.ts';
 
-function refusal(work: () => unknown): string {
+function errorOf(work: () => unknown): string {
   try {
     work();
   } catch (error) {
     if (error instanceof ApiError) return `${error.code} ${error.reason}: ${error.message}`;
     throw error;
   }
-  return 'not refused';
+  return 'no error';
 }
 
 const web = (replicas = 2): ReplicaSet => ({
   metadata: { name: 'web' },
   spec: { replicas, selector: { matchLabels: { app: 'web' } } },
 });
-const pod = (name: string, more: Pod = {}): Pod => ({
-  ...more,
-  metadata: { name, ...more.metadata },
+const pod = (name: string, overrides: Pod = {}): Pod => ({
+  ...overrides,
+  metadata: { name, ...overrides.metadata },
 });
 
 describe('create', () => {
-  it('makes what the server makes', () => {
+  it('sets the server-owned fields and drops the status', () => {
     const server = new SmallServer(manualClock());
-    const made = server.create('replicasets', { ...web(), status: { replicas: 9 } });
-    expect(made).toEqual({
+    const created = server.create('replicasets', { ...web(), status: { replicas: 9 } });
+    expect(created).toEqual({
       apiVersion: 'apps/v1',
       kind: 'ReplicaSet',
       metadata: {
@@ -40,75 +40,75 @@ describe('create', () => {
     });
   });
 
-  it('a Pod begins as Pending, and generated names differ', () => {
+  it('creates Pods as Pending, with unique generated names', () => {
     const server = new SmallServer(manualClock());
     const names = [1, 2, 3].map(() => {
-      const made = server.create('pods', { metadata: { generateName: 'web-' } });
-      expect(made.status).toEqual({ phase: 'Pending' });
-      return made.metadata.name;
+      const created = server.create('pods', { metadata: { generateName: 'web-' } });
+      expect(created.status).toEqual({ phase: 'Pending' });
+      return created.metadata.name;
     });
     for (const name of names) expect(name).toMatch(/^web-[bcdfghjklmnpqrstvwxz2456789]{5}$/);
     expect(new Set(names).size).toBe(3);
   });
 
-  it('refuses a taken name, no name, and replicas below 0', () => {
+  it('rejects a duplicate name, a missing name and negative replicas', () => {
     const server = new SmallServer(manualClock());
     server.create('pods', pod('a'));
-    expect(refusal(() => server.create('pods', pod('a')))).toBe(
+    expect(errorOf(() => server.create('pods', pod('a')))).toBe(
       '409 AlreadyExists: pods "a" already exists',
     );
-    expect(refusal(() => server.create('pods', {}))).toMatch(/^422 Invalid: .*metadata.name/);
-    expect(refusal(() => server.create('replicasets', web(-1)))).toMatch(/spec.replicas.*-1/);
+    expect(errorOf(() => server.create('pods', {}))).toMatch(/^422 Invalid: .*metadata.name/);
+    expect(errorOf(() => server.create('replicasets', web(-1)))).toMatch(/spec.replicas.*-1/);
   });
 });
 
 describe('update', () => {
-  it('counts a generation for a change of the spec alone, and keeps the status', () => {
+  it('increments the generation only for spec changes, and keeps the status', () => {
     const server = new SmallServer(manualClock());
     server.create('replicasets', web());
     const status = server.updateStatus('replicasets', { ...web(7), status: { replicas: 1 } });
     expect(status.spec?.replicas).toBe(2);
-    const labelled = server.update('replicasets', {
+    const labeled = server.update('replicasets', {
       ...web(),
       metadata: { name: 'web', labels: { a: 'b' } },
     });
-    expect(labelled.metadata.generation).toBe(1);
+    expect(labeled.metadata.generation).toBe(1);
     const scaled = server.update('replicasets', { ...web(3), status: { replicas: 9 } });
     expect(scaled.metadata.generation).toBe(2);
     expect(scaled.status).toEqual({ replicas: 1 });
   });
 
-  it('writes nothing when there is no difference', () => {
+  it('doesn’t write when nothing changed', () => {
     const server = new SmallServer(manualClock());
-    const made = server.create('replicasets', web());
-    expect(server.update('replicasets', made)).toEqual(made);
+    const created = server.create('replicasets', web());
+    expect(server.update('replicasets', created)).toEqual(created);
     expect(server.list('replicasets').metadata.resourceVersion).toBe('1');
   });
 
-  it('refuses a stale version, another uid, and what is not there', () => {
+  it('rejects a stale resourceVersion, a different uid and a missing object', () => {
     const server = new SmallServer(manualClock());
-    const made = server.create('replicasets', web());
+    const created = server.create('replicasets', web());
     server.update('replicasets', web(3));
-    expect(refusal(() => server.update('replicasets', made))).toMatch(
+    expect(errorOf(() => server.update('replicasets', created))).toMatch(
       /^409 Conflict: Operation cannot be fulfilled on replicasets.apps "web": the object has been/,
     );
     const other = { ...web(4), metadata: { name: 'web', uid: 'other' } };
-    expect(refusal(() => server.updateStatus('replicasets', other))).toMatch(
+    expect(errorOf(() => server.updateStatus('replicasets', other))).toMatch(
       /^409 Conflict: .*uid-1/,
     );
-    expect(refusal(() => server.update('pods', pod('x')))).toBe('404 NotFound: pods "x" not found');
+    expect(errorOf(() => server.update('pods', pod('x')))).toBe('404 NotFound: pods "x" not found');
   });
 
-  it('copies what comes in and what goes out', () => {
+  it('returns copies, so callers can’t modify stored objects', () => {
     const server = new SmallServer(manualClock());
-    const made = server.create('replicasets', web());
-    made.spec!.replicas = 99;
+    const created = server.create('replicasets', web());
+    created.spec!.replicas = 99;
     expect(server.get('replicasets', 'default', 'web').spec?.replicas).toBe(2);
   });
 });
 
 describe('patch', () => {
-  it('merges maps, replaces lists, and null removes', () => {
+  it('merges maps, replaces lists and removes null fields', () => {
     const server = new SmallServer(manualClock());
     server.create(
       'pods',
@@ -120,7 +120,7 @@ describe('patch', () => {
     expect(metadata.finalizers).toEqual(['g']);
   });
 
-  it('strategic: owners are told apart by uid, and can be taken out', () => {
+  it('merges and deletes ownerReferences by uid in a strategic patch', () => {
     const server = new SmallServer(manualClock());
     const owner = (uid: string) => ({ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: uid, uid });
     server.create('pods', pod('a', { metadata: { ownerReferences: [owner('u1')] } }));
@@ -134,7 +134,7 @@ describe('patch', () => {
     ]);
   });
 
-  it('JSON patch: operations in order, or nothing at all', () => {
+  it('applies a JSON patch in order and atomically', () => {
     const server = new SmallServer(manualClock());
     server.create('pods', pod('a', { metadata: { labels: { 'x/y': '1' } } }));
     const { metadata } = server.patch('pods', 'default', 'a', {
@@ -146,40 +146,40 @@ describe('patch', () => {
       ],
     });
     expect(metadata.labels).toEqual({ 'x/y': '2', z: '3' });
-    const wrong = [
+    const failingPatch = [
       { op: 'remove', path: '/metadata/labels/z' },
       { op: 'remove', path: '/metadata/labels/none' },
     ] as const;
     expect(
-      refusal(() => server.patch('pods', 'default', 'a', { type: 'json', patch: wrong })),
+      errorOf(() => server.patch('pods', 'default', 'a', { type: 'json', patch: failingPatch })),
     ).toMatch(/^422 .*labels\/none/);
     expect(server.get('pods', 'default', 'a').metadata.labels).toHaveProperty('z');
   });
 
-  it('a patch of no known type is 400', () => {
+  it('rejects an unknown patch type with 400', () => {
     const server = new SmallServer(manualClock());
     server.create('pods', pod('a'));
     const unknown = { type: 'other', patch: {} } as never;
-    expect(refusal(() => server.patch('pods', 'default', 'a', unknown))).toMatch(/^400 .*"other"/);
+    expect(errorOf(() => server.patch('pods', 'default', 'a', unknown))).toMatch(/^400 .*"other"/);
   });
 
-  it('a uid of another object is 422, a stale resourceVersion 409', () => {
+  it('rejects a different uid with 422 and a stale resourceVersion with 409', () => {
     const server = new SmallServer(manualClock());
     server.create('pods', pod('a'));
     const patched = (metadata: object) =>
-      refusal(() =>
+      errorOf(() =>
         server.patch('pods', 'default', 'a', { type: 'merge', patch: { metadata } }),
       ).slice(0, 12);
     expect(patched({ uid: 'other' })).toBe('422 Invalid:');
     expect(patched({ resourceVersion: '7' })).toBe('409 Conflict');
   });
 
-  it('of the status changes only that', () => {
+  it('changes the status only through the status subresource, which changes nothing else', () => {
     const server = new SmallServer(manualClock());
     server.create('pods', pod('a'));
     const patch = { status: { phase: 'Running' }, spec: { nodeName: 'n' } };
-    const one = server.patch('pods', 'default', 'a', { type: 'merge', patch }, 'status');
-    expect([one.status?.phase, one.spec]).toEqual(['Running', undefined]);
+    const viaStatus = server.patch('pods', 'default', 'a', { type: 'merge', patch }, 'status');
+    expect([viaStatus.status?.phase, viaStatus.spec]).toEqual(['Running', undefined]);
     const other = server.patch('pods', 'default', 'a', {
       type: 'merge',
       patch: { status: { phase: 'Failed' } },
@@ -189,23 +189,24 @@ describe('patch', () => {
 });
 
 describe('delete', () => {
-  const here = (server: SmallServer) => server.list('pods').items.map(({ metadata }) => metadata);
+  const storedMetadata = (server: SmallServer) =>
+    server.list('pods').items.map(({ metadata }) => metadata);
 
-  it('a Pod on a node stays for its grace period; a later call may only shorten it', () => {
+  it('keeps a scheduled Pod for its grace period, which a later delete can only shorten', () => {
     const server = new SmallServer(manualClock());
     server.create('pods', pod('a', { spec: { containers: [], nodeName: 'n' } }));
     server.delete('pods', 'default', 'a');
-    expect(here(server)[0]).toMatchObject({
+    expect(storedMetadata(server)[0]).toMatchObject({
       deletionTimestamp: '2025-01-01T00:00:30Z',
       deletionGracePeriodSeconds: 30,
     });
     server.delete('pods', 'default', 'a', { gracePeriodSeconds: 60 });
-    expect(here(server)[0]?.deletionTimestamp).toBe('2025-01-01T00:00:30Z');
+    expect(storedMetadata(server)[0]?.deletionTimestamp).toBe('2025-01-01T00:00:30Z');
     server.delete('pods', 'default', 'a', { gracePeriodSeconds: 0 });
-    expect(here(server)).toEqual([]);
+    expect(storedMetadata(server)).toEqual([]);
   });
 
-  it('a Pod without a node, or one that has ended, goes at once', () => {
+  it('removes an unscheduled or finished Pod immediately', () => {
     const server = new SmallServer(manualClock());
     server.create('pods', pod('a'));
     server.place('pods', {
@@ -213,40 +214,40 @@ describe('delete', () => {
       status: { phase: 'Failed' },
     });
     for (const name of ['a', 'b']) server.delete('pods', 'default', name);
-    expect(here(server)).toEqual([]);
+    expect(storedMetadata(server)).toEqual([]);
   });
 
-  it('a finalizer holds the object until it is taken out', () => {
+  it('keeps an object until its finalizer is removed', () => {
     const server = new SmallServer(manualClock());
     server.create('pods', pod('a', { metadata: { finalizers: ['f'] } }));
     server.delete('pods', 'default', 'a');
-    expect(here(server)[0]?.deletionTimestamp).toBe('2025-01-01T00:00:00Z');
+    expect(storedMetadata(server)[0]?.deletionTimestamp).toBe('2025-01-01T00:00:00Z');
     const patch = { metadata: { finalizers: null } };
     server.patch('pods', 'default', 'a', { type: 'merge', patch });
-    expect(here(server)).toEqual([]);
+    expect(storedMetadata(server)).toEqual([]);
   });
 
-  it('refuses preconditions that do not hold', () => {
+  it('rejects failed preconditions and missing objects', () => {
     const server = new SmallServer(manualClock());
     server.create('pods', pod('a'));
     expect(
-      refusal(() => server.delete('pods', 'default', 'a', { preconditions: { uid: 'u' } })),
+      errorOf(() => server.delete('pods', 'default', 'a', { preconditions: { uid: 'u' } })),
     ).toMatch(/^409 Conflict/);
-    expect(refusal(() => server.delete('pods', 'default', 'b'))).toMatch(/^404 NotFound/);
+    expect(errorOf(() => server.delete('pods', 'default', 'b'))).toMatch(/^404 NotFound/);
   });
 });
 
-it('binding gives a node once', () => {
+it('binds a Pod to a node only once', () => {
   const server = new SmallServer(manualClock());
   server.create('pods', pod('a'));
   server.bind('default', 'a', 'n1');
   expect(server.get('pods', 'default', 'a').spec?.nodeName).toBe('n1');
-  expect(refusal(() => server.bind('default', 'a', 'n2'))).toMatch(
+  expect(errorOf(() => server.bind('default', 'a', 'n2'))).toMatch(
     /^409 Conflict: .*already assigned to node "n1"/,
   );
 });
 
-it('lists one namespace or all, by labels and by fields', () => {
+it('lists one namespace or all, filtered by labels and fields', () => {
   const server = new SmallServer(manualClock());
   server.create('pods', pod('a', { metadata: { labels: { app: 'web', tier: 'x' } } }));
   server.create('pods', pod('b', { metadata: { namespace: 'other', labels: { app: 'db' } } }));
@@ -263,11 +264,11 @@ it('lists one namespace or all, by labels and by fields', () => {
   expect(names('', 'app notin (web),!tier')).toBe('b');
   expect(names('', 'tier!=x')).toBe('b');
   expect(names('', '', 'spec.nodeName=n1,metadata.name!=a')).toBe('b');
-  expect(refusal(() => names('', 'app=='))).toBe('not refused');
-  expect(refusal(() => names('', '=x'))).toMatch(/^400 BadRequest/);
+  expect(errorOf(() => names('', 'app=='))).toBe('no error');
+  expect(errorOf(() => names('', '=x'))).toMatch(/^400 BadRequest/);
 });
 
-it('a watch goes on where a list ended, and sees objects begin and cease to match', () => {
+it('resumes a watch from a list, and reports objects that start or stop matching', () => {
   const server = new SmallServer(manualClock());
   server.create('pods', pod('a', { metadata: { labels: { app: 'web' } } }));
   const { resourceVersion } = server.list('pods').metadata;
@@ -281,10 +282,10 @@ it('a watch goes on where a list ended, and sees objects begin and cease to matc
   label('b', 'web');
   label('a', null);
   server.delete('pods', 'default', 'b');
-  const seen = watch
+  const events = watch
     .drain()
     .map(({ type, object }) => [type, (object as Pod).metadata?.name, object.metadata]);
-  expect(seen.map(([type, name]) => `${type} ${name}`)).toEqual([
+  expect(events.map(([type, name]) => `${type} ${name}`)).toEqual([
     'ADDED b',
     'DELETED a',
     'DELETED b',

@@ -21,27 +21,30 @@ import { ObjectRegistry } from './object-registry.ts';
 import { propagateDeletion } from './propagate-deletion.ts';
 import { smallStrategy } from './small-strategies.ts';
 
-/** What a SmallServer can do more exactly than it does by itself. */
-export interface ServerRules {
-  /** By the name that a client gives a resource. It can be a custom one. */
+/** Replacements for a SmallServer's simplified default behavior. */
+export interface SmallServerOptions {
+  /** Keyed by the resource name that clients use, which may be a custom resource. */
   readonly strategies?: Readonly<Record<string, ResourceStrategy>>;
   readonly patches?: MergePatches | undefined;
 }
 
-/** An apiserver in memory that needs no part of any exercise. Its clock stamps what it stores. */
+/** An in-memory apiserver that doesn't depend on any exercise. Timestamps come from its clock. */
 export class SmallServer extends RegistryClient {
   readonly #log: ObjectLog;
   readonly #clock: Clock;
   readonly #registryOf: (resource: ResourceName) => ObjectRegistry;
 
-  constructor(clock: Clock, { strategies = {}, patches = fallbackMergePatches }: ServerRules = {}) {
+  constructor(
+    clock: Clock,
+    { strategies = {}, patches = fallbackMergePatches }: SmallServerOptions = {},
+  ) {
     const log = new ObjectLog();
     const registries = new Map<ResourceName, ObjectRegistry>();
-    let made = 0;
-    const store = { log, clock, nextNumber: () => ++made };
+    let counter = 0;
+    const store = { log, clock, nextNumber: () => ++counter };
     const registryOf = (resource: ResourceName) => {
-      const known = registries.get(resource);
-      if (known) return known;
+      const existing = registries.get(resource);
+      if (existing) return existing;
       const matches = createObjectMatcher(resource, fallbackLabelSelectors);
       const strategy = strategies[resource] ?? smallStrategy(resource);
       const registry = new ObjectRegistry(strategy, { ...store, matches });
@@ -62,18 +65,21 @@ export class SmallServer extends RegistryClient {
     this.#registryOf = registryOf;
   }
 
-  /** That of the newest write. */
+  /** The revision of the latest write. */
   get revision(): number {
     return Number(this.#log.revision);
   }
 
-  /** For who makes the world: puts an object there as it is, status and metadata too; what its metadata lacks is made as for a create. */
+  /**
+   * Seeds an object as is, including its status and metadata, for setting up a test or simulation.
+   * Missing metadata is filled in as for a create.
+   */
   place<R extends ResourceName>(resource: R, object: ResourceTypes[R]): StoredResource<R> {
-    const placed: unknown = this.#registryOf(resource).place(object as Unstructured);
-    return placed as StoredResource<R>;
+    const seeded: unknown = this.#registryOf(resource).seed(object as Unstructured);
+    return seeded as StoredResource<R>;
   }
 
-  /** In one write, as the real server does it. */
+  /** Binds a Pod in a single write, as the real apiserver does. */
   override bind(namespace: string, pod: string, node: string): void {
     this.#registryOf('pods').replace(namespace, pod, (object) =>
       bindPod(object, node, this.#clock.now()),

@@ -8,20 +8,23 @@ import {
 } from 'course/kit';
 import { podGracePeriod } from './pod-grace-period.ts';
 
-/** The few rules that a controller can meet or break. Objects stay as they were written: nothing is filled in but what a Pod begins with. */
+/**
+ * Returns a minimal strategy with only the rules that a controller can run into. Nothing is
+ * defaulted except a new Pod's status.
+ */
 export function smallStrategy(resource: ResourceName): ResourceStrategy {
   const pods: Partial<ResourceStrategy> = {
     admit: (pod, old) => (old ? pod : { ...pod, status: { phase: 'Pending' } }),
-    gracePeriodSeconds: (pod, asked) => podGracePeriod(pod as Pod, asked),
+    gracePeriodSeconds: (pod, requested) => podGracePeriod(pod as Pod, requested),
   };
   return {
     resource: apiResources[resource],
-    validate: findWrongSize,
+    validate: validateReplicas,
     ...(resource === 'pods' && pods),
   };
 }
 
-function findWrongSize({ spec }: Unstructured): FieldError[] {
+function validateReplicas({ spec }: Unstructured): FieldError[] {
   const { replicas = 0 } = (spec ?? {}) as { replicas?: number };
   if (replicas >= 0) return [];
   const detail = 'must be greater than or equal to 0';

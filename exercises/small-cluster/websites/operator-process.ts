@@ -15,58 +15,66 @@ import { SmallQueue } from '../controller/small-queue.ts';
 import { syncKey } from '../controller/sync-key.ts';
 import { childResources, type WebsiteCluster, websites } from './website-cluster.ts';
 
-/** The class of the exercise controllers/operator. */
-export type OperatorClass<Operator = Controller> = new (given: OperatorDependencies) => Operator;
+/** The class that the controllers/operator exercise exports. */
+export type OperatorClass<Operator = Controller> = new (
+  dependencies: OperatorDependencies,
+) => Operator;
 
 /** The name of one of the operator's caches. */
 export type CacheName = keyof OperatorDependencies['informers'];
 
-/** All of them. */
 export const cacheNames: readonly CacheName[] = ['websites', ...childResources];
 
-/** What can go wrong with a write: it is not done, it is done but its answer is lost, or it is the last thing that the process does. */
-export type Mishap = 'refused' | 'lost' | 'crash';
+/**
+ * A fault to inject into a write: it isn't applied (`refused`), it's applied but the response is
+ * `lost`, or the process will `crash` right after it.
+ */
+export type WriteFault = 'refused' | 'lost' | 'crash';
 
-/** A write that the operator has asked for. */
-export interface Attempt {
+/** A write that the operator attempted. */
+export interface WriteAttempt {
   readonly request: ClientRequest;
   readonly before?: Stored | undefined;
   readonly after?: Stored | undefined;
-  /** Why it was not done. */
-  readonly refusal?: ApiError | undefined;
-  readonly mishap?: Mishap | undefined;
+  /** The error, if the write wasn't applied. */
+  readonly rejection?: ApiError | undefined;
+  readonly fault?: WriteFault | undefined;
 }
 
-/** Stands between the operator and the apiserver. */
-export interface Wire {
-  /** Called before each write. */
-  plan(request: ClientRequest): Mishap | undefined;
+/** Intercepts the operator's writes to the apiserver. */
+export interface WriteInterceptor {
+  /** Called before each write. Returns the fault to inject, if any. */
+  plan(request: ClientRequest): WriteFault | undefined;
   /** Called after each write. */
-  note(attempt: Attempt): void;
+  note(attempt: WriteAttempt): void;
 }
 
-const resources: readonly string[] = [websites, ...childResources];
-const timeout = () => new ApiError({ code: 504, reason: 'Timeout', message: 'no response' });
+const allowedResources: readonly string[] = [websites, ...childResources];
+const timeoutError = () => new ApiError({ code: 504, reason: 'Timeout', message: 'no response' });
 
-/** An operator from its start to its crash, with caches and a queue of its own. */
+/** A simulated operator process, from its start until it crashes, with its own caches and queue. */
 export class OperatorProcess<Operator extends Controller = Controller> {
   readonly operator: Operator;
   readonly queue: SmallQueue;
   readonly caches: Readonly<Record<CacheName, SmallInformer<object>>>;
   readonly #cluster: WebsiteCluster;
-  readonly #wire: Wire;
+  readonly #interceptor: WriteInterceptor;
   #hasCrashed = false;
 
-  constructor(Operator: OperatorClass<Operator>, cluster: WebsiteCluster, wire: Wire) {
+  constructor(
+    Operator: OperatorClass<Operator>,
+    cluster: WebsiteCluster,
+    interceptor: WriteInterceptor,
+  ) {
     const { server, clock } = cluster;
     this.#cluster = cluster;
-    this.#wire = wire;
+    this.#interceptor = interceptor;
     this.queue = new SmallQueue(clock);
     this.caches = {
-      websites: fillCache(server, websites as ResourceName),
-      configmaps: fillCache(server, 'configmaps'),
-      deployments: fillCache(server, 'deployments'),
-      services: fillCache(server, 'services'),
+      websites: createSyncedCache(server, websites as ResourceName),
+      configmaps: createSyncedCache(server, 'configmaps'),
+      deployments: createSyncedCache(server, 'deployments'),
+      services: createSyncedCache(server, 'services'),
     };
     const client: Client = new RelayClient(server, (...relayed) => this.#relay(...relayed));
     this.operator = new Operator({
@@ -81,54 +89,57 @@ export class OperatorProcess<Operator extends Controller = Controller> {
     return this.#hasCrashed;
   }
 
-  /** Lets the news arrive in all caches but these. */
-  hear(lagging: ReadonlySet<CacheName>): void {
+  /** Delivers pending events to every cache except the lagging ones. */
+  deliverEvents(lagging: ReadonlySet<CacheName>): void {
     for (const name of cacheNames) if (!lagging.has(name)) this.caches[name].deliver();
   }
 
-  /** Syncs the next key. False if no key waits. */
+  /** Syncs the next key. Returns false if the queue is empty. */
   work(): boolean {
     const key = this.queue.get();
     if (key !== undefined) syncKey(this.operator, this.queue, key);
     return key !== undefined;
   }
 
-  /** A crashed process cannot be stopped in the middle of its code, but nothing of it reaches the server any more. */
-  #relay<T>(request: ClientRequest, carryOut: () => T): T {
+  /**
+   * We can't interrupt the operator's code when it crashes, so its later requests fail instead of
+   * reaching the server.
+   */
+  #relay<T>(request: ClientRequest, execute: () => T): T {
     const { verb, resource, name = '' } = request;
-    if (this.#hasCrashed) throw timeout();
-    if (!resources.includes(resource)) {
-      const why = `the operator can only use ${resources.join(', ')}`;
-      const refusal = forbidden({ group: '', resource }, name, why);
-      this.#wire.note({ request, refusal });
-      throw refusal;
+    if (this.#hasCrashed) throw timeoutError();
+    if (!allowedResources.includes(resource)) {
+      const message = `the operator can only use ${allowedResources.join(', ')}`;
+      const rejection = forbidden({ group: '', resource }, name, message);
+      this.#interceptor.note({ request, rejection });
+      throw rejection;
     }
-    if (verb === 'get' || verb === 'list' || verb === 'watch') return carryOut();
-    const mishap = this.#wire.plan(request);
-    this.#hasCrashed = mishap === 'crash';
+    if (verb === 'get' || verb === 'list' || verb === 'watch') return execute();
+    const fault = this.#interceptor.plan(request);
+    this.#hasCrashed = fault === 'crash';
     try {
-      return this.#write(request, carryOut, mishap);
+      return this.#write(request, execute, fault);
     } catch (error) {
-      if (error instanceof ApiError && mishap) throw timeout();
+      if (error instanceof ApiError && fault) throw timeoutError();
       throw error;
     }
   }
 
-  #write<T>(request: ClientRequest, carryOut: () => T, mishap: Mishap | undefined): T {
+  #write<T>(request: ClientRequest, execute: () => T, fault: WriteFault | undefined): T {
     const isNew = request.verb === 'create';
     const before = isNew ? undefined : this.#read(request);
-    let answer: T;
+    let response: T;
     try {
-      if (mishap === 'refused') throw timeout();
-      answer = carryOut();
-    } catch (refusal) {
-      if (refusal instanceof ApiError) this.#wire.note({ request, refusal, mishap });
-      throw refusal;
+      if (fault === 'refused') throw timeoutError();
+      response = execute();
+    } catch (rejection) {
+      if (rejection instanceof ApiError) this.#interceptor.note({ request, rejection, fault });
+      throw rejection;
     }
-    const after = isNew ? (answer as Stored) : this.#read(request);
-    this.#wire.note({ request, before, after, mishap });
-    if (mishap) throw timeout();
-    return answer;
+    const after = isNew ? (response as Stored) : this.#read(request);
+    this.#interceptor.note({ request, before, after, fault });
+    if (fault) throw timeoutError();
+    return response;
   }
 
   #read({ resource, namespace, name = '' }: ClientRequest): Stored | undefined {
@@ -136,7 +147,7 @@ export class OperatorProcess<Operator extends Controller = Controller> {
   }
 }
 
-function fillCache(server: Client, resource: ResourceName): SmallInformer<object> {
+function createSyncedCache(server: Client, resource: ResourceName): SmallInformer<object> {
   const cache = new SmallInformer<object>({
     list: () => server.list(resource),
     watch: (options: object) => server.watch(resource, '', options),

@@ -1,5 +1,6 @@
-// What the apiserver fills in and refuses, as far as an operator of Websites meets it.
-// Upstream: kubernetes pkg/apis/{apps,core}/v1/defaults.go and pkg/apis/{apps,core}/validation/validation.go.
+// The apiserver's defaulting and validation, limited to what a Website operator runs into.
+// Upstream: kubernetes pkg/apis/{apps,core}/v1/defaults.go and
+// pkg/apis/{apps,core}/validation/validation.go.
 import {
   type ApiResource,
   apiResources,
@@ -18,30 +19,33 @@ import {
   websiteResource,
 } from 'course/kit';
 
-/** Whether all is well, and else the field and what is wrong with it. */
-type Demand = readonly [holds: unknown, field: string, detail: string];
+/**
+ * A validation check: a value that is truthy if it passes, then the field and message to report if
+ * it fails.
+ */
+type Check = readonly [holds: unknown, field: string, detail: string];
 
-/** The rules of each resource that the operator can write. */
+/** The strategy of each resource that the operator can write. */
 export const strategies: Readonly<Record<OperatorResource, ResourceStrategy>> = {
-  'websites.course.example': strategy(websiteResource, pruneStatus, () => []),
-  configmaps: strategy(apiResources.configmaps, dropEmptyData, () => []),
-  deployments: strategy(apiResources.deployments, defaultDeployment, demandOfDeployment),
-  services: strategy(apiResources.services, defaultService, demandOfService),
+  'websites.course.example': createStrategy(websiteResource, pruneStatus, () => []),
+  configmaps: createStrategy(apiResources.configmaps, dropEmptyData, () => []),
+  deployments: createStrategy(apiResources.deployments, defaultDeployment, deploymentChecks),
+  services: createStrategy(apiResources.services, defaultService, serviceChecks),
 };
 
-function strategy<T extends KubernetesObject>(
+function createStrategy<T extends KubernetesObject>(
   resource: ApiResource,
   admit: (object: T, old?: T) => T,
-  demand: (object: T, old?: T) => Demand[],
+  getChecks: (object: T, old?: T) => Check[],
 ): ResourceStrategy {
   const validate = (object: T, old?: T): FieldError[] =>
-    [...demandOfMetadata(object, old), ...demand(object, old)]
-      .filter(([holds]) => !holds)
+    [...metadataChecks(object, old), ...getChecks(object, old)]
+      .filter(([passes]) => !passes)
       .map(([, field, detail]) => ({ type: 'FieldValueForbidden', field, detail }));
   return { resource, admit, validate } as unknown as ResourceStrategy;
 }
 
-function demandOfMetadata({ metadata }: KubernetesObject, old?: KubernetesObject): Demand[] {
+function metadataChecks({ metadata }: KubernetesObject, old?: KubernetesObject): Check[] {
   const { ownerReferences = [], finalizers = [], deletionTimestamp } = metadata ?? {};
   return [
     [
@@ -108,7 +112,7 @@ function defaultContainer(container: Container): Container {
   };
 }
 
-function demandOfDeployment({ spec }: Deployment, old?: Deployment): Demand[] {
+function deploymentChecks({ spec }: Deployment, old?: Deployment): Check[] {
   const { selector, template } = spec!;
   const { containers, volumes = [] } = template.spec!;
   const mounts = containers.flatMap(({ volumeMounts = [] }) => volumeMounts);
@@ -132,10 +136,10 @@ function demandOfDeployment({ spec }: Deployment, old?: Deployment): Demand[] {
   ];
 }
 
-/** An update without an address keeps the old one. */
+/** An update without a cluster IP keeps the old one. */
 function defaultService(service: Service, old?: Service): Service {
-  const number = Number(service.metadata?.uid?.replace(/\D/g, '')) % 256;
-  const clusterIP = service.spec?.clusterIP || old?.spec?.clusterIP || `10.96.1.${number}`;
+  const lastOctet = Number(service.metadata?.uid?.replace(/\D/g, '')) % 256;
+  const clusterIP = service.spec?.clusterIP || old?.spec?.clusterIP || `10.96.1.${lastOctet}`;
   const spec = {
     type: 'ClusterIP',
     sessionAffinity: 'None',
@@ -152,7 +156,7 @@ function defaultService(service: Service, old?: Service): Service {
   return { ...service, spec };
 }
 
-function demandOfService({ spec }: Service, old?: Service): Demand[] {
+function serviceChecks({ spec }: Service, old?: Service): Check[] {
   const ports = spec?.ports ?? [];
   return [
     [ports.length > 0, 'spec.ports', 'a Service needs a port'],

@@ -17,35 +17,37 @@ import {
   websiteLabel,
 } from 'course/kit';
 import { findObject } from '../client/find-object.ts';
-import { holds } from '../store/propagate-deletion.ts';
-import { type ServerRules, SmallServer } from '../store/small-server.ts';
+import { gcFinalizers } from '../store/propagate-deletion.ts';
+import { SmallServer, type SmallServerOptions } from '../store/small-server.ts';
 import { strategies } from './strategies.ts';
 
-/** As a client calls them. */
+/** The resource name that clients use for Websites. */
 export const websites = 'websites.course.example';
 
-/** What a Website is made of. */
+/** The resources that the operator creates for each Website. */
 export const childResources = ['configmaps', 'deployments', 'services'] as const;
 
-/** One of `childResources`. */
 export type ChildResource = (typeof childResources)[number];
 
-/** Namespace and name of a Website. */
+/** A Website's namespace and name. */
 export interface SiteName {
   readonly namespace?: string | undefined;
   readonly name: string;
 }
 
-/** A cluster in memory with all that is around an operator of Websites. Nothing happens in it by itself. */
+/**
+ * An in-memory cluster for the Website operator. Its other controllers run only when you call their
+ * methods.
+ */
 export class WebsiteCluster {
   readonly clock: ManualClock = manualClock();
   readonly server: SmallServer;
-  /** The same server, for users and other controllers. */
+  /** The same server, for acting as a user or another controller. */
   readonly api: OperatorClient;
-  /** By the uid of a Deployment: the template of its available Pods, and their number. */
+  /** The template and number of each Deployment's available Pods, by uid. */
   readonly #running = new Map<string, { template: string; pods: number }>();
 
-  constructor(patches?: ServerRules['patches']) {
+  constructor(patches?: SmallServerOptions['patches']) {
     this.server = new SmallServer(this.clock, { strategies, patches });
     this.api = this.server as Client as OperatorClient;
   }
@@ -65,13 +67,16 @@ export class WebsiteCluster {
     return this.find('configmaps', websiteDirectory);
   }
 
-  /** The objects that have the label of this Website. */
+  /** Returns the objects that have this Website's label. */
   children<R extends ChildResource>(resource: R, site: SiteName): Stored<OperatorTypes[R]>[] {
     const labelSelector = `${websiteLabel}=${site.name}`;
     return this.api.list(resource, site.namespace, { labelSelector }).items;
   }
 
-  /** The garbage collector deletes the objects whose owners are all gone, and gives them. */
+  /**
+   * Runs the garbage collector, which deletes the objects whose owners are all gone. Returns the
+   * deleted objects.
+   */
   collectGarbage(): Stored[] {
     const resources = [websites, ...childResources] as const;
     const all = resources.flatMap((resource) =>
@@ -86,7 +91,10 @@ export class WebsiteCluster {
     return garbage.map(({ object }) => object);
   }
 
-  /** The deployment controller reports on each Deployment. Gives those whose status has changed. */
+  /**
+   * Runs the Deployment controller, which updates each Deployment's status. Returns the ones that
+   * changed.
+   */
   rollOut(canPodsStart = true): Stored<Deployment>[] {
     return this.all('deployments').flatMap((deployment) => {
       const status = this.#nextStatus(deployment, canPodsStart);
@@ -101,15 +109,15 @@ export class WebsiteCluster {
     });
   }
 
-  /** Old Pods stay while new ones cannot start. As in the real API, a count of 0 is left out. */
+  /** Old Pods stay while new ones can't start. As in the real API, a count of 0 is omitted. */
   #nextStatus({ metadata, spec }: Stored<Deployment>, canPodsStart: boolean): DeploymentStatus {
-    const wanted = spec?.replicas ?? 1;
+    const desired = spec?.replicas ?? 1;
     const template = JSON.stringify(spec?.template);
-    if (canPodsStart) this.#running.set(metadata.uid, { template, pods: wanted });
+    if (canPodsStart) this.#running.set(metadata.uid, { template, pods: desired });
     const running = this.#running.get(metadata.uid) ?? { template, pods: 0 };
-    const available = Math.min(running.pods, wanted);
+    const available = Math.min(running.pods, desired);
     const old = running.template === template ? 0 : available;
-    const updated = old > 0 ? 1 : wanted;
+    const updated = old > 0 ? 1 : desired;
     return {
       observedGeneration: metadata.generation,
       replicas: old + updated || undefined,
@@ -120,31 +128,36 @@ export class WebsiteCluster {
   }
 }
 
-/** The condition `Ready` of a Website. */
-export function readyOf(site: Website | undefined): Condition | undefined {
+/** Returns a Website's `Ready` condition. */
+export function getReadyCondition(site: Website | undefined): Condition | undefined {
   return site?.status?.conditions?.find(({ type }) => type === 'Ready');
 }
 
-/** The key of a Website in the directory. */
+/** Returns a Website's key in the directory ConfigMap. */
 export function entryKey({ namespace, name }: SiteName): string {
   return `${namespace}.${name}`;
 }
 
-/** `Deployment shop/blog` */
-export function nameObject(object: Stored): string {
+/** Formats an object's kind and key, such as `Deployment shop/blog`. */
+export function formatObject(object: Stored): string {
   return `${object.kind} ${keyOf(object)}`;
 }
 
-/** An owner is looked for only in the object's namespace. One of a kind that does not exist is never found to be gone. */
+/**
+ * Reports whether an object should be collected. Owners are looked up only in its namespace, and an
+ * owner of an unknown kind never counts as gone.
+ */
 function isGarbage({ metadata }: Stored, all: readonly Stored[]): boolean {
   const { namespace, ownerReferences = [], finalizers = [], deletionTimestamp } = metadata;
-  if (deletionTimestamp) return Object.values(holds).some((hold) => finalizers.includes(hold));
+  if (deletionTimestamp)
+    return Object.values(gcFinalizers).some((finalizer) => finalizers.includes(finalizer));
   const isGone = ({ apiVersion, kind, name, uid }: OwnerReference) =>
     Object.values(strategies).some(
       ({ resource }) => resource.apiVersion === apiVersion && resource.kind === kind,
     ) &&
     !all.some(
-      ({ metadata: it }) => it.uid === uid && it.name === name && it.namespace === namespace,
+      ({ metadata: candidate }) =>
+        candidate.uid === uid && candidate.name === name && candidate.namespace === namespace,
     );
   return ownerReferences.length > 0 && ownerReferences.every(isGone);
 }

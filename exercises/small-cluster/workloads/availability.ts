@@ -1,7 +1,10 @@
 import { type Pod, parseTime } from 'course/kit';
 
-/** For how long a Pod still has to be ready until it counts as available: 0 if it does, Infinity if it is not ready. */
-export function findWait({ status }: Pod, minReadySeconds = 0, now: number): number {
+/**
+ * Returns how long a Pod must stay ready before it counts as available: 0 if it already does, and
+ * Infinity if it isn't ready.
+ */
+export function msUntilAvailable({ status }: Pod, minReadySeconds = 0, now: number): number {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
   if (ready?.status !== 'True') return Number.POSITIVE_INFINITY;
   const since = ready.lastTransitionTime ? parseTime(ready.lastTransitionTime) : now;

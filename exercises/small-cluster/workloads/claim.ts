@@ -1,12 +1,13 @@
 import { ApiError, type Client, controllerOf, type Stored } from 'course/kit';
-import { isMeant } from './is-meant.ts';
-import { referTo } from './own-pods.ts';
+import { isSelectedBy } from './is-meant.ts';
+import { newControllerRef } from './own-pods.ts';
 
 /**
- * A workload adopts what fits its selector and has no controller, and lets go of what fits no more. `finalizer`: with which it holds
- * its own. Says whether anything has changed. Upstream: kubernetes pkg/controller/controller_ref_manager.go.
+ * Adopts the orphans that match a workload's selector, and releases the objects that no longer do.
+ * `finalizer` is added on adoption and removed on release. Reports whether anything changed.
+ * Upstream: kubernetes pkg/controller/controller_ref_manager.go.
  */
-export function claim(
+export function claimObjects(
   client: Client,
   resource: 'pods' | 'replicasets' | 'controllerrevisions',
   workload: Stored,
@@ -18,24 +19,26 @@ export function claim(
   const changed = objects.filter((object) => {
     const controller = controllerOf(object);
     if (controller && controller.uid !== uid) return false;
-    const isAdoptable = !object.metadata.deletionTimestamp && isMeant(workload, object);
-    return controller ? !isMeant(workload, object) : isAdoptable;
+    const isAdoptable = !object.metadata.deletionTimestamp && isSelectedBy(workload, object);
+    return controller ? !isSelectedBy(workload, object) : isAdoptable;
   });
   for (const object of changed) {
     const { namespace = '', name, ownerReferences = [], finalizers = [] } = object.metadata;
-    const isNew = !controllerOf(object);
-    const owners = ownerReferences.filter((each) => each.uid !== uid);
-    const holds = finalizers.filter((each) => each !== finalizer);
+    const isAdopting = !controllerOf(object);
+    const otherOwners = ownerReferences.filter((each) => each.uid !== uid);
+    const otherFinalizers = finalizers.filter((each) => each !== finalizer);
     const metadata = {
       uid: object.metadata.uid,
-      ownerReferences: isNew ? [...owners, referTo(workload)] : owners,
-      ...(finalizer && { finalizers: isNew ? [...holds, finalizer] : holds }),
+      ownerReferences: isAdopting ? [...otherOwners, newControllerRef(workload)] : otherOwners,
+      ...(finalizer && {
+        finalizers: isAdopting ? [...otherFinalizers, finalizer] : otherFinalizers,
+      }),
     };
     const patch = { type: 'merge', patch: { metadata } } as const;
     try {
       client.patch(resource, namespace, name, patch);
     } catch (error) {
-      // It is gone, or another one has its name.
+      // The object is gone, or was replaced by another with the same name.
       if (!(error instanceof ApiError && [404, 409].includes(error.code))) throw error;
     }
   }

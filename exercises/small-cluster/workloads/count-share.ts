@@ -1,4 +1,7 @@
-/** How many Pods a number or a share such as `25%` means, of so many in all. A share is rounded up. */
-export function countShare(value: number | string, all: number): number {
-  return typeof value === 'number' ? value : Math.ceil((Number.parseInt(value, 10) * all) / 100);
+/**
+ * Resolves a number, or a percentage of `total` such as `25%`, to a Pod count. A percentage is
+ * rounded up.
+ */
+export function resolveIntOrPercent(value: number | string, total: number): number {
+  return typeof value === 'number' ? value : Math.ceil((Number.parseInt(value, 10) * total) / 100);
 }

@@ -1,5 +1,8 @@
-/** What the work throws, so that a status can be written before it is thrown again. */
-export function failureOf(work: () => void): unknown {
+/**
+ * Returns the error that `work` throws, if any, so that the caller can write a status before
+ * rethrowing it.
+ */
+export function captureError(work: () => void): unknown {
   try {
     work();
     return undefined;

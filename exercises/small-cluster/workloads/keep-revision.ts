@@ -9,23 +9,30 @@ import {
   type Stored,
   sha256,
 } from 'course/kit';
-import { referTo } from './own-pods.ts';
+import { newControllerRef } from './own-pods.ts';
 import { restoringPatch } from './restoring-patch.ts';
 
-/** On each Pod: the revision of the template after which it was made. */
+/** The Pod label that holds the revision of the template that it was created from. */
 export const revisionLabel = 'controller-revision-hash';
 
-/** A workload whose templates are remembered. */
-type Versioned = Stored<DaemonSet | StatefulSet>;
+/** A workload that keeps a history of its templates. */
+type VersionedWorkload = Stored<DaemonSet | StatefulSet>;
 
-/** On each revision of a StatefulSet: the hash of its template. That of a DaemonSet has the label of its Pods. */
+/**
+ * The label that holds the template hash on a StatefulSet's revisions. A DaemonSet's revisions use
+ * `revisionLabel` instead.
+ */
 const hashLabel = 'controller.kubernetes.io/hash';
 
 /**
- * Remembers the template of a workload, so that `kubectl rollout history` and `undo` find it, and gives this revision.
+ * Records a workload's template as a ControllerRevision, for `kubectl rollout history` and `undo`,
+ * and returns that revision.
  * Upstream: kubernetes pkg/controller/history/controller_history.go.
  */
-export function keepRevision(client: Client, owner: Versioned): Stored<ControllerRevision> {
+export function recordRevision(
+  client: Client,
+  owner: VersionedWorkload,
+): Stored<ControllerRevision> {
   const { namespace, name } = owner.metadata;
   const { template, revisionHistoryLimit = 10 } = owner.spec!;
   const data = restoringPatch(template);
@@ -35,18 +42,23 @@ export function keepRevision(client: Client, owner: Versioned): Stored<Controlle
     .sort((a, b) => a.revision - b.revision);
   for (const { metadata } of revisions.slice(0, -revisionHistoryLimit - 1))
     client.delete('controllerrevisions', namespace ?? '', metadata.name);
-  const known = revisions.findLast((each) => deepEqual(each.data, data));
+  const existing = revisions.findLast((each) => deepEqual(each.data, data));
   const newest = revisions.at(-1);
-  if (known && known === newest) return known;
+  if (existing && existing === newest) return existing;
   const revision = (newest?.revision ?? 0) + 1;
-  if (known) return client.update('controllerrevisions', { ...known, revision });
+  if (existing) return client.update('controllerrevisions', { ...existing, revision });
   const hash = hex(sha256(JSON.stringify(template))).slice(0, 10);
   const label = owner.kind === 'DaemonSet' ? revisionLabel : hashLabel;
   const labels = { ...template.metadata?.labels, [label]: hash };
-  const made: ControllerRevision = {
-    metadata: { namespace, name: `${name}-${hash}`, labels, ownerReferences: [referTo(owner)] },
+  const newRevision: ControllerRevision = {
+    metadata: {
+      namespace,
+      name: `${name}-${hash}`,
+      labels,
+      ownerReferences: [newControllerRef(owner)],
+    },
     data,
     revision,
   };
-  return client.create('controllerrevisions', made);
+  return client.create('controllerrevisions', newRevision);
 }

@@ -11,68 +11,72 @@ import {
   type WorkQueue,
 } from 'course/kit';
 import { copyObject } from '../store/copy-object.ts';
-import { isMeant } from './is-meant.ts';
+import { isSelectedBy } from './is-meant.ts';
 
-/** The Pods that an object controls, as the apiserver has them: a cache does not know yet what its reader has just made. */
-export function listOwnPods(client: Client, { metadata }: Stored): Stored<Pod>[] {
+/**
+ * Lists the Pods that an object controls. It reads from the apiserver, because a cache wouldn't
+ * have the Pods just created.
+ */
+export function listOwnedPods(client: Client, { metadata }: Stored): Stored<Pod>[] {
   const pods = client.list('pods', metadata.namespace).items;
   return pods.filter((pod) => controllerOf(pod)?.uid === metadata.uid);
 }
 
-/** The reference by which an object is known to belong to its controller. */
-export function referTo({ apiVersion = '', kind = '', metadata }: Stored): OwnerReference {
+/** Returns an owner reference that marks this object as the controller. */
+export function newControllerRef({ apiVersion = '', kind = '', metadata }: Stored): OwnerReference {
   const { name, uid } = metadata;
   return { apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true };
 }
 
-/** A Pod after the template of its owner. */
-export function makePod(
+/** Builds a Pod from its owner's template. */
+export function buildPod(
   owner: Stored,
-  { metadata: own, spec }: PodTemplateSpec,
+  { metadata: templateMetadata, spec }: PodTemplateSpec,
   { labels, annotations, ...name }: NonNullable<Pod['metadata']>,
 ): Pod {
   const metadata = {
     namespace: owner.metadata.namespace,
-    ownerReferences: [referTo(owner)],
+    ownerReferences: [newControllerRef(owner)],
     ...name,
-    labels: { ...own?.labels, ...labels },
-    ...((own?.annotations || annotations) && {
-      annotations: { ...own?.annotations, ...annotations },
+    labels: { ...templateMetadata?.labels, ...labels },
+    ...((templateMetadata?.annotations || annotations) && {
+      annotations: { ...templateMetadata?.annotations, ...annotations },
     }),
   };
   return { metadata, spec: copyObject(spec) } as Pod;
 }
 
-/** Whether a Pod still runs, or is to run. */
+/** Reports whether a Pod is neither finished nor being deleted. */
 export function isActive({ metadata, status }: Pod): boolean {
   return !metadata?.deletionTimestamp && !['Succeeded', 'Failed'].includes(status?.phase ?? '');
 }
 
-/** Puts an object into the queue when it changes, and when something changes that it controls or could adopt. */
-export function followOwners<T extends KubernetesObject, Child extends KubernetesObject>(
+/** Enqueues an owner whenever it changes, or an object that it controls or could adopt changes. */
+export function enqueueOwnersOnChange<T extends KubernetesObject, Child extends KubernetesObject>(
   queue: WorkQueue,
   kind: string,
   owners: Informer<T>,
   children: Informer<Child>,
 ): void {
-  follow(owners, (owner) => queue.add(keyOf(owner)));
-  follow(children, (child) => {
+  onAnyChange(owners, (owner) => queue.add(keyOf(owner)));
+  onAnyChange(children, (child) => {
     const owner = controllerOf(child);
     const { namespace } = child.metadata;
     if (owner?.kind === kind) queue.add(keyOf({ metadata: { namespace, name: owner.name } }));
     if (owner) return;
-    for (const each of owners.list(namespace)) if (isMeant(each, child)) queue.add(keyOf(each));
+    for (const candidate of owners.list(namespace))
+      if (isSelectedBy(candidate, child)) queue.add(keyOf(candidate));
   });
 }
 
-/** Looks at each object that is new, has changed, or is gone. */
-export function follow<T extends KubernetesObject>(
+/** Calls `handle` for every object that is added, updated or deleted. */
+export function onAnyChange<T extends KubernetesObject>(
   informer: Informer<T>,
-  look: (object: Stored<T>) => void,
+  handle: (object: Stored<T>) => void,
 ): void {
   informer.addEventHandler({
-    onAdd: look,
-    onUpdate: (_, after) => look(after),
-    onDelete: (gone) => look('lastKnown' in gone ? gone.lastKnown : gone),
+    onAdd: handle,
+    onUpdate: (_, after) => handle(after),
+    onDelete: (gone) => handle('lastKnown' in gone ? gone.lastKnown : gone),
   });
 }

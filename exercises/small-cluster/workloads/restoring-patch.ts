@@ -1,13 +1,16 @@
 import { compareBytes, isObject, type PodTemplateSpec } from 'course/kit';
 
 /**
- * The patch that gives a workload this template again. Clients compare it byte by byte with that of the present template, so it is
- * written as Go writes it: its fields are sorted, and a template has a time that says nothing.
+ * Returns the patch that restores a workload to this template. Clients compare it byte for byte
+ * with the current template's patch, so it must match Go's output, with sorted fields and a null
+ * `creationTimestamp`.
  * Upstream: kubernetes v1.32, pkg/controller/daemon/update.go, getPatch.
  */
 export function restoringPatch({ metadata, ...template }: PodTemplateSpec): object {
-  const dated = { creationTimestamp: null, ...metadata };
-  return sortFields({ spec: { template: { ...template, metadata: dated, $patch: 'replace' } } });
+  const withTimestamp = { creationTimestamp: null, ...metadata };
+  return sortFields({
+    spec: { template: { ...template, metadata: withTimestamp, $patch: 'replace' } },
+  });
 }
 
 function sortFields<T>(value: T): T;

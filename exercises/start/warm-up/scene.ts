@@ -3,25 +3,25 @@ import type { NodeLoad } from '#exercise/start/warm-up';
 import { listPods, mapPods, type Scene, type Stage, webSpec } from '#scene';
 
 const exercise = 'start/warm-up';
-const you = 'chooseNode';
-const names = ['web-1', 'web-2', 'web-3', 'web-4', 'web-5', 'web-6'];
+const functionName = 'chooseNode';
+const podNames = ['web-1', 'web-2', 'web-3', 'web-4', 'web-5', 'web-6'];
 
-/** `chooseNode` is the scheduler of six Pods. */
+/** Uses the learner's `chooseNode` to schedule six Pods. */
 export const scene: Scene = {
-  listens: { [exercise]: [you] },
+  listens: { [exercise]: [functionName] },
   async play(stage) {
-    const parts = [{ name: you, mine: true }];
-    stage.draw((plain) => ({ ...mapPods(plain, (pod) => ({ ...pod, mine: true })), parts }));
+    const parts = [{ name: functionName, mine: true }];
+    stage.draw((picture) => ({ ...mapPods(picture, (pod) => ({ ...pod, mine: true })), parts }));
     await addBrokenNode(stage);
     await stage.step(
       'The scene creates six Pods that the default scheduler ignores, so your function has to pick their nodes.',
       `kubectl run web-1 --image=web --overrides='{"spec":{"schedulerName":"you"}}'`,
     );
     const spec = { ...webSpec(), schedulerName: 'you' };
-    for (const name of names) await stage.cluster.create('pods', { metadata: { name }, spec });
+    for (const name of podNames) await stage.cluster.create('pods', { metadata: { name }, spec });
     const mistakes: (string | undefined)[] = [];
-    for (const name of names) mistakes.push(await place(stage, name));
-    await stage.watch((plain) => listPods(plain).every(({ state }) => state !== 'starting'));
+    for (const name of podNames) mistakes.push(await schedulePod(stage, name));
+    await stage.watch((picture) => listPods(picture).every(({ state }) => state !== 'starting'));
     const actual = mistakes.find(Boolean);
     if (actual) return { expected: 'each Pod on the ready node with the fewest Pods', actual };
     const pods = stage.isSimulated ? 'Pods' : 'real Pods';
@@ -29,7 +29,7 @@ export const scene: Scene = {
   },
 };
 
-/** A node without a kubelet. Its taint keeps other Pods away. */
+/** Adds a node without a kubelet. Its taint keeps other Pods off it. */
 async function addBrokenNode(stage: Stage): Promise<void> {
   await stage.cluster.create('nodes', {
     metadata: { name: 'broken', labels: stage.labels },
@@ -41,18 +41,21 @@ async function addBrokenNode(stage: Stage): Promise<void> {
   );
 }
 
-/** Gives what was wrong with the choice. */
-async function place(stage: Stage, name: string): Promise<string | undefined> {
+/**
+ * Schedules one Pod with the learner's function. Returns what was wrong with the choice, if
+ * anything.
+ */
+async function schedulePod(stage: Stage, name: string): Promise<string | undefined> {
   const loads = await readLoads(stage);
-  await stage.call(exercise, you, loads);
-  const find = (answer: unknown) => loads.find((each) => each.name === answer);
-  const { result } = await stage.show(you, ({ result }) => ({
-    asked: `chooseNode(${loads.map(tellLoad).join(', ')})`,
+  await stage.call(exercise, functionName, loads);
+  const findNode = (nodeName: unknown) => loads.find((each) => each.name === nodeName);
+  const { result } = await stage.show(functionName, ({ result }) => ({
+    asked: `chooseNode(${loads.map(formatLoad).join(', ')})`,
     answered: String(JSON.stringify(result)),
-    meaning: find(result) ? `Pod ${name} goes to ${result}.` : `Pod ${name} must wait.`,
-    arrow: { from: you, to: find(result)?.name ?? name, label: name },
+    meaning: findNode(result) ? `Pod ${name} goes to ${result}.` : `Pod ${name} must wait.`,
+    arrow: { from: functionName, to: findNode(result)?.name ?? name, label: name },
   }));
-  const node = find(result);
+  const node = findNode(result);
   if (!node) return `${name} is still waiting, because ${JSON.stringify(result)} isn't a node name`;
   await stage.cluster.request({
     method: 'POST',
@@ -65,10 +68,10 @@ async function place(stage: Stage, name: string): Promise<string | undefined> {
 }
 
 async function readLoads({ cluster }: Stage): Promise<NodeLoad[]> {
-  const all = await cluster.request<{ items: Pod[] }>({ method: 'GET', url: '/api/v1/pods' });
+  const podList = await cluster.request<{ items: Pod[] }>({ method: 'GET', url: '/api/v1/pods' });
   return (await cluster.list('nodes')).map((node) => ({
     name: node.metadata.name,
-    pods: all!.items.filter(({ spec }) => spec?.nodeName === node.metadata.name).length,
+    pods: podList!.items.filter(({ spec }) => spec?.nodeName === node.metadata.name).length,
     ready: isReady(node),
   }));
 }
@@ -77,6 +80,6 @@ function isReady({ status }: Node): boolean {
   return status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
 }
 
-function tellLoad({ name, pods, ready }: NodeLoad): string {
+function formatLoad({ name, pods, ready }: NodeLoad): string {
   return `${name}: ${ready ? pods : 'not ready'}`;
 }

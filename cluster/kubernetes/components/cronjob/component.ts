@@ -1,4 +1,4 @@
-import { followOwners } from '#small-cluster';
+import { enqueueOwnersOnChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { CronJobController } from './cron-job-controller.ts';
@@ -16,7 +16,7 @@ export const component = defineController({
   ),
   tells: {},
   start({ client, clock, events, queue, informer }) {
-    followOwners(queue, 'CronJob', informer('cronjobs'), informer('jobs'));
+    enqueueOwnersOnChange(queue, 'CronJob', informer('cronjobs'), informer('jobs'));
     return { controller: new CronJobController({ client, clock, events }) };
   },
 });

@@ -14,7 +14,7 @@ import {
   type SyncResult,
   splitKey,
 } from 'course/kit';
-import { failureOf, findObject, referTo } from '#small-cluster';
+import { captureError, findObject, newControllerRef } from '#small-cluster';
 import { checkTimeZone } from '../../apiserver/defaults-and-validation/workloads/validate-schedule.ts';
 import { findNextTime } from './find-next-time.ts';
 import { formatTimeIn } from './time-zone.ts';
@@ -57,7 +57,7 @@ export class CronJobController implements Controller {
     const { due, hasMissedMany } = suspend ? {} : findDueTime(cronJob, clock.now());
     if (hasMissedMany && !cronJob.spec.startingDeadlineSeconds)
       events.event(cronJob, 'Warning', 'TooManyMissedTimes', tooManyMissed);
-    const failure = failureOf(() => due && this.#startJob(cronJob, jobs, due));
+    const failure = captureError(() => due && this.#startJob(cronJob, jobs, due));
     this.#writeStatus(cronJob, failure ? undefined : due);
     if (failure) throw failure;
     const next = suspend ? undefined : findNextTime(schedule, clock.now(), timeZone);
@@ -99,7 +99,7 @@ export class CronJobController implements Controller {
       return;
     }
     if (concurrencyPolicy === 'Replace') for (const job of active) this.#deleteJob(cronJob, job);
-    const failure = failureOf(() => this.#createJob(cronJob, due));
+    const failure = captureError(() => this.#createJob(cronJob, due));
     if (!failure) return;
     const message = `Error creating job: ${(failure as Error).message}`;
     events.event(cronJob, 'Warning', 'FailedCreate', message);
@@ -121,7 +121,7 @@ export class CronJobController implements Controller {
         namespace,
         labels,
         annotations: { ...annotations, ...scheduled },
-        ownerReferences: [referTo(cronJob)],
+        ownerReferences: [newControllerRef(cronJob)],
       },
       spec: jobTemplate.spec,
     });

@@ -1,5 +1,5 @@
 import { keyOf } from 'course/kit';
-import { follow, followOwners, summarizePodWrite } from '#small-cluster';
+import { enqueueOwnersOnChange, onAnyChange, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { DaemonSetController } from './daemonset-controller.ts';
@@ -21,8 +21,8 @@ export const component = defineController({
   tells: { pods: summarizePodWrite },
   start({ parts, client, clock, events, queue, informer }) {
     const sets = informer('daemonsets');
-    followOwners(queue, 'DaemonSet', sets, informer('pods'));
-    follow(informer('nodes'), () => {
+    enqueueOwnersOnChange(queue, 'DaemonSet', sets, informer('pods'));
+    onAnyChange(informer('nodes'), () => {
       for (const set of sets.list()) queue.add(keyOf(set));
     });
     const { filterNodeAffinity } = parts['scheduler/node-affinity'];

@@ -11,7 +11,7 @@ import {
   targetNode,
 } from 'course/kit';
 import type { DaemonPod } from '#exercise/controllers/daemonset';
-import { findWait, isActive, listOwnPods, makePod, revisionLabel } from '#small-cluster';
+import { buildPod, isActive, listOwnedPods, msUntilAvailable, revisionLabel } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import type { FailedPodBackOff } from './failed-pod-back-off.ts';
 import { tolerationsOf } from './view-node.ts';
@@ -51,7 +51,7 @@ export class DaemonPods {
   list(): Stored<Pod>[] {
     const hasLeft = ({ metadata, status }: Stored<Pod>) =>
       metadata.deletionTimestamp && ['Succeeded', 'Failed'].includes(status?.phase ?? '');
-    return listOwnPods(this.#given.client, this.#set).filter((pod) => !hasLeft(pod));
+    return listOwnedPods(this.#given.client, this.#set).filter((pod) => !hasLeft(pod));
   }
 
   /** One Pod for each node that has any, by the node's name: one that stays rather than one that is being deleted. */
@@ -63,7 +63,7 @@ export class DaemonPods {
 
   #describe(pod: Stored<Pod>): DaemonPod {
     const { deletionTimestamp, labels } = pod.metadata;
-    const wait = findWait(pod, this.#set.spec!.minReadySeconds, this.#given.clock.now());
+    const wait = msUntilAvailable(pod, this.#set.spec!.minReadySeconds, this.#given.clock.now());
     if (wait > 0) this.#waits.push(wait);
     return {
       pod,
@@ -85,7 +85,7 @@ export class DaemonPods {
     const set = this.#set;
     const labels = { [revisionLabel]: this.#revision };
     const name = { generateName: `${set.metadata.name}-`, labels };
-    const { spec, ...pod } = makePod(set, set.spec!.template, name);
+    const { spec, ...pod } = buildPod(set, set.spec!.template, name);
     const affinity = part.pinToNode(spec!.affinity, node);
     const tolerations = tolerationsOf(spec!);
     try {

@@ -1,5 +1,5 @@
 import { type Controller, deepEqual, type SyncResult, splitKey } from 'course/kit';
-import { claim, findObject, keepRevision, revisionLabel } from '#small-cluster';
+import { claimObjects, findObject, recordRevision, revisionLabel } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import { adoptRevisions } from '../adopt-revisions.ts';
 import { DaemonPods, type DaemonPodsOptions } from './daemon-pods.ts';
@@ -30,9 +30,9 @@ export class DaemonSetController implements Controller {
     const set = findObject(client, 'daemonsets', namespace, name);
     if (!set?.spec || set.metadata.deletionTimestamp) return undefined;
     const { template, updateStrategy } = set.spec;
-    claim(client, 'pods', set, client.list('pods', namespace).items);
+    claimObjects(client, 'pods', set, client.list('pods', namespace).items);
     adoptRevisions(client, set);
-    const { metadata } = keepRevision(client, set);
+    const { metadata } = recordRevision(client, set);
     // Revisions of an older course have no label, and their Pods have their names.
     const revision = metadata.labels?.[revisionLabel] ?? metadata.name;
     const pods = new DaemonPods(this.#given, this.#backOff, set, revision);

@@ -1,5 +1,5 @@
 import type { DaemonSet } from 'course/kit';
-import { countShare } from '#small-cluster';
+import { resolveIntOrPercent } from '#small-cluster';
 
 type RollingUpdate = NonNullable<NonNullable<DaemonSet['spec']>['updateStrategy']>['rollingUpdate'];
 
@@ -9,5 +9,5 @@ type RollingUpdate = NonNullable<NonNullable<DaemonSet['spec']>['updateStrategy'
  * Upstream: kubernetes pkg/controller/daemon/update.go, updatedDesiredNodeCounts.
  */
 export function findMaxUnavailable(update: RollingUpdate, wanted: number): number {
-  return Math.max(1, countShare(update?.maxUnavailable ?? 1, wanted));
+  return Math.max(1, resolveIntOrPercent(update?.maxUnavailable ?? 1, wanted));
 }

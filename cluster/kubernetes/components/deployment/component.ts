@@ -1,8 +1,8 @@
 import { controllerOf, keyOf, splitKey } from 'course/kit';
 import {
-  claim,
-  follow,
-  isMeant,
+  claimObjects,
+  isSelectedBy,
+  onAnyChange,
   summarizeDeploymentWrite,
   summarizeReplicaSetWrite,
 } from '#small-cluster';
@@ -30,16 +30,16 @@ export const component = defineController({
       replicaSets: sets,
       pods: informer('pods'),
     });
-    follow(sets, (set) => {
+    onAnyChange(sets, (set) => {
       if (controllerOf(set)) return;
       for (const each of deployments.list(set.metadata.namespace))
-        if (isMeant(each, set)) given.queue.add(keyOf(each));
+        if (isSelectedBy(each, set)) given.queue.add(keyOf(each));
     });
     const sync = (key: string) => {
       const { namespace, name } = splitKey(key);
       const deployment = deployments.get(namespace, name);
       const isChanged =
-        deployment && claim(given.client, 'replicasets', deployment, sets.list(namespace));
+        deployment && claimObjects(given.client, 'replicasets', deployment, sets.list(namespace));
       // The cache does not know it yet, and tells of it when it does.
       return isChanged ? undefined : controller.sync(key);
     };

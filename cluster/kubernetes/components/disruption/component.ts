@@ -1,4 +1,4 @@
-import { follow } from '#small-cluster';
+import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { DisruptionController } from './disruption-controller.ts';
@@ -18,8 +18,8 @@ export const component = defineController({
   start({ client, clock, queue, informer }) {
     const [budgets, pods] = [informer('poddisruptionbudgets'), informer('pods')];
     // All budgets of a namespace are looked at together: a Pod that has changed its labels can have left one of them.
-    follow(budgets, ({ metadata }) => queue.add(metadata.namespace ?? ''));
-    follow(pods, ({ metadata: { namespace = '' } }) => {
+    onAnyChange(budgets, ({ metadata }) => queue.add(metadata.namespace ?? ''));
+    onAnyChange(pods, ({ metadata: { namespace = '' } }) => {
       if (budgets.list(namespace).length > 0) queue.add(namespace);
     });
     return { controller: new DisruptionController({ client, clock, budgets, pods }) };

@@ -5,7 +5,7 @@ import {
   type PodDisruptionBudget,
   type Stored,
 } from 'course/kit';
-import { countShare } from '#small-cluster';
+import { resolveIntOrPercent } from '#small-cluster';
 
 /** How many Pods a budget has, and how many of them it needs. */
 export interface BudgetCount {
@@ -31,6 +31,7 @@ export function runs({ metadata, status }: Stored<Pod>): boolean {
 
 function countWanted(spec: PodDisruptionBudget['spec'], pods: number): number {
   const { minAvailable = 1, maxUnavailable } = spec ?? {};
-  if (maxUnavailable !== undefined) return Math.max(0, pods - countShare(maxUnavailable, pods));
-  return countShare(minAvailable, pods);
+  if (maxUnavailable !== undefined)
+    return Math.max(0, pods - resolveIntOrPercent(maxUnavailable, pods));
+  return resolveIntOrPercent(minAvailable, pods);
 }

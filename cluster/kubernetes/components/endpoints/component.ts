@@ -6,7 +6,7 @@ import {
   type Stored,
   splitKey,
 } from 'course/kit';
-import { findObject, follow } from '#small-cluster';
+import { findObject, onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 
@@ -30,8 +30,8 @@ export const component = defineController({
   tells: {},
   start({ client, queue, informer }) {
     const [services, slices] = [informer('services'), informer('endpointslices')];
-    follow(services, (service) => queue.add(keyOf(service)));
-    follow(slices, ({ metadata: { namespace, labels } }) => {
+    onAnyChange(services, (service) => queue.add(keyOf(service)));
+    onAnyChange(slices, ({ metadata: { namespace, labels } }) => {
       const name = labels?.[serviceName];
       if (name) queue.add(keyOf({ metadata: { namespace, name } }));
     });

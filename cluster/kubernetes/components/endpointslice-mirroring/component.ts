@@ -1,6 +1,6 @@
 import { deepEqual, keyOf, splitKey } from 'course/kit';
 
-import { follow, followOwners } from '#small-cluster';
+import { enqueueOwnersOnChange, onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { manager, mirrorEndpoints } from './mirror-endpoints.ts';
@@ -23,8 +23,8 @@ export const component = defineController({
   start({ client, queue, informer }) {
     const [services, all] = [informer('services'), informer('endpoints')];
     const slices = informer('endpointslices');
-    followOwners(queue, 'Endpoints', all, slices);
-    follow(services, (service) => queue.add(keyOf(service)));
+    enqueueOwnersOnChange(queue, 'Endpoints', all, slices);
+    onAnyChange(services, (service) => queue.add(keyOf(service)));
     const sync = (key: string) => {
       const { namespace, name } = splitKey(key);
       const service = services.get(namespace, name);

@@ -1,6 +1,6 @@
 import { type Ingress, keyOf } from 'course/kit';
 import type { Write, WriteSummary } from '#small-cluster';
-import { follow } from '#small-cluster';
+import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { answerQuestion } from './answer-question.ts';
@@ -29,8 +29,8 @@ export const component = defineController({
   start({ parts, client, queue, informer, discovery }) {
     const router = parts['addons/ingress-router'];
     const [ingresses, classes] = [informer('ingresses'), informer('ingressclasses')];
-    follow(ingresses, (ingress) => queue.add(keyOf(ingress)));
-    follow(classes, () => {
+    onAnyChange(ingresses, (ingress) => queue.add(keyOf(ingress)));
+    onAnyChange(classes, () => {
       for (const ingress of ingresses.list()) queue.add(keyOf(ingress));
     });
     const list = (plural: string): GatewayObject[] =>

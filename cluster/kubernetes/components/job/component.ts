@@ -1,5 +1,11 @@
 import { JobControl } from 'course/kit';
-import { claim, follow, followOwners, isMeant, summarizePodWrite } from '#small-cluster';
+import {
+  claimObjects,
+  enqueueOwnersOnChange,
+  isSelectedBy,
+  onAnyChange,
+  summarizePodWrite,
+} from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { applyFailurePolicy } from './apply-failure-policy.ts';
@@ -30,13 +36,15 @@ export const component = defineController({
     const server = new LeavingPods(client);
     const control = new JobControl({ client: server, clock, events });
     const orphans = new OrphanPods({ client, clock, events, pods });
-    followOwners(queue, 'Job', jobs, pods);
-    follow(pods, (pod) => {
+    enqueueOwnersOnChange(queue, 'Job', jobs, pods);
+    onAnyChange(pods, (pod) => {
       const key = orphans.keyFor(pod);
       const { namespace, deletionTimestamp } = pod.metadata;
       const isAdoptable =
         !deletionTimestamp &&
-        jobs.list(namespace).some((job) => !job.metadata.deletionTimestamp && isMeant(job, pod));
+        jobs
+          .list(namespace)
+          .some((job) => !job.metadata.deletionTimestamp && isSelectedBy(job, pod));
       if (key && !isAdoptable) queue.add(key);
     });
     const { JobController } = parts['controllers/job'];
@@ -46,7 +54,7 @@ export const component = defineController({
       const job = control.find(key);
       if (job) {
         if ((job.spec?.managedBy ?? jobManager) !== jobManager) return undefined;
-        claim(client, 'pods', job, pods.list(job.metadata.namespace), jobFinalizer);
+        claimObjects(client, 'pods', job, pods.list(job.metadata.namespace), jobFinalizer);
         applyFailurePolicy({ client, clock }, control, job);
       }
       return controller.sync(key);

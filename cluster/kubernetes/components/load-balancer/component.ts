@@ -1,5 +1,5 @@
 import { keyOf, type Service, type Stored, splitKey } from 'course/kit';
-import { findObject, follow } from '#small-cluster';
+import { findObject, onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 
@@ -18,7 +18,7 @@ export const component = defineController({
   ),
   tells: {},
   start({ client, queue, informer }) {
-    follow(informer('services'), (service) => {
+    onAnyChange(informer('services'), (service) => {
       if (wantedAddress(service) !== shownAddress(service)) queue.add(keyOf(service));
     });
     return {

@@ -1,5 +1,5 @@
 import { keyOf } from 'course/kit';
-import { follow, summarizePodWrite } from '#small-cluster';
+import { onAnyChange, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { isOutOfService, LostPods, unscheduledKey } from './lost-pods.ts';
@@ -17,8 +17,8 @@ export const component = defineController({
   tells: { pods: summarizePodWrite },
   start({ client, clock, queue, informer }) {
     const [nodes, pods] = [informer('nodes'), informer('pods')];
-    follow(nodes, (node) => queue.add(keyOf(node)));
-    follow(pods, ({ metadata, spec }) => {
+    onAnyChange(nodes, (node) => queue.add(keyOf(node)));
+    onAnyChange(pods, ({ metadata, spec }) => {
       if (!spec?.nodeName && metadata.deletionTimestamp) queue.add(unscheduledKey);
       if (!spec?.nodeName) return;
       const node = nodes.get('', spec.nodeName);

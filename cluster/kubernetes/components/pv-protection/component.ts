@@ -1,5 +1,5 @@
 import { keyOf } from 'course/kit';
-import { findObject, follow } from '#small-cluster';
+import { findObject, onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { protectUsed } from '../protect-used.ts';
 import { allow, controllerRole, read } from '../roles.ts';
@@ -25,8 +25,8 @@ export const component = defineController({
   tells: {},
   start({ client, queue, informer }) {
     const volumes = informer(resource);
-    follow(volumes, (volume) => queue.add(keyOf(volume)));
-    follow(informer('persistentvolumeclaims'), ({ spec }) => {
+    onAnyChange(volumes, (volume) => queue.add(keyOf(volume)));
+    onAnyChange(informer('persistentvolumeclaims'), ({ spec }) => {
       if (spec?.volumeName) queue.add(keyOf({ metadata: { name: spec.volumeName } }));
     });
     const controller = protectUsed({

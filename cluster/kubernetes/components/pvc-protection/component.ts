@@ -1,5 +1,5 @@
 import { claimsOf, keyOf } from 'course/kit';
-import { follow } from '#small-cluster';
+import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { protectUsed } from '../protect-used.ts';
 import { allow, controllerRole, read } from '../roles.ts';
@@ -25,8 +25,8 @@ export const component = defineController({
   tells: {},
   start({ client, queue, informer }) {
     const claims = informer(resource);
-    follow(claims, (claim) => queue.add(keyOf(claim)));
-    follow(informer('pods'), (pod) => {
+    onAnyChange(claims, (claim) => queue.add(keyOf(claim)));
+    onAnyChange(informer('pods'), (pod) => {
       const { namespace } = pod.metadata;
       for (const name of claimsOf(pod)) queue.add(keyOf({ metadata: { namespace, name } }));
     });

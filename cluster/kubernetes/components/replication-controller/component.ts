@@ -1,4 +1,4 @@
-import { followOwners, summarizePodWrite } from '#small-cluster';
+import { enqueueOwnersOnChange, summarizePodWrite } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { ReplicationManager } from './replication-manager.ts';
@@ -16,7 +16,7 @@ export const component = defineController({
   ),
   tells: { pods: summarizePodWrite },
   start({ client, clock, events, queue, informer }) {
-    followOwners(
+    enqueueOwnersOnChange(
       queue,
       'ReplicationController',
       informer('replicationcontrollers'),

@@ -14,7 +14,7 @@ import {
   type SyncResult,
   splitKey,
 } from 'course/kit';
-import { claim, findObject, isActive, listOwnPods, makePod } from '#small-cluster';
+import { buildPod, claimObjects, findObject, isActive, listOwnedPods } from '#small-cluster';
 
 /** What the manager works with. */
 export interface ReplicationParts {
@@ -47,13 +47,13 @@ export class ReplicationManager {
   /** Its active Pods. It adopts those that fit and have no owner, and lets go of those that fit no more. */
   #claim(owner: Stored<ReplicationController>): Stored<Pod>[] {
     const { client } = this.#parts;
-    claim(
+    claimObjects(
       client,
       'pods',
       owner,
       client.list('pods', owner.metadata.namespace).items.filter(isActive),
     );
-    return listOwnPods(client, owner).filter(isActive);
+    return listOwnedPods(client, owner).filter(isActive);
   }
 
   #adjust(
@@ -64,7 +64,7 @@ export class ReplicationManager {
     const { replicas = 1, template } = owner.spec!;
     try {
       for (let count = pods.length; count < replicas; count++) {
-        const made = makePod(owner, template!, { generateName: `${owner.metadata.name}-` });
+        const made = buildPod(owner, template!, { generateName: `${owner.metadata.name}-` });
         const { name } = client.create('pods', made).metadata;
         events.event(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${name}`);
       }

@@ -1,5 +1,5 @@
 import { keyOf } from 'course/kit';
-import { follow } from '#small-cluster';
+import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { QuotaController } from './quota-controller.ts';
@@ -18,7 +18,7 @@ export const component = defineController({
   tells: {},
   start({ client, queue, informer, discovery }) {
     const quotas = informer('resourcequotas');
-    follow(quotas, (quota) => queue.add(keyOf(quota)));
+    onAnyChange(quotas, (quota) => queue.add(keyOf(quota)));
     return { controller: new QuotaController({ client, quotas, discovery }) };
   },
 });

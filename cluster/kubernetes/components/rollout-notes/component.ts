@@ -7,7 +7,7 @@ import {
   type Stored,
   splitKey,
 } from 'course/kit';
-import { followOwners } from '#small-cluster';
+import { enqueueOwnersOnChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 
@@ -39,7 +39,7 @@ export const component = defineController({
   tells: {},
   start({ client, queue, informer }) {
     const [deployments, sets] = [informer('deployments'), informer('replicasets')];
-    followOwners(queue, 'Deployment', deployments, sets);
+    enqueueOwnersOnChange(queue, 'Deployment', deployments, sets);
     const sync = (key: string) => {
       const { namespace, name } = splitKey(key);
       const deployment = deployments.get(namespace, name);

@@ -1,5 +1,5 @@
 import type { Client, StatefulSet, Stored } from 'course/kit';
-import { findObject, isActive, listOwnPods, makeClaims } from '#small-cluster';
+import { buildVolumeClaims, findObject, isActive, listOwnedPods } from '#small-cluster';
 
 /**
  * Recreates the claims that were deleted before their Pods were scheduled. Otherwise those Pods would stay Pending forever.
@@ -7,8 +7,8 @@ import { findObject, isActive, listOwnPods, makeClaims } from '#small-cluster';
  */
 export function restoreClaims(client: Client, set: Stored<StatefulSet>): void {
   if (!set.spec?.volumeClaimTemplates?.length) return;
-  const waiting = listOwnPods(client, set).filter((pod) => isActive(pod) && !pod.spec?.nodeName);
-  for (const claim of waiting.flatMap(({ metadata }) => makeClaims(set, metadata.name))) {
+  const waiting = listOwnedPods(client, set).filter((pod) => isActive(pod) && !pod.spec?.nodeName);
+  for (const claim of waiting.flatMap(({ metadata }) => buildVolumeClaims(set, metadata.name))) {
     const { namespace = '', name = '' } = claim.metadata ?? {};
     if (!findObject(client, 'persistentvolumeclaims', namespace, name))
       client.create('persistentvolumeclaims', claim);

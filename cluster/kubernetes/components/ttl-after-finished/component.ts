@@ -1,5 +1,5 @@
 import { keyOf } from 'course/kit';
-import { follow } from '#small-cluster';
+import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { allow, controllerRole, read } from '../roles.ts';
 import { TtlController } from './ttl-controller.ts';
@@ -15,7 +15,7 @@ export const component = defineController({
   ),
   tells: {},
   start({ client, clock, queue, informer }) {
-    follow(informer('jobs'), (job) => {
+    onAnyChange(informer('jobs'), (job) => {
       if (job.spec?.ttlSecondsAfterFinished !== undefined) queue.add(keyOf(job));
     });
     return { controller: new TtlController(client, clock) };

@@ -1,5 +1,5 @@
 import { claimsOf } from 'course/kit';
-import { follow } from '#small-cluster';
+import { onAnyChange } from '#small-cluster';
 import { defineController } from '../../component.ts';
 import { provisioners } from '../../objects/provisioners.ts';
 import { allow, controllerRole, read } from '../roles.ts';
@@ -22,10 +22,10 @@ export const component = defineController({
   start({ parts, client, events, queue, informer }) {
     // Each can be what another one waits for, so they are looked at together.
     const look = () => queue.add('all');
-    follow(informer('persistentvolumeclaims'), look);
-    follow(informer('persistentvolumes'), look);
-    follow(informer('storageclasses'), look);
-    follow(informer('pods'), (pod) => {
+    onAnyChange(informer('persistentvolumeclaims'), look);
+    onAnyChange(informer('persistentvolumes'), look);
+    onAnyChange(informer('storageclasses'), look);
+    onAnyChange(informer('pods'), (pod) => {
       if (claimsOf(pod).length > 0) look();
     });
     const { VolumeBinder } = parts['controllers/pv-binder'];

@@ -1,5 +1,5 @@
 import { countNoun } from '#simulation';
-import { type ChildResource, nameObject, type WebsiteCluster, websites } from '#small-cluster';
+import { type ChildResource, formatObject, type WebsiteCluster, websites } from '#small-cluster';
 
 /** The simulation's only Website. */
 export const blog = { namespace: 'shop', name: 'blog' } as const;
@@ -55,7 +55,7 @@ export const userChoices: readonly UserChoice[] = [
       const child = cluster.children('deployments', blog)[0]!;
       const patch = mergePatch({ spec: { replicas: 0 } });
       cluster.api.patch('deployments', namespace, child.metadata.name, patch);
-      return `You scale ${nameObject(child)} to 0, leaving the Website unchanged.`;
+      return `You scale ${formatObject(child)} to 0, leaving the Website unchanged.`;
     },
   },
   {
@@ -65,7 +65,7 @@ export const userChoices: readonly UserChoice[] = [
     apply(cluster) {
       const child = cluster.children('services', blog)[0]!;
       cluster.api.delete('services', namespace, child.metadata.name);
-      return `You delete ${nameObject(child)}.`;
+      return `You delete ${formatObject(child)}.`;
     },
   },
   {

@@ -1,6 +1,6 @@
 import type { Stored, Website } from 'course/kit';
 import { type Line, line, type Span, span } from '#simulation';
-import { entryKey, readyOf, type WebsiteCluster, websites } from '#small-cluster';
+import { entryKey, getReadyCondition, type WebsiteCluster, websites } from '#small-cluster';
 import { blog } from './user-choices.ts';
 
 const missing = span('none', 'dim');
@@ -37,7 +37,7 @@ export function drawWebsite(cluster: WebsiteCluster, isRunning: boolean): Line[]
 function drawSite(site: Stored<Website> | undefined): Line[] {
   if (!site) return [drawRow('  Website', missing), line(), line()];
   const { generation, finalizers = [], deletionTimestamp } = site.metadata;
-  const ready = readyOf(site);
+  const ready = getReadyCondition(site);
   const readyText = `${ready?.status}, for generation ${ready?.observedGeneration}`;
   const specText = `blog, replicas ${site.spec.replicas}, generation ${generation}`;
   return [

@@ -1,11 +1,11 @@
 import { type Choice, countNoun, type Frame, type SimulationRun } from '#simulation';
 import {
-  type Mishap,
-  nameObject,
+  describeAttempt,
+  formatObject,
   type OperatorClass,
   OperatorProcess,
-  tellAttempt,
   WebsiteCluster,
+  type WriteFault,
 } from '#small-cluster';
 import { createBlog, userChoices } from './user-choices.ts';
 import { drawWebsite } from './website-picture.ts';
@@ -26,7 +26,7 @@ export class WebsiteWorld implements SimulationRun {
   readonly #cluster = new WebsiteCluster();
   readonly #part: OperatorPart;
   #process: OperatorProcess | undefined;
-  #plannedFault: Mishap | undefined;
+  #plannedFault: WriteFault | undefined;
   #narration: string[];
 
   constructor(part: OperatorPart) {
@@ -87,14 +87,14 @@ export class WebsiteWorld implements SimulationRun {
   #startOperator(): void {
     this.#process = new OperatorProcess(this.#part.WebsiteOperator, this.#cluster, {
       plan: () => this.#plannedFault,
-      note: (attempt) => this.#narration.push(tellAttempt(attempt)),
+      note: (attempt) => this.#narration.push(describeAttempt(attempt)),
     });
   }
 
   #runOperator(): void {
     const process = this.#process;
     if (!process) return;
-    process.hear(new Set());
+    process.deliverEvents(new Set());
     for (let syncs = 0; syncs < maxSyncsPerStep && this.#narration.length === 0; syncs++)
       process.work();
     if (!process.hasCrashed) return;
@@ -105,14 +105,14 @@ export class WebsiteWorld implements SimulationRun {
   #collectGarbage(): void {
     for (const object of this.#cluster.collectGarbage())
       this.#narration.push(
-        `The garbage collector deletes ${nameObject(object)}, because its owner is gone.`,
+        `The garbage collector deletes ${formatObject(object)}, because its owner is gone.`,
       );
   }
 
   #rollOut(): void {
     for (const deployment of this.#cluster.rollOut()) {
       const pods = countNoun(deployment.status?.availableReplicas ?? 0, 'available Pod');
-      this.#narration.push(`${nameObject(deployment)} now has ${pods}.`);
+      this.#narration.push(`${formatObject(deployment)} now has ${pods}.`);
     }
   }
 }

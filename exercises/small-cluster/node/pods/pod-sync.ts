@@ -72,10 +72,10 @@ export class PodSync {
   }
 
   /** Stops all running containers, and then the sandbox. */
-  terminate(pod: Stored<Pod>, reason2: string): KubeletEvent[] {
+  terminate(pod: Stored<Pod>, cause: string): KubeletEvent[] {
     const names = this.#running(pod).map(({ name }) => name);
     const events =
-      names.length > 0 && !this.#isTerminating ? [kubeletEvents.podStopped(reason2, names)] : [];
+      names.length > 0 && !this.#isTerminating ? [kubeletEvents.podStopped(cause, names)] : [];
     this.#isTerminating = true;
     if (!this.#stopAll(pod)) this.#runtime.stopSandboxes(pod.metadata.uid);
     return [...events, ...this.takeExitEvents(pod)];

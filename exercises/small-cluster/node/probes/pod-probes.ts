@@ -2,7 +2,7 @@ import type { Container, Pod, ProbeResult, ProbeResults, ProbeType } from 'cours
 import type { ProbesPart } from '../kubelet-parts.ts';
 import { NotAnsweredYet } from './probe-response.ts';
 
-/** Runs a probe once. Throws if it couldn't be run, or ProbePending while it's still running. */
+/** Runs a probe once. Throws if it couldn't be run, or NotAnsweredYet while it's still running. */
 type RunProbe = (type: ProbeType, container: Container) => 'success' | 'failure';
 
 type Worker = InstanceType<ProbesPart['ProbeWorker']>;

@@ -1,7 +1,7 @@
 import type { PersistentVolumeClaim, PodSpec, StatefulSet, Stored } from 'course/kit';
 
-/** The claims of one Pod: `www-web-0`. They outlive it. */
-export function makeClaims(set: Stored<StatefulSet>, pod: string): PersistentVolumeClaim[] {
+/** Builds a Pod's PersistentVolumeClaims, such as `www-web-0`. They outlive the Pod. */
+export function buildVolumeClaims(set: Stored<StatefulSet>, pod: string): PersistentVolumeClaim[] {
   const { volumeClaimTemplates = [], selector } = set.spec!;
   const { namespace } = set.metadata;
   return volumeClaimTemplates.map(({ metadata = {}, spec }) => {
@@ -10,8 +10,8 @@ export function makeClaims(set: Stored<StatefulSet>, pod: string): PersistentVol
   });
 }
 
-/** The template's Pod with the volumes that these claims find. */
-export function addClaims(spec: PodSpec, set: Stored<StatefulSet>, pod: string): PodSpec {
+/** Returns the Pod spec with a volume for each of its claims. */
+export function withClaimVolumes(spec: PodSpec, set: Stored<StatefulSet>, pod: string): PodSpec {
   const names = (set.spec?.volumeClaimTemplates ?? []).map(({ metadata }) => metadata!.name!);
   if (names.length === 0) return spec;
   const others = (spec.volumes ?? []).filter(({ name }) => !names.includes(name));

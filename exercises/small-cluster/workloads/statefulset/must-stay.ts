@@ -1,10 +1,11 @@
 import { isPodReady, type Pod, type StatefulSet, type Stored } from 'course/kit';
 
 /**
- * Whether a surplus Pod must stay for now: it is ill, and so is one with a lower number, which is looked after first. The exercise
- * leaves this out. Settled by kubernetes pkg/controller/statefulset/stateful_set_control.go, processCondemned.
+ * Reports whether deleting a surplus Pod must wait, because both it and a Pod with a lower ordinal
+ * are unready. The lower one is handled first. The exercise leaves this rule out.
+ * Upstream: kubernetes pkg/controller/statefulset/stateful_set_control.go, processCondemned.
  */
-export function mustStay(
+export function isScaleDownBlocked(
   { spec = {} as never }: StatefulSet,
   pods: ReadonlyMap<number, Stored<Pod>>,
   ordinal: number,
@@ -12,6 +13,8 @@ export function mustStay(
   const { replicas = 1, ordinals, podManagementPolicy } = spec;
   const isSurplus = ordinal >= (ordinals?.start ?? 0) + replicas;
   if (podManagementPolicy === 'Parallel' || !isSurplus) return false;
-  const isIll = (number: number) => !isPodReady(pods.get(number) ?? {});
-  return isIll(ordinal) && [...pods.keys()].some((other) => other < ordinal && isIll(other));
+  const isUnready = (index: number) => !isPodReady(pods.get(index) ?? {});
+  return (
+    isUnready(ordinal) && [...pods.keys()].some((other) => other < ordinal && isUnready(other))
+  );
 }

@@ -5,30 +5,33 @@ import {
   type StatefulSetStatus,
   type Stored,
 } from 'course/kit';
-import { findWait } from '../availability.ts';
+import { msUntilAvailable } from '../availability.ts';
 import { revisionLabel } from '../keep-revision.ts';
 
-/** How far a StatefulSet is. Its current revision is the old one until all Pods have the new one. */
-export function describeStatefulSet(
+/**
+ * Computes a StatefulSet's status. The current revision stays the old one until all Pods have been
+ * updated and are ready.
+ */
+export function computeStatefulSetStatus(
   { metadata, spec, status }: Stored<StatefulSet>,
   pods: readonly Stored<Pod>[],
   revision: string,
   now: number,
 ): StatefulSetStatus {
   const { replicas = 1, minReadySeconds } = spec!;
-  const count = (fits: (pod: Stored<Pod>) => boolean) => pods.filter(fits).length;
-  const ofRevision = (name: string) =>
+  const count = (predicate: (pod: Stored<Pod>) => boolean) => pods.filter(predicate).length;
+  const countAtRevision = (name: string) =>
     count((pod) => pod.metadata.labels?.[revisionLabel] === name);
   const ready = count(isPodReady);
-  const updated = ofRevision(revision);
+  const updated = countAtRevision(revision);
   const isDone = updated === pods.length && ready === replicas && pods.length === replicas;
   const current = isDone ? revision : (status?.currentRevision ?? revision);
   return {
     observedGeneration: metadata.generation,
     replicas: pods.length,
     readyReplicas: ready,
-    availableReplicas: count((pod) => findWait(pod, minReadySeconds, now) === 0),
-    currentReplicas: ofRevision(current),
+    availableReplicas: count((pod) => msUntilAvailable(pod, minReadySeconds, now) === 0),
+    currentReplicas: countAtRevision(current),
     updatedReplicas: updated,
     currentRevision: current,
     updateRevision: revision,

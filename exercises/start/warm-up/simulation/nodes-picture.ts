@@ -1,10 +1,13 @@
 import type { NodeLoad } from '#exercise/start/warm-up';
 import { type ClusterPicture, countNoun, type NodePicture, type PodPicture } from '#simulation';
 
-/** A node with more Pods is overloaded. */
-const comfortablePods = 5;
+/** A node with more Pods than this is shown as overloaded. */
+const overloadThreshold = 5;
 
-/** Each node with its Pods, and the Pods that wait. `podsOn` gives the names of a node's Pods. */
+/**
+ * Builds a picture of each node's Pods and the pending ones. `podsOn` returns the names of a node's
+ * Pods.
+ */
 export function nodesPicture(
   nodes: readonly NodeLoad[],
   podsOn: (node: NodeLoad) => string[],
@@ -19,7 +22,7 @@ export function nodesPicture(
 }
 
 export function isOverloaded({ pods, ready }: NodeLoad): boolean {
-  return ready && pods > comfortablePods;
+  return ready && pods > overloadThreshold;
 }
 
 function describeNode(node: NodeLoad, names: readonly string[]): NodePicture {

@@ -2,23 +2,26 @@ import type { Node, Pod, Stored } from 'course/kit';
 import type { NodeLoad } from '#exercise/start/warm-up';
 import { getReadyStatus, SmallCluster } from '#small-cluster';
 
-/** Three nodes and their Pods, as the apiserver of a small cluster stores them. A Pod runs while its node is ready. */
-export class SmallNodes {
+/**
+ * Three nodes and their Pods, stored in an in-memory apiserver. A Pod counts as running while its
+ * node is ready.
+ */
+export class WarmUpCluster {
   readonly #server = new SmallCluster().server;
-  #made = 0;
+  #createdCount = 0;
 
   constructor() {
     for (const name of ['node-1', 'node-2', 'node-3'])
-      this.#server.place('nodes', { metadata: { name }, status: statusOf(name !== 'node-3') });
+      this.#server.place('nodes', { metadata: { name }, status: nodeStatus(name !== 'node-3') });
   }
 
-  /** The nodes as `chooseNode` gets them, in the order of their names. */
+  /** The nodes as `chooseNode` receives them, ordered by name. */
   get nodes(): NodeLoad[] {
     const pods = this.#pods;
     return this.#server.list('nodes').items.map((node) => {
       const { name } = node.metadata;
-      const own = pods.filter(({ spec }) => spec?.nodeName === name);
-      return { name, pods: own.length, ready: getReadyStatus(node) === 'True' };
+      const nodePods = pods.filter(({ spec }) => spec?.nodeName === name);
+      return { name, pods: nodePods.length, ready: getReadyStatus(node) === 'True' };
     });
   }
 
@@ -26,21 +29,21 @@ export class SmallNodes {
     return this.#pods.length;
   }
 
-  /** Names of the Pods that have no node yet, the oldest first. */
+  /** The names of the Pods that have no node yet, oldest first. */
   get waiting(): string[] {
     return this.#pods.filter(({ spec }) => !spec?.nodeName).map(({ metadata }) => metadata.name);
   }
 
-  /** Names of the Pods on these nodes, the oldest first. */
+  /** Returns the names of the Pods on these nodes, oldest first. */
   podsOn(nodes: readonly NodeLoad[]): string[] {
     const names = nodes.map(({ name }) => name);
-    const own = this.#pods.filter(({ spec }) => names.includes(spec?.nodeName ?? ''));
-    return own.map(({ metadata }) => metadata.name);
+    const nodePods = this.#pods.filter(({ spec }) => names.includes(spec?.nodeName ?? ''));
+    return nodePods.map(({ metadata }) => metadata.name);
   }
 
   addPods(count: number): void {
     for (let i = 0; i < count; i++)
-      this.#server.create('pods', { metadata: { name: `pod-${++this.#made}` } });
+      this.#server.create('pods', { metadata: { name: `pod-${++this.#createdCount}` } });
   }
 
   removePods(names: readonly string[]): void {
@@ -54,7 +57,7 @@ export class SmallNodes {
 
   setReady(name: string, ready: boolean): void {
     const node = this.#server.get('nodes', '', name);
-    this.#server.updateStatus('nodes', { ...node, status: statusOf(ready) });
+    this.#server.updateStatus('nodes', { ...node, status: nodeStatus(ready) });
   }
 
   get #pods(): Stored<Pod>[] {
@@ -62,6 +65,6 @@ export class SmallNodes {
   }
 }
 
-function statusOf(ready: boolean): NonNullable<Node['status']> {
+function nodeStatus(ready: boolean): NonNullable<Node['status']> {
   return { conditions: [{ type: 'Ready', status: ready ? 'True' : 'False' }] };
 }

@@ -13,10 +13,10 @@ import { FakeCluster, readyPod } from '#suite';
 import { DaemonSetController } from '../../../../cluster/kubernetes/components/daemonset/daemonset-controller.ts';
 import { viewNode } from '../../../../cluster/kubernetes/components/daemonset/view-node.ts';
 import {
-  keepRevision,
+  recordRevision,
   revisionLabel,
 } from '../../../../exercises/small-cluster/workloads/keep-revision.ts';
-import { referTo } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+import { newControllerRef } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
 import * as part from './reference.ts';
 import {
   type NodeGroup,
@@ -71,8 +71,8 @@ class Harness {
   /** Adds existing Pods that belong to the latest revision. */
   addPods({ on, count, phase = 'Running', isTerminating, hasOtherOwner }: PodGroup): void {
     const { server } = this.cluster;
-    const owner = referTo(this.daemonSet);
-    const { metadata } = keepRevision(server as Client, this.daemonSet);
+    const owner = newControllerRef(this.daemonSet);
+    const { metadata } = recordRevision(server as Client, this.daemonSet);
     const labels = { name: 'foo', [revisionLabel]: metadata.labels![revisionLabel]! };
     for (let i = 0; i < count; i++)
       server.place('pods', {

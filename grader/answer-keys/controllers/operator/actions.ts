@@ -12,9 +12,9 @@ import {
   type ChildResource,
   cacheNames,
   childResources,
-  type Mishap,
-  nameObject,
+  formatObject,
   type SiteName,
+  type WriteFault,
   websites,
 } from '#small-cluster';
 import { otherFinalizer } from './rules.ts';
@@ -106,7 +106,7 @@ function edit<R extends ChildResource>(
   const action: Action = (world) => {
     const child = childOf(world, resource);
     if (!child || (child as { immutable?: boolean }).immutable) return;
-    world.addToLog(`A user ${verbPhrase} ${nameObject(child)}.`);
+    world.addToLog(`A user ${verbPhrase} ${formatObject(child)}.`);
     world.needsRepair = true;
     mutate(child);
     world.api.update(resource, child);
@@ -174,7 +174,7 @@ export function removeChild(resource: ChildResource): Action {
   return (world) => {
     const child = childOf(world, resource);
     if (!child) return;
-    world.addToLog(`A user deletes ${nameObject(child)}.`);
+    world.addToLog(`A user deletes ${formatObject(child)}.`);
     world.needsRepair = true;
     world.api.delete(resource, blog.namespace!, child.metadata.name);
   };
@@ -244,14 +244,14 @@ export function takeName(resource: ChildResource): Action {
     const metadata = { namespace, name, labels };
     const created = world.api.create(resource, { ...foreignObjects[resource], metadata });
     world.foreignObjects.set(created.metadata.uid, keyOf({ metadata: blog }));
-    world.addToLog(`Another user creates ${nameObject(created)} without your label.`);
+    world.addToLog(`Another user creates ${formatObject(created)} without your label.`);
   };
 }
 
 export const removeForeignObjects: Action = (world) => {
   for (const resource of childResources)
     for (const object of world.all(resource).filter((each) => world.isForeign(each))) {
-      world.addToLog(`The other user deletes ${nameObject(object)}.`);
+      world.addToLog(`The other user deletes ${formatObject(object)}.`);
       world.api.delete(resource, object.metadata.namespace!, object.metadata.name);
     }
   world.foreignObjects.clear();
@@ -307,7 +307,7 @@ export const endDelays: Action = (world) => {
   world.delays.clear();
 };
 
-const faultDescriptions: Readonly<Record<Mishap, string>> = {
+const faultDescriptions: Readonly<Record<WriteFault, string>> = {
   refused: 'a write fails',
   lost: 'the response to a write is lost',
   crash: 'the operator crashes',
@@ -319,7 +319,7 @@ const faultDescriptions: Readonly<Record<Mishap, string>> = {
  */
 export function atWrite(
   writes: number,
-  fault: Mishap | Action,
+  fault: WriteFault | Action,
   resource?: OperatorResource,
 ): Action {
   return (world) => {
@@ -333,7 +333,7 @@ export function atWrite(
 }
 
 /** Like `atWrite`, but for each of the next `count` writes. */
-export function atWrites(count: number, fault: Mishap | Action): Action {
+export function atWrites(count: number, fault: WriteFault | Action): Action {
   return (world) => {
     atWrite(1, fault)(world);
     world.pendingFault = { ...world.pendingFault!, more: count - 1 };

@@ -13,12 +13,12 @@ import {
   websiteLabel,
 } from 'course/kit';
 import {
-  type Attempt,
   type ChildResource,
   childResources,
   entryKey,
-  nameObject,
-  readyOf,
+  formatObject,
+  getReadyCondition,
+  type WriteAttempt,
   websites,
 } from '#small-cluster';
 import type { Violation, World } from './world.ts';
@@ -51,7 +51,7 @@ export function describeViolation({ violation, fault, needsRepair }: World): str
 }
 
 /** Checks one write against the rules that must hold at all times. */
-export function checkWrite(world: World, { before, after }: Attempt): Violation | undefined {
+export function checkWrite(world: World, { before, after }: WriteAttempt): Violation | undefined {
   const [violation] = before ? checkChange(world, before, after) : findDuplicates(world, after);
   return violation;
 }
@@ -80,7 +80,7 @@ function isBlocked(world: World, { metadata }: Site): boolean {
 
 /** Rule 10 lets an operator wait for a name that's taken, as long as it reports Ready as False. */
 function isWaitingForName(world: World, site: Site): boolean {
-  const ready = readyOf(site);
+  const ready = getReadyCondition(site);
   const reportsNotReady =
     ready?.status === 'False' && ready.observedGeneration === site.metadata.generation;
   return reportsNotReady && isBlocked(world, site);
@@ -90,7 +90,7 @@ function* checkSite(world: World, site: Site): Violations {
   for (const resource of childResources) {
     const { length } = world.children(resource, site.metadata);
     if (length === 1) continue;
-    const summary = `${nameObject(site)} has ${length || 'no'} ${kinds[resource]}${length ? 's' : ''} with its label`;
+    const summary = `${formatObject(site)} has ${length || 'no'} ${kinds[resource]}${length ? 's' : ''} with its label`;
     if (length > 0 || !isBlocked(world, site)) yield { rule: 1, text: `${summary}.` };
     else yield { rule: 10, text: `${summary}, and it doesn't report Ready as False.` };
     return;
@@ -104,11 +104,16 @@ function* checkSite(world: World, site: Site): Violations {
   ] as const;
   const url = `http://${service.metadata.name}.${site.metadata.namespace}`;
   const key = entryKey(site.metadata);
-  yield* compare(2, `index.html in ${nameObject(page)}`, page.data?.['index.html'], site.spec.html);
+  yield* compare(
+    2,
+    `index.html in ${formatObject(page)}`,
+    page.data?.['index.html'],
+    site.spec.html,
+  );
   yield* checkDeployment(site, deployment, page.metadata.name);
   yield* checkService(world, service, deployment);
   yield* compare(3, `The key ${key} in the directory`, world.directory()?.data?.[key], url);
-  yield* compare(4, `status.url of ${nameObject(site)}`, site.status?.url, url);
+  yield* compare(4, `status.url of ${formatObject(site)}`, site.status?.url, url);
   yield* checkReadyCondition(site, deployment);
 }
 
@@ -126,7 +131,7 @@ function mountedName(deployment: Deployment): string | undefined {
 }
 
 function* checkDeployment(site: Site, deployment: Stored<Deployment>, page: string): Violations {
-  const subject = nameObject(deployment);
+  const subject = formatObject(deployment);
   const { image } = containerOf(deployment);
   yield* compare(2, `spec.replicas of ${subject}`, deployment.spec?.replicas, site.spec.replicas);
   yield* compare(2, `The image of ${subject}`, image, site.spec.image);
@@ -143,7 +148,7 @@ function* checkService(
   service: Stored<Service>,
   ownDeployment: Stored<Deployment>,
 ): Violations {
-  const subject = nameObject(service);
+  const subject = formatObject(service);
   const { selector: matchLabels = {}, ports = [] } = service.spec ?? {};
   for (const deployment of world.api.list('deployments', service.metadata.namespace).items) {
     const labels = deployment.spec?.template.metadata?.labels;
@@ -151,7 +156,7 @@ function* checkService(
       Object.keys(matchLabels).length > 0 && matchesLabelSelector({ matchLabels }, labels);
     if (selects === (deployment.metadata.uid === ownDeployment.metadata.uid)) continue;
     const verb = selects ? 'selects' : "doesn't select";
-    yield { rule: 2, text: `${subject} ${verb} the Pods of ${nameObject(deployment)}.` };
+    yield { rule: 2, text: `${subject} ${verb} the Pods of ${formatObject(deployment)}.` };
   }
   const { targetPort: target, protocol } = ports.find(({ port }) => port === 80) ?? {};
   const named = containerOf(ownDeployment).ports?.find(({ name }) => name && name === target);
@@ -162,10 +167,10 @@ function* checkService(
 function* checkReadyCondition(site: Site, deployment: Stored<Deployment>): Violations {
   const readyConditions = site.status?.conditions?.filter(({ type }) => type === 'Ready') ?? [];
   const [ready] = readyConditions;
-  const subject = `The Ready condition of ${nameObject(site)}`;
+  const subject = `The Ready condition of ${formatObject(site)}`;
   yield* compare(
     4,
-    `The number of Ready conditions on ${nameObject(site)}`,
+    `The number of Ready conditions on ${formatObject(site)}`,
     readyConditions.length,
     1,
   );
@@ -173,7 +178,7 @@ function* checkReadyCondition(site: Site, deployment: Stored<Deployment>): Viola
   const { generation } = site.metadata;
   yield* compare(
     4,
-    `observedGeneration in the Ready condition of ${nameObject(site)}`,
+    `observedGeneration in the Ready condition of ${formatObject(site)}`,
     ready.observedGeneration,
     generation,
   );
@@ -196,7 +201,7 @@ function describeIncompleteRollout(
   deployment: Stored<Deployment>,
 ): string | undefined {
   const { metadata, status = {} } = deployment;
-  const subject = nameObject(deployment);
+  const subject = formatObject(deployment);
   const { image } = containerOf(deployment);
   if (image !== spec.image) return `${subject} has image ${image}, not ${spec.image}.`;
   if (status.observedGeneration !== metadata.generation)
@@ -212,7 +217,7 @@ function describeIncompleteRollout(
 function* checkDeleted(site: Site): Violations {
   const { finalizers = [] } = site.metadata;
   if (finalizers.includes(otherFinalizer)) return;
-  const text = `${nameObject(site)} was deleted, but the finalizer ${finalizers[0]} still holds it.`;
+  const text = `${formatObject(site)} was deleted, but the finalizer ${finalizers[0]} still holds it.`;
   yield { rule: 8, text };
 }
 
@@ -223,9 +228,9 @@ function* findLeftovers(world: World, sites: readonly Site[]): Violations {
       continue;
     const { namespace, labels } = object.metadata;
     const name = labels?.[websiteLabel];
-    if (!name) yield { rule: 1, text: `${nameObject(object)} has no label ${websiteLabel}.` };
+    if (!name) yield { rule: 1, text: `${formatObject(object)} has no label ${websiteLabel}.` };
     else if (!keys.includes(entryKey({ namespace, name })))
-      yield { rule: 8, text: `${nameObject(object)} was left behind.` };
+      yield { rule: 8, text: `${formatObject(object)} was left behind.` };
   }
   for (const key of Object.keys(world.directory()?.data ?? {}))
     if (!keys.includes(key) && !world.userKeys.has(key))
@@ -247,7 +252,7 @@ function* findDuplicates(world: World, created: Stored | undefined): Violations 
 
 function* checkChange(world: World, before: Stored, after: Stored | undefined): Violations {
   if (deepEqual(before, after)) return;
-  const subject = nameObject(before);
+  const subject = formatObject(before);
   if (world.isForeign(before)) yield { rule: 9, text: `${subject} belongs to someone else.` };
   if (keyOf(before) === keyOf({ metadata: websiteDirectory })) yield* findLostUserKeys(world);
   if (before.kind !== 'Website') return;
@@ -259,7 +264,7 @@ function* checkChange(world: World, before: Stored, after: Stored | undefined): 
     yield { rule: 9, text: `Only a user may delete ${subject}.` };
   if (site && !deepEqual(old.spec, site.spec))
     yield { rule: 9, text: `The operator overwrote the spec of ${subject}.` };
-  if (!site || deepEqual(readyOf(old), readyOf(site))) return;
+  if (!site || deepEqual(getReadyCondition(old), getReadyCondition(site))) return;
   if (!world.fault) yield* checkTransitionTime(world, old, site);
   if (!world.wasFaultInjected) yield* checkPrematureReady(world, site);
 }
@@ -285,9 +290,9 @@ function* findLostUserKeys(world: World): Violations {
 }
 
 function* checkTransitionTime(world: World, old: Site, site: Site): Violations {
-  const [before, ready] = [readyOf(old), readyOf(site)];
+  const [before, ready] = [getReadyCondition(old), getReadyCondition(site)];
   if (!ready) return;
-  const subject = `The Ready condition of ${nameObject(site)}`;
+  const subject = `The Ready condition of ${formatObject(site)}`;
   const isNew = before?.status !== ready.status;
   const isNow = Math.abs(Date.parse(ready.lastTransitionTime) - world.clock.now()) < 1000;
   if (isNew && !isNow)
@@ -303,7 +308,7 @@ function* checkTransitionTime(world: World, old: Site, site: Site): Violations {
 }
 
 function* checkPrematureReady(world: World, site: Site): Violations {
-  const ready = readyOf(site);
+  const ready = getReadyCondition(site);
   if (ready?.status !== 'True' || ready.observedGeneration !== site.metadata.generation) return;
   const problems = world
     .children('deployments', site.metadata)
@@ -313,7 +318,7 @@ function* checkPrematureReady(world: World, site: Site): Violations {
     );
   if (problems.includes(undefined)) return;
   const reason = problems[0] ?? 'It has no Deployment.';
-  yield { rule: 5, text: `${nameObject(site)} reports Ready as True too early. ${reason}` };
+  yield { rule: 5, text: `${formatObject(site)} reports Ready as True too early. ${reason}` };
 }
 
 /**
@@ -329,5 +334,5 @@ function describeStalePage(
   const page = world.children('configmaps', site.metadata).find((it) => it.metadata.name === name);
   if (world.lagging.has('configmaps') || page?.data?.['index.html'] === site.spec.html)
     return undefined;
-  return `${nameObject(deployment)} doesn't mount this spec's html yet.`;
+  return `${formatObject(deployment)} doesn't mount this spec's html yet.`;
 }

@@ -1,4 +1,4 @@
-import type { Mishap } from '#small-cluster';
+import type { WriteFault } from '#small-cluster';
 import { attachCalls, attachTrace } from '#suite';
 import { type Action, atWrite, atWrites, catchUp, start } from './actions.ts';
 import { checkSettledState, checkWrite, describeViolation } from './rules.ts';
@@ -49,7 +49,7 @@ export function checkEachWrite(scenarioFor: (write: number) => Scenario): void {
  * verdict and is short enough to show.
  */
 export function checkAnyWrite(
-  fault: Mishap | Action,
+  fault: WriteFault | Action,
   scenarioWith: (injectFault: Action) => Scenario,
 ): void {
   const restarts = Array<Action>(maxWrites).fill(start);

@@ -7,7 +7,7 @@ import {
   type ChildResource,
   cacheNames,
   childResources,
-  type Mishap,
+  type WriteFault,
   websites,
 } from '#small-cluster';
 import { advise } from '#suite';
@@ -192,7 +192,7 @@ describe('Objects owned by others', () => {
 
 describe('Fault tolerance', () => {
   /** Injects the fault into each write over a Website's lifecycle. */
-  function checkLifecycle(fault: Mishap | Action, ...setup: Action[]): void {
+  function checkLifecycle(fault: WriteFault | Action, ...setup: Action[]): void {
     const lifecycle = [create(), start, newSpec, start, remove(), start];
     checkAnyWrite(fault, (injectFault) => [...setup, injectFault, ...lifecycle]);
   }

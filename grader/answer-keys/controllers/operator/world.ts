@@ -1,13 +1,13 @@
 import type { OperatorResource, Stored } from 'course/kit';
 import * as patches from '#reference/apiserver/patch';
 import {
-  type Attempt,
   type CacheName,
-  type Mishap,
-  nameObject,
+  describeAttempt,
+  formatObject,
   OperatorProcess,
-  tellAttempt,
   WebsiteCluster,
+  type WriteAttempt,
+  type WriteFault,
 } from '#small-cluster';
 import { SandboxedOperator } from './sandboxed-operator.ts';
 
@@ -30,7 +30,7 @@ export interface PendingFault {
   readonly more?: number;
   /** If set, only writes to this resource count. */
   readonly resource?: OperatorResource | undefined;
-  readonly trigger: () => Mishap | undefined;
+  readonly trigger: () => WriteFault | undefined;
 }
 
 /** The parts of the cluster that can be paused, apart from the operator's caches. */
@@ -76,10 +76,10 @@ export class World extends WebsiteCluster {
   /** After the first deletion, two Websites may have had the same name. */
   hasDeleted = false;
   writes = 0;
-  readonly #checkWrite: (world: World, attempt: Attempt) => Violation | undefined;
+  readonly #checkWrite: (world: World, attempt: WriteAttempt) => Violation | undefined;
   #process: OperatorProcess<SandboxedOperator> | undefined;
 
-  constructor(checkWrite: (world: World, attempt: Attempt) => Violation | undefined) {
+  constructor(checkWrite: (world: World, attempt: WriteAttempt) => Violation | undefined) {
     super(patches);
     this.#checkWrite = checkWrite;
   }
@@ -134,7 +134,7 @@ export class World extends WebsiteCluster {
    */
   #runUntilIdle(budget: { syncs: number }): void {
     while (budget.syncs > 0 && !this.violation) {
-      this.process?.hear(this.lagging);
+      this.process?.deliverEvents(this.lagging);
       this.process?.operator.flushEvents();
       const hasWorked = this.process?.work();
       if (hasWorked) budget.syncs -= 1;
@@ -147,11 +147,13 @@ export class World extends WebsiteCluster {
     const { revision } = this.server;
     if (!this.delays.has('garbage collector'))
       for (const object of this.collectGarbage())
-        this.addToLog(`  The garbage collector deletes ${nameObject(object)}.`);
+        this.addToLog(`  The garbage collector deletes ${formatObject(object)}.`);
     if (!this.delays.has('deployment controller'))
       for (const deployment of this.rollOut(!this.delays.has('pods')))
         if (!this.isForeign(deployment))
-          this.addToLog(`  ${nameObject(deployment)} has ${describeReplicas(deployment.status)}.`);
+          this.addToLog(
+            `  ${formatObject(deployment)} has ${describeReplicas(deployment.status)}.`,
+          );
     return this.server.revision !== revision;
   }
 
@@ -159,7 +161,7 @@ export class World extends WebsiteCluster {
     return this.foreignObjects.has(metadata.uid);
   }
 
-  #triggerFault(resource: string): Mishap | undefined {
+  #triggerFault(resource: string): WriteFault | undefined {
     const { pendingFault } = this;
     if (
       !pendingFault ||
@@ -174,10 +176,10 @@ export class World extends WebsiteCluster {
     return pendingFault.trigger();
   }
 
-  #recordWrite(attempt: Attempt): void {
+  #recordWrite(attempt: WriteAttempt): void {
     this.writes += 1;
-    if (attempt.refusal && this.pendingFault?.more) this.pendingFault.writes = 2;
-    this.addToLog(`  ${tellAttempt(attempt)}`);
+    if (attempt.rejection && this.pendingFault?.more) this.pendingFault.writes = 2;
+    this.addToLog(`  ${describeAttempt(attempt)}`);
     this.violation ??= this.#checkWrite(this, attempt);
   }
 }
