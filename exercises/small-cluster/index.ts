@@ -65,15 +65,14 @@ export { bindPod } from './store/binding.ts';
 export { podGracePeriod } from './store/pod-grace-period.ts';
 export { propagateDeletion } from './store/propagate-deletion.ts';
 export { readRevision } from './store/read-revision.ts';
+export * from './websites/describe-attempt.ts';
 export * from './websites/operator-process.ts';
-export * from './websites/tell-attempt.ts';
 export * from './websites/website-cluster.ts';
 export { msUntilAvailable } from './workloads/availability.ts';
-export { claimObjects } from './workloads/claim.ts';
-export { resolveIntOrPercent } from './workloads/count-share.ts';
-export { captureError } from './workloads/failure-of.ts';
+export { captureError } from './workloads/capture-error.ts';
+export { claimObjects } from './workloads/claim-objects.ts';
+export { resolveIntOrPercent } from './workloads/int-or-percent.ts';
 export { isSelectedBy } from './workloads/is-meant.ts';
-export { recordRevision, revisionLabel } from './workloads/keep-revision.ts';
 export {
   buildPod,
   enqueueOwnersOnChange,
@@ -81,7 +80,8 @@ export {
   listOwnedPods,
   newControllerRef,
   onAnyChange,
-} from './workloads/own-pods.ts';
+} from './workloads/owned-pods.ts';
+export { recordRevision, revisionLabel } from './workloads/record-revision.ts';
 export { restoringPatch } from './workloads/restoring-patch.ts';
 export { buildVolumeClaims } from './workloads/statefulset/claims.ts';
 export { StatefulSetController } from './workloads/statefulset/statefulset-controller.ts';

@@ -18,12 +18,12 @@ import {
   type Unstructured,
   type Watch,
 } from 'course/kit';
+import { applyUpdate, isReleased } from './apply-update.ts';
 import { copyObject } from './copy-object.ts';
 import { markDeleted } from './deletion.ts';
 import { buildNewObject } from './new-object.ts';
 import type { AnyObject, ObjectLog } from './object-log.ts';
 import { ObjectWatch } from './object-watch.ts';
-import { applyUpdate, isReleased } from './rewrite.ts';
 
 type StoredObject = Stored<Unstructured>;
 

@@ -15,13 +15,13 @@ import {
 import type * as Exercise from '#exercise/controllers/statefulset';
 import { findObject } from '../../client/find-object.ts';
 import { msUntilAvailable } from '../availability.ts';
-import { claimObjects } from '../claim.ts';
-import { captureError } from '../failure-of.ts';
-import { recordRevision, revisionLabel } from '../keep-revision.ts';
-import { buildPod, enqueueOwnersOnChange, listOwnedPods } from '../own-pods.ts';
+import { captureError } from '../capture-error.ts';
+import { claimObjects } from '../claim-objects.ts';
+import { buildPod, enqueueOwnersOnChange, listOwnedPods } from '../owned-pods.ts';
+import { recordRevision, revisionLabel } from '../record-revision.ts';
 import { buildVolumeClaims, withClaimVolumes } from './claims.ts';
 import { findTemplate } from './find-template.ts';
-import { isScaleDownBlocked } from './must-stay.ts';
+import { isScaleDownBlocked } from './scale-down.ts';
 import { computeStatefulSetStatus } from './statefulset-status.ts';
 
 /** The dependencies of a StatefulSetController. */

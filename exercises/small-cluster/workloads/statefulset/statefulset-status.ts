@@ -6,7 +6,7 @@ import {
   type Stored,
 } from 'course/kit';
 import { msUntilAvailable } from '../availability.ts';
-import { revisionLabel } from '../keep-revision.ts';
+import { revisionLabel } from '../record-revision.ts';
 
 /**
  * Computes a StatefulSet's status. The current revision stays the old one until all Pods have been

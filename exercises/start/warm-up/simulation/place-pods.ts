@@ -1,5 +1,5 @@
 import type { chooseNode, NodeLoad } from '#exercise/start/warm-up';
-import type { WarmUpCluster } from './small-nodes.ts';
+import type { WarmUpCluster } from './warm-up-cluster.ts';
 
 export type ChooseNode = typeof chooseNode;
 

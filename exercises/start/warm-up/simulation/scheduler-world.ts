@@ -9,10 +9,10 @@ import {
   type SimulationRun,
   showCluster,
 } from '#simulation';
+import { describePlacements } from './describe-placements.ts';
 import { isOverloaded, nodesPicture } from './nodes-picture.ts';
 import { type ChooseNode, explainChoice, placePods } from './place-pods.ts';
-import { WarmUpCluster } from './small-nodes.ts';
-import { describePlacements } from './tell-placements.ts';
+import { WarmUpCluster } from './warm-up-cluster.ts';
 
 /** The cluster starts with this many Pods, and keeps returning to it. */
 const baselinePods = 6;

@@ -12,11 +12,11 @@ import { toleratesTaint } from '#reference/scheduler/taints-tolerations';
 import { FakeCluster, readyPod } from '#suite';
 import { DaemonSetController } from '../../../../cluster/kubernetes/components/daemonset/daemonset-controller.ts';
 import { viewNode } from '../../../../cluster/kubernetes/components/daemonset/view-node.ts';
+import { newControllerRef } from '../../../../exercises/small-cluster/workloads/owned-pods.ts';
 import {
   recordRevision,
   revisionLabel,
-} from '../../../../exercises/small-cluster/workloads/keep-revision.ts';
-import { newControllerRef } from '../../../../exercises/small-cluster/workloads/own-pods.ts';
+} from '../../../../exercises/small-cluster/workloads/record-revision.ts';
 import * as part from './reference.ts';
 import {
   type NodeGroup,

@@ -1,6 +1,6 @@
 import { ApiError, type Client, controllerOf, type Stored } from 'course/kit';
 import { isSelectedBy } from './is-meant.ts';
-import { newControllerRef } from './own-pods.ts';
+import { newControllerRef } from './owned-pods.ts';
 
 /**
  * Adopts the orphans that match a workload's selector, and releases the objects that no longer do.

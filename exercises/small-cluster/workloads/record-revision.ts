@@ -9,7 +9,7 @@ import {
   type Stored,
   sha256,
 } from 'course/kit';
-import { newControllerRef } from './own-pods.ts';
+import { newControllerRef } from './owned-pods.ts';
 import { restoringPatch } from './restoring-patch.ts';
 
 /** The Pod label that holds the revision of the template that it was created from. */
