@@ -3,12 +3,12 @@
 
 import { testBestFit } from './groups/best-fit.ts';
 import { testDeletedClaims } from './groups/deleted-claims.ts';
-import { testLargeEnough } from './groups/large-enough.ts';
+import { testClaimRequirements } from './groups/large-enough.ts';
 import { testReserved } from './groups/reserved.ts';
-import { testTwoWrites } from './groups/two-writes.ts';
+import { testBinding } from './groups/two-writes.ts';
 
-testLargeEnough();
+testClaimRequirements();
 testBestFit();
 testReserved();
-testTwoWrites();
+testBinding();
 testDeletedClaims();

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { hoursAgo, secondsAgo } from './objects.ts';
 
-/** A Pod of the property: what the order of rule 11 looks at. */
+/** A generated Pod, reduced to the fields that affect the deletion order (rule 11). */
 export interface RandomPod {
   readonly node?: string;
   readonly phase?: string;
@@ -11,11 +11,14 @@ export interface RandomPod {
   readonly created: string;
 }
 
-/** Times no two of which are about as old: whichever order follows, it is one. */
+/**
+ * Timestamps so far apart that no two count as about the same age, which keeps the order
+ * unambiguous.
+ */
 const times = [secondsAgo(1), secondsAgo(20), hoursAgo(1), hoursAgo(9), hoursAgo(99)];
 const time = fc.constantFrom(...times);
 
-/** A Pod that differs from others in few things, so that the later rules have a say. */
+/** Generates Pods that often tie on the early criteria, so that the later ones get exercised. */
 export const randomPod: fc.Arbitrary<RandomPod> = fc
   .record({
     node: fc.constantFrom(undefined, 'n1', 'n1', 'n2', 'n2'),
@@ -32,38 +35,41 @@ export const randomPod: fc.Arbitrary<RandomPod> = fc
     ...(cost && { cost }),
   }));
 
-/** What decides about a Pod, the weightiest first: the smaller one goes first. */
-function weights(pods: readonly RandomPod[], at: number): number[] {
-  const { node, phase, ready, cost = '0', restarts, created } = pods[at]!;
-  const neighbours = pods.filter((each) => each.node === node).length;
+/**
+ * Returns a Pod's sort key, most significant criterion first. The Pod with the smaller key is
+ * deleted first.
+ */
+function sortKey(pods: readonly RandomPod[], index: number): number[] {
+  const { node, phase, ready, cost = '0', restarts, created } = pods[index]!;
+  const podsOnNode = pods.filter((each) => each.node === node).length;
   return [
     node ? 1 : 0,
     ['Pending', 'Unknown', 'Running'].indexOf(phase ?? ''),
     ready ? 1 : 0,
     Number(cost),
-    -neighbours,
+    -podsOnNode,
     ready ? times.indexOf(ready) : 0,
     -Math.max(0, ...restarts),
     times.indexOf(created),
-    at,
+    index,
   ];
 }
 
-/** The places of the Pods, the first to go first; of those that nothing tells apart, the first in the list. */
-export function inOrder(pods: readonly RandomPod[]): number[] {
+/** Returns the Pods' indexes in deletion order. Ties keep their input order. */
+export function deletionOrder(pods: readonly RandomPod[]): number[] {
   return pods
-    .map((_, at) => weights(pods, at))
-    .sort((a, b) => a.map((weight, i) => weight - b[i]!).find((difference) => difference !== 0)!)
+    .map((_, index) => sortKey(pods, index))
+    .sort((a, b) => a.map((value, i) => value - b[i]!).find((difference) => difference !== 0)!)
     .map((each) => each.at(-1)!);
 }
 
-/** True when the Pods at these places weigh the same, place by place. */
-export function alike(
+/** Returns whether two lists of indexes refer to equally ranked Pods at every position. */
+export function isSameRanking(
   pods: readonly RandomPod[],
-  places: readonly number[],
-  others: readonly number[],
+  indexes: readonly number[],
+  otherIndexes: readonly number[],
 ): boolean {
-  const weighed = (at: readonly number[]) =>
-    JSON.stringify(at.map((each) => weights(pods, each).slice(0, -1)));
-  return weighed(places) === weighed(others);
+  const serializeKeys = (list: readonly number[]) =>
+    JSON.stringify(list.map((each) => sortKey(pods, each).slice(0, -1)));
+  return serializeKeys(indexes) === serializeKeys(otherIndexes);
 }

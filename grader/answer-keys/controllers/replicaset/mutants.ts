@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make with replicas. */
+/** Common mistakes in implementing the ReplicaSet controller. */
 export const mutants: Mutant[] = [
   {
     name: 'a-terminating-pod-counts',

@@ -1,28 +1,31 @@
 import { ApiError, formatTime, type OwnerReference, type Pod, type ReplicaSet } from 'course/kit';
 import type { BatchOutcome } from '#suite';
 
-/** The time at which a test's clock stands at the beginning: that of the kit's manualClock. */
-export const start = Date.parse('2025-01-01T00:00:00Z');
+/** The time at which a test starts, which matches the default of the kit's `manualClock`. */
+export const startMs = Date.parse('2025-01-01T00:00:00Z');
 
-const second = 1000;
-const hour = 3600 * second;
+const secondMs = 1000;
+const hourMs = 3600 * secondMs;
 
-/** The time so many seconds before the beginning. */
+/** Returns the API timestamp for a number of seconds before `startMs`. */
 export function secondsAgo(seconds: number): string {
-  return formatTime(start - seconds * second);
+  return formatTime(startMs - seconds * secondMs);
 }
 
-/** The time so many hours before the beginning. */
+/** Returns the API timestamp for a number of hours before `startMs`. */
 export function hoursAgo(hours: number): string {
-  return formatTime(start - hours * hour);
+  return formatTime(startMs - hours * hourMs);
 }
 
-/** What a Pod of a test may say of itself, in few words. */
-export interface PodFacts {
+/** Shorthand for the Pod fields that these tests care about. */
+export interface PodOptions {
   readonly phase?: string;
   readonly node?: string;
   readonly uid?: string;
-  /** Since when it is ready; `true` for ready without a time, and `false` for a Pod that says that it is not. */
+  /**
+   * When the Pod became ready. `true` means ready without a timestamp, and `false` sets Ready to
+   * False.
+   */
   readonly ready?: string | boolean;
   readonly cost?: string;
   readonly restarts?: readonly number[];
@@ -33,9 +36,9 @@ export interface PodFacts {
   readonly namespace?: string;
 }
 
-/** A Pod with these facts and nothing else. */
-export function pod(name: string, facts: PodFacts = {}): Pod {
-  const { phase, node, ready, restarts } = facts;
+/** Builds a Pod that has only the specified fields. */
+export function pod(name: string, options: PodOptions = {}): Pod {
+  const { phase, node, ready, restarts } = options;
   const conditions = [
     ...(node ? [scheduled] : []),
     ...(ready === undefined ? [] : [readyCondition(ready)]),
@@ -46,13 +49,13 @@ export function pod(name: string, facts: PodFacts = {}): Pod {
     ...(restarts && { containerStatuses: restarts.map(containerStatus) }),
   };
   return {
-    metadata: { name, ...metadata(facts) },
+    metadata: { name, ...metadata(options) },
     ...(node !== undefined && { spec: { containers: [], nodeName: node } }),
     ...(Object.keys(status).length > 0 && { status }),
   };
 }
 
-function metadata({ uid, cost, created, labels, owner, deleted, namespace }: PodFacts) {
+function metadata({ uid, cost, created, labels, owner, deleted, namespace }: PodOptions) {
   return {
     ...(uid && { uid }),
     ...(namespace && { namespace }),
@@ -66,7 +69,7 @@ function metadata({ uid, cost, created, labels, owner, deleted, namespace }: Pod
   };
 }
 
-/** Comes before the condition Ready, as on a cluster. */
+/** Listed before the Ready condition, as in a real cluster. */
 const scheduled = { type: 'PodScheduled', status: 'True' };
 
 function readyCondition(since: string | boolean) {
@@ -81,7 +84,7 @@ function containerStatus(restartCount: number, i: number) {
   return { name: `c${i || ''}`, image: 'i', imageID: 'i', ready: true, restartCount };
 }
 
-/** A reference to a controller. */
+/** Builds a controller owner reference. */
 export function owner(uid: string, name = 'web', kind = 'ReplicaSet'): OwnerReference {
   return {
     apiVersion: 'apps/v1',
@@ -93,53 +96,58 @@ export function owner(uid: string, name = 'web', kind = 'ReplicaSet'): OwnerRefe
   };
 }
 
-/** The ReplicaSet `web` of the tests, with the uid `u-web`; its Pods have the label app=web. */
-export function web(
+/** Builds the ReplicaSet `web`, which has the uid `u-web` and selects app=web. */
+export function createReplicaSet(
   replicas: number | undefined,
-  more: { spec?: object; metadata?: object; status?: ReplicaSet['status'] } = {},
+  overrides: { spec?: object; metadata?: object; status?: ReplicaSet['status'] } = {},
 ): ReplicaSet {
   return {
-    metadata: { name: 'web', uid: 'u-web', ...more.metadata },
+    metadata: { name: 'web', uid: 'u-web', ...overrides.metadata },
     spec: {
       ...(replicas !== undefined && { replicas }),
       selector: { matchLabels: { app: 'web' } },
       template: { metadata: { labels: { app: 'web' } } },
-      ...more.spec,
+      ...overrides.spec,
     },
-    ...(more.status && { status: more.status }),
+    ...(overrides.status && { status: overrides.status }),
   };
 }
 
-/** Controlled by `web`. */
-export const mine = owner('u-web');
+/** The owner reference of a Pod that `web` controls. */
+export const webOwner = owner('u-web');
 
-/** A running Pod that is `web`'s own. */
-export function own(name: string, facts: PodFacts = {}): Pod {
-  return pod(name, { phase: 'Running', node: 'n1', labels: { app: 'web' }, owner: mine, ...facts });
+/** Builds a running Pod that `web` controls. */
+export function ownedPod(name: string, options: PodOptions = {}): Pod {
+  return pod(name, {
+    phase: 'Running',
+    node: 'n1',
+    labels: { app: 'web' },
+    owner: webOwner,
+    ...options,
+  });
 }
 
-/** Controlled by somebody else. */
-export const other = owner('u-other', 'other');
+/** The owner reference of a Pod that a different ReplicaSet controls. */
+export const otherOwner = owner('u-other', 'other');
 
-/** A refusal that a test plans. */
-export const failed = new ApiError({
+/** An API error for tests to inject. */
+export const serverError = new ApiError({
   code: 500,
   reason: 'InternalError',
   message: 'etcd is away',
 });
 
-/** What no apiserver would answer. */
-export const bug = new RangeError('a bug') as never;
+/** A programming error, which no API server would return. */
+export const unexpectedError = new RangeError('a bug') as never;
 
-/** A Pod's name. */
 export function nameOf({ metadata }: Pod): string {
   return metadata?.name ?? '';
 }
 
-/** The values of a batch; its first error is thrown. */
-export function values(outcomes: readonly BatchOutcome[]): unknown[] {
-  return outcomes.map((each) => {
-    if ('error' in each) throw each.error;
-    return each.value;
+/** Returns the values from a batch of calls. Rethrows the first error. */
+export function unwrapOutcomes(outcomes: readonly BatchOutcome[]): unknown[] {
+  return outcomes.map((outcome) => {
+    if ('error' in outcome) throw outcome.error;
+    return outcome.value;
   });
 }

@@ -1,48 +1,54 @@
 import { type Expectations, keyOf, type Pod } from 'course/kit';
 
-/** A call of the expectations, and the keys of Pods that it was given. */
-interface Use {
-  readonly method: keyof typeof deeds;
+/** A call to the expectations, with the Pod keys that were passed. */
+interface RecordedCall {
+  readonly method: keyof typeof callDescriptions;
   readonly args: readonly [key: string, podKeys: unknown];
 }
 
-const deeds = {
+const callDescriptions = {
   expectDeletions: 'expected the deletion of',
   deletionObserved: 'called deletionObserved for',
 } as const;
 
-/** Notes by which keys a controller names Pods to its expectations. */
-export class PodKeys {
-  private readonly uses: Use[] = [];
+/**
+ * Records the Pod keys that a controller passes to its expectations, to diagnose a wrong key
+ * format.
+ */
+export class PodKeyRecorder {
+  private readonly calls: RecordedCall[] = [];
 
   constructor(private readonly pods: readonly Pod[]) {}
 
-  watch(expectations: Expectations): Expectations {
+  wrap(expectations: Expectations): Expectations {
     return {
       ...expectations,
       expectDeletions: (...args) => {
-        this.uses.push({ method: 'expectDeletions', args });
+        this.calls.push({ method: 'expectDeletions', args });
         expectations.expectDeletions(...args);
       },
       deletionObserved: (...args) => {
-        this.uses.push({ method: 'deletionObserved', args });
+        this.calls.push({ method: 'deletionObserved', args });
         expectations.deletionObserved(...args);
       },
     };
   }
 
-  /** The first call that gave the name or uid of a Pod in place of its key, and a sentence about it. */
+  /**
+   * Finds the first call that passed a Pod's name or uid instead of its key, and explains the
+   * mistake.
+   */
   findWrongKey(): { call: string; cause: string } | undefined {
-    for (const { method, args } of this.uses)
-      for (const used of [args[1]].flat().filter((each) => typeof each === 'string')) {
+    for (const { method, args } of this.calls)
+      for (const passedKey of [args[1]].flat().filter((each) => typeof each === 'string')) {
         const pod = this.pods.find(({ metadata }) =>
-          [metadata?.name, metadata?.uid].includes(used),
+          [metadata?.name, metadata?.uid].includes(passedKey),
         );
         if (!pod) continue;
         const key = keyOf({ metadata: { namespace: 'default', ...pod.metadata } });
         return {
           call: `expectations.${method}(${args.map((each) => JSON.stringify(each)).join(', ')})`,
-          cause: `Rule 14: you ${deeds[method]} "${used}", but its key is "${key}"`,
+          cause: `Rule 14: you ${callDescriptions[method]} "${passedKey}", but its key is "${key}"`,
         };
       }
     return undefined;

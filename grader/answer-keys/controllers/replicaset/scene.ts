@@ -7,34 +7,41 @@ import {
   type ReplicaSet,
 } from 'course/kit';
 
-/** How a test begins. */
-export interface Beginning {
+/** The objects and settings that a test starts with. */
+export interface InitialState {
   readonly replicaSets?: readonly ReplicaSet[];
   readonly pods?: readonly Pod[];
   readonly burstReplicas?: number;
-  /** Whether the controller hears of changes. Without it a test calls `sync` by itself, which is quicker. */
-  readonly hears?: boolean;
+  /**
+   * Whether the controller's event handlers are called. Without them, the test calls `sync`
+   * directly, which is faster.
+   */
+  readonly withHandlers?: boolean;
 }
 
-/** How a test begins, in a sentence or two. */
-export function sceneOf({ replicaSets = [], pods = [], burstReplicas }: Beginning): string {
+/** Describes the initial state in a sentence or two, for failure messages. */
+export function describeInitialState({
+  replicaSets = [],
+  pods = [],
+  burstReplicas,
+}: InitialState): string {
   const burst = burstReplicas === undefined ? '' : `, at most ${burstReplicas} per sync`;
-  const sets = replicaSets.map(replicaSetInWords).join(', ') || 'There is no ReplicaSet';
-  return `${sets}${burst}. Pods: ${pods.map(podInWords).join(', ') || 'none'}`;
+  const sets = replicaSets.map(describeReplicaSet).join(', ') || 'There is no ReplicaSet';
+  return `${sets}${burst}. Pods: ${pods.map(describePod).join(', ') || 'none'}`;
 }
 
-function replicaSetInWords({ metadata = {}, spec }: ReplicaSet): string {
+function describeReplicaSet({ metadata = {}, spec }: ReplicaSet): string {
   const { name, namespace, deletionTimestamp } = metadata;
-  const place = namespace ? ` in ${namespace}` : '';
-  const dying = deletionTimestamp ? ' and is being deleted' : '';
-  return `${name}${place} wants ${spec?.replicas ?? 'the default number'}${dying}`;
+  const location = namespace ? ` in ${namespace}` : '';
+  const deletionNote = deletionTimestamp ? ' and is being deleted' : '';
+  return `${name}${location} wants ${spec?.replicas ?? 'the default number'}${deletionNote}`;
 }
 
-/** `b (owner's uid: u-web, app=x, Failed)`. */
-function podInWords(pod: Pod): string {
+/** Describes a Pod: `b (owner's uid: u-web, app=x, Failed)`. */
+function describePod(pod: Pod): string {
   const { name, namespace, labels = {}, deletionTimestamp } = pod.metadata ?? {};
   const owner = controllerOf(pod);
-  const facts = [
+  const details = [
     owner ? `owner's uid: ${owner.uid}` : 'no owner',
     ...Object.entries(labels).map(([key, value]) => `${key}=${value}`),
     ...(namespace ? [`in ${namespace}`] : []),
@@ -42,10 +49,10 @@ function podInWords(pod: Pod): string {
     ...(isPodReady(pod) ? ['ready'] : []),
     ...(deletionTimestamp ? ['being deleted'] : []),
   ];
-  return `${name} (${facts.join(', ')})`;
+  return `${name} (${details.join(', ')})`;
 }
 
-const writes: Readonly<Record<string, string>> = {
+const writeVerbs: Readonly<Record<string, string>> = {
   place: 'creates',
   create: 'creates',
   update: 'updates',
@@ -54,12 +61,15 @@ const writes: Readonly<Record<string, string>> = {
   delete: 'deletes',
 };
 
-/** What somebody else does at the apiserver; undefined when they only read. */
-export function told(verb: string, [resource, ...args]: readonly unknown[]): string | undefined {
-  const does = writes[verb];
-  if (!does) return undefined;
-  if (typeof args[0] === 'string') return `Someone ${does} ${resource} ${args[0]}/${args[1]}`;
+/** Describes another client's write to the API server. Returns undefined for reads. */
+export function describeExternalWrite(
+  verb: string,
+  [resource, ...args]: readonly unknown[],
+): string | undefined {
+  const verbPhrase = writeVerbs[verb];
+  if (!verbPhrase) return undefined;
+  if (typeof args[0] === 'string') return `Someone ${verbPhrase} ${resource} ${args[0]}/${args[1]}`;
   const object = args[0] as KubernetesObject;
-  const what = resource === 'pods' ? podInWords(object as Pod) : keyOf(object);
-  return `Someone ${does} ${resource} ${what}`;
+  const target = resource === 'pods' ? describePod(object as Pod) : keyOf(object);
+  return `Someone ${verbPhrase} ${resource} ${target}`;
 }

@@ -1,4 +1,5 @@
-// The groups in the order of the brief. Each file's are in a function: what is imported for its effect alone is left out of a bundle.
+// The test groups, in the same order as the brief. Each file exports a function, because the
+// bundler drops imports that exist only for side effects.
 // @seed 481199715
 
 import { testCounting } from './groups/counting.ts';

@@ -12,12 +12,12 @@ import {
 } from 'course/kit';
 import { expect } from 'vitest';
 import { attachCalls, attachTrace, FakeCluster, type PlannedFailure } from '#suite';
-import { PodKeys } from './pod-keys.ts';
-import { type Beginning, sceneOf, told } from './scene.ts';
+import { PodKeyRecorder } from './pod-keys.ts';
+import { describeExternalWrite, describeInitialState, type InitialState } from './scene.ts';
 import { SyncLog } from './sync-log.ts';
 
-/** What a ReplicaSetController is given. */
-interface Given {
+/** The dependencies of a `ReplicaSetController`. */
+interface ControllerOptions {
   client: Client;
   replicaSets: Informer<ReplicaSet>;
   pods: Informer<Pod>;
@@ -28,31 +28,35 @@ interface Given {
   burstReplicas: number;
 }
 
-type Make = new (given: Given) => Controller;
+type ControllerClass = new (options: ControllerOptions) => Controller;
 
-/** How a sync ended. */
-export type Ending = { readonly result: SyncResult } | { readonly refused: ApiError };
+/** The return value of a sync, or the `ApiError` that it threw. */
+export type SyncOutcome = { readonly result: SyncResult } | { readonly refused: ApiError };
 
-/** A cluster with the graded controller in it. */
+/** A simulated cluster that runs the ReplicaSet controller under test. */
 export class World {
   readonly cluster = new FakeCluster();
   readonly queue = this.cluster.queue();
   readonly expectations = this.cluster.expectations();
   readonly controller: Controller;
 
-  /** The apiserver as others use it: what they do is told in the scene. */
-  readonly server = this.narrated();
-  private readonly meanwhile: string[] = [];
+  /** The API server as other clients use it. Their writes are described in failure messages. */
+  readonly server = this.createLoggedServer();
+  private readonly externalEvents: string[] = [];
   private readonly log = new SyncLog();
-  private readonly podKeys: PodKeys;
-  private readonly begins: string;
+  private readonly podKeys: PodKeyRecorder;
+  private readonly initialDescription: string;
 
-  /** Places the objects, lets the caches see them, then starts the controller. */
-  constructor(make: Make, beginning: Beginning, attaches = true) {
-    const { replicaSets, pods, burstReplicas = 500, hears } = beginning;
+  /** Stores the objects, fills the informer caches, and then starts the controller. */
+  constructor(
+    controllerClass: ControllerClass,
+    initialState: InitialState,
+    shouldAttachLog = true,
+  ) {
+    const { replicaSets, pods, burstReplicas = 500, withHandlers } = initialState;
     const { cluster, queue, expectations } = this;
-    this.begins = sceneOf(beginning);
-    this.podKeys = new PodKeys(pods ?? []);
+    this.initialDescription = describeInitialState(initialState);
+    this.podKeys = new PodKeyRecorder(pods ?? []);
     const { clock, events } = cluster;
     for (const each of replicaSets ?? []) cluster.server.place('replicasets', each);
     for (const each of pods ?? []) cluster.server.place('pods', each);
@@ -61,12 +65,12 @@ export class World {
       pods: cluster.informer('pods'),
     };
     cluster.deliver();
-    if (attaches) this.attach();
-    const controller = new make({
+    if (shouldAttachLog) this.attachLog();
+    const controller = new controllerClass({
       client: this.log.client(this.client()),
-      replicaSets: hears ? informers.replicaSets : silent(informers.replicaSets),
-      pods: hears ? informers.pods : this.silentPods(informers.pods),
-      expectations: this.podKeys.watch(this.log.expectations(expectations)),
+      replicaSets: withHandlers ? informers.replicaSets : withoutHandlers(informers.replicaSets),
+      pods: withHandlers ? informers.pods : this.podsWithoutHandlers(informers.pods),
+      expectations: this.podKeys.wrap(this.log.expectations(expectations)),
       queue,
       clock,
       events,
@@ -75,55 +79,63 @@ export class World {
     this.controller = { sync: (key) => this.log.sync(key, () => controller.sync(key)) };
   }
 
-  /** Has a failure and its trace tell the calls. `decided` gives lines that belong behind the first list of Pods. */
-  attach(decided?: () => readonly string[]): void {
-    attachCalls(() => this.log.texts(decided?.()));
-    attachTrace(() => this.log.lines(decided?.()));
+  /**
+   * Attaches the call log to a failure and its trace. `getDecisions` returns lines to insert after
+   * the first Pod list.
+   */
+  attachLog(getDecisions?: () => readonly string[]): void {
+    attachCalls(() => this.log.entries(getDecisions?.()));
+    attachTrace(() => this.log.lines(getDecisions?.()));
   }
 
-  /** Expects so many Pods in the status of web. */
+  /** Checks `status.replicas` of the ReplicaSet `web`. */
   expectCounted(count: number): void {
     const note = 'The number of Pods that web counts as its own';
     this.expect(this.status()?.replicas, note).toBe(count);
   }
 
-  /** How the test began and what others did since, for the message of a failure. */
-  get scene(): string {
-    return [this.begins, ...this.meanwhile].join('. ');
+  /** The initial state and what other clients have done since, for failure messages. */
+  get scenario(): string {
+    return [this.initialDescription, ...this.externalEvents].join('. ');
   }
 
-  /** An expectation that, when it fails, tells the scene too. */
+  /** Like Vitest's `expect`, but adds the scenario to the failure message. */
   expect(value: unknown, note?: string) {
-    return expect(value, note ? `${this.scene}. ${note}` : this.scene);
+    return expect(value, note ? `${this.scenario}. ${note}` : this.scenario);
   }
 
-  /** Plans a refusal. */
+  /** Makes the API server reject a future request. */
   fail(plan: PlannedFailure): void {
     const { verb, resource, nth, error } = plan;
-    const which = nth === undefined ? 'every request' : `request ${nth}`;
-    this.meanwhile.push(`The apiserver rejects ${which} to ${verb} ${resource} (${error.message})`);
+    const requests = nth === undefined ? 'every request' : `request ${nth}`;
+    this.externalEvents.push(
+      `The apiserver rejects ${requests} to ${verb} ${resource} (${error.message})`,
+    );
     this.cluster.fail(plan);
   }
 
-  private silentPods(pods: Informer<Pod>): Informer<Pod> {
-    return { ...silent(pods), list: (namespace) => this.log.listPods(pods, namespace) };
+  private podsWithoutHandlers(pods: Informer<Pod>): Informer<Pod> {
+    return { ...withoutHandlers(pods), list: (namespace) => this.log.listPods(pods, namespace) };
   }
 
-  private narrated(): FakeCluster['server'] {
+  private createLoggedServer(): FakeCluster['server'] {
     const { server } = this.cluster;
     return new Proxy(server, {
       get: (_, verb: keyof typeof server) => {
         const method = server[verb] as (...args: unknown[]) => unknown;
         return (...args: unknown[]) => {
-          const text = told(verb, args);
-          if (text) this.meanwhile.push(text);
+          const text = describeExternalWrite(verb, args);
+          if (text) this.externalEvents.push(text);
           return method.apply(server, args);
         };
       },
     });
   }
 
-  /** The Client of the controller; a test may do something of its own before a write is answered. */
+  /**
+   * Creates the controller's client, which counts reads and calls `afterWrite` before a write
+   * returns.
+   */
   private client(): Client {
     const { client } = this.cluster;
     return {
@@ -149,45 +161,49 @@ export class World {
     };
   }
 
-  /** How often the controller has asked the apiserver for one object. */
+  /** The number of `get` requests that the controller has made. */
   reads = 0;
 
-  /** Called with its key after a Pod was created, patched or deleted, before the controller is told so. */
+  /**
+   * Called with the Pod's key after it's created, patched or deleted, but before the controller
+   * gets the response.
+   */
   afterWrite: ((key: string) => void) | undefined;
 
   get worker() {
     return { controller: this.controller, queue: this.queue };
   }
 
-  /** Expects what `satisfied` says of the ReplicaSet. */
+  /** Checks whether the ReplicaSet's expectations are satisfied. */
   expectSatisfied(expected: boolean, note: string, key = 'default/web'): void {
     const satisfied = this.expectations.satisfied(key);
     if (satisfied === expected) return;
     const wrongKey = this.podKeys.findWrongKey();
     if (wrongKey) attachCalls(() => [wrongKey.call]);
-    const cause = wrongKey?.cause ?? this.scene;
+    const cause = wrongKey?.cause ?? this.scenario;
     expect(satisfied, `${cause}. ${note}. Then satisfied("${key}") must be ${expected}`).toBe(
       expected,
     );
   }
 
-  /** Syncs, and expects that it ends without an error. */
+  /** Syncs and checks that it doesn't throw. */
   expectSync(): void {
-    const ending = this.sync();
-    if ('result' in ending) this.expect(ending.result, 'What sync returned').toEqual(undefined);
-    else this.expect(`${ending.refused}`, 'sync should not throw').toBe('no error');
+    const outcome = this.sync();
+    if ('result' in outcome) this.expect(outcome.result, 'What sync returned').toEqual(undefined);
+    else this.expect(`${outcome.refused}`, 'sync should not throw').toBe('no error');
   }
 
-  /** Syncs, and expects that it throws this refusal. */
+  /** Syncs and checks that it throws this error. */
   expectSyncToThrow(error: ApiError): void {
-    const ending = this.sync();
-    const nothing =
+    const outcome = this.sync();
+    const message =
       "Rule 7: sync should throw the ApiError, but it didn't throw. It throws whatever error #adjust returns";
-    if ('refused' in ending) this.expect(ending.refused, 'Rule 7: what sync threw').toEqual(error);
-    else this.expect('no error', nothing).toBe(`${error}`);
+    if ('refused' in outcome)
+      this.expect(outcome.refused, 'Rule 7: what sync threw').toEqual(error);
+    else this.expect('no error', message).toBe(`${error}`);
   }
 
-  sync(key = 'default/web'): Ending {
+  sync(key = 'default/web'): SyncOutcome {
     try {
       return { result: this.controller.sync(key) };
     } catch (error) {
@@ -196,27 +212,30 @@ export class World {
     }
   }
 
-  /** Syncs; whether that threw an ApiError. */
+  /** Syncs and returns whether it threw an `ApiError`. */
   refused(): boolean {
     return 'refused' in this.sync();
   }
 
-  /** The writes since the last question, without those of the status, as `delete default/a` or `create a Pod of web`. */
-  writes(): string[] {
+  /**
+   * Returns the writes since the last call, except for status updates: `delete default/a`,
+   * `create a Pod of web`.
+   */
+  takeWrites(): string[] {
     return this.cluster
       .takeWrites()
       .filter(({ verb }) => verb !== 'updateStatus')
       .map(({ verb, key, refused }) => {
         const name = key.replace(/^.*\//, '').replace(/-[^-]*$/, '');
-        const what =
+        const description =
           { create: `create a Pod of ${name}`, patch: `change the owner of ${key}` }[
             verb as string
           ] ?? `${verb} ${key}`;
-        return refused ? `${what}, refused with ${refused}` : what;
+        return refused ? `${description}, refused with ${refused}` : description;
       });
   }
 
-  /** The keys that wait in the queue once the caches have seen everything, sorted; they are taken out. */
+  /** Delivers pending watch events, then empties the queue and returns its keys, sorted. */
   takeKeys(): string[] {
     this.cluster.deliver();
     const taken: string[] = [];
@@ -228,7 +247,7 @@ export class World {
     return taken.sort();
   }
 
-  /** The Pods by name, each with the uid of its controller. */
+  /** Returns the uid of each Pod's controller, keyed by Pod name. */
   controllers(): Record<string, string | undefined> {
     return Object.fromEntries(
       this.pods().map(({ metadata }) => [
@@ -247,8 +266,8 @@ export class World {
   }
 }
 
-/** An informer that nobody hears of changes from. */
-function silent<T extends KubernetesObject>(informer: Informer<T>): Informer<T> {
+/** Wraps an informer so that event handlers are never registered. */
+function withoutHandlers<T extends KubernetesObject>(informer: Informer<T>): Informer<T> {
   return {
     get: (namespace, name) => informer.get(namespace, name),
     list: (namespace) => informer.list(namespace),

@@ -7,7 +7,7 @@ import { expectedVolume, randomSearch } from '../model.ts';
 import { claim, dataClaim, volume } from '../objects.ts';
 import { find, findAll } from '../search.ts';
 
-/** Which of the free volumes a claim gets. */
+/** Tests which of the unclaimed volumes `findVolume` picks. */
 export function testBestFit(): void {
   describe('The best fit', () => {
     it('picks the smallest volume that is large enough (rule 6)', () => {
@@ -101,16 +101,18 @@ export function testBestFit(): void {
 
     it('supports matchExpressions in the selector (rule 5)', () => {
       const selector = { matchExpressions: [{ key: 'zone', operator: 'In', values: ['east'] }] };
-      const picky = { ...dataClaim, spec: { ...dataClaim.spec, selector } };
+      const withSelector = { ...dataClaim, spec: { ...dataClaim.spec, selector } };
       const volumes = [
         volume('west', '3Gi', { labels: { zone: 'west' } }),
         volume('east', '5Gi', { labels: { zone: 'east' } }),
       ];
-      expect(find(picky, volumes)).toBe('east');
+      expect(find(withSelector, volumes)).toBe('east');
       const notWest = { matchExpressions: [{ key: 'zone', operator: 'NotIn', values: ['west'] }] };
       const other = { ...dataClaim, spec: { ...dataClaim.spec, selector: notWest } };
-      const bare = volume('bare', '4Gi');
-      expect(find(other, [...volumes, bare]), 'A volume without labels can match').toBe('bare');
+      const unlabeled = volume('bare', '4Gi');
+      expect(find(other, [...volumes, unlabeled]), 'A volume without labels can match').toBe(
+        'bare',
+      );
     });
 
     it('prefers fewer access modes to a smaller size (rule 6)', () => {
@@ -133,7 +135,10 @@ export function testBestFit(): void {
   });
 }
 
-/** A net below the fixed cases of this group and the next one. */
+/**
+ * Compares `findVolume` with a model on random inputs, to catch what the fixed cases in this group
+ * and the next one miss.
+ */
 export function testRandomSearches(): void {
   it('handles random claims and volumes (rules 1 to 10)', () => {
     const property = fc.property(casesOf(randomSearch, 80), (searches) => {

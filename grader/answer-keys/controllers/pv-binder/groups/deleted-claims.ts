@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { claim, dataClaim, dataClaimRef, serverError, volume } from '../objects.ts';
-import { world } from './graded-world.ts';
+import { createWorld } from './graded-world.ts';
 
-/** What becomes of volumes, above all when their claim is gone. */
+/** Tests a volume's phase and reclaim policy, especially after its claim is deleted. */
 export function testDeletedClaims(): void {
   describe('Deleted claims', () => {
     it('marks a volume Released when its claim is gone, and keeps the claimRef (rule 16)', () => {
-      const w = world({
+      const w = createWorld({
         volumes: [volume('disk', '5Gi', { policy: 'Retain', claim: dataClaimRef })],
       });
       w.sync();
@@ -20,7 +20,7 @@ export function testDeletedClaims(): void {
         volume('plain', '5Gi', { claim: dataClaimRef }),
         volume('aged', '5Gi', { policy: 'Recycle', claim: dataClaimRef }),
       ];
-      const w = world({ volumes });
+      const w = createWorld({ volumes });
       expect(w.sync()).toBe('done');
       expect(w.volumes()).toEqual({
         keep: 'Released for data',
@@ -30,7 +30,7 @@ export function testDeletedClaims(): void {
     });
 
     it('throws from sync if the apiserver rejects the deletion (rule 16)', () => {
-      const w = world({
+      const w = createWorld({
         volumes: [volume('temp', '5Gi', { policy: 'Delete', claim: dataClaimRef })],
       });
       w.fail({ verb: 'delete', resource: 'persistentvolumes', error: serverError });
@@ -43,7 +43,7 @@ export function testDeletedClaims(): void {
         volume('given-back', '1Gi', { phase: 'Released' }),
         volume('promised', '1Gi', { claim: { name: 'later' }, policy: 'Delete' }),
       ];
-      const w = world({ volumes });
+      const w = createWorld({ volumes });
       w.sync();
       expect(w.volumes()).toEqual({
         free: 'Available',
@@ -54,14 +54,17 @@ export function testDeletedClaims(): void {
 
     it('marks a volume Bound while its claim exists, whatever its policy (rule 15)', () => {
       const volumes = [volume('disk', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
-      const w = world({ volumes, claims: [claim('data', '3Gi', { on: 'disk', phase: 'Bound' })] });
+      const w = createWorld({
+        volumes,
+        claims: [claim('data', '3Gi', { on: 'disk', phase: 'Bound' })],
+      });
       w.sync();
       expect(w.volumes()).toEqual({ disk: 'Bound for data' });
     });
 
     it('marks a volume Bound even before its claim points to it (rule 15)', () => {
       const volumes = [volume('begun', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
-      const w = world({ volumes, claims: [dataClaim] });
+      const w = createWorld({ volumes, claims: [dataClaim] });
       w.sync();
       expect(w.volumes(), 'The controller crashed after its first write').toEqual({
         begun: 'Bound for data',
@@ -69,15 +72,15 @@ export function testDeletedClaims(): void {
     });
 
     it("ignores a volume's previous phase (rules 14 to 16)", () => {
-      const gone = { name: 'old', uid: 'uid-old' };
+      const deletedClaimRef = { name: 'old', uid: 'uid-old' };
       for (const phase of ['Pending', 'Available', 'Bound', 'Released']) {
         const volumes = [
           volume('free', '1Gi', { phase }),
           volume('taken', '5Gi', { phase, claim: dataClaimRef }),
-          volume('left', '5Gi', { phase, claim: gone, policy: 'Retain' }),
-          volume('useless', '5Gi', { phase, claim: gone, policy: 'Delete' }),
+          volume('left', '5Gi', { phase, claim: deletedClaimRef, policy: 'Retain' }),
+          volume('useless', '5Gi', { phase, claim: deletedClaimRef, policy: 'Delete' }),
         ];
-        const w = world({
+        const w = createWorld({
           volumes,
           claims: [claim('data', '3Gi', { on: 'taken', phase: 'Bound' })],
         });
@@ -91,9 +94,9 @@ export function testDeletedClaims(): void {
     });
 
     it('treats a claim that is being deleted as still existing (rule 15)', () => {
-      const leaving = claim('data', '3Gi', { on: 'disk', phase: 'Bound', isTerminating: true });
+      const terminating = claim('data', '3Gi', { on: 'disk', phase: 'Bound', isTerminating: true });
       const volumes = [volume('disk', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
-      const w = world({ volumes, claims: [leaving] });
+      const w = createWorld({ volumes, claims: [terminating] });
       w.sync();
       expect(w.volumes()).toEqual({ disk: 'Bound for data' });
     });
@@ -101,7 +104,7 @@ export function testDeletedClaims(): void {
     it("doesn't give the old data to a new claim with the same name (rules 7 and 15)", () => {
       const old = { name: 'data', uid: 'uid-old' };
       const volumes = [volume('disk', '5Gi', { claim: old, policy: 'Retain', phase: 'Bound' })];
-      const w = world({ volumes, claims: [dataClaim] });
+      const w = createWorld({ volumes, claims: [dataClaim] });
       w.sync();
       expect(w.volumes()).toEqual({ disk: 'Released for data' });
       expect(w.claims()).toEqual({ data: 'Pending' });
@@ -112,11 +115,11 @@ export function testDeletedClaims(): void {
         volume(`disk-${name}`, '5Gi', { claim: { name, uid: `uid-${name}` }, policy: 'Retain' }),
       );
       const claims = [
-        // It has the name of the deleted claim, but is in another namespace.
+        // This claim has the same name as the deleted one, but is in another namespace.
         claim('a', '9Gi', { namespace: 'dev', uid: 'uid-dev' }),
         ...['b', 'c'].map((name) => claim(name, '3Gi', { on: `disk-${name}`, phase: 'Bound' })),
       ];
-      const w = world({ volumes, claims });
+      const w = createWorld({ volumes, claims });
       w.sync();
       expect(w.volumes(), 'The claim default/a is gone').toEqual({
         'disk-a': 'Released for a',
@@ -127,8 +130,8 @@ export function testDeletedClaims(): void {
 
     it('handles a claim from creation through binding to deletion (rules 11 to 16)', () => {
       const volumes = [volume('disk', '5Gi', { policy: 'Retain' }), volume('spare', '9Gi')];
-      const w = world({ volumes });
-      const removeData = () => w.server.delete('persistentvolumeclaims', 'default', 'data');
+      const w = createWorld({ volumes });
+      const deleteClaim = () => w.server.delete('persistentvolumeclaims', 'default', 'data');
       w.sync();
       expect(w.volumes()).toEqual({ disk: 'Available', spare: 'Available' });
       w.meanwhile('Someone creates the claim data.', () => {
@@ -136,7 +139,7 @@ export function testDeletedClaims(): void {
       });
       w.syncUntilStable();
       expect(w.volumes()).toEqual({ disk: 'Bound for data', spare: 'Available' });
-      w.meanwhile('Someone deletes it.', removeData);
+      w.meanwhile('Someone deletes it.', deleteClaim);
       w.syncUntilStable();
       expect(w.volumes()).toEqual({ disk: 'Released for data', spare: 'Available' });
       w.meanwhile('Someone recreates it.', () => {

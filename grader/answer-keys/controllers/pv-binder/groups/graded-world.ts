@@ -1,5 +1,5 @@
 import { VolumeBinder } from '#exercise/controllers/pv-binder';
 import { type InitialState, World } from '../world.ts';
 
-/** A world with the graded controller in it. */
-export const world = (beginning: InitialState) => new World(VolumeBinder, beginning);
+/** Creates a simulated cluster that runs the learner's volume binder. */
+export const createWorld = (initialState: InitialState) => new World(VolumeBinder, initialState);

@@ -3,11 +3,11 @@ import { canServe } from '#exercise/controllers/pv-binder';
 import { claim, volume } from '../objects.ts';
 import { checkPairs } from '../search.ts';
 
-/** What a volume must be able to do. */
-export function testLargeEnough(): void {
+/** Tests `canServe`, which checks a volume's size, access modes and volume mode against a claim. */
+export function testClaimRequirements(): void {
   describe('Claim requirements', () => {
-    /** Whether a volume of the first size serves a claim that asks for the second. */
-    const compare = (pairs: readonly (readonly [string, string])[]) =>
+    /** Returns the result of `canServe` for each pair of volume size and requested size. */
+    const compareSizes = (pairs: readonly (readonly [string, string])[]) =>
       checkPairs(
         canServe,
         pairs.map(([size, request]) => [volume('disk', size), claim('data', request)]),
@@ -19,7 +19,7 @@ export function testLargeEnough(): void {
         ['3Gi', '3Gi'],
         ['1Gi', '3Gi'],
       ] as const;
-      expect(compare(sizes)).toEqual([true, true, false]);
+      expect(compareSizes(sizes)).toEqual([true, true, false]);
     });
 
     it('compares sizes as quantities with units, not as strings (rule 1)', () => {
@@ -29,13 +29,13 @@ export function testLargeEnough(): void {
         ['1Gi', '1024Mi'],
         ['2Ti', '500Gi'],
       ] as const;
-      expect(compare(enough), 'Each volume is large enough').toEqual([true, true, true, true]);
+      expect(compareSizes(enough), 'Each volume is large enough').toEqual([true, true, true, true]);
       const small = [
         ['900Mi', '1Gi'],
         ['1G', '1Gi'],
         ['9Gi', '10Gi'],
       ] as const;
-      expect(compare(small), 'Each volume is too small').toEqual([false, false, false]);
+      expect(compareSizes(small), 'Each volume is too small').toEqual([false, false, false]);
     });
 
     it("requires all of the claim's access modes, and allows more (rule 2)", () => {
@@ -50,14 +50,14 @@ export function testLargeEnough(): void {
         [['RWX'], ['RWO']],
         [['RWOP'], ['RWO']],
       ] as const;
-      const answers = checkPairs(
+      const results = checkPairs(
         canServe,
-        pairs.map(([has, wants]) => [
-          volume('disk', '5Gi', { modes: has }),
-          claim('data', '3Gi', { modes: wants }),
+        pairs.map(([offered, requested]) => [
+          volume('disk', '5Gi', { modes: offered }),
+          claim('data', '3Gi', { modes: requested }),
         ]),
       );
-      expect(answers).toEqual([true, true, false, false, false, false]);
+      expect(results).toEqual([true, true, false, false, false, false]);
     });
 
     it('requires the same volumeMode, which defaults to Filesystem (rule 3)', () => {
@@ -70,14 +70,14 @@ export function testLargeEnough(): void {
         [undefined, 'Block'],
         ['Block', undefined],
       ] as const;
-      const answers = checkPairs(
+      const results = checkPairs(
         canServe,
-        pairs.map(([has, wants]) => [
-          volume('disk', '5Gi', has && { mode: has }),
-          claim('data', '3Gi', wants && { mode: wants }),
+        pairs.map(([offered, requested]) => [
+          volume('disk', '5Gi', offered && { mode: offered }),
+          claim('data', '3Gi', requested && { mode: requested }),
         ]),
       );
-      expect(answers).toEqual([true, false, false, true, true, false, false]);
+      expect(results).toEqual([true, false, false, true, true, false, false]);
     });
   });
 }

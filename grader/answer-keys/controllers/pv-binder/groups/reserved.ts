@@ -4,23 +4,23 @@ import { claim, dataClaim, dataClaimRef, volume } from '../objects.ts';
 import { checkPairs, find, findAll } from '../search.ts';
 import { testRandomSearches } from './best-fit.ts';
 
-/** Volumes and claims that have already chosen each other. */
+/** Tests pre-binding, in which a volume or a claim already names the other. */
 export function testReserved(): void {
   describe('Reserved volumes', () => {
-    const namedBy = (...owners: readonly object[]) =>
+    const checkClaimRefs = (...claimRefs: readonly object[]) =>
       checkPairs(
         isReservedFor,
-        owners.map((owner) => [volume('disk', '5Gi', { claim: owner }), dataClaim]),
+        claimRefs.map((claimRef) => [volume('disk', '5Gi', { claim: claimRef }), dataClaim]),
       );
 
     it("matches the claimRef against the claim's namespace, name and uid (rule 7)", () => {
-      const owners = [
+      const claimRefs = [
         dataClaimRef,
         { name: 'other', uid: 'uid-other' },
         { ...dataClaimRef, namespace: 'shop' },
         { name: 'other', uid: 'uid-data' },
       ];
-      expect(namedBy(...owners)).toEqual([true, false, false, false]);
+      expect(checkClaimRefs(...claimRefs)).toEqual([true, false, false, false]);
     });
 
     it('treats a volume with no claimRef as unreserved (rule 7)', () => {
@@ -28,41 +28,41 @@ export function testReserved(): void {
     });
 
     it('treats a different uid as an older claim with the same name (rule 7)', () => {
-      expect(namedBy({ name: 'data', uid: 'uid-old' })).toEqual([false]);
+      expect(checkClaimRefs({ name: 'data', uid: 'uid-old' })).toEqual([false]);
       expect(
         find(dataClaim, [volume('old', '5Gi', { claim: { name: 'data', uid: 'uid-old' } })]),
       ).toBe('none');
     });
 
     it('matches by name if the claimRef has no uid (rule 7)', () => {
-      const owners = [{ name: 'data' }, { name: 'data', uid: '' }, { name: 'other' }];
-      const alike = { namespace: 'defaultd', name: 'ata' };
-      expect(namedBy(...owners, alike)).toEqual([true, true, false, false]);
+      const claimRefs = [{ name: 'data' }, { name: 'data', uid: '' }, { name: 'other' }];
+      const similar = { namespace: 'defaultd', name: 'ata' };
+      expect(checkClaimRefs(...claimRefs, similar)).toEqual([true, true, false, false]);
     });
 
     it('tells apart names and namespaces with the same prefix (rule 7)', () => {
-      const owners = [
+      const claimRefs = [
         ...['dat', 'data2', 'my-data'].map((name) => ({ name })),
         ...['defaul', 'default2'].map((namespace) => ({ name: 'data', namespace })),
         { name: 'data', namespace: undefined },
       ];
-      expect(namedBy(...owners)).toEqual(owners.map(() => false));
+      expect(checkClaimRefs(...claimRefs)).toEqual(claimRefs.map(() => false));
     });
 
     it('prefers a reserved volume to one that fits better (rule 8)', () => {
       const better = [volume('a-fit', '3Gi'), volume('z-fit', '3Gi')];
-      const begun = volume('begun', '20Gi', { claim: dataClaimRef, modes: ['RWO', 'ROX'] });
-      const promised = volume('promised', '9Gi', { claim: { name: 'data' } });
+      const halfBound = volume('begun', '20Gi', { claim: dataClaimRef, modes: ['RWO', 'ROX'] });
+      const reservedByName = volume('promised', '9Gi', { claim: { name: 'data' } });
       const [first, last] = better as [(typeof better)[0], (typeof better)[0]];
       expect(
-        findAll([dataClaim, [first, begun, last]], [dataClaim, [first, promised, last]]),
+        findAll([dataClaim, [first, halfBound, last]], [dataClaim, [first, reservedByName, last]]),
       ).toEqual(['begun', 'promised']);
     });
 
     it("ignores a reserved volume's class and labels (rule 8)", () => {
-      const picky = claim('data', '3Gi', { type: 'fast', selector: { zone: 'east' } });
+      const withSelector = claim('data', '3Gi', { type: 'fast', selector: { zone: 'east' } });
       const fits = volume('fits', '3Gi', { type: 'fast', labels: { zone: 'east' } });
-      expect(find(picky, [fits, volume('reserved', '3Gi', { claim: dataClaimRef })])).toBe(
+      expect(find(withSelector, [fits, volume('reserved', '3Gi', { claim: dataClaimRef })])).toBe(
         'reserved',
       );
     });
@@ -78,9 +78,9 @@ export function testReserved(): void {
     });
 
     it('still checks the access modes and volumeMode of a reserved volume (rule 8)', () => {
-      for (const facts of [{ modes: ['ROX'] }, { mode: 'Block' }] as const) {
+      for (const options of [{ modes: ['ROX'] }, { mode: 'Block' }] as const) {
         const volumes = [
-          volume('reserved', '5Gi', { claim: dataClaimRef, ...facts }),
+          volume('reserved', '5Gi', { claim: dataClaimRef, ...options }),
           volume('free', '9Gi'),
         ];
         expect(findAll([dataClaim, volumes], [dataClaim, volumes, true])).toEqual(['free', 'none']);
@@ -107,12 +107,17 @@ export function testReserved(): void {
 
     it('considers only the named volume if the claim has a volumeName (rule 9)', () => {
       const volumes = [volume('small', '3Gi'), volume('wanted', '9Gi')];
-      const begun = [...volumes, volume('begun', '5Gi', { claim: dataClaimRef })];
+      const halfBound = [...volumes, volume('begun', '5Gi', { claim: dataClaimRef })];
       const named = claim('data', '3Gi', { on: 'wanted' });
-      const lost = claim('data', '3Gi', { on: 'lost' });
-      const alike = ['wanted2', 'wante', 'my-wanted'].map((name) => volume(name, '3Gi'));
-      const searches = [volumes, begun, alike].map((each) => [named, each] as const);
-      expect(findAll(...searches, [lost, volumes])).toEqual(['wanted', 'wanted', 'none', 'none']);
+      const namesMissingVolume = claim('data', '3Gi', { on: 'lost' });
+      const similar = ['wanted2', 'wante', 'my-wanted'].map((name) => volume(name, '3Gi'));
+      const searches = [volumes, halfBound, similar].map((each) => [named, each] as const);
+      expect(findAll(...searches, [namesMissingVolume, volumes])).toEqual([
+        'wanted',
+        'wanted',
+        'none',
+        'none',
+      ]);
     });
 
     it('requires a named volume to be free or reserved, and able to serve the claim (rule 9)', () => {

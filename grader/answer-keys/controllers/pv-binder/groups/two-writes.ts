@@ -2,19 +2,21 @@ import { apiResources, conflict, referToClaim } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { claim, dataClaim, dataClaimRef, serverError, volume } from '../objects.ts';
 import type { World } from '../world.ts';
-import { world } from './graded-world.ts';
+import { createWorld } from './graded-world.ts';
 
-const wholeBinding = [
+const bindingWrites = [
   'update persistentvolumes disk',
   'update persistentvolumeclaims default/data',
   'updateStatus persistentvolumeclaims default/data',
 ];
 
-/** Binding a claim and a volume to each other, whatever happens in between. */
-export function testTwoWrites(): void {
+/**
+ * Tests the writes that bind a volume and a claim, including conflicts and crashes between them.
+ */
+export function testBinding(): void {
   describe('Binding', () => {
     it('points the volume and the claim at each other (rules 11 and 12)', () => {
-      const w = world({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+      const w = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       expect(w.sync()).toBe('done');
       expect(w.claims()).toEqual({ data: 'Bound on disk' });
       const { spec } = w.server.get('persistentvolumes', '', 'disk');
@@ -22,64 +24,71 @@ export function testTwoWrites(): void {
     });
 
     it('writes the volume, then the claim, then its status (rules 11 and 12)', () => {
-      const w = world({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+      const w = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       w.sync();
-      expect(w.takeWrites()).toEqual(wholeBinding);
+      expect(w.takeWrites()).toEqual(bindingWrites);
     });
 
     it('keeps everything else in both objects (rule 13)', () => {
       const labels = { zone: 'east' };
       const modes = ['RWO', 'ROX'] as const;
       const disk = volume('disk', '5Gi', { labels, modes, policy: 'Retain' });
-      const picky = claim('data', '3Gi', { selector: labels, modes });
-      const more = {
+      const withSelector = claim('data', '3Gi', { selector: labels, modes });
+      const extraMetadata = {
         labels,
         annotations: { team: 'shop' },
         finalizers: ['example.com/backup'],
         ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: 'n1', uid: 'uid-n1' }],
       };
-      for (const { metadata } of [disk, picky]) Object.assign(metadata, more);
-      const w = world({ volumes: [disk], claims: [picky] });
+      for (const { metadata } of [disk, withSelector]) Object.assign(metadata, extraMetadata);
+      const w = createWorld({ volumes: [disk], claims: [withSelector] });
       w.sync();
-      const bound = w.server.get('persistentvolumes', '', 'disk');
-      const served = w.server.get('persistentvolumeclaims', 'default', 'data');
-      expect(bound.metadata, "The volume's metadata").toMatchObject(more);
-      expect(bound.spec, "The volume's spec").toMatchObject({ ...disk.spec });
-      expect(served.metadata, "The claim's metadata").toMatchObject(more);
-      expect(served.spec, "The claim's spec").toMatchObject({ ...picky.spec });
+      const boundVolume = w.server.get('persistentvolumes', '', 'disk');
+      const boundClaim = w.server.get('persistentvolumeclaims', 'default', 'data');
+      expect(boundVolume.metadata, "The volume's metadata").toMatchObject(extraMetadata);
+      expect(boundVolume.spec, "The volume's spec").toMatchObject({ ...disk.spec });
+      expect(boundClaim.metadata, "The claim's metadata").toMatchObject(extraMetadata);
+      expect(boundClaim.spec, "The claim's spec").toMatchObject({ ...withSelector.spec });
     });
 
     it('adds the uid to a volume that was reserved by name (rule 11)', () => {
       const disk = volume('disk', '5Gi', { claim: { name: 'data' } });
-      const w = world({ volumes: [disk], claims: [dataClaim] });
+      const w = createWorld({ volumes: [disk], claims: [dataClaim] });
       w.sync();
       expect(w.server.get('persistentvolumes', '', 'disk').spec?.claimRef?.uid).toBe('uid-data');
     });
 
     it('never binds two claims to the same volume (rule 11)', () => {
       const claims = [claim('a', '3Gi'), claim('b', '3Gi'), claim('c', '3Gi')];
-      const w = world({ volumes: [volume('disk', '5Gi'), volume('large', '9Gi')], claims });
+      const w = createWorld({ volumes: [volume('disk', '5Gi'), volume('large', '9Gi')], claims });
       w.sync();
       expect(w.claims()).toEqual({ a: 'Bound on disk', b: 'Bound on large', c: 'Pending' });
     });
 
     it('leaves the claim alone if the first write is rejected (rule 13)', () => {
-      const w = world({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+      const w = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       w.fail({ verb: 'update', resource: 'persistentvolumes', error: serverError });
       expect(w.sync()).toBe('etcd is unavailable');
       expect(w.takeWrites()).toEqual(['update persistentvolumes disk, rejected with 500']);
       expect(w.claims()).toEqual({ data: 'Pending' });
     });
 
-    /** A world in which somebody changes something just before the first write of this resource. */
-    const interrupted = (resource: string, sentence: string, change: (w: World) => void) => {
-      const w = world({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+    /**
+     * Creates a cluster in which another client makes a change just before the controller's first
+     * write to `resource`.
+     */
+    const changeBeforeWrite = (
+      resource: string,
+      description: string,
+      change: (w: World) => void,
+    ) => {
+      const w = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       const { client } = w.cluster;
       const { update } = client;
       client.update = (written, object) => {
         if (written === resource) {
           client.update = update;
-          w.meanwhile(`Just before your write, someone ${sentence}.`, () => change(w));
+          w.meanwhile(`Just before your write, someone ${description}.`, () => change(w));
         }
         return update(written, object);
       };
@@ -87,7 +96,7 @@ export function testTwoWrites(): void {
     };
 
     it("doesn't take a volume that someone else reserved first (rules 11 and 13)", () => {
-      const w = interrupted(
+      const w = changeBeforeWrite(
         'persistentvolumes',
         'reserves disk for another claim',
         ({ server }) => {
@@ -103,11 +112,15 @@ export function testTwoWrites(): void {
     });
 
     it("preserves someone else's change to the claim (rules 12 and 13)", () => {
-      const w = interrupted('persistentvolumeclaims', 'adds a label to the claim', ({ server }) => {
-        const claim = server.get('persistentvolumeclaims', 'default', 'data');
-        const metadata = { ...claim.metadata, labels: { app: 'db' } };
-        server.update('persistentvolumeclaims', { ...claim, metadata });
-      });
+      const w = changeBeforeWrite(
+        'persistentvolumeclaims',
+        'adds a label to the claim',
+        ({ server }) => {
+          const claim = server.get('persistentvolumeclaims', 'default', 'data');
+          const metadata = { ...claim.metadata, labels: { app: 'db' } };
+          server.update('persistentvolumeclaims', { ...claim, metadata });
+        },
+      );
       expect(w.sync()).toMatch('the object has been modified');
       expect(w.sync(), 'The next sync').toBe('done');
       const { metadata } = w.server.get('persistentvolumeclaims', 'default', 'data');
@@ -115,18 +128,21 @@ export function testTwoWrites(): void {
       expect(w.claims()).toEqual({ data: 'Bound on disk' });
     });
 
-    /** A world in which somebody changes something as soon as the controller has looked for a volume. */
-    const overtaken = (sentence: string, change: (w: World) => void) => {
-      const w = world({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+    /**
+     * Creates a cluster in which another client makes a change right after the controller lists
+     * volumes for a claim.
+     */
+    const changeAfterList = (description: string, change: (w: World) => void) => {
+      const w = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       const { client } = w.cluster;
       const { list } = client;
-      let readings = 0;
+      let listCount = 0;
       client.list = (resource, ...rest) => {
         const found = list(resource, ...rest);
-        // The first time, the controller reads the volumes to write their phases.
-        if (resource === 'persistentvolumes' && ++readings === 2)
+        // The first list is the one that the controller uses to update the volumes' phases.
+        if (resource === 'persistentvolumes' && ++listCount === 2)
           w.meanwhile(
-            `After your controller has read the volume and the claim, someone ${sentence}.`,
+            `After your controller has read the volume and the claim, someone ${description}.`,
             () => change(w),
           );
         return found;
@@ -135,7 +151,7 @@ export function testTwoWrites(): void {
     };
 
     it("doesn't reread a volume that has changed (rule 13)", () => {
-      const w = overtaken('reserves disk for another claim', ({ server }) => {
+      const w = changeAfterList('reserves disk for another claim', ({ server }) => {
         const disk = server.get('persistentvolumes', '', 'disk');
         const claimRef = { namespace: 'default', name: 'other' };
         server.update('persistentvolumes', { ...disk, spec: { ...disk.spec, claimRef } });
@@ -145,7 +161,7 @@ export function testTwoWrites(): void {
     });
 
     it("doesn't reread a claim that has changed (rule 13)", () => {
-      const w = overtaken('changes the claim to request 9Gi', ({ server }) => {
+      const w = changeAfterList('changes the claim to request 9Gi', ({ server }) => {
         const { spec } = claim('data', '9Gi');
         const { metadata } = server.get('persistentvolumeclaims', 'default', 'data');
         server.update('persistentvolumeclaims', { metadata, spec: spec! });
@@ -156,7 +172,7 @@ export function testTwoWrites(): void {
     });
 
     it("doesn't mark the claim Bound if the second write is rejected (rules 12 and 13)", () => {
-      const w = world({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+      const w = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       const error = conflict(apiResources.persistentvolumeclaims, 'data');
       w.fail({ verb: 'update', resource: 'persistentvolumeclaims', nth: 1, error });
       expect(w.sync()).toBe(error.message);
@@ -171,8 +187,8 @@ export function testTwoWrites(): void {
     it('finishes the binding after a crash, and keeps the volume from a rival claim (rules 8 and 11)', () => {
       for (let writes = 1; ; writes++) {
         const volumes = [volume('disk', '5Gi', { phase: 'Available' })];
-        // The controller comes to the rival first.
-        const w = world({
+        // The controller processes the rival claim first.
+        const w = createWorld({
           volumes,
           claims: [claim('rival', '3Gi', { isTerminating: true }), dataClaim],
         });
@@ -191,7 +207,7 @@ export function testTwoWrites(): void {
 
     it('finishes an interrupted binding, even if a better volume is free (rule 8)', () => {
       const volumes = [volume('better', '3Gi'), volume('begun', '5Gi', { claim: dataClaimRef })];
-      const w = world({ volumes, claims: [dataClaim] });
+      const w = createWorld({ volumes, claims: [dataClaim] });
       w.sync();
       expect(w.claims()).toEqual({ data: 'Bound on begun' });
     });

@@ -4,23 +4,23 @@ import { claim, dataClaim, serverError, volume } from '../objects.ts';
 import { VolumeBinder } from '../reference.ts';
 import { type InitialState, World } from '../world.ts';
 
-const world = (beginning: InitialState) => new World(VolumeBinder, beginning);
+const createWorld = (initialState: InitialState) => new World(VolumeBinder, initialState);
 
-const storageClass = (name: string, facts: Partial<StorageClass> = {}): StorageClass => ({
+const storageClass = (name: string, overrides: Partial<StorageClass> = {}): StorageClass => ({
   metadata: { name },
   provisioner: 'example.com/disks',
-  ...facts,
+  ...overrides,
 });
 
-const reasons = (w: World) => w.cluster.told.map(({ reason }) => reason);
+const eventReasons = (w: World) => w.cluster.told.map(({ reason }) => reason);
 
-it('a claim without a volume gets a new one of its class, which belongs to it from the beginning', () => {
+it('provisions a pre-bound volume from the storage class of a claim that has no volume', () => {
   const claims = [claim('data', '3Gi', { type: 'fast' })];
-  const w = world({ claims, classes: [storageClass('fast', { reclaimPolicy: 'Retain' })] });
+  const w = createWorld({ claims, classes: [storageClass('fast', { reclaimPolicy: 'Retain' })] });
   w.syncUntilStable();
   expect(w.claims()).toEqual({ data: 'Bound on pvc-uid-data' });
-  const [made] = w.server.list('persistentvolumes').items;
-  expect(made?.spec).toMatchObject({
+  const [provisioned] = w.server.list('persistentvolumes').items;
+  expect(provisioned?.spec).toMatchObject({
     capacity: { storage: '3Gi' },
     storageClassName: 'fast',
     persistentVolumeReclaimPolicy: 'Retain',
@@ -28,15 +28,15 @@ it('a claim without a volume gets a new one of its class, which belongs to it fr
   });
 });
 
-it('a claim that names no class gets the default one', () => {
+it('assigns the default storage class to a claim that has none', () => {
   const metadata = { name: 'standard', annotations: { [defaultClass]: 'true' } };
-  const w = world({ claims: [dataClaim], classes: [storageClass('standard', { metadata })] });
+  const w = createWorld({ claims: [dataClaim], classes: [storageClass('standard', { metadata })] });
   w.syncUntilStable();
   const { spec } = w.server.get('persistentvolumeclaims', 'default', 'data');
   expect(spec).toMatchObject({ storageClassName: 'standard', volumeName: 'pvc-uid-data' });
 });
 
-it('with WaitForFirstConsumer, it waits for a Pod that has a node', () => {
+it('waits for a scheduled Pod before provisioning with WaitForFirstConsumer', () => {
   const pod = (nodeName?: string): Pod => ({
     metadata: { name: 'db' },
     spec: {
@@ -45,44 +45,44 @@ it('with WaitForFirstConsumer, it waits for a Pod that has a node', () => {
       volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
     },
   });
-  const w = world({
+  const w = createWorld({
     claims: [claim('data', '3Gi', { type: 'slow' })],
     classes: [storageClass('slow', { volumeBindingMode: 'WaitForFirstConsumer' })],
     pods: [pod()],
   });
   w.syncUntilStable();
   expect(w.claims()).toEqual({ data: 'Pending' });
-  expect(reasons(w)).toContain('WaitForFirstConsumer');
+  expect(eventReasons(w)).toContain('WaitForFirstConsumer');
   w.server.place('pods', pod('node-1'));
   w.syncUntilStable();
   expect(w.claims()).toEqual({ data: 'Bound on pvc-uid-data' });
 });
 
-it('an event says why there is no volume', () => {
-  const byHand = storageClass('local', { provisioner: 'kubernetes.io/no-provisioner' });
+it('records an event that explains why a claim has no volume', () => {
+  const manual = storageClass('local', { provisioner: 'kubernetes.io/no-provisioner' });
   const claims = [
     dataClaim,
     claim('b', '3Gi', { type: 'none' }),
     claim('c', '3Gi', { type: 'local' }),
   ];
-  const w = world({ claims, classes: [byHand] });
+  const w = createWorld({ claims, classes: [manual] });
   w.sync();
-  expect(reasons(w)).toEqual(['FailedBinding', 'ProvisioningFailed', 'ExternalProvisioning']);
+  expect(eventReasons(w)).toEqual(['FailedBinding', 'ProvisioningFailed', 'ExternalProvisioning']);
 });
 
-it('a claim that names its volume gets no new one, and does not wait', () => {
+it("doesn't provision a volume or wait for a consumer if the claim names its volume", () => {
   const classes = [storageClass('slow', { volumeBindingMode: 'WaitForFirstConsumer' })];
   const claims = [claim('data', '3Gi', { type: 'slow', on: 'disk' })];
-  const w = world({ claims, classes });
+  const w = createWorld({ claims, classes });
   w.syncUntilStable();
-  expect([w.volumes(), reasons(w)]).toEqual([{}, []]);
+  expect([w.volumes(), eventReasons(w)]).toEqual([{}, []]);
   w.server.place('persistentvolumes', volume('disk', '5Gi', { type: 'slow' }));
   w.syncUntilStable();
   expect(w.claims()).toEqual({ data: 'Bound on disk' });
 });
 
-it('a refusal does not keep the others waiting', () => {
-  const w = world({
+it('keeps binding other claims after a rejected write', () => {
+  const w = createWorld({
     volumes: [volume('a', '5Gi'), volume('b', '5Gi')],
     claims: [dataClaim, claim('more', '3Gi')],
   });
@@ -91,17 +91,17 @@ it('a refusal does not keep the others waiting', () => {
   expect(w.claims()).toEqual({ data: 'Pending', more: 'Bound on a' });
 });
 
-it('volumes and claims that are being deleted find nobody any more', () => {
-  const leaving = volume('disk', '5Gi');
+it("doesn't bind a volume or a claim that is being deleted", () => {
+  const disk = volume('disk', '5Gi');
   const deletionTimestamp = '2025-01-01T00:00:00Z';
-  const volumes = [{ ...leaving, metadata: { ...leaving.metadata, deletionTimestamp } }];
-  const w = world({ volumes, claims: [dataClaim] });
+  const volumes = [{ ...disk, metadata: { ...disk.metadata, deletionTimestamp } }];
+  const w = createWorld({ volumes, claims: [dataClaim] });
   w.syncUntilStable();
   expect(w.claims()).toEqual({ data: 'Pending' });
-  const late = world({
-    volumes: [leaving],
+  const withDeletedClaim = createWorld({
+    volumes: [disk],
     claims: [claim('data', '3Gi', { isTerminating: true })],
   });
-  late.syncUntilStable();
-  expect(late.claims()).toEqual({ data: 'Pending' });
+  withDeletedClaim.syncUntilStable();
+  expect(withDeletedClaim.claims()).toEqual({ data: 'Pending' });
 });

@@ -3,66 +3,71 @@ import fc from 'fast-check';
 import { casesOf } from '#cases';
 import { oneOf } from '#lifelike';
 import { owner, pod, secondsAgo } from '../objects.ts';
-import { type Beginning, sceneOf } from '../scene.ts';
+import { describeInitialState, type InitialState } from '../scene.ts';
 import type { World } from '../world.ts';
 
-/** Places whose namespaces, names and uids begin alike. */
-const places = [
+/** ReplicaSet identities whose namespaces, names and uids share prefixes. */
+const replicaSetIds = [
   { namespace: 'default', name: 'web', uid: 'u-web' },
   { namespace: 'dev', name: 'web', uid: 'u-web2' },
   { namespace: 'dev2', name: 'web', uid: 'u-we' },
   { namespace: 'dev', name: 'web2', uid: 'u-web-10' },
 ] as const;
 
-type Place = (typeof places)[number];
+type ReplicaSetId = (typeof replicaSetIds)[number];
 
-/** A Pod in the namespace of a place. */
-interface AnyPod {
-  readonly place: Place;
-  /** Whose it is: mostly of the ReplicaSet in its place, else of one in any place, or of nobody. */
-  readonly of: Place | 'here' | undefined;
+/** A generated Pod in the namespace of the ReplicaSet `place`. */
+interface GeneratedPod {
+  readonly place: ReplicaSetId;
+  /**
+   * Its controller: usually `here` (the ReplicaSet `place`), otherwise any of the ReplicaSets, or
+   * none.
+   */
+  readonly of: ReplicaSetId | 'here' | undefined;
   readonly isSelected: boolean;
   readonly phase: string;
   readonly isLeaving: boolean;
   readonly node: string;
 }
 
-const anyPod: fc.Arbitrary<AnyPod> = fc.record({
-  place: fc.constantFrom(...places, places[0], places[0], places[0]),
-  of: oneOf<AnyPod['of']>(['here', 'here', 'here', undefined, ...places]),
+const anyPod: fc.Arbitrary<GeneratedPod> = fc.record({
+  place: fc.constantFrom(...replicaSetIds, replicaSetIds[0], replicaSetIds[0], replicaSetIds[0]),
+  of: oneOf<GeneratedPod['of']>(['here', 'here', 'here', undefined, ...replicaSetIds]),
   isSelected: fc.constantFrom(true, true, true, true, false),
   phase: fc.constantFrom('Running', 'Running', 'Running', 'Pending', 'Pending', 'Failed'),
   isLeaving: fc.constantFrom(false, false, false, false, false, true),
   node: fc.constantFrom('n1', ''),
 });
 
-/** A ReplicaSet in each place, one of which may be leaving, and up to 30 Pods. */
-const anyBeginning: fc.Arbitrary<Beginning> = fc
+/** Generates all four ReplicaSets, at most one of them terminating, and up to 30 Pods. */
+const anyInitialState: fc.Arbitrary<InitialState> = fc
   .record({
-    wanted: fc.tuple(...places.map(() => fc.constantFrom(undefined, 0, 2, 3, 4, 5, 12))),
-    leaving: fc.constantFrom(undefined, ...places),
+    wanted: fc.tuple(...replicaSetIds.map(() => fc.constantFrom(undefined, 0, 2, 3, 4, 5, 12))),
+    leaving: fc.constantFrom(undefined, ...replicaSetIds),
     pods: fc.array(anyPod, { maxLength: 30, size: 'max' }),
     burstReplicas: fc.constantFrom(500, 5, 2),
   })
   .map(({ wanted, leaving, pods, burstReplicas }) => ({
-    replicaSets: places.map((place, i) => makeSet(place, wanted[i], place === leaving)),
-    pods: pods.map(makePod),
+    replicaSets: replicaSetIds.map((place, i) =>
+      buildReplicaSet(place, wanted[i], place === leaving),
+    ),
+    pods: pods.map(buildPod),
     burstReplicas,
   }));
 
-/** Some of them, told in few words. */
-export const anyBeginnings = casesOf(anyBeginning, 6).map((cases) =>
-  Object.assign(cases, { [fc.toStringMethod]: () => cases.map(sceneOf).join('\n') }),
+/** Generates several initial states, which are printed as short descriptions. */
+export const anyInitialStates = casesOf(anyInitialState, 6).map((cases) =>
+  Object.assign(cases, { [fc.toStringMethod]: () => cases.map(describeInitialState).join('\n') }),
 );
 
-function makeSet(
-  { namespace, name, uid }: Place,
+function buildReplicaSet(
+  { namespace, name, uid }: ReplicaSetId,
   replicas: number | undefined,
   isLeaving: boolean,
 ): ReplicaSet {
-  const leaving = { deletionTimestamp: secondsAgo(1), finalizers: ['foregroundDeletion'] };
+  const deletion = { deletionTimestamp: secondsAgo(1), finalizers: ['foregroundDeletion'] };
   return {
-    metadata: { namespace, name, uid, ...(isLeaving && leaving) },
+    metadata: { namespace, name, uid, ...(isLeaving && deletion) },
     spec: {
       ...(replicas !== undefined && { replicas }),
       selector: { matchLabels: { app: name } },
@@ -71,34 +76,45 @@ function makeSet(
   };
 }
 
-function makePod({ place, of, isSelected, phase, isLeaving, node }: AnyPod, number: number): Pod {
-  const by = of === 'here' ? place : of;
-  const ownerReferences: OwnerReference[] = by ? [owner(by.uid, by.name)] : [];
-  const made = pod(`p${number}`, {
+function buildPod(
+  { place, of, isSelected, phase, isLeaving, node }: GeneratedPod,
+  index: number,
+): Pod {
+  const controllerId = of === 'here' ? place : of;
+  const ownerReferences: OwnerReference[] = controllerId
+    ? [owner(controllerId.uid, controllerId.name)]
+    : [];
+  const basePod = pod(`p${index}`, {
     phase,
     node,
     namespace: place.namespace,
     labels: { app: isSelected ? place.name : 'other' },
     ...(isLeaving && { deleted: secondsAgo(-9) }),
   });
-  return { ...made, metadata: { ...made.metadata, ownerReferences } };
+  return { ...basePod, metadata: { ...basePod.metadata, ownerReferences } };
 }
 
-/** What the controller does for each ReplicaSet at its first sync and at the next, what its status says, and whether it then waits. */
+/**
+ * Syncs each ReplicaSet twice. Describes each sync's writes, the resulting status, and whether the
+ * controller then waits.
+ */
 export function syncAll(world: World): string[] {
-  return places.flatMap(({ namespace, name }) => {
+  return replicaSetIds.flatMap(({ namespace, name }) => {
     const key = `${namespace}/${name}`;
-    return [1, 2].map((turn) => {
+    return [1, 2].map((syncNumber) => {
       world.sync(key);
-      const waits = world.expectations.satisfied(key) ? 'can proceed' : 'waits';
+      const state = world.expectations.satisfied(key) ? 'can proceed' : 'waits';
       const { status } = world.server.get('replicasets', namespace, name);
-      const has = `status.replicas ${status?.replicas}`;
-      return `${key}, sync ${turn}: ${countWrites(world.writes())}; ${has}; ${waits}`;
+      const replicasText = `status.replicas ${status?.replicas}`;
+      return `${key}, sync ${syncNumber}: ${countWrites(world.takeWrites())}; ${replicasText}; ${state}`;
     });
   });
 }
 
-/** Which of its equal Pods are deleted is not asked: `change the owner of default/a, 2 times delete`. */
+/**
+ * Lists patches, but only counts creates and deletes, because any of several equal Pods may be
+ * deleted: `change the owner of default/a, create x0, delete x2`.
+ */
 function countWrites(writes: readonly string[]): string {
   const patches = writes.filter((each) => each.startsWith('change')).sort();
   const counts = ['create', 'delete'].map((verb) => {

@@ -2,16 +2,24 @@ import type { Pod } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { isActive } from '#exercise/controllers/replicaset';
 import { callAll } from '#suite';
-import { mine, other, own, owner, pod, secondsAgo, web } from '../objects.ts';
+import {
+  createReplicaSet,
+  otherOwner,
+  ownedPod,
+  owner,
+  pod,
+  secondsAgo,
+  webOwner,
+} from '../objects.ts';
 import { createClaimingWorld as world } from './create-world.ts';
 
-/** Which Pods count, and to whom they belong. */
+/** Tests which Pods are active, and which of them a ReplicaSet claims. */
 export function testCounting(): void {
   describe('Active Pods', () => {
     function expectActive(pods: readonly Pod[], expected: readonly boolean[]): void {
-      const answers = callAll(pods.map((each) => ({ on: isActive, args: [each] })));
-      for (const [i, wanted] of expected.entries())
-        expect(answers[i], 'Rule 1: the last call to isActive below').toEqual(wanted);
+      const results = callAll(pods.map((each) => ({ on: isActive, args: [each] })));
+      for (const [i, isExpectedActive] of expected.entries())
+        expect(results[i], 'Rule 1: the last call to isActive below').toEqual(isExpectedActive);
     }
 
     it('treats finished Pods as inactive and all others as active (rule 1)', () => {
@@ -28,45 +36,51 @@ export function testCounting(): void {
   });
 
   describe('Claiming', () => {
-    const { controller: _, ...plain } = owner('u-plain', 'plain', 'Else');
+    const { controller: _, ...nonController } = owner('u-plain', 'plain', 'Else');
 
     it('counts its own Pods that match the selector (rule 3)', () => {
-      const stranger = pod('c', { labels: { app: 'x' } });
-      const w = world({ replicaSets: [web(2)], pods: [own('a'), own('b'), stranger] });
+      const unrelated = pod('c', { labels: { app: 'x' } });
+      const w = world({
+        replicaSets: [createReplicaSet(2)],
+        pods: [ownedPod('a'), ownedPod('b'), unrelated],
+      });
       w.sync();
-      w.expect(w.writes(), 'The requests that sync sent').toEqual([]);
+      w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([]);
       w.expectCounted(2);
     });
 
     it('counts its own Pods even while the ReplicaSet is being deleted (rule 3)', () => {
       const metadata = { deletionTimestamp: secondsAgo(1), finalizers: ['foregroundDeletion'] };
-      const w = world({ replicaSets: [web(1, { metadata })], pods: [own('a')] });
+      const w = world({ replicaSets: [createReplicaSet(1, { metadata })], pods: [ownedPod('a')] });
       w.sync();
       w.expectCounted(1);
     });
 
     it("matches Pods by the selector, not by the template's labels (rule 3)", () => {
       const template = { metadata: { labels: { app: 'web', tier: 'new' } } };
-      const w = world({ replicaSets: [web(1, { spec: { template } })], pods: [own('a')] });
+      const w = world({
+        replicaSets: [createReplicaSet(1, { spec: { template } })],
+        pods: [ownedPod('a')],
+      });
       w.sync();
-      w.expect(w.writes(), 'The template also has the label tier=new').toEqual([]);
+      w.expect(w.takeWrites(), 'The template also has the label tier=new').toEqual([]);
       w.expectCounted(1);
     });
 
     it('applies the whole selector, including matchExpressions (rules 3 and 4)', () => {
       const matchExpressions = [{ key: 'app', operator: 'In', values: ['web', 'shop'] }];
-      const stranger = pod('b', { labels: { app: 'x' } });
-      const set = web(1, { spec: { selector: { matchExpressions } } });
-      const w = world({ replicaSets: [set], pods: [own('a'), stranger] });
+      const unrelated = pod('b', { labels: { app: 'x' } });
+      const set = createReplicaSet(1, { spec: { selector: { matchExpressions } } });
+      const w = world({ replicaSets: [set], pods: [ownedPod('a'), unrelated] });
       w.sync();
-      w.expect(w.writes(), 'web selects Pods with app=web or app=shop').toEqual([]);
+      w.expect(w.takeWrites(), 'web selects Pods with app=web or app=shop').toEqual([]);
     });
 
     it('releases and stops counting its own Pod when it no longer matches (rule 3)', () => {
-      const strays = own('b', { labels: { app: 'x' } });
-      const w = world({ replicaSets: [web(1)], pods: [own('a'), strays] });
+      const mismatched = ownedPod('b', { labels: { app: 'x' } });
+      const w = world({ replicaSets: [createReplicaSet(1)], pods: [ownedPod('a'), mismatched] });
       w.sync();
-      w.expect(w.writes(), 'The requests that sync sent').toEqual([
+      w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([
         'change the owner of default/b',
       ]);
       w.expect(w.controllers()).toEqual({ a: 'u-web', b: undefined });
@@ -75,24 +89,24 @@ export function testCounting(): void {
 
     it('adopts a matching orphan and counts it immediately (rule 4)', () => {
       const orphan = pod('b', { labels: { app: 'web', x: 'y' } });
-      const w = world({ replicaSets: [web(2)], pods: [own('a'), orphan] });
+      const w = world({ replicaSets: [createReplicaSet(2)], pods: [ownedPod('a'), orphan] });
       w.sync();
-      w.expect(w.writes(), 'The requests that sync sent').toEqual([
+      w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([
         'change the owner of default/b',
       ]);
       const [, b] = w.pods();
-      expect(b?.metadata.ownerReferences).toEqual([mine]);
+      expect(b?.metadata.ownerReferences).toEqual([webOwner]);
       w.expectCounted(2);
     });
 
     it("claims a Pod that hasn't started like any other (rules 3 and 4)", () => {
-      const waits = { phase: 'Pending', node: '' };
+      const pending = { phase: 'Pending', node: '' };
       const pods = [
-        own('a', waits),
-        pod('b', { ...waits, labels: { app: 'web' } }),
-        own('c', { ...waits, labels: { app: 'x' } }),
+        ownedPod('a', pending),
+        pod('b', { ...pending, labels: { app: 'web' } }),
+        ownedPod('c', { ...pending, labels: { app: 'x' } }),
       ];
-      const w = world({ replicaSets: [web(2)], pods });
+      const w = world({ replicaSets: [createReplicaSet(2)], pods });
       w.sync();
       w.expect(w.controllers(), 'The controller of each Pod').toEqual({
         a: 'u-web',
@@ -103,44 +117,50 @@ export function testCounting(): void {
     });
 
     it('leaves a Pod with another controller alone, whether or not it matches (rule 2)', () => {
-      const theirs = [own('b', { owner: other }), own('c', { owner: other, labels: { app: 'x' } })];
-      const w = world({ replicaSets: [web(1)], pods: [own('a'), ...theirs] });
+      const foreignPods = [
+        ownedPod('b', { owner: otherOwner }),
+        ownedPod('c', { owner: otherOwner, labels: { app: 'x' } }),
+      ];
+      const w = world({
+        replicaSets: [createReplicaSet(1)],
+        pods: [ownedPod('a'), ...foreignPods],
+      });
       w.sync();
-      w.expect(w.writes(), 'The requests that sync sent').toEqual([]);
+      w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([]);
       w.expectCounted(1);
     });
 
     it('identifies the controller by uid, not by name (rule 2)', () => {
-      const former = own('b', { owner: owner('u-former') });
-      const w = world({ replicaSets: [web(1)], pods: [own('a'), former] });
+      const former = ownedPod('b', { owner: owner('u-former') });
+      const w = world({ replicaSets: [createReplicaSet(1)], pods: [ownedPod('a'), former] });
       w.sync();
-      w.expect(w.writes(), 'b belongs to an earlier ReplicaSet with the same name').toEqual([]);
+      w.expect(w.takeWrites(), 'b belongs to an earlier ReplicaSet with the same name').toEqual([]);
       w.expectCounted(1);
     });
 
     it("doesn't assume that the first of several owners is the controller (rules 2 and 4)", () => {
-      const [a, b] = [own('a'), pod('b', { labels: { app: 'web' } })];
-      a.metadata = { ...a.metadata, ownerReferences: [plain, mine] };
-      b.metadata = { ...b.metadata, ownerReferences: [plain] };
-      const w = world({ replicaSets: [web(2)], pods: [a, b] });
+      const [a, b] = [ownedPod('a'), pod('b', { labels: { app: 'web' } })];
+      a.metadata = { ...a.metadata, ownerReferences: [nonController, webOwner] };
+      b.metadata = { ...b.metadata, ownerReferences: [nonController] };
+      const w = world({ replicaSets: [createReplicaSet(2)], pods: [a, b] });
       w.sync();
-      w.expect(w.writes(), 'Both have another owner, which does not control them').toEqual([
+      w.expect(w.takeWrites(), 'Both have another owner, which does not control them').toEqual([
         'change the owner of default/b',
       ]);
       w.expectCounted(2);
     });
 
     it("determines ownership only by the controller's uid (rule 2)", () => {
-      const [a, b] = [own('a'), own('b', { owner: owner('u-web2', 'web2') })];
-      const { controller: _no, ...formerly } = mine;
-      a.metadata = { ...a.metadata, ownerReferences: [formerly, other] };
+      const [a, b] = [ownedPod('a'), ownedPod('b', { owner: owner('u-web2', 'web2') })];
+      const { controller: _no, ...nonControllerRef } = webOwner;
+      a.metadata = { ...a.metadata, ownerReferences: [nonControllerRef, otherOwner] };
       const w = world({
-        replicaSets: [web(0)],
-        pods: [a, b, own('c', { owner: owner('u-we', 'we') })],
+        replicaSets: [createReplicaSet(0)],
+        pods: [a, b, ownedPod('c', { owner: owner('u-we', 'we') })],
       });
       w.sync();
-      // How many Pods web wants is a later step.
-      const writes = w.writes().filter((write) => !write.startsWith('create'));
+      // Scaling to the desired count is a later step, so ignore creates.
+      const writes = w.takeWrites().filter((write) => !write.startsWith('create'));
       w.expect(
         writes,
         'web owns a, but u-other controls it. b belongs to web2, and c to we',
@@ -151,16 +171,16 @@ export function testCounting(): void {
       const labels = { app: 'web' };
       const deleted = secondsAgo(-9);
       const pods = [
-        own('a'),
-        own('ended', { phase: 'Failed' }),
-        own('left', { phase: 'Failed', labels: {} }),
+        ownedPod('a'),
+        ownedPod('ended', { phase: 'Failed' }),
+        ownedPod('left', { phase: 'Failed', labels: {} }),
         pod('done', { phase: 'Succeeded', labels }),
-        own('gone', { deleted }),
+        ownedPod('gone', { deleted }),
         pod('going', { labels, deleted }),
       ];
-      const w = world({ replicaSets: [web(1)], pods });
+      const w = world({ replicaSets: [createReplicaSet(1)], pods });
       w.sync();
-      w.expect(w.writes(), 'The requests that sync sent').toEqual([]);
+      w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([]);
       w.expectCounted(1);
     });
   });

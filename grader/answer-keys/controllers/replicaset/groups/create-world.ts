@@ -1,23 +1,23 @@
 import type { Pod, ReplicaSet } from 'course/kit';
 import { ReplicaSetController } from '#exercise/controllers/replicaset';
-import type { Beginning } from '../scene.ts';
+import type { InitialState } from '../scene.ts';
 import { World } from '../world.ts';
 
 /** Creates a fake cluster that runs the learner's controller. */
-export const createWorld = (initialState: Beginning) =>
+export const createWorld = (initialState: InitialState) =>
   new World(ReplicaSetController, initialState);
 
 /**
  * Like `createWorld`, but a failure also shows what `claimOf` returns for the first ReplicaSet and
  * each Pod in the default namespace.
  */
-export function createClaimingWorld(initialState: Beginning): World {
+export function createClaimingWorld(initialState: InitialState): World {
   const { replicaSets: [set] = [], pods = [] } = initialState;
   const world = createWorld(initialState);
   const defaultNamespacePods = pods.filter(
     ({ metadata }) => (metadata?.namespace ?? 'default') === 'default',
   );
-  world.attach(() => defaultNamespacePods.flatMap((pod) => describeClaim(set!, pod)));
+  world.attachLog(() => defaultNamespacePods.flatMap((pod) => describeClaim(set!, pod)));
   return world;
 }
 

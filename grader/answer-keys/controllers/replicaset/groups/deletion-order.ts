@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { podsToDelete } from '#exercise/controllers/replicaset';
 import { attachCalls, batch, copyBack } from '#suite';
-import { alike, inOrder, type RandomPod, randomPod } from '../model.ts';
-import { hoursAgo, nameOf, pod, secondsAgo, start, values } from '../objects.ts';
+import { deletionOrder, isSameRanking, type RandomPod, randomPod } from '../model.ts';
+import { hoursAgo, nameOf, pod, secondsAgo, startMs, unwrapOutcomes } from '../objects.ts';
 import { expectPodsToDelete } from './expect-pods-to-delete.ts';
 
 /** Tests the order in which `podsToDelete` picks Pods. */
@@ -149,20 +149,20 @@ export function testDeletionOrder(): void {
       const pods = [...Array.from({ length: 11 }, (_, i) => ready(`r${i}`)), pod('last')];
       attachCalls(() => ['podsToDelete([r0, ..., r10, last], [], 1, now)']);
       expect(
-        podsToDelete(pods, [], 1, start).map(nameOf),
+        podsToDelete(pods, [], 1, startMs).map(nameOf),
         'Only the Pod named last has no node',
       ).toEqual(['last']);
     });
 
     it("doesn't modify its arguments (rule 12)", () => {
       const pods = [ready('b'), pod('a')];
-      const { args } = copyBack(podsToDelete, pods, pods, 1, start);
+      const { args } = copyBack(podsToDelete, pods, pods, 1, startMs);
       expect(args[0], 'Rule 12: the pods array after the call').toEqual(pods);
       expect(args[1], 'Rule 12: the related array after the call').toEqual(pods);
     });
 
     it('handles a Pod with no fields at all (rule 11)', () => {
-      expect(podsToDelete([{}, {}], [{}], 1, start)).toHaveLength(1);
+      expect(podsToDelete([{}, {}], [{}], 1, startMs)).toHaveLength(1);
     });
 
     it('orders random Pods correctly (rule 11)', () => {
@@ -172,13 +172,15 @@ export function testDeletionOrder(): void {
       );
       const property = fc.property(casesOf(pods, 60), (cases) => {
         const podLists = cases.map((each) => each.map((attributes, i) => pod(`p${i}`, attributes)));
-        const calls = podLists.map((each) => [each, each, each.length - 1, start]);
-        for (const [i, deleted] of (values(batch(podsToDelete, calls)) as Pod[][]).entries()) {
+        const calls = podLists.map((each) => [each, each, each.length - 1, startMs]);
+        for (const [i, deleted] of (
+          unwrapOutcomes(batch(podsToDelete, calls)) as Pod[][]
+        ).entries()) {
           const attributes = cases[i]!;
           const actual = deleted.map((each) => Number(nameOf(each).slice(1)));
-          const expected = inOrder(attributes).slice(0, -1);
+          const expected = deletionOrder(attributes).slice(0, -1);
           // Pods that tie on every criterion may be deleted in any order.
-          if (alike(attributes, actual, expected)) continue;
+          if (isSameRanking(attributes, actual, expected)) continue;
           expect(formatOrder(actual), formatPods(attributes)).toBe(formatOrder(expected));
         }
       });

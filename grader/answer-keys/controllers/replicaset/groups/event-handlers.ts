@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import * as reference from '#reference/controllers/replicaset';
-import { anyBeginnings, syncAll } from '../arbitraries/clusters.ts';
-import { failed, nameOf, own, web } from '../objects.ts';
+import { anyInitialStates, syncAll } from '../arbitraries/clusters.ts';
+import { createReplicaSet, nameOf, ownedPod, serverError } from '../objects.ts';
 import { World } from '../world.ts';
 import { createWorld } from './create-world.ts';
 
@@ -10,21 +10,25 @@ import { createWorld } from './create-world.ts';
 export function testEventHandlers(): void {
   describe('Event handlers', () => {
     it('fulfills one expected creation and queues a sync when a Pod appears (rule 15)', () => {
-      const world = createWorld({ replicaSets: [web(1)], hears: true });
+      const world = createWorld({ replicaSets: [createReplicaSet(1)], withHandlers: true });
       world.takeKeys();
       world.expectations.expectCreations('default/web', 2);
       for (const [name, isLast] of [
         ['a', false],
         ['b', true],
       ] as const) {
-        world.server.place('pods', own(name));
+        world.server.place('pods', ownedPod(name));
         world.expect(world.takeKeys(), 'The keys in the queue').toEqual(['default/web']);
         world.expectSatisfied(isLast, `Two Pods were expected, and the cache shows ${name}`);
       }
     });
 
     it('fulfills the expected deletion and queues a sync when a Pod is deleted (rule 16)', () => {
-      const world = createWorld({ replicaSets: [web(2)], pods: [own('a'), own('b')], hears: true });
+      const world = createWorld({
+        replicaSets: [createReplicaSet(2)],
+        pods: [ownedPod('a'), ownedPod('b')],
+        withHandlers: true,
+      });
       world.takeKeys();
       world.expectations.expectDeletions('default/web', ['default/a', 'default/b']);
       world.server.delete('pods', 'default', 'a');
@@ -43,7 +47,7 @@ export function testEventHandlers(): void {
     });
 
     it('scenario: a ReplicaSet is created, scales up, loses a Pod and scales down, however stale the cache', () => {
-      const world = createWorld({ replicaSets: [web(3)], hears: true });
+      const world = createWorld({ replicaSets: [createReplicaSet(3)], withHandlers: true });
       world.cluster.settle(world.worker);
       world.expect(world.pods().length, 'The number of Pods').toBe(3);
       world.cluster.runPods();
@@ -57,7 +61,7 @@ export function testEventHandlers(): void {
         .expect(world.pods(), 'One Pod is terminating, and its replacement exists')
         .toHaveLength(4);
       world.cluster.runPods();
-      world.server.update('replicasets', web(1));
+      world.server.update('replicasets', createReplicaSet(1));
       world.cluster.settle(world.worker);
       world.cluster.runPods();
       world.cluster.settle(world.worker);
@@ -66,7 +70,11 @@ export function testEventHandlers(): void {
     });
 
     it('scenario: a relabeled Pod is replaced, and restoring its label leaves one Pod too many', () => {
-      const world = createWorld({ replicaSets: [web(2)], pods: [own('a'), own('b')], hears: true });
+      const world = createWorld({
+        replicaSets: [createReplicaSet(2)],
+        pods: [ownedPod('a'), ownedPod('b')],
+        withHandlers: true,
+      });
       const setAppLabel = (app: string) => {
         const patch = { metadata: { labels: { app } } };
         world.server.patch('pods', 'default', 'a', { type: 'merge', patch });
@@ -85,18 +93,18 @@ export function testEventHandlers(): void {
     });
 
     it('scenario: a new ReplicaSet with a reused name gets its own Pods', () => {
-      const world = createWorld({ replicaSets: [web(2)], hears: true });
+      const world = createWorld({ replicaSets: [createReplicaSet(2)], withHandlers: true });
       world.cluster.settle(world.worker);
       world.server.delete('replicasets', 'default', 'web');
       world.cluster.settle(world.worker);
-      world.server.place('replicasets', web(3, { metadata: { uid: 'u-web2' } }));
+      world.server.place('replicasets', createReplicaSet(3, { metadata: { uid: 'u-web2' } }));
       world.cluster.settle(world.worker);
       const ownedPods = Object.values(world.controllers()).filter((uid) => uid === 'u-web2');
       world.expect(ownedPods, "The new ReplicaSet's Pods").toHaveLength(3);
     });
 
     it('reconciles randomly generated clusters', () => {
-      const property = fc.property(anyBeginnings, (initialStates) => {
+      const property = fc.property(anyInitialStates, (initialStates) => {
         for (const initialState of initialStates) {
           const expected = syncAll(new World(reference.ReplicaSetController, initialState));
           expect(syncAll(createWorld(initialState))).toEqual(expected);
@@ -106,9 +114,9 @@ export function testEventHandlers(): void {
     });
 
     it("scenario: a quota allows four Pods, and the rest follow when it's raised", () => {
-      const world = createWorld({ replicaSets: [web(6)], hears: true });
+      const world = createWorld({ replicaSets: [createReplicaSet(6)], withHandlers: true });
       for (const nth of [5, 6, 7, 8, 9, 10, 11, 12])
-        world.fail({ verb: 'create', resource: 'pods', nth, error: failed });
+        world.fail({ verb: 'create', resource: 'pods', nth, error: serverError });
       world.cluster.settle(world.worker);
       world.expect(world.pods().length, 'The number of Pods').toBe(4);
       world.expect(world.status()?.conditions).toMatchObject([{ type: 'ReplicaFailure' }]);

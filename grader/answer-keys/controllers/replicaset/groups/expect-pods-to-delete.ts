@@ -2,7 +2,7 @@ import { isPodReady, type Pod } from 'course/kit';
 import { expect } from 'vitest';
 import { podsToDelete } from '#exercise/controllers/replicaset';
 import { attachCalls, callAll } from '#suite';
-import { nameOf, start } from '../objects.ts';
+import { nameOf, startMs } from '../objects.ts';
 
 /** The arguments of a `podsToDelete` call, and the names of the Pods it should return. */
 interface DeletionCase {
@@ -20,7 +20,7 @@ export function expectPodsToDelete(calls: readonly DeletionCase[], message: stri
   const results = callAll(
     calls.map(({ pods, related, count }) => ({
       on: podsToDelete,
-      args: [pods, related, count, start],
+      args: [pods, related, count, startMs],
     })),
   );
   for (const [i, deletionCase] of calls.entries()) {

@@ -1,12 +1,12 @@
 import { comparePodWorth, type Pod } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { hoursAgo, nameOf, pod, secondsAgo, start } from '../objects.ts';
+import { hoursAgo, nameOf, pod, secondsAgo, startMs } from '../objects.ts';
 
 describe('comparePodWorth', () => {
   function expectFirst(first: Pod, second: Pod): void {
     const label = `${nameOf(first)} and ${nameOf(second)}`;
-    expect(comparePodWorth(first, second, [], start), label).toBeLessThan(0);
-    expect(comparePodWorth(second, first, [], start), `${label}, swapped`).toBeGreaterThan(0);
+    expect(comparePodWorth(first, second, [], startMs), label).toBeLessThan(0);
+    expect(comparePodWorth(second, first, [], startMs), `${label}, swapped`).toBeGreaterThan(0);
   }
 
   const running = (name: string, attributes: Parameters<typeof pod>[1] = {}) =>

@@ -1,10 +1,10 @@
 import { ReplicaSetController } from '../reference.ts';
-import type { Beginning } from '../scene.ts';
+import type { InitialState } from '../scene.ts';
 import { World } from '../world.ts';
 
 /**
  * Creates a fake cluster that runs the reference controller, for testing the provided code it
  * calls.
  */
-export const createReferenceWorld = (initialState: Beginning) =>
+export const createReferenceWorld = (initialState: InitialState) =>
   new World(ReplicaSetController, initialState);
