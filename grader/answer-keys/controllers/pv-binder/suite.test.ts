@@ -2,10 +2,10 @@
 // @seed 285665639
 
 import { testBestFit } from './groups/best-fit.ts';
+import { testBinding } from './groups/binding.ts';
+import { testClaimRequirements } from './groups/claim-requirements.ts';
 import { testDeletedClaims } from './groups/deleted-claims.ts';
-import { testClaimRequirements } from './groups/large-enough.ts';
 import { testReserved } from './groups/reserved.ts';
-import { testBinding } from './groups/two-writes.ts';
 
 testClaimRequirements();
 testBestFit();

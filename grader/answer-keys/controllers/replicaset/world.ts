@@ -12,8 +12,8 @@ import {
 } from 'course/kit';
 import { expect } from 'vitest';
 import { attachCalls, attachTrace, FakeCluster, type PlannedFailure } from '#suite';
-import { PodKeyRecorder } from './pod-keys.ts';
-import { describeExternalWrite, describeInitialState, type InitialState } from './scene.ts';
+import { describeExternalWrite, describeInitialState, type InitialState } from './describe.ts';
+import { PodKeyRecorder } from './pod-key-recorder.ts';
 import { SyncLog } from './sync-log.ts';
 
 /** The dependencies of a `ReplicaSetController`. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { claim, dataClaim, dataClaimRef, serverError, volume } from '../objects.ts';
-import { createWorld } from './graded-world.ts';
+import { createWorld } from './create-world.ts';
 
 /** Tests a volume's phase and reclaim policy, especially after its claim is deleted. */
 export function testDeletedClaims(): void {

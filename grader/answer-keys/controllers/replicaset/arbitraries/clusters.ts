@@ -2,8 +2,8 @@ import type { OwnerReference, Pod, ReplicaSet } from 'course/kit';
 import fc from 'fast-check';
 import { casesOf } from '#cases';
 import { oneOf } from '#lifelike';
+import { describeInitialState, type InitialState } from '../describe.ts';
 import { owner, pod, secondsAgo } from '../objects.ts';
-import { describeInitialState, type InitialState } from '../scene.ts';
 import type { World } from '../world.ts';
 
 /** ReplicaSet identities whose namespaces, names and uids share prefixes. */

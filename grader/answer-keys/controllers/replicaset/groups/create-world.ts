@@ -1,6 +1,6 @@
 import type { Pod, ReplicaSet } from 'course/kit';
 import { ReplicaSetController } from '#exercise/controllers/replicaset';
-import type { InitialState } from '../scene.ts';
+import type { InitialState } from '../describe.ts';
 import { World } from '../world.ts';
 
 /** Creates a fake cluster that runs the learner's controller. */

@@ -1,5 +1,5 @@
+import type { InitialState } from '../describe.ts';
 import { ReplicaSetController } from '../reference.ts';
-import type { InitialState } from '../scene.ts';
 import { World } from '../world.ts';
 
 /**

@@ -2,7 +2,7 @@ import { apiResources, conflict, referToClaim } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { claim, dataClaim, dataClaimRef, serverError, volume } from '../objects.ts';
 import type { World } from '../world.ts';
-import { createWorld } from './graded-world.ts';
+import { createWorld } from './create-world.ts';
 
 const bindingWrites = [
   'update persistentvolumes disk',
