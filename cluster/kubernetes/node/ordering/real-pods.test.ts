@@ -67,7 +67,7 @@ class Node {
   #startKubelet(): SmallKubelet {
     const { server, clock } = this.cluster;
     const { allocatable, runtime } = this;
-    const outfitter = new ContainerPreparer({
+    const preparer = new ContainerPreparer({
       configMap: (namespace, name) =>
         server.list('configmaps', namespace).items.find((each) => each.metadata.name === name),
       secret: () => undefined,
@@ -75,7 +75,7 @@ class Node {
       services: () => [],
       allocatable: () => allocatable,
     });
-    const provisions = { outfitter, allocatable, hostIP: '127.0.0.1' };
+    const provisions = { preparer, allocatable, hostIP: '127.0.0.1' };
     const parts = { actions, status, probes };
     return new SmallKubelet(parts, clock, runtime, runtime.answers, provisions);
   }

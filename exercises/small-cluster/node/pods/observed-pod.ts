@@ -17,9 +17,9 @@ export interface Observation {
   readonly now: number;
   readonly runtime: DetailedPodStatus;
   /** Why each container is waiting, by name. */
-  readonly obstacles: ReadonlyMap<string, WaitReason>;
+  readonly waitReasons: ReadonlyMap<string, WaitReason>;
   readonly results: ProbeResults;
-  readonly provisions: NodeOptions;
+  readonly nodeOptions: NodeOptions;
 }
 
 /**
@@ -27,7 +27,7 @@ export interface Observation {
  */
 export function observedPod(
   pod: Stored<Pod>,
-  { now, runtime, obstacles: waitReasons, results, provisions: nodeOptions }: Observation,
+  { now, runtime, waitReasons, results, nodeOptions }: Observation,
   { withProbeResults }: ProbesPart,
 ): Stored<Pod> {
   const baseStatus = (container: Container) =>

@@ -48,13 +48,13 @@ export class PodWorker {
     runtime: ContainerRuntime,
     parts: KubeletParts,
     backOff: InstanceType<PodActionsPart['CrashLoopBackOff']>,
-    provisions: NodeOptions,
+    nodeOptions: NodeOptions,
   ) {
-    this.#nodeOptions = provisions;
+    this.#nodeOptions = nodeOptions;
     this.#runtime = runtime;
     this.#parts = parts;
     this.#probes = new PodProbes(pod, parts.probes);
-    this.#starter = new ContainerStarter(runtime, backOff, provisions);
+    this.#starter = new ContainerStarter(runtime, backOff, nodeOptions);
     this.#sync = new PodSync(runtime, parts.actions, this.#starter);
   }
 
@@ -127,8 +127,8 @@ export class PodWorker {
     const runtime = this.#runtime.podStatus(pod.metadata.uid);
     const { results } = this.#probes;
     const { waitReasons } = this.#starter;
-    const provisions = this.#nodeOptions;
-    const observation = { now, runtime, obstacles: waitReasons, results, provisions };
+    const nodeOptions = this.#nodeOptions;
+    const observation = { now, runtime, waitReasons, results, nodeOptions };
     return observedPod(pod, observation, this.#parts.probes);
   }
 

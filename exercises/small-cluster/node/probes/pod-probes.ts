@@ -16,7 +16,7 @@ interface ScheduledProbe {
   /** When the probe in flight started. Undefined if there is none. */
   pendingSince?: number | undefined;
   /** The container's ID and `started` flag at the last tick, used to detect changes. */
-  met: string;
+  containerKey: string;
 }
 
 const probeFields = {
@@ -38,7 +38,7 @@ export class PodProbes {
         if (!probe) return [];
         const periodMs = withDefaults(probe).periodSeconds! * 1000;
         const worker = new ProbeWorker(type, container);
-        return [{ type, container, worker, periodMs, dueAt: 0, met: '' }];
+        return [{ type, container, worker, periodMs, dueAt: 0, containerKey: '' }];
       }),
     );
   }
@@ -58,7 +58,7 @@ export class PodProbes {
   tick(pod: Pod, now: number, runProbe: RunProbe): void {
     this.#scheduled = this.#scheduled.filter((scheduled) => {
       const containerKey = getContainerKey(pod, scheduled.container.name);
-      if (now < scheduled.dueAt && containerKey === scheduled.met) return true;
+      if (now < scheduled.dueAt && containerKey === scheduled.containerKey) return true;
       const { type, container, worker, periodMs, pendingSince = now } = scheduled;
       const attempt = new ProbeAttempt(() => runProbe(type, container));
       const keepGoing = worker.tick(pod, now, attempt.run);
@@ -66,7 +66,7 @@ export class PodProbes {
       if (result) this.#results.set(`${type} ${containerID}`, result);
       // A startup probe that has succeeded doesn't run again until the container restarts.
       const hasStarted = type === 'startup' && result === 'success';
-      scheduled.met = containerKey;
+      scheduled.containerKey = containerKey;
       scheduled.pendingSince = attempt.isPending ? pendingSince : undefined;
       if (attempt.isPending) scheduled.dueAt = now;
       else scheduled.dueAt = hasStarted ? Number.POSITIVE_INFINITY : pendingSince + periodMs;
