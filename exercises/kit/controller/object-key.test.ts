@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { controllerOf, keyOf, splitKey } from './object-key.ts';
 
-describe('the key of an object', () => {
-  // client-go tools/cache/store.go, MetaNamespaceKeyFunc and SplitMetaNamespaceKey.
+describe('object keys', () => {
+  // Upstream: client-go tools/cache/store.go, MetaNamespaceKeyFunc and SplitMetaNamespaceKey.
   it.each([
     [{ namespace: 'default', name: 'web' }, 'default/web'],
     [{ name: 'node-1' }, 'node-1'],
     [{ namespace: '', name: 'node-1' }, 'node-1'],
-  ])('%j is %s', (metadata, key) => {
+  ])('keyOf turns %j into %s', (metadata, key) => {
     expect(keyOf({ metadata })).toBe(key);
   });
 
@@ -15,16 +15,16 @@ describe('the key of an object', () => {
     ['default/web', { namespace: 'default', name: 'web' }],
     ['node-1', { namespace: '', name: 'node-1' }],
     ['', { namespace: '', name: '' }],
-  ])('"%s" is read', (key, parts) => {
+  ])('splitKey parses "%s"', (key, parts) => {
     expect(splitKey(key)).toEqual(parts);
   });
 
-  it('has one slash at most', () => {
+  it('splitKey rejects a key with more than one slash', () => {
     expect(() => splitKey('a/b/c')).toThrow('unexpected key format: "a/b/c"');
   });
 });
 
-it('an object is controlled by the one owner that says so', () => {
+it('controllerOf returns the owner with `controller: true`', () => {
   const owner = (name: string, controller?: boolean) => ({
     apiVersion: 'apps/v1',
     kind: 'ReplicaSet',

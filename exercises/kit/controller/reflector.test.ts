@@ -5,8 +5,8 @@ import type { KubernetesObject, Stored } from '../kubernetes.ts';
 import type { ListWatcher, Watch, WatchEvent } from '../list-watch.ts';
 import { Reflector } from './reflector.ts';
 
-const refuse = (code: number) => new ApiError({ code, reason: 'InternalError' });
-const makeObject = (name: string, revision: number) =>
+const apiError = (code: number) => new ApiError({ code, reason: 'InternalError' });
+const createObject = (name: string, revision: number) =>
   ({ metadata: { name, resourceVersion: String(revision) } }) as Stored<KubernetesObject>;
 const bookmark = (revision: number): WatchEvent => ({
   type: 'BOOKMARK',
@@ -14,71 +14,74 @@ const bookmark = (revision: number): WatchEvent => ({
 });
 const modified = (name: string, revision: number): WatchEvent => ({
   type: 'MODIFIED',
-  object: makeObject(name, revision),
+  object: createObject(name, revision),
 });
 
-/** A server whose next answers the test decides. `did` is what was asked of it and what the store was told, in order. */
-class Script implements ListWatcher {
-  readonly did: string[] = [];
-  readonly refusals: ApiError[] = [];
-  objects = [makeObject('a', 1)];
+/**
+ * A server whose responses the test controls. `log` records the calls to it and to the store, in
+ * order.
+ */
+class FakeServer implements ListWatcher {
+  readonly log: string[] = [];
+  readonly errors: ApiError[] = [];
+  objects = [createObject('a', 1)];
   revision = 1;
   events: WatchEvent[] = [];
-  open = true;
+  isOpen = true;
 
   list({ resourceVersion = '' } = {}) {
-    this.did.push(`list ${resourceVersion || "''"}`);
-    this.#refuse();
+    this.log.push(`list ${resourceVersion || "''"}`);
+    this.#throwNextError();
     return { metadata: { resourceVersion: String(this.revision) }, items: this.objects };
   }
 
   watch({ resourceVersion = '', allowWatchBookmarks = false }): Watch {
-    this.did.push(`watch ${resourceVersion}${allowWatchBookmarks ? '' : ' without bookmarks'}`);
-    this.#refuse();
-    this.open = true;
-    return { drain: () => this.events.splice(0), ended: () => !this.open, stop() {} };
+    this.log.push(`watch ${resourceVersion}${allowWatchBookmarks ? '' : ' without bookmarks'}`);
+    this.#throwNextError();
+    this.isOpen = true;
+    return { drain: () => this.events.splice(0), ended: () => !this.isOpen, stop() {} };
   }
 
-  /** The watch tells these events and ends. */
-  end(...events: WatchEvent[]): void {
+  /** Queues these events and closes the watch. */
+  closeWatch(...events: WatchEvent[]): void {
     this.events.push(...events);
-    this.open = false;
+    this.isOpen = false;
   }
 
-  #refuse(): void {
-    const error = this.refusals.shift();
+  #throwNextError(): void {
+    const error = this.errors.shift();
     if (error) throw error;
   }
 }
 
-function makeReflector(resyncMs?: number) {
-  const server = new Script();
+function createReflector(resyncMs?: number) {
+  const server = new FakeServer();
   const clock = manualClock(0);
-  const { did } = server;
-  const tell = (what: string) => (objects: readonly KubernetesObject[]) =>
-    void did.push([what, ...objects.map(({ metadata }) => metadata?.name)].join(' '));
+  const { log } = server;
+  const record = (label: string) => (objects: readonly KubernetesObject[]) =>
+    void log.push([label, ...objects.map(({ metadata }) => metadata?.name)].join(' '));
   const options = { clock, ...(resyncMs !== undefined && { resyncMs }) };
   const reflector = new Reflector(server, options, {
-    fill: tell('fill'),
-    replace: tell('replace'),
-    apply: ({ type, object }) => tell(type)([object]),
+    fill: record('fill'),
+    replace: record('replace'),
+    apply: ({ type, object }) => record(type)([object]),
     list: () => server.objects,
   });
-  /** Polls so often; gives what was done since the last time, refusals among it. */
+  /** Polls `times` times and returns the new log entries, including errors. */
   const poll = (times = 1) => {
     for (let i = 0; i < times; i++)
       try {
         reflector.poll();
       } catch (error) {
-        did.push(`threw ${(error as ApiError).code}`);
+        log.push(`threw ${(error as ApiError).code}`);
       }
-    return did.splice(0);
+    return log.splice(0);
   };
   return { server, clock, reflector, poll };
 }
 
-it('the first poll lists any state and watches from there; the next ones only read', () => {
-  const { server, reflector, poll } = makeReflector();
+it('the first poll lists at any revision and starts a watch, and later polls only drain it', () => {
+  const { server, reflector, poll } = createReflector();
   expect(reflector.hasSynced()).toBe(false);
   expect(poll()).toEqual(['list 0', 'fill a', 'watch 1']);
   expect(reflector.hasSynced()).toBe(true);
@@ -87,46 +90,46 @@ it('the first poll lists any state and watches from there; the next ones only re
 });
 
 describe('a watch', () => {
-  it('that ends, or tells an error other than 410, is opened again at the newest revision seen', () => {
-    const { server, poll } = makeReflector();
+  it('is reopened at the last seen revision after it ends or reports an error other than 410', () => {
+    const { server, poll } = createReflector();
     poll();
-    server.end(modified('a', 2));
+    server.closeWatch(modified('a', 2));
     expect(poll(2)).toEqual(['MODIFIED a', 'watch 2']);
-    server.end(bookmark(7), { type: 'ERROR', object: refuse(500).status });
+    server.closeWatch(bookmark(7), { type: 'ERROR', object: apiError(500).status });
     expect(poll(2)).toEqual(['watch 7']);
   });
 
-  it('that is refused is asked for again, without a list', () => {
-    const { server, reflector, poll } = makeReflector();
-    server.refusals.push(refuse(500));
+  it('is retried without a relist after the request fails', () => {
+    const { server, reflector, poll } = createReflector();
+    server.errors.push(apiError(500));
     expect(poll(2)).toEqual(['list 0', 'threw 500', 'list 0', 'fill a', 'watch 1']);
-    server.end();
+    server.closeWatch();
     poll();
-    server.refusals.push(refuse(429), refuse(429));
+    server.errors.push(apiError(429), apiError(429));
     expect(poll(3)).toEqual(['watch 1', 'threw 429', 'watch 1', 'threw 429', 'watch 1']);
     expect(reflector.hasSynced()).toBe(true);
   });
 });
 
-describe('after 410', () => {
-  const expired: WatchEvent = { type: 'ERROR', object: refuse(410).status };
+describe('after a 410', () => {
+  const expired: WatchEvent = { type: 'ERROR', object: apiError(410).status };
 
-  it('the next poll lists, never older than what was seen', () => {
-    const { server, reflector, poll } = makeReflector();
+  it('the next poll relists at a revision no older than the last one seen', () => {
+    const { server, reflector, poll } = createReflector();
     poll();
-    server.end(modified('a', 5), expired);
+    server.closeWatch(modified('a', 5), expired);
     expect(poll()).toEqual(['MODIFIED a']);
     expect(reflector.hasSynced()).toBe(true);
     server.revision = 9;
     expect(poll()).toEqual(['list 5', 'replace a', 'watch 9']);
   });
 
-  it('a list that is refused with 410 as well is followed by lists of the latest state, until one succeeds', () => {
-    const { server, poll } = makeReflector();
+  it('a list that also fails with 410 makes it request the latest state until a list succeeds', () => {
+    const { server, poll } = createReflector();
     poll();
-    server.end(expired);
+    server.closeWatch(expired);
     poll();
-    server.refusals.push(refuse(500), refuse(410), refuse(500));
+    server.errors.push(apiError(500), apiError(410), apiError(500));
     expect(poll(4)).toEqual([
       'list 1',
       'threw 500',
@@ -138,14 +141,14 @@ describe('after 410', () => {
       'replace a',
       'watch 1',
     ]);
-    server.end(expired);
+    server.closeWatch(expired);
     expect(poll(2)).toEqual(['list 1', 'replace a', 'watch 1']);
   });
 });
 
 describe('a resync', () => {
-  it('tells each object of the cache once, however late it is, and asks the server nothing', () => {
-    const { server, clock, poll } = makeReflector(1000);
+  it('redelivers each cached object once, however overdue, without calling the server', () => {
+    const { server, clock, poll } = createReflector(1000);
     poll();
     clock.advance(999);
     expect(poll()).toEqual([]);
@@ -158,11 +161,11 @@ describe('a resync', () => {
     expect(poll()).toEqual(['MODIFIED a']);
   });
 
-  it('waits its time again after a new list', () => {
-    const { server, clock, poll } = makeReflector(1000);
+  it('restarts its interval after a relist', () => {
+    const { server, clock, poll } = createReflector(1000);
     poll();
     clock.advance(900);
-    server.end({ type: 'ERROR', object: refuse(410).status });
+    server.closeWatch({ type: 'ERROR', object: apiError(410).status });
     poll(2);
     clock.advance(999);
     expect(poll()).toEqual([]);
@@ -170,8 +173,8 @@ describe('a resync', () => {
     expect(poll()).toEqual(['MODIFIED a']);
   });
 
-  it.each([undefined, 0])('never comes with resyncMs %s', (resyncMs) => {
-    const { clock, poll } = makeReflector(resyncMs);
+  it.each([undefined, 0])('never happens with resyncMs %s', (resyncMs) => {
+    const { clock, poll } = createReflector(resyncMs);
     poll();
     clock.advance(1e9);
     expect(poll()).toEqual([]);

@@ -71,7 +71,7 @@ export class Reflector<T extends KubernetesObject = KubernetesObject> {
       resourceVersion: this.#revision,
       allowWatchBookmarks: true,
     });
-    for (const event of this.#watch.drain()) this.#read(event);
+    for (const event of this.#watch.drain()) this.#handleEvent(event);
     if (this.#watch.ended()) this.#watch = undefined;
     this.#resyncIfDue();
   }
@@ -82,7 +82,7 @@ export class Reflector<T extends KubernetesObject = KubernetesObject> {
   }
 
   #list(): void {
-    const { items, metadata } = this.#askForList();
+    const { items, metadata } = this.#requestList();
     if (this.#synced) this.#store.replace(items);
     else this.#store.fill(items);
     this.#revision = metadata.resourceVersion;
@@ -93,7 +93,7 @@ export class Reflector<T extends KubernetesObject = KubernetesObject> {
   }
 
   /** Never accepts a state older than the last one seen, which would move the cache back in time. */
-  #askForList() {
+  #requestList() {
     try {
       const resourceVersion = this.#revisionExpired ? '' : this.#revision;
       return this.#listWatcher.list({ resourceVersion });
@@ -103,7 +103,7 @@ export class Reflector<T extends KubernetesObject = KubernetesObject> {
     }
   }
 
-  #read(event: WatchEvent<T>): void {
+  #handleEvent(event: WatchEvent<T>): void {
     if (event.type === 'ERROR') {
       this.#mustList = event.object.code === 410;
       return;

@@ -5,12 +5,12 @@ import { formatTime } from '../time.ts';
 /** The conditions that only the kubelet can report. Other components set NetworkUnavailable. */
 const kubeletConditions = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
-const stopped = {
+const stoppedPosting = {
   status: 'Unknown',
   reason: 'NodeStatusUnknown',
   message: 'Kubelet stopped posting node status.',
 };
-const never = {
+const neverPosted = {
   status: 'Unknown',
   reason: 'NodeStatusNeverUpdated',
   message: 'Kubelet never posted node status.',
@@ -23,16 +23,18 @@ const never = {
 export function silentConditions(node: Stored<Node>, now: number): NodeCondition[] {
   const lastTransitionTime = formatTime(now);
   const before = node.status?.conditions ?? [];
-  const there = before.map((condition) =>
+  const updated = before.map((condition) =>
     kubeletConditions.includes(condition.type) && condition.status !== 'Unknown'
-      ? { ...condition, ...stopped, lastTransitionTime }
+      ? { ...condition, ...stoppedPosting, lastTransitionTime }
       : condition,
   );
   const lastHeartbeatTime = node.metadata.creationTimestamp;
-  const missing = kubeletConditions.filter((wanted) => !before.some(({ type }) => type === wanted));
+  const missing = kubeletConditions.filter(
+    (required) => !before.some(({ type }) => type === required),
+  );
   return [
-    ...there,
-    ...missing.map((type) => ({ type, ...never, lastHeartbeatTime, lastTransitionTime })),
+    ...updated,
+    ...missing.map((type) => ({ type, ...neverPosted, lastHeartbeatTime, lastTransitionTime })),
   ];
 }
 

@@ -25,7 +25,7 @@ export interface TaintEvictionParts {
 export class TaintEvictionController implements Controller {
   readonly #parts: TaintEvictionParts;
   /** Scheduled evictions by key. The uid distinguishes a new Pod with the same name. */
-  readonly #plans = new Map<string, { readonly uid: string; readonly at: number }>();
+  readonly #evictions = new Map<string, { readonly uid: string; readonly at: number }>();
 
   constructor(parts: TaintEvictionParts) {
     this.#parts = parts;
@@ -49,13 +49,13 @@ export class TaintEvictionController implements Controller {
     const pod = this.#parts.pods.get(namespace, name);
     const delay = pod && this.#delayOf(pod);
     if (!pod || delay === undefined) {
-      this.#plans.delete(key);
+      this.#evictions.delete(key);
       return undefined;
     }
     const { uid } = pod.metadata;
-    const plan = this.#plans.get(key);
-    const at = delay > 0 && plan?.uid === uid ? plan.at : now + delay;
-    this.#plans.set(key, { uid, at });
+    const scheduled = this.#evictions.get(key);
+    const at = delay > 0 && scheduled?.uid === uid ? scheduled.at : now + delay;
+    this.#evictions.set(key, { uid, at });
     if (now < at) return { requeueAfterMs: at - now };
     this.#evict(pod);
     return undefined;

@@ -15,24 +15,24 @@ const vectors = [
 ] as const;
 
 describe('base32', () => {
-  it.each(vectors)('of "%s" is that of RFC 4648', (text, _64, expected) => {
+  it.each(vectors)('encodes "%s" as in RFC 4648', (text, _64, expected) => {
     expect(base32(text)).toBe(expected);
   });
 
-  it('is written in lower case and without padding on request', () => {
+  it('supports lowercase output without padding', () => {
     expect(base32('foobar', { lowerCase: true, padding: false })).toBe('mzxw6ytboi');
   });
 });
 
 describe('base64', () => {
-  it.each(vectors)('of "%s" is that of RFC 4648, there and back', (text, expected) => {
+  it.each(vectors)('encodes and decodes "%s" as in RFC 4648', (text, expected) => {
     expect(base64(text)).toBe(expected);
     expect(utf8(fromBase64(expected))).toBe(text);
     expect(base64url(text)).toBe(expected.replace(/=+$/, ''));
     expect(utf8(fromBase64url(expected.replace(/=+$/, '')))).toBe(text);
   });
 
-  it('for URLs has no plus, slash or padding', () => {
+  it('uses no plus, slash or padding in the URL variant', () => {
     // RFC 7515, appendix C.
     const bytes = new Uint8Array([3, 236, 255, 224, 193]);
     expect(base64url(bytes)).toBe('A-z_4ME');
@@ -40,7 +40,7 @@ describe('base64', () => {
     expect(base64(bytes)).toBe('A+z/4ME=');
   });
 
-  it('brings back any bytes, and agrees with Node', () => {
+  it('round-trips any bytes and agrees with Node', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
         expect(fromBase64(base64(bytes))).toEqual(bytes);
@@ -53,13 +53,13 @@ describe('base64', () => {
   });
 
   it.each(['Zg', 'Zg=', 'Z===', 'Zm8=Zm8=', 'Zm9v\n', 'Z!==', 'A-z_4ME='])(
-    '%j is refused',
+    'fromBase64 rejects %j',
     (text) => {
       expect(() => fromBase64(text)).toThrow('illegal base64 data at input byte');
     },
   );
 
-  it.each(['Zg==', 'Z', 'Zm9vY', 'A+z/', 'Zm9v ', 'é'])('%j is refused for URLs', (text) => {
+  it.each(['Zg==', 'Z', 'Zm9vY', 'A+z/', 'Zm9v ', 'é'])('fromBase64url rejects %j', (text) => {
     expect(() => fromBase64url(text)).toThrow('illegal base64 data at input byte');
   });
 });

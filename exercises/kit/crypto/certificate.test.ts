@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { clientAuth, isIssuedBy, parseCertificate } from './certificate.ts';
 import { hex, sha256 } from './digest.ts';
 
-// Made with OpenSSL 3.0; what is expected of them is what `openssl x509 -text` prints.
+// These certificates were generated with OpenSSL 3.0. The expected values come from
+// `openssl x509 -text`.
 
-/** O=developers, O=system:masters, CN=bob; for clients; issued by the authority. */
+/** A client certificate issued by `authority`: O=developers, O=system:masters, CN=bob. */
 const bob = `-----BEGIN CERTIFICATE-----
 MIIBpTCCAUqgAwIBAgIBBzAKBggqhkjOPQQDAjAUMRIwEAYDVQQDDAljb3Vyc2Ut
 Y2EwHhcNMjYxMTIzMDU1NjA0WhcNMjcxMTIzMDU1NjA0WjA8MRMwEQYDVQQKDApk
@@ -17,7 +18,7 @@ L24wCgYIKoZIzj0EAwIDSQAwRgIhAKoUOf0r1Ao7L0oPz6giQvGXU5IZJC2xVdn+
 XfvuMQJLAiEA/9MXIlFqCamAXzLDfoarw8u+pqCMKIENWxDN3egPUB0=
 -----END CERTIFICATE-----`;
 
-/** CN="kube-apiserver, not system:masters", O="a+b"; for servers; issued by the authority. */
+/** A server certificate issued by `authority`: CN="kube-apiserver, not system:masters", O="a+b". */
 const server = `-----BEGIN CERTIFICATE-----
 MIIBlDCCATugAwIBAgIBCDAKBggqhkjOPQQDAjAUMRIwEAYDVQQDDAljb3Vyc2Ut
 Y2EwHhcNMjYxMTIzMDU1NjA0WhcNMjcxMTIzMDU1NjA0WjA7MSswKQYDVQQDDCJr
@@ -30,7 +31,7 @@ RwAwRAIgeHln8yqABj4qoSxXBfrFmYCqv+YF4aO0sQf7xFkfGZ8CICsk1VStUAzd
 GpKz86O/bdql7yXt6rV7C0fS5Kl3ezCw
 -----END CERTIFICATE-----`;
 
-/** CN=course-ca; issued by itself. */
+/** Self-signed, CN=course-ca. */
 const authority = `-----BEGIN CERTIFICATE-----
 MIIBfjCCASWgAwIBAgIUPHS3I5ftaubzKUrWA2XA2kpt4f0wCgYIKoZIzj0EAwIw
 FDESMBAGA1UEAwwJY291cnNlLWNhMCAXDTI2MTEyMzA1NTYwNFoYDzIxMjYxMDMw
@@ -43,7 +44,7 @@ VR0TAQH/BAUwAwEB/zAKBggqhkjOPQQDAgNHADBEAiBulcqxaMfzFaz0K1Cjrwzu
 EbQ=
 -----END CERTIFICATE-----`;
 
-/** CN=course-ca as well, but with another key. */
+/** Also CN=course-ca, but with a different key. */
 const impostor = `-----BEGIN CERTIFICATE-----
 MIIBfzCCASWgAwIBAgIUcx6Q9k/CvNbXPJ6U01uQDDaf6ywwCgYIKoZIzj0EAwIw
 FDESMBAGA1UEAwwJY291cnNlLWNhMCAXDTI2MTEyMzA1NTYwNFoYDzIxMjYxMDMw
@@ -56,8 +57,8 @@ fHE8Se2VfHdnhzToIG0GIjwCIDlctEv7P/KXpmhZBjZJFOrX3/buwAO22lhsLvS+
 y4t5
 -----END CERTIFICATE-----`;
 
-describe('a certificate', () => {
-  it('names the user and the groups, in their order', () => {
+describe('parseCertificate', () => {
+  it('returns the user and the groups, in order', () => {
     expect(parseCertificate(bob)).toMatchObject({
       commonName: 'bob',
       organizations: ['developers', 'system:masters'],
@@ -66,13 +67,13 @@ describe('a certificate', () => {
     });
   });
 
-  it('has a first and a last moment', () => {
+  it('returns the validity period', () => {
     const { notBefore, notAfter } = parseCertificate(bob);
     expect(new Date(notBefore).toISOString()).toBe('2026-11-23T05:56:04.000Z');
     expect(new Date(notAfter).toISOString()).toBe('2027-11-23T05:56:04.000Z');
   });
 
-  it('keeps a name whole that looks like several', () => {
+  it("doesn't split a name that contains a separator", () => {
     expect(parseCertificate(server)).toMatchObject({
       commonName: 'kube-apiserver, not system:masters',
       organizations: ['a+b'],
@@ -80,7 +81,7 @@ describe('a certificate', () => {
     });
   });
 
-  it('may say nothing of groups and of use', () => {
+  it('accepts a certificate without organizations or an extended key usage', () => {
     expect(parseCertificate(authority)).toMatchObject({
       commonName: 'course-ca',
       organizations: [],
@@ -89,30 +90,30 @@ describe('a certificate', () => {
     });
   });
 
-  it('has the fingerprint that openssl prints', () => {
+  it("returns raw bytes whose fingerprint matches openssl's", () => {
     expect(hex(sha256(parseCertificate(bob).raw))).toBe(
       '4d9d182854f00de3039d9c945450e5eac9e758dd2d2e047ca30d866df87987ba',
     );
   });
 
-  it('is refused when it is something else', () => {
+  it("rejects a string that isn't a certificate", () => {
     expect(() => parseCertificate('hello')).toThrow('this is not a certificate');
     expect(() => parseCertificate('')).toThrow('this is not a certificate');
   });
 });
 
-describe('who issued a certificate', () => {
-  it('is the authority whose key signed it', () => {
+describe('isIssuedBy', () => {
+  it('accepts the authority whose key signed the certificate', () => {
     expect(isIssuedBy(bob, authority)).toBe(true);
     expect(isIssuedBy(server, authority)).toBe(true);
     expect(isIssuedBy(authority, authority)).toBe(true);
   });
 
-  it('is not another authority of the same name', () => {
+  it('rejects a different authority with the same name', () => {
     expect(isIssuedBy(bob, impostor)).toBe(false);
   });
 
-  it('is not somebody without the right to issue', () => {
+  it("rejects an issuer that isn't a certificate authority", () => {
     expect(isIssuedBy(bob, bob)).toBe(false);
     expect(isIssuedBy(server, bob)).toBe(false);
   });

@@ -27,8 +27,8 @@ export function parseCertificate(pem: string): Certificate {
   // Only the legacy form keeps the names separate. In `subject`, one name could contain another.
   const subject = certificate.toLegacyObject().subject as unknown as Record<string, Names>;
   return {
-    commonName: listNames(subject.CN).at(-1) ?? '',
-    organizations: listNames(subject.O),
+    commonName: toArray(subject.CN).at(-1) ?? '',
+    organizations: toArray(subject.O),
     notBefore: Date.parse(certificate.validFrom),
     notAfter: Date.parse(certificate.validTo),
     isAuthority: certificate.ca,
@@ -51,7 +51,7 @@ export function isIssuedBy(pem: string, authorityPem: string): boolean {
 
 type Names = string | readonly string[] | undefined;
 
-function listNames(names: Names): readonly string[] {
+function toArray(names: Names): readonly string[] {
   return names === undefined ? [] : typeof names === 'string' ? [names] : names;
 }
 

@@ -13,19 +13,19 @@ describe('sha256', () => {
       'abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq',
       '248d6a61d20638b8e5c026930c3e6039a33ce45964ff2167f6ecedd419db06c1',
     ],
-  ])('of "%s"', (text, digest) => {
+  ])('hashes "%s"', (text, digest) => {
     expect(hex(sha256(text))).toBe(digest);
     expect(hex(sha256(new TextEncoder().encode(text)))).toBe(digest);
   });
 
-  it('gives plain bytes', () => {
+  it('returns a plain Uint8Array of 32 bytes', () => {
     expect(sha256('').constructor).toBe(Uint8Array);
     expect(sha256('')).toHaveLength(32);
   });
 
-  it('gives the names of chains that kube-proxy gives', () => {
+  it("reproduces kube-proxy's chain names", () => {
     const chain = (text: string) => base32(sha256(text)).slice(0, 16);
-    // pkg/proxy/iptables/proxier_test.go: service ns1/svc1, port p80.
+    // Upstream: pkg/proxy/iptables/proxier_test.go, service ns1/svc1, port p80.
     expect(`KUBE-SVC-${chain('ns1/svc1:p80tcp')}`).toBe('KUBE-SVC-XPGD46QRK7WJZT7O');
   });
 });

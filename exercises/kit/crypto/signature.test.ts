@@ -29,18 +29,18 @@ const ecData = `eyJhbGciOiJFUzI1NiJ9.${claims}`;
 const pem = (key: PublicJwk) =>
   createPublicKey({ key, format: 'jwk' }).export({ type: 'spki', format: 'pem' }) as string;
 
-describe('a signature', () => {
+describe('verifySignature', () => {
   it.each([
     ['RS256', rsa, rsaData, rsaSignature],
     ['ES256', ec, ecData, ecSignature],
-  ] as const)('with %s as in RFC 7515 is right', (algorithm, key, data, signature) => {
+  ] as const)('accepts the %s example from RFC 7515', (algorithm, key, data, signature) => {
     expect(verifySignature(algorithm, key, data, signature)).toBe(true);
     expect(verifySignature(algorithm, pem(key), data, signature)).toBe(true);
     const bytes = new TextEncoder().encode(data);
     expect(verifySignature(algorithm, key, bytes, signature)).toBe(true);
   });
 
-  it('that we make is right, and of the kind that tokens have', () => {
+  it('accepts the 64-byte ES256 signature from makeSignature', () => {
     const key = { ...ec, d: 'jpsQnnGQmL-YBIffH1136cspYG6-0iY7X1fCE9-E9LI' };
     const signature = makeSignature(key, 'a.b');
     expect(signature).toHaveLength(64);
@@ -48,7 +48,7 @@ describe('a signature', () => {
     expect(verifySignature('ES256', ec, 'a.c', signature)).toBe(false);
   });
 
-  it('is wrong when the data or the signature was changed', () => {
+  it('returns false if the data or the signature was modified', () => {
     expect(verifySignature('RS256', rsa, `${rsaData}x`, rsaSignature)).toBe(false);
     expect(verifySignature('ES256', ec, `${ecData}x`, ecSignature)).toBe(false);
     const changed = Uint8Array.from(ecSignature);
@@ -59,19 +59,19 @@ describe('a signature', () => {
   });
 
   it.each(['none', 'HS256', 'RS512', 'ES384', ''])(
-    'is never right when the token says "%s"',
+    'returns false for the algorithm "%s"',
     (algorithm) => {
       expect(verifySignature(algorithm, rsa, rsaData, rsaSignature)).toBe(false);
       expect(verifySignature(algorithm, ec, ecData, ecSignature)).toBe(false);
     },
   );
 
-  it('is wrong under a key of another type than the algorithm', () => {
+  it("returns false if the key's type doesn't match the algorithm", () => {
     expect(verifySignature('ES256', rsa, rsaData, rsaSignature)).toBe(false);
     expect(verifySignature('RS256', ec, ecData, ecSignature)).toBe(false);
   });
 
-  it('cannot be checked with something that is no key', () => {
+  it('throws for an invalid key', () => {
     expect(() => verifySignature('RS256', 'hello', rsaData, rsaSignature)).toThrow(
       /^this is not a public key .*"hello"$/,
     );

@@ -2,9 +2,9 @@ import { keyOf } from '../controller/object-key.ts';
 import type { EndpointPort, EndpointSlice, Service, Stored, StringMap } from '../kubernetes.ts';
 import type { AddressType } from './address-type.ts';
 
-const serviceName = 'kubernetes.io/service-name';
-const managedBy = 'endpointslice.kubernetes.io/managed-by';
-const headless = 'service.kubernetes.io/headless';
+const serviceNameLabel = 'kubernetes.io/service-name';
+const managedByLabel = 'endpointslice.kubernetes.io/managed-by';
+const headlessLabel = 'service.kubernetes.io/headless';
 const controllerName = 'endpointslice-controller.k8s.io';
 
 /**
@@ -12,13 +12,13 @@ const controllerName = 'endpointslice-controller.k8s.io';
  * Upstream: kubernetes v1.32, staging/src/k8s.io/endpointslice/utils.go, setEndpointSliceLabels.
  */
 export function sliceLabels({ metadata, spec }: Stored<Service>): StringMap {
-  const { [headless]: _, ...labels } = metadata.labels ?? {};
+  const { [headlessLabel]: _, ...labels } = metadata.labels ?? {};
   const hasIp = spec?.clusterIP && spec.clusterIP !== 'None';
   return {
     ...labels,
-    ...(!hasIp && { [headless]: '' }),
-    [serviceName]: metadata.name,
-    [managedBy]: controllerName,
+    ...(!hasIp && { [headlessLabel]: '' }),
+    [serviceNameLabel]: metadata.name,
+    [managedByLabel]: controllerName,
   };
 }
 
@@ -68,7 +68,7 @@ export function isSliceOf({ metadata }: Stored<EndpointSlice>, service: Stored<S
 
 /** Returns the key of a slice's Service, or undefined if a user or another controller manages the slice. */
 export function serviceKeyOf({ metadata }: Stored<EndpointSlice>): string | undefined {
-  const { [serviceName]: name, [managedBy]: by } = metadata.labels ?? {};
-  if (by !== controllerName || !name) return undefined;
+  const { [serviceNameLabel]: name, [managedByLabel]: manager } = metadata.labels ?? {};
+  if (manager !== controllerName || !name) return undefined;
   return keyOf({ metadata: { namespace: metadata.namespace ?? '', name } });
 }

@@ -30,14 +30,14 @@ export function selectsPod({ spec }: Service, { metadata }: Stored<Pod>): boolea
  * Enqueues a Service's key on any change to it, its slices, or a Pod that it selects or used to select. Each new slice
  * fulfills one expected creation.
  */
-export function wakeServices(news: ServiceNews): void {
-  const { services, pods, endpointSlices, queue, expectations } = news;
+export function wakeServices(deps: ServiceNews): void {
+  const { services, pods, endpointSlices, queue, expectations } = deps;
   services.addEventHandler({
     onAdd: (service) => queue.add(keyOf(service)),
     onUpdate: (_, service) => queue.add(keyOf(service)),
-    onDelete: (gone) => queue.add('lastKnown' in gone ? gone.key : keyOf(gone)),
+    onDelete: (deleted) => queue.add('lastKnown' in deleted ? deleted.key : keyOf(deleted)),
   });
-  const addOwner = (slice: Stored<EndpointSlice>) => {
+  const enqueueOwner = (slice: Stored<EndpointSlice>) => {
     const key = serviceKeyOf(slice);
     if (key) queue.add(key);
   };
@@ -45,25 +45,26 @@ export function wakeServices(news: ServiceNews): void {
     onAdd: (slice) => {
       const key = serviceKeyOf(slice);
       if (key) expectations.creationObserved(key);
-      addOwner(slice);
+      enqueueOwner(slice);
     },
     onUpdate: (before, after) => {
-      addOwner(before);
-      addOwner(after);
+      enqueueOwner(before);
+      enqueueOwner(after);
     },
-    onDelete: (gone) => addOwner('lastKnown' in gone ? gone.lastKnown : gone),
+    onDelete: (deleted) => enqueueOwner('lastKnown' in deleted ? deleted.lastKnown : deleted),
   });
-  const addSelecting = (pod: Stored<Pod>) => {
+  const enqueueMatchingServices = (pod: Stored<Pod>) => {
     for (const service of services.list(pod.metadata.namespace))
       if (hasSelector(service) && selectsPod(service, pod)) queue.add(keyOf(service));
   };
   pods.addEventHandler({
-    onAdd: addSelecting,
+    onAdd: enqueueMatchingServices,
     onUpdate: (before, after) => {
       if (before.metadata.resourceVersion === after.metadata.resourceVersion) return;
-      addSelecting(before);
-      addSelecting(after);
+      enqueueMatchingServices(before);
+      enqueueMatchingServices(after);
     },
-    onDelete: (gone) => addSelecting('lastKnown' in gone ? gone.lastKnown : gone),
+    onDelete: (deleted) =>
+      enqueueMatchingServices('lastKnown' in deleted ? deleted.lastKnown : deleted),
   });
 }

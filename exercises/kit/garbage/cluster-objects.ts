@@ -31,7 +31,7 @@ export interface ObjectChange {
   readonly owners: readonly string[];
 }
 
-interface Known {
+interface CacheEntry {
   readonly resource: ResourceName;
   readonly object: Stored;
 }
@@ -43,7 +43,7 @@ interface Known {
 export class ClusterObjects {
   readonly #client: Client;
   readonly #queue: WorkQueue;
-  readonly #known = new Map<string, Known>();
+  readonly #cache = new Map<string, CacheEntry>();
   readonly #types: ApiResource<ResourceName>[] = Object.values(apiResources);
   #changes: ObjectChange[] = [];
 
@@ -51,10 +51,10 @@ export class ClusterObjects {
     this.#client = client;
     this.#queue = queue;
     for (const [resource, informer] of Object.entries(informers) as [ResourceName, Informer][])
-      this.#follow(resource, informer);
+      this.#watch(resource, informer);
     defined?.onResource((type, informer) => {
       this.#types.push(type);
-      this.#follow(type.resource, informer);
+      this.#watch(type.resource, informer);
     });
   }
 
@@ -67,7 +67,7 @@ export class ClusterObjects {
 
   /** Returns the cached object, or undefined if it's gone or hasn't been seen yet. It's shared, so don't modify it. */
   get(uid: string): Stored | undefined {
-    return this.#known.get(uid)?.object;
+    return this.#cache.get(uid)?.object;
   }
 
   /**
@@ -81,15 +81,15 @@ export class ClusterObjects {
     const type = this.#findType(reference);
     // There is no way to check on such an owner, so assume that it exists.
     if (!type || (type.namespaced && !namespace)) return { metadata: { name, uid } };
-    const where = type.namespaced ? namespace : '';
-    const known = this.#known.get(uid);
-    const isMeant =
-      known?.resource === type.resource &&
-      known.object.metadata.name === name &&
-      (known.object.metadata.namespace ?? '') === where;
-    return isMeant
-      ? known.object
-      : unlessGone(() => this.#client.get(type.resource, where, name) as Stored);
+    const ownerNamespace = type.namespaced ? namespace : '';
+    const entry = this.#cache.get(uid);
+    const isCachedOwner =
+      entry?.resource === type.resource &&
+      entry.object.metadata.name === name &&
+      (entry.object.metadata.namespace ?? '') === ownerNamespace;
+    return isCachedOwner
+      ? entry.object
+      : unlessGone(() => this.#client.get(type.resource, ownerNamespace, name) as Stored);
   }
 
   /** Replaces the object's owner references. */
@@ -106,7 +106,7 @@ export class ClusterObjects {
   /** Deletes the object. With `Foreground`, it gets the `foregroundDeletion` finalizer and waits for its dependents. */
   delete(object: Stored, propagationPolicy?: 'Foreground'): void {
     const { uid, resourceVersion, namespace = '', name } = object.metadata;
-    const resource = this.#known.get(uid)?.resource;
+    const resource = this.#cache.get(uid)?.resource;
     if (!resource) return;
     const preconditions = { uid, resourceVersion };
     const options = { preconditions, ...(propagationPolicy && { propagationPolicy }) };
@@ -115,21 +115,21 @@ export class ClusterObjects {
 
   #patch({ metadata }: Stored, change: object): void {
     const { uid, resourceVersion, namespace = '', name } = metadata;
-    const resource = this.#known.get(uid)?.resource;
+    const resource = this.#cache.get(uid)?.resource;
     if (!resource) return;
     const patch = { metadata: { uid, resourceVersion, ...change } };
     unlessGone(() => this.#client.patch(resource, namespace, name, { type: 'merge', patch }));
   }
 
-  #follow(resource: ResourceName, informer: Informer): void {
+  #watch(resource: ResourceName, informer: Informer): void {
     informer.addEventHandler({
-      onAdd: (object) => this.#keep({ resource, object }),
+      onAdd: (object) => this.#store({ resource, object }),
       onUpdate: (before, object) => {
         // The old object is gone, and a new one has taken its name.
         if (before.metadata.uid !== object.metadata.uid) this.#forget(before);
-        this.#keep({ resource, object });
+        this.#store({ resource, object });
       },
-      onDelete: (gone) => this.#forget('lastKnown' in gone ? gone.lastKnown : gone),
+      onDelete: (deleted) => this.#forget('lastKnown' in deleted ? deleted.lastKnown : deleted),
     });
   }
 
@@ -139,27 +139,27 @@ export class ClusterObjects {
     return this.#types.findLast((type) => type.kind === kind && type.group === group);
   }
 
-  #keep(known: Known): void {
-    const { metadata } = known.object;
+  #store(entry: CacheEntry): void {
+    const { metadata } = entry.object;
     const before = this.get(metadata.uid);
-    this.#known.set(metadata.uid, known);
-    if (deepEqual(findTies(before), findTies(known.object))) return;
-    this.#note(metadata.uid, metadata.ownerReferences);
+    this.#cache.set(metadata.uid, entry);
+    if (deepEqual(pickGcFields(before), pickGcFields(entry.object))) return;
+    this.#recordChange(metadata.uid, metadata.ownerReferences);
   }
 
   #forget({ metadata }: Stored): void {
-    this.#known.delete(metadata.uid);
-    this.#note(metadata.uid);
+    this.#cache.delete(metadata.uid);
+    this.#recordChange(metadata.uid);
   }
 
-  #note(uid: string, references: readonly OwnerReference[] = []): void {
+  #recordChange(uid: string, references: readonly OwnerReference[] = []): void {
     this.#changes.push({ uid, owners: references.map((each) => each.uid) });
     this.#queue.add(uid);
   }
 }
 
 /** Returns the fields that affect garbage collection. */
-function findTies(object: Stored | undefined) {
+function pickGcFields(object: Stored | undefined) {
   const { deletionTimestamp, finalizers = [], ownerReferences = [] } = object?.metadata ?? {};
   return { isDeleted: Boolean(deletionTimestamp), finalizers, ownerReferences };
 }

@@ -20,8 +20,8 @@ export class SettingError extends Error {
   }
 }
 
-const largestIndex = 65_536;
-const longestPath = 31;
+const maxListIndex = 65_536;
+const maxPathLength = 31;
 
 /**
  * Parses `a.b=1,c[0]={x,y}` into settings. A backslash escapes the next character. Throws SettingError if invalid.
@@ -36,16 +36,16 @@ export function readSettings(text: string): Setting[] {
 
 class SettingReader {
   readonly #text: string;
-  readonly #signs: readonly string[];
-  #place = 0;
+  readonly #chars: readonly string[];
+  #position = 0;
 
   constructor(text: string) {
     this.#text = text;
-    this.#signs = [...text];
+    this.#chars = [...text];
   }
 
   get isAtEnd(): boolean {
-    return this.#place >= this.#signs.length;
+    return this.#position >= this.#chars.length;
   }
 
   /** Reads up to and including the `=`. */
@@ -66,14 +66,15 @@ class SettingReader {
       }
     }
     if (end !== '=') throw this.#error(`${path.join('.')} has no value`);
-    if (path.length > longestPath) throw this.#error(`a name has more than ${longestPath} parts`);
+    if (path.length > maxPathLength)
+      throw this.#error(`a name has more than ${maxPathLength} parts`);
     return path;
   }
 
   /** Reads up to and including the comma. */
   readValue(): string | string[] {
-    if (this.#signs[this.#place] !== '{') return this.#readUntil(',').text;
-    this.#place++;
+    if (this.#chars[this.#position] !== '{') return this.#readUntil(',').text;
+    this.#position++;
     const entries: string[] = [];
     for (let end: string | undefined = ','; end === ','; ) {
       const entry = this.#readUntil(',}');
@@ -81,7 +82,7 @@ class SettingReader {
       entries.push(entry.text);
       end = entry.end;
     }
-    if (!this.isAtEnd && this.#signs[this.#place++] !== ',')
+    if (!this.isAtEnd && this.#chars[this.#position++] !== ',')
       throw this.#error('expected a comma after the "}" of a list');
     return entries;
   }
@@ -89,18 +90,18 @@ class SettingReader {
   #readIndex(): number {
     const { text, end } = this.#readUntil(']');
     if (end === undefined) throw this.#error('a "]" is missing');
-    if (!/^\d+$/.test(text) || Number(text) > largestIndex)
-      throw this.#error(`[${text}] is not a valid list index; use 0 to ${largestIndex}`);
+    if (!/^\d+$/.test(text) || Number(text) > maxListIndex)
+      throw this.#error(`[${text}] is not a valid list index; use 0 to ${maxListIndex}`);
     return Number(text);
   }
 
   /** `end` is the delimiter that was found, or undefined at the end of the input. */
-  #readUntil(ends: string): { text: string; end: string | undefined } {
+  #readUntil(delimiters: string): { text: string; end: string | undefined } {
     let text = '';
     while (!this.isAtEnd) {
-      const sign = this.#signs[this.#place++]!;
-      if (ends.includes(sign)) return { text, end: sign };
-      text += sign === '\\' ? (this.#signs[this.#place++] ?? '') : sign;
+      const char = this.#chars[this.#position++]!;
+      if (delimiters.includes(char)) return { text, end: char };
+      text += char === '\\' ? (this.#chars[this.#position++] ?? '') : char;
     }
     return { text, end: undefined };
   }

@@ -13,6 +13,6 @@ export class IptablesError extends Error {
 }
 
 /** An error in a single line. The parser adds the line number. */
-export class Refusal extends Error {
+export class LineError extends Error {
   override readonly name = 'Refusal';
 }

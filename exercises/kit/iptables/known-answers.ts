@@ -2,7 +2,7 @@
  * Whether iptables-restore 1.8.9 (nf_tables) accepts these lines in the `nat` table. test/e2e/packets checks them against
  * the real tool.
  */
-export const natAnswers: readonly (readonly [accepted: boolean, ...lines: string[]])[] = [
+export const natCases: readonly (readonly [accepted: boolean, ...lines: string[]])[] = [
   [true, '-A PREROUTING -p tcp --dport 80 -j ACCEPT'],
   [true, '-A PREROUTING -m tcp -p tcp --dport 80 -j ACCEPT'],
   [true, '-A PREROUTING -m tcp --dport 80 -p tcp -j ACCEPT'],

@@ -1,4 +1,4 @@
-import { Refusal } from './iptables-error.ts';
+import { LineError } from './iptables-error.ts';
 
 /** One option of a rule, such as `! -s 10.0.0.0/8`. */
 export interface Option {
@@ -10,7 +10,7 @@ export interface Option {
 const protocols = ['tcp', 'udp', 'sctp'];
 
 /** For each option: its module, whether it takes a value, and whether `!` may precede it. Module '' is iptables itself. */
-const known: Readonly<
+const optionSpecs: Readonly<
   Record<string, readonly [module: string, form: 'value' | 'flag', not?: '!']>
 > = {
   '-s': ['', 'value', '!'],
@@ -41,40 +41,48 @@ const known: Readonly<
   '--reject-with': ['REJECT', 'value'],
 };
 
-const matches = ['comment', 'addrtype', 'statistic', 'recent', 'mark', 'conntrack', ...protocols];
+const matchModules = [
+  'comment',
+  'addrtype',
+  'statistic',
+  'recent',
+  'mark',
+  'conntrack',
+  ...protocols,
+];
 
 /** Parses the words after `-A CHAIN`. As in real iptables, an option is valid only after its module is named. */
-export function optionsOf(words: readonly string[]): Option[] {
+export function parseOptions(words: readonly string[]): Option[] {
   const options: Option[] = [];
   const loaded = new Set(['']);
-  let given: string[] = [];
-  for (let at = 0; at < words.length; ) {
-    const not = words[at] === '!';
-    if (not) at++;
-    const name = words[at++] ?? '!';
-    const [module, form, mayBeNot] = known[name] ?? [];
-    if (module === undefined) throw new Refusal(explainUnknown(name, options.at(-1)));
-    if (!loaded.has(module)) throw new Refusal(`${name} ${explainMissing(module)}`);
-    if (not && !mayBeNot) throw new Refusal(`! is not allowed before ${name}`);
-    const value = form === 'value' ? words[at++] : '';
-    if (value === undefined) throw new Refusal(`${name} needs a value`);
-    if (name === '-m' && !matches.includes(value))
-      throw new Refusal(`the tracer does not support the match ${value}`);
+  let seen: string[] = [];
+  for (let index = 0; index < words.length; ) {
+    const not = words[index] === '!';
+    if (not) index++;
+    const name = words[index++] ?? '!';
+    const [module, form, isNegatable] = optionSpecs[name] ?? [];
+    if (module === undefined) throw new LineError(explainUnknown(name, options.at(-1)));
+    if (!loaded.has(module)) throw new LineError(`${name} ${explainMissing(module)}`);
+    if (not && !isNegatable) throw new LineError(`! is not allowed before ${name}`);
+    const value = form === 'value' ? words[index++] : '';
+    if (value === undefined) throw new LineError(`${name} needs a value`);
+    if (name === '-m' && !matchModules.includes(value))
+      throw new LineError(`the tracer does not support the match ${value}`);
     if (name === '-m' || name === '-p' || name === '-j') loaded.add(moduleOf(value));
     // Naming a match again starts a new instance of it.
-    if (name === '-m') given = given.filter((each) => known[each]?.[0] !== value);
-    else if (given.includes(name)) throw new Refusal(`${name} appears twice`);
-    else given.push(name);
+    if (name === '-m') seen = seen.filter((each) => optionSpecs[each]?.[0] !== value);
+    else if (seen.includes(name)) throw new LineError(`${name} appears twice`);
+    else seen.push(name);
     options.push({ name, value, not });
   }
-  checkTogether(options);
+  checkRequiredOptions(options);
   return options;
 }
 
 /** A word without a dash is usually the value of an option that got joined to the previous value. */
-function explainUnknown(name: string, before: Option | undefined): string {
-  if (!name.startsWith('-') && before && /\S-(j|m|p|-[a-z-]+)$/.test(before.value))
-    return `a space is missing in ${before.value}`;
+function explainUnknown(name: string, previous: Option | undefined): string {
+  if (!name.startsWith('-') && previous && /\S-(j|m|p|-[a-z-]+)$/.test(previous.value))
+    return `a space is missing in ${previous.value}`;
   return `the tracer does not support the option ${name}`;
 }
 
@@ -84,7 +92,7 @@ function moduleOf(value: string): string {
 }
 
 /** Each of these matches requires at least one of the listed options. */
-const needs: Readonly<Record<string, readonly string[]>> = {
+const requiredOptions: Readonly<Record<string, readonly string[]>> = {
   comment: ['--comment'],
   addrtype: ['--src-type', '--dst-type'],
   mark: ['--mark'],
@@ -92,25 +100,28 @@ const needs: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Checks for options that a module requires together. */
-function checkTogether(options: readonly Option[]): void {
+function checkRequiredOptions(options: readonly Option[]): void {
   const hasOption = (name: string, value?: string) =>
     options.some(
-      (one) => one.name === name && (value === undefined || one.value.toLowerCase() === value),
+      (option) =>
+        option.name === name && (value === undefined || option.value.toLowerCase() === value),
     );
   for (const protocol of protocols)
     if (hasOption('-m', protocol) && !hasOption('-p', protocol))
-      throw new Refusal(`-m ${protocol} needs -p ${protocol}`);
-  for (const [match, names] of Object.entries(needs))
+      throw new LineError(`-m ${protocol} needs -p ${protocol}`);
+  for (const [match, names] of Object.entries(requiredOptions))
     if (hasOption('-m', match) && !names.some((name) => hasOption(name)))
-      throw new Refusal(`-m ${match} needs ${names.join(' or ')}`);
+      throw new LineError(`-m ${match} needs ${names.join(' or ')}`);
   if (
     hasOption('-m', 'statistic') &&
     !(hasOption('--mode', 'random') && hasOption('--probability'))
   )
-    throw new Refusal('-m statistic needs --mode random and --probability');
+    throw new LineError('-m statistic needs --mode random and --probability');
 }
 
 function explainMissing(module: string): string {
   if (module === 'tcp') return `needs a protocol before it: -p ${protocols.join(', ')}`;
-  return matches.includes(module) ? `needs -m ${module} before it` : `needs -j ${module} before it`;
+  return matchModules.includes(module)
+    ? `needs -m ${module} before it`
+    : `needs -j ${module} before it`;
 }

@@ -39,11 +39,11 @@ export function isLocal(address: string, host: PacketHost): boolean {
 
 /** Returns the probability that the packet matches: 0 or 1, unless it's random. */
 export function chanceOf(match: IptablesMatch, packet: PacketState, host: PacketHost): number {
-  const chance = Number(plainChance(match, packet, host));
+  const chance = Number(evaluateCondition(match, packet, host));
   return match.not ? 1 - chance : chance;
 }
 
-function plainChance(
+function evaluateCondition(
   condition: IptablesCondition,
   packet: PacketState,
   host: PacketHost,

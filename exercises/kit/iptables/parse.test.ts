@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { IptablesError } from './iptables-error.ts';
-import { natAnswers } from './known-answers.ts';
+import { natCases } from './known-answers.ts';
 import { parseIptables } from './parse.ts';
 
 describe('parseIptables', () => {
-  for (const [accepted, ...lines] of natAnswers)
+  for (const [accepted, ...lines] of natCases)
     it(`${accepted ? 'accepts' : 'rejects'} ${lines.join(' / ')}`, () => {
       const parse = () => parseIptables(['*nat', ...lines, 'COMMIT', ''].join('\n'));
       if (accepted) expect(parse).not.toThrow();

@@ -1,7 +1,7 @@
-import { matchesOf } from './conditions.ts';
-import { IptablesError, Refusal } from './iptables-error.ts';
+import { parseMatches } from './conditions.ts';
+import { IptablesError, LineError } from './iptables-error.ts';
 import { checkJumps } from './jumps.ts';
-import { optionsOf } from './options.ts';
+import { parseOptions } from './options.ts';
 import type { IptablesRule, IptablesRules, IptablesTableName } from './rule.ts';
 import { splitWords } from './split-words.ts';
 import { parseTarget } from './target.ts';
@@ -25,10 +25,10 @@ export function parseIptables(text: string): IptablesRules {
     if (line === '' || line.startsWith('#')) continue;
     try {
       if (line === 'COMMIT' && raw !== line)
-        throw new Refusal('whitespace is not allowed around COMMIT');
+        throw new LineError('whitespace is not allowed around COMMIT');
       table = parseLine(line, index + 1, table, tables);
     } catch (error) {
-      if (error instanceof Refusal) throw new IptablesError(index + 1, error.message, line);
+      if (error instanceof LineError) throw new IptablesError(index + 1, error.message, line);
       throw error;
     }
   }
@@ -45,15 +45,15 @@ function parseLine(
   tables: Record<IptablesTableName, Map<string, MutableChain>>,
 ): IptablesTableName | undefined {
   if (line.startsWith('*')) {
-    if (table) throw new Refusal(`the table ${table} has no COMMIT yet`);
+    if (table) throw new LineError(`the table ${table} has no COMMIT yet`);
     const name = line.slice(1);
     if (name !== 'nat' && name !== 'filter')
-      throw new Refusal('the tracer supports only the nat and filter tables');
+      throw new LineError('the tracer supports only the nat and filter tables');
     // As with the real tool, this discards the table's previous contents.
     tables[name] = createBuiltInChains(name);
     return name;
   }
-  if (!table) throw new Refusal('this line is outside a table: start with *nat or *filter');
+  if (!table) throw new LineError('this line is outside a table: start with *nat or *filter');
   if (line === 'COMMIT') return undefined;
   if (line.startsWith(':')) declareChain(tables[table], line);
   else appendRule(tables[table], line, lineNumber);
@@ -73,15 +73,15 @@ function createBuiltInChains(table: IptablesTableName): Map<string, MutableChain
 function declareChain(chains: Map<string, MutableChain>, text: string): void {
   const [name = '', policy] = text.slice(1).split(/\s+/);
   if (name.length === 0 || name.length > 28)
-    throw new Refusal(`a chain name must have 1 to 28 characters, not ${name.length}`);
+    throw new LineError(`a chain name must have 1 to 28 characters, not ${name.length}`);
   if (/^(-.*|ACCEPT|DROP|RETURN|QUEUE)$/.test(name))
-    throw new Refusal(`${name} is not a valid chain name`);
+    throw new LineError(`${name} is not a valid chain name`);
   const isBuiltIn = chains.get(name)?.policy !== undefined;
   if (isBuiltIn && (policy === 'ACCEPT' || policy === 'DROP'))
     chains.set(name, { policy, rules: [] });
   else if (!isBuiltIn && policy === '-') chains.set(name, { rules: [] });
   else
-    throw new Refusal(
+    throw new LineError(
       `this chain must be declared as ":${name} ${isBuiltIn ? 'ACCEPT' : '-'} [0:0]"`,
     );
 }
@@ -89,19 +89,19 @@ function declareChain(chains: Map<string, MutableChain>, text: string): void {
 /** Parses a line such as `-A KUBE-SERVICES -d 10.96.0.10 -j KUBE-SVC-X`. */
 function appendRule(chains: Map<string, MutableChain>, text: string, line: number): void {
   const words = splitWords(text);
-  if (!words) throw new Refusal('a quote is never closed');
+  if (!words) throw new LineError('a quote is never closed');
   const [command, name = '', ...rest] = words;
-  if (command !== '-A') throw new Refusal(`the tracer supports only -A, not ${command}`);
+  if (command !== '-A') throw new LineError(`the tracer supports only -A, not ${command}`);
   const chain = chains.get(name);
-  if (!chain) throw new Refusal(`the chain ${name} is not declared in this table`);
-  const options = optionsOf(rest);
+  if (!chain) throw new LineError(`the chain ${name} is not declared in this table`);
+  const options = parseOptions(rest);
   const target = parseTarget(options);
   if (target?.kind === 'jump') validateJump(chains.get(target.chain), target.chain);
-  chain.rules.push({ line, text, matches: matchesOf(options), ...(target && { target }) });
+  chain.rules.push({ line, text, matches: parseMatches(options), ...(target && { target }) });
 }
 
 /** A rule can jump only to a chain declared above it, and never to a built-in chain. */
 function validateJump(chain: MutableChain | undefined, name: string): void {
-  if (!chain) throw new Refusal(`there is no chain ${name} in this table to jump to`);
-  if (chain.policy) throw new Refusal(`${name} is a built-in chain, so rules can't jump to it`);
+  if (!chain) throw new LineError(`there is no chain ${name} in this table to jump to`);
+  if (chain.policy) throw new LineError(`${name} is a built-in chain, so rules can't jump to it`);
 }

@@ -1,6 +1,6 @@
-import { markOf } from './conditions.ts';
-import { Refusal } from './iptables-error.ts';
-import { isAddress, isWhole } from './network.ts';
+import { parseMark } from './conditions.ts';
+import { LineError } from './iptables-error.ts';
+import { isAddress, isUint } from './network.ts';
 import type { Option } from './options.ts';
 import type { IptablesTarget } from './rule.ts';
 
@@ -35,19 +35,19 @@ function parseRejectTarget(options: readonly Option[]): IptablesTarget {
     ({ name, value, not }) => name === '-p' && /^tcp$/i.test(value) && !not,
   );
   if (rejectWith === 'tcp-reset' && !isTcp)
-    throw new Refusal('--reject-with tcp-reset needs -p tcp');
+    throw new LineError('--reject-with tcp-reset needs -p tcp');
   if (rejectWith === '' || rejectWith === 'tcp-reset' || icmpRejectType.test(rejectWith))
     return { kind: 'REJECT' };
-  throw new Refusal(`--reject-with does not accept ${rejectWith}`);
+  throw new LineError(`--reject-with does not accept ${rejectWith}`);
 }
 
 function parseMarkTarget(options: readonly Option[]): IptablesTarget {
   const markOptions = options.filter(({ name }) => /^--(or-|xor-|set-x)mark$/.test(name));
   const [{ name, value } = { name: '', value: '' }, ...extra] = markOptions;
-  const mark = markOf(value);
+  const mark = parseMark(value);
   // Only --set-xmark takes a mask.
   if (!mark || extra.length > 0 || (name !== '--set-xmark' && value.includes('/')))
-    throw new Refusal('-j MARK needs --or-mark, --xor-mark or --set-xmark with a mark');
+    throw new LineError('-j MARK needs --or-mark, --xor-mark or --set-xmark with a mark');
   if (name === '--set-xmark') return { kind: 'MARK', ...mark };
   return { kind: 'MARK', value: mark.value, mask: name === '--or-mark' ? mark.value : 0 };
 }
@@ -55,11 +55,11 @@ function parseMarkTarget(options: readonly Option[]): IptablesTarget {
 function parseDnatTarget(options: readonly Option[]): IptablesTarget {
   const to = options.find((option) => option.name === '--to-destination')?.value ?? '';
   const [address = '', port, ...extra] = to.split(':');
-  const isValid = isAddress(address) && (port === undefined || isWhole(port, 65_535));
+  const isValid = isAddress(address) && (port === undefined || isUint(port, 65_535));
   if (!isValid || extra.length > 0)
-    throw new Refusal('-j DNAT needs --to-destination with an address and a port');
+    throw new LineError('-j DNAT needs --to-destination with an address and a port');
   if (port === undefined) return { kind: 'DNAT', address };
   if (!options.some(({ name, not }) => name === '-p' && !not))
-    throw new Refusal('-j DNAT with a port needs a protocol: -p tcp, udp or sctp');
+    throw new LineError('-j DNAT with a port needs a protocol: -p tcp, udp or sctp');
   return { kind: 'DNAT', address, port: Number(port) };
 }

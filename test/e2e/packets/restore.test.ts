@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { natAnswers } from '../../../exercises/kit/iptables/known-answers.ts';
+import { natCases } from '../../../exercises/kit/iptables/known-answers.ts';
 import { Enclosure } from './enclosure.ts';
 import { lackFor } from './lacks.ts';
 
 it.skipIf(lackFor(''))('the real iptables-restore answers as the tracer does', async () => {
-  const questions = natAnswers.map(([, ...lines]) => {
+  const questions = natCases.map(([, ...lines]) => {
     const text = ['*nat', ...lines, 'COMMIT'].join('\n');
     return `ip netns exec asked iptables-restore 2>&1 <<'END' && echo ACCEPTED || echo REFUSED\n${text}\nEND`;
   });
@@ -12,8 +12,8 @@ it.skipIf(lackFor(''))('the real iptables-restore answers as the tracer does', a
   try {
     const told = await enclosure.run(['sh'], ['ip netns add asked', ...questions].join('\n'));
     const answers = told.match(/^(ACCEPTED|REFUSED)$/gm) ?? [];
-    expect(answers.map((answer, i) => [answer === 'ACCEPTED', ...natAnswers[i]!.slice(1)])).toEqual(
-      natAnswers,
+    expect(answers.map((answer, i) => [answer === 'ACCEPTED', ...natCases[i]!.slice(1)])).toEqual(
+      natCases,
     );
   } finally {
     await enclosure.close();
