@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { IptablesError } from './iptables-error.ts';
-import { natCases } from './known-answers.ts';
 import { parseIptables } from './parse.ts';
+import { natCases } from './restore-cases.ts';
 
 describe('parseIptables', () => {
   for (const [accepted, ...lines] of natCases)

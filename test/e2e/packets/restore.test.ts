@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { natCases } from '../../../exercises/kit/iptables/known-answers.ts';
+import { natCases } from '../../../exercises/kit/iptables/restore-cases.ts';
 import { Enclosure } from './enclosure.ts';
 import { lackFor } from './lacks.ts';
 
