@@ -213,7 +213,7 @@ export class World {
   }
 
   /** Syncs and returns whether it threw an `ApiError`. */
-  refused(): boolean {
+  syncThrows(): boolean {
     return 'refused' in this.sync();
   }
 

@@ -54,7 +54,7 @@ describe('adopting and releasing Pods', () => {
       pods: [ownedPod('b'), pod('a', { labels: { app: 'web' } })],
     });
     world.server.delete('replicasets', 'default', 'web');
-    world.expect(world.refused(), 'sync throws an ApiError').toBe(true);
+    world.expect(world.syncThrows(), 'sync throws an ApiError').toBe(true);
     world.expect(world.takeWrites()).toEqual([]);
   });
 
@@ -74,11 +74,11 @@ describe('adopting and releasing Pods', () => {
     const orphan = pod('a', { labels: { app: 'web' } });
     const gone = createReferenceWorld({ replicaSets: [createReplicaSet(1)], pods: [orphan] });
     gone.server.delete('replicasets', 'default', 'web');
-    gone.expect(gone.refused(), 'sync throws an ApiError').toBe(true);
+    gone.expect(gone.syncThrows(), 'sync throws an ApiError').toBe(true);
     const recreated = createReferenceWorld({ replicaSets: [createReplicaSet(1)], pods: [orphan] });
     recreated.server.delete('replicasets', 'default', 'web');
     recreated.server.place('replicasets', createReplicaSet(1, { metadata: { uid: 'u-new' } }));
-    recreated.expect(recreated.refused(), 'sync throws an ApiError').toBe(true);
+    recreated.expect(recreated.syncThrows(), 'sync throws an ApiError').toBe(true);
     expect([...gone.takeWrites(), ...recreated.takeWrites()], gone.scenario).toEqual([]);
   });
 
@@ -130,7 +130,7 @@ describe('adopting and releasing Pods', () => {
     const world = createReferenceWorld({ replicaSets: [createReplicaSet(1)], pods: [orphan] });
     world.server.delete('pods', 'default', 'a');
     world.server.place('pods', pod('a', { uid: 'u-new' }));
-    world.expect(world.refused(), 'sync throws an ApiError').toBe(true);
+    world.expect(world.syncThrows(), 'sync throws an ApiError').toBe(true);
     world.expect(world.controllers()).toEqual({ a: undefined });
   });
 

@@ -76,13 +76,13 @@ describe('creating and deleting Pods', () => {
   it('records a warning for each rejected request, unless the Pod is already gone', () => {
     const world = createReferenceWorld({ replicaSets: [createReplicaSet(1)] });
     world.fail({ verb: 'create', resource: 'pods', error: serverError });
-    world.expect(world.refused()).toBe(true);
+    world.expect(world.syncThrows()).toBe(true);
     const scalingDown = createReferenceWorld({
       replicaSets: [createReplicaSet(0)],
       pods: [ownedPod('a')],
     });
     scalingDown.fail({ verb: 'delete', resource: 'pods', error: serverError });
-    scalingDown.expect(scalingDown.refused()).toBe(true);
+    scalingDown.expect(scalingDown.syncThrows()).toBe(true);
     const gone = createReferenceWorld({
       replicaSets: [createReplicaSet(0)],
       pods: [ownedPod('a')],
