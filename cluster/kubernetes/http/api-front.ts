@@ -7,13 +7,13 @@ import type { ApiBackend } from './api-backend.ts';
 import type { ApiCall } from './api-call.ts';
 import { findResource } from './discovery/served-row.ts';
 import { findHandler } from './handlers.ts';
-import { allWell, answerHealth, type Health } from './health/answer-health.ts';
+import { allHealthy, type Health, handleHealthCheck } from './health/answer-health.ts';
 import { isApply } from './objects/apply-object.ts';
-import { chooseForm } from './objects/forms.ts';
-import { warnOfUnconfinedExec } from './objects/unconfined-pods.ts';
-import { describeWriting } from './options/describe-writing.ts';
-import { readSelection } from './options/read-selection.ts';
-import { checkWriteOptions } from './options/write-options.ts';
+import { negotiateFormat } from './objects/forms.ts';
+import { getUnconfinedExecWarnings } from './objects/unconfined-pods.ts';
+import { readWriteOptions } from './options/describe-writing.ts';
+import { readSelectors } from './options/read-selection.ts';
+import { validateWriteOptions } from './options/write-options.ts';
 import { printForPeople } from './print-for-people.ts';
 import { describeUnread, readRequest } from './read-request.ts';
 import type { WebAnswer, WebRequest } from './web-request.ts';
@@ -93,7 +93,7 @@ export class ApiFront {
       note({ info, user, status: answer.status });
       const ofExec =
         this.#options.hasUnconfinedPods && info.resource === 'pods' && !info.subresource
-          ? warnOfUnconfinedExec(request)
+          ? getUnconfinedExecWarnings(request)
           : [];
       return finish(info, addWarnings(answer, [...this.#takeWarnings(), ...ofExec]));
     } catch (error) {
@@ -121,14 +121,14 @@ export class ApiFront {
     }
     if (!info.isResourceRequest)
       return (
-        answerHealth(request.url, this.#options.health ?? (() => allWell)) ??
+        handleHealthCheck(request.url, this.#options.health ?? (() => allHealthy)) ??
         answerPath(info, request, this.#door) ??
         answerText('404 page not found\n', 404)
       );
     const call = this.#prepareCall(info, request, user);
     // A review is no object, so there is no table of it.
     if (info.verb === 'create' && !call.resource.isStored)
-      chooseForm(request.headers.accept, ['Object']);
+      negotiateFormat(request.headers.accept, ['Object']);
     return findHandler(call)(call);
   }
 
@@ -136,14 +136,14 @@ export class ApiFront {
     const door = this.#door;
     const {
       metrics = noMetrics,
-      health = () => allWell,
+      health = () => allHealthy,
       hasUnconfinedPods = false,
     } = this.#options;
     const resource = findResource(info, door);
     const query = new URL(request.url, 'http://apiserver').searchParams;
-    checkWriteOptions(isApply({ info, request }) ? 'apply' : info.verb, query);
-    door.checkSelection(resource, readSelection(query));
-    const writeOptions = describeWriting(info, query);
+    validateWriteOptions(isApply({ info, request }) ? 'apply' : info.verb, query);
+    door.checkSelection(resource, readSelectors(query));
+    const writeOptions = readWriteOptions(info, query);
     const registryOf: ApiCall['registryOf'] = (other) => door.admit(user, other, writeOptions);
     return {
       request,

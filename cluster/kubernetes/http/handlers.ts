@@ -1,10 +1,10 @@
 import type { ApiCall } from './api-call.ts';
-import { findServedRow } from './discovery/served-row.ts';
-import { readHealth } from './health/component-statuses.ts';
+import { findDiscoveryEntry } from './discovery/served-row.ts';
+import { getComponentStatuses } from './health/component-statuses.ts';
 import { readMetrics } from './metrics/read-metrics.ts';
-import { applyStored, isApply } from './objects/apply-object.ts';
-import { deleteObject, deleteObjects } from './objects/delete-objects.ts';
-import { patchStored } from './objects/patch-object.ts';
+import { handleApply, isApply } from './objects/apply-object.ts';
+import { deleteCollection, deleteObject } from './objects/delete-objects.ts';
+import { handlePatch } from './objects/patch-object.ts';
 import { getObject, listObjects } from './objects/read-objects.ts';
 import { watchObjects } from './objects/watch-objects.ts';
 import { createObject, updateObject } from './objects/write-objects.ts';
@@ -27,9 +27,9 @@ const ofObjects: Readonly<Record<string, Handler>> = {
   watch: watchObjects,
   create: createObject,
   update: updateObject,
-  patch: (call) => (isApply(call) ? applyStored(call) : patchStored(call)),
+  patch: (call) => (isApply(call) ? handleApply(call) : handlePatch(call)),
   delete: deleteObject,
-  deletecollection: deleteObjects,
+  deletecollection: deleteCollection,
 };
 
 /** What is done otherwise, by the kind that is sent. */
@@ -48,14 +48,14 @@ const ofKinds: Readonly<Record<string, Handler>> = {
   SelfSubjectRulesReview: reviewOwnRules,
   SubjectAccessReview: reviewAccess,
   TokenReview: reviewToken,
-  ComponentStatus: readHealth,
+  ComponentStatus: getComponentStatuses,
   NodeMetrics: readMetrics,
   PodMetrics: readMetrics,
 };
 
 /** Finds who carries a call out. Throws ApiError 404 or 405. */
 export function findHandler({ info, door }: Pick<ApiCall, 'info' | 'door'>): Handler {
-  const { kind } = findServedRow(info, door);
+  const { kind } = findDiscoveryEntry(info, door);
   if (info.subresource === 'log') return readLog;
   return ofKinds[kind] ?? ofObjects[info.verb]!;
 }

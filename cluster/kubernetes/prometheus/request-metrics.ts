@@ -2,7 +2,7 @@ import { ApiError, apiResources, type RequestInfo, type ResourceName, readUrl } 
 import type { ClientRequest, Relay } from '#small-cluster';
 import type { OutsideCalls } from '../apiserver/admission/outside-calls.ts';
 import type { ApiBackend, FinishRequest } from '../http/api-backend.ts';
-import { findServedRow } from '../http/discovery/served-row.ts';
+import { findDiscoveryEntry } from '../http/discovery/served-row.ts';
 import { isApply } from '../http/objects/apply-object.ts';
 import type { AnswerStream, WebRequest } from '../http/web-request.ts';
 import { type Meter, requestBuckets } from './meter.ts';
@@ -134,7 +134,7 @@ function isServed(info: RequestInfo, door: Door): boolean {
   if (type?.group === info.apiGroup && type.version === info.apiVersion && !info.subresource)
     return true;
   try {
-    return Boolean(findServedRow(info, door));
+    return Boolean(findDiscoveryEntry(info, door));
   } catch {
     return false;
   }

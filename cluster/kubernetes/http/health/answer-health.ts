@@ -1,30 +1,37 @@
 import { answerText } from '../answers.ts';
 import type { WebAnswer } from '../web-request.ts';
 
-/** The programs of the control plane besides the apiserver, each with what is wrong with it; '' for nothing. */
+/**
+ * Maps each control plane component except the apiserver to its current problem, or to '' if it's
+ * healthy.
+ */
 export type Health = Readonly<Record<string, string>>;
 
-/** `/healthz`, `/livez`, `/readyz`, or one check below them; undefined for other paths. Upstream: apiserver pkg/server/healthz/healthz.go. */
-export function answerHealth(url: string, health: () => Health): WebAnswer | undefined {
+/**
+ * Serves `/healthz`, `/livez`, `/readyz` and the individual checks under them. Returns undefined
+ * for other paths.
+ * Upstream: apiserver pkg/server/healthz/healthz.go.
+ */
+export function handleHealthCheck(url: string, health: () => Health): WebAnswer | undefined {
   const { pathname, searchParams: query } = new URL(url, 'http://apiserver');
-  const [, page, only] = /^\/(healthz|livez|readyz)(?:\/(.*))?$/.exec(pathname) ?? [];
-  if (!page) return undefined;
+  const [, endpoint, checkName] = /^\/(healthz|livez|readyz)(?:\/(.*))?$/.exec(pathname) ?? [];
+  if (!endpoint) return undefined;
   const members = Object.entries(health()).filter(([name]) => name.startsWith('etcd'));
   const etcd = members.filter(([, problem]) => !problem).length > members.length / 2;
-  const ofReadiness = page === 'readyz' && { 'etcd-readiness': etcd, shutdown: true };
-  const all = Object.entries({ ping: true, log: true, etcd, ...ofReadiness });
-  const checks = all.filter(([name]) => !only || name === only);
+  const readinessChecks = endpoint === 'readyz' && { 'etcd-readiness': etcd, shutdown: true };
+  const allChecks = Object.entries({ ping: true, log: true, etcd, ...readinessChecks });
+  const checks = allChecks.filter(([name]) => !checkName || name === checkName);
   if (checks.length === 0) return undefined;
-  const lines = checks.map(([name, isWell]) => {
+  const lines = checks.map(([name, isHealthy]) => {
     if (query.getAll('exclude').includes(name)) return `[+]${name} excluded: ok\n`;
-    return isWell ? `[+]${name} ok\n` : `[-]${name} failed: reason withheld\n`;
+    return isHealthy ? `[+]${name} ok\n` : `[-]${name} failed: reason withheld\n`;
   });
   if (lines.some((line) => line.startsWith('[-]')))
-    return answerText(`${lines.join('')}${page} check failed\n`, 500);
+    return answerText(`${lines.join('')}${endpoint} check failed\n`, 500);
   return answerText(
-    query.has('verbose') && !only ? `${lines.join('')}${page} check passed\n` : 'ok',
+    query.has('verbose') && !checkName ? `${lines.join('')}${endpoint} check passed\n` : 'ok',
   );
 }
 
-/** Of a control plane that nobody looks at. */
-export const allWell: Health = { scheduler: '', 'controller-manager': '', 'etcd-0': '' };
+/** The default for a control plane whose health isn't monitored. */
+export const allHealthy: Health = { scheduler: '', 'controller-manager': '', 'etcd-0': '' };

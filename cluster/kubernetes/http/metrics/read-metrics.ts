@@ -4,19 +4,22 @@ import type { ApiCall } from '../api-call.ts';
 import { readListOptions } from '../options/list-options.ts';
 import type { WebAnswer } from '../web-request.ts';
 
-/** `metrics.k8s.io`: what nodes and Pods use, of those that are asked for and have been measured. */
+/**
+ * Serves `metrics.k8s.io`: the resource usage of the requested nodes or Pods. Those without a
+ * measurement are omitted.
+ */
 export function readMetrics(call: ApiCall): WebAnswer {
   const { info, resource, metrics } = call;
-  const all = resource.resource === 'nodes' ? metrics.nodes() : metrics.pods(info.namespace);
-  const asked = new Set(listMeasured(call).map(({ metadata }) => keyOf(metadata)));
-  const items = all.items.filter(({ metadata }) => asked.has(keyOf(metadata)));
-  if (info.verb === 'list') return answerObject({ ...all, items });
+  const allMetrics = resource.resource === 'nodes' ? metrics.nodes() : metrics.pods(info.namespace);
+  const selectedKeys = new Set(listSelectedObjects(call).map(({ metadata }) => keyOf(metadata)));
+  const items = allMetrics.items.filter(({ metadata }) => selectedKeys.has(keyOf(metadata)));
+  if (info.verb === 'list') return answerObject({ ...allMetrics, items });
   if (items[0]) return answerObject(items[0]);
   throw notFound(resource, info.name);
 }
 
-/** The nodes or Pods themselves. */
-function listMeasured({ info, resource, query, registryOf }: ApiCall): Stored[] {
+/** Returns the Node or Pod objects that the request selects. */
+function listSelectedObjects({ info, resource, query, registryOf }: ApiCall): Stored[] {
   const registry = registryOf(apiResources[resource.resource as 'nodes' | 'pods']);
   if (info.verb === 'get') return [registry.get(info.namespace, info.name)];
   return registry.list(info.namespace, readListOptions(query)).items;

@@ -12,53 +12,57 @@ import {
 import { isTrue } from '../query-flag.ts';
 import { readBody } from '../read-body.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { warnOfOnlyStored } from './only-stored.ts';
-import { answerStored } from './present.ts';
-import { checkChangedMetadata, placeObject } from './sent-metadata.ts';
-import { describeWrite } from './track-fields.ts';
-import { findAppliedView } from './views.ts';
+import { getUnsupportedWarnings } from './only-stored.ts';
+import { respondWithObject } from './present.ts';
+import { normalizeMetadata, validateMetadataUpdate } from './sent-metadata.ts';
+import { getWriteInfo } from './track-fields.ts';
+import { findApplyView } from './views.ts';
 import { findStored, storeNew } from './write-objects.ts';
 
-/** True for a server-side apply: a patch that says all that its manager wants of the object. */
+/** Returns true if the request is a server-side apply. */
 export function isApply({ info, request }: Pick<ApiCall, 'info' | 'request'>): boolean {
   const [type = ''] = request.headers['content-type'] ?? [];
   return info.verb === 'patch' && type.startsWith('application/apply-patch+');
 }
 
-/** Server-side apply. What does not exist yet is created. */
-export function applyStored(call: ApiCall): WebAnswer {
-  const { object, warnings } = readApplied(call);
+/** Handles a server-side apply. Creates the object if it doesn't exist. */
+export function handleApply(call: ApiCall): WebAnswer {
+  const { object, warnings } = readAppliedObject(call);
   call.warn(warnings);
-  const view = findAppliedView(call);
+  const view = findApplyView(call);
   const live = findStored(call);
   const merged = applyObject({
-    ...describeWrite(call),
+    ...getWriteInfo(call),
     live: live && view.show(live),
-    applied: placeObject(call, object),
+    applied: normalizeMetadata(call, object),
     force: isTrue(call.query.get('force')),
   });
   if (!live) return storeNew(call, merged);
-  checkChangedMetadata(call, merged, live);
+  validateMetadataUpdate(call, merged, live);
   const written = view.store(call, merged);
-  call.warn(warnOfOnlyStored(call, merged, live));
-  return answerStored(call, view.show(written));
+  call.warn(getUnsupportedWarnings(call, merged, live));
+  return respondWithObject(call, view.show(written));
 }
 
 /**
- * What is applied has no unknown fields, even if the client does not care. Throws ApiError 400 and 500.
+ * Parses the applied object. Unknown fields are always rejected, regardless of `fieldValidation`.
+ * Throws ApiError 400 or 500.
  * Upstream: structured-merge-diff typed/validate.go.
  */
-function readApplied(call: ApiCall): SentObject {
+function readAppliedObject(call: ApiCall): SentObject {
   const validation = readValidation(call.query);
   const { object, warnings } = readSentObject(call, findCallType(call), 'Warn');
   requireType(call);
-  const unknown = warnings.flatMap((each) => /^unknown field "(.*)"$/.exec(each)?.[1] ?? []);
-  if (unknown.length > 0) throw refuseUnknown(call, unknown);
+  const unknownFields = warnings.flatMap((each) => /^unknown field "(.*)"$/.exec(each)?.[1] ?? []);
+  if (unknownFields.length > 0) throw unknownFieldsError(call, unknownFields);
   if (validation === 'Strict' && warnings.length > 0) throw refuseRepeated(warnings);
   return { object, warnings: validation === 'Warn' ? warnings : [] };
 }
 
-/** Other requests can leave the type to the URL. */
+/**
+ * An apply must include `apiVersion` and `kind`, whereas other requests can infer them from the
+ * URL.
+ */
 function requireType(call: ApiCall): void {
   const { apiVersion = '', kind = '' } = readJson(readBody(call).body);
   if (apiVersion && kind) return;
@@ -66,12 +70,12 @@ function requireType(call: ApiCall): void {
   throw badRequest(`invalid object type: ${version}, Kind=${kind}`);
 }
 
-function refuseUnknown({ info, resource }: ApiCall, paths: readonly string[]): ApiError {
+function unknownFieldsError({ info, resource }: ApiCall, paths: readonly string[]): ApiError {
   const errors = paths.map((path) => `.${path}: field not declared in schema`);
   const [first] = errors;
-  const why =
+  const detail =
     errors.length === 1 ? first : `errors:${errors.map((each) => `\n  ${each}`).join('')}`;
-  const what = `${info.namespace}/${info.name}; ${resource.apiVersion}, Kind=${resource.kind}`;
-  const message = `failed to create typed patch object (${what}): ${why}`;
+  const target = `${info.namespace}/${info.name}; ${resource.apiVersion}, Kind=${resource.kind}`;
+  const message = `failed to create typed patch object (${target}): ${detail}`;
   return new ApiError({ code: 500, message });
 }

@@ -11,19 +11,21 @@ import { forbiddenValue } from '#apimachinery';
 import type { ApiCall, View } from '../api-call.ts';
 import { statusView } from './status.ts';
 
-type Request = Stored<CertificateSigningRequest>;
+type StoredCsr = Stored<CertificateSigningRequest>;
 type Condition = CertificateSigningRequestCondition;
 
 /**
- * The sides of a request for a certificate: those who approve or deny it write at `approval`, and signers at `status`.
- * Upstream: kubernetes pkg/registry/certificates/certificates/strategy.go, and plugin/pkg/admission/certificates.
+ * The subresources of a CertificateSigningRequest. Approvers write to `approval`, and signers write
+ * to `status`.
+ * Upstream: kubernetes pkg/registry/certificates/certificates/strategy.go, and
+ * plugin/pkg/admission/certificates.
  */
 export const certificateRequestViews: Readonly<Record<string, View>> = {
   approval: {
     show: (object) => object,
     store(call, changed) {
       const stored = readStored(call);
-      requireRight(call, stored, 'approve');
+      authorizeForSigner(call, stored, 'approve');
       const conditions = [...conditionsOf(changed)];
       return storeStatus(call, changed, { ...stored.status, conditions });
     },
@@ -32,12 +34,12 @@ export const certificateRequestViews: Readonly<Record<string, View>> = {
     show: (object) => object,
     store(call, changed) {
       const stored = readStored(call);
-      const { status = {} } = changed as unknown as Request;
-      const isSigned = status.certificate !== stored.status?.certificate;
-      const hasFailed = has(changed, 'Failed') !== has(stored, 'Failed');
-      if (isSigned || hasFailed) requireRight(call, stored, 'sign');
+      const { status = {} } = changed as unknown as StoredCsr;
+      const certificateChanged = status.certificate !== stored.status?.certificate;
+      const failedChanged = hasCondition(changed, 'Failed') !== hasCondition(stored, 'Failed');
+      if (certificateChanged || failedChanged) authorizeForSigner(call, stored, 'sign');
       const added = ['Approved', 'Denied'].filter(
-        (each) => has(changed, each) && !has(stored, each),
+        (each) => hasCondition(changed, each) && !hasCondition(stored, each),
       );
       if (added.length > 0)
         throw invalid(call.resource, call.info.name, [
@@ -51,22 +53,29 @@ export const certificateRequestViews: Readonly<Record<string, View>> = {
   },
 };
 
-function readStored({ registry, info }: ApiCall): Request {
-  return registry.get('', info.name) as unknown as Request;
+function readStored({ registry, info }: ApiCall): StoredCsr {
+  return registry.get('', info.name) as unknown as StoredCsr;
 }
 
 function conditionsOf(request: object): readonly Condition[] {
-  return (request as Request).status?.conditions ?? [];
+  return (request as StoredCsr).status?.conditions ?? [];
 }
 
-function has(request: object, type: string): boolean {
+function hasCondition(request: object, type: string): boolean {
   return conditionsOf(request).some((each) => each.type === type);
 }
 
-/** Throws ApiError 403 if the user may not do this for the signer, or for all of its domain. */
-function requireRight({ user, door, resource, info }: ApiCall, { spec }: Request, verb: string) {
+/**
+ * Throws ApiError 403 unless the user has the verb on the request's signer or on the signer's whole
+ * domain.
+ */
+function authorizeForSigner(
+  { user, door, resource, info }: ApiCall,
+  { spec }: StoredCsr,
+  verb: string,
+) {
   const { signerName } = spec;
-  const mayFor = (name: string) =>
+  const isAllowedFor = (name: string) =>
     door.guards.authorize({
       ...info,
       user,
@@ -76,13 +85,13 @@ function requireRight({ user, door, resource, info }: ApiCall, { spec }: Request
       apiVersion: '*',
       name,
     }).allowed;
-  if (mayFor(signerName) || mayFor(signerName.replace(/\/.*/, '/*'))) return;
-  const why = `user not permitted to ${verb} requests with signerName ${JSON.stringify(signerName)}`;
-  throw forbidden(resource, info.name, why);
+  if (isAllowedFor(signerName) || isAllowedFor(signerName.replace(/\/.*/, '/*'))) return;
+  const message = `user not permitted to ${verb} requests with signerName ${JSON.stringify(signerName)}`;
+  throw forbidden(resource, info.name, message);
 }
 
-/** Each condition says when it was written, and since when it holds. */
-function storeStatus(call: ApiCall, changed: Unstructured, status: Request['status']) {
+/** Stores the status, defaulting each condition's `lastUpdateTime` and `lastTransitionTime`. */
+function storeStatus(call: ApiCall, changed: Unstructured, status: StoredCsr['status']) {
   const now = formatTime(call.door.clock.now());
   const before = conditionsOf(readStored(call));
   const conditions = conditionsOf({ status }).map((each) => {
@@ -90,6 +99,6 @@ function storeStatus(call: ApiCall, changed: Unstructured, status: Request['stat
     const since = old?.status === each.status ? old.lastTransitionTime : now;
     return { lastUpdateTime: now, lastTransitionTime: since ?? now, ...each };
   });
-  const whole = { ...status, ...(conditions.length > 0 && { conditions }) };
-  return statusView.store(call, { ...changed, status: whole });
+  const newStatus = { ...status, ...(conditions.length > 0 && { conditions }) };
+  return statusView.store(call, { ...changed, status: newStatus });
 }

@@ -6,7 +6,7 @@ import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
 const base = '/api/v1/namespaces/default';
-const maps = `${base}/configmaps`;
+const configMaps = `${base}/configmaps`;
 
 let test: TestCluster;
 let api: TestApi;
@@ -18,76 +18,78 @@ beforeEach(() => {
 
 const exists = (url: string) => api.ask('GET', url).code === 200;
 
-/** A field of a protobuf message whose value has a length. */
+/** Encodes a length-delimited protobuf field. */
 const field = (number: number, value: string) =>
   String.fromCharCode(number * 8 + 2, value.length) + value;
 
-type Sent = [body: object | string, options?: { contentType: string }];
+type RequestArgs = [body: object | string, options?: { contentType: string }];
 
-/** DeleteOptions as Helm and client-go send them. */
-function encode(options: string): Sent {
+/** Encodes DeleteOptions the way Helm and client-go send them. */
+function encode(options: string): RequestArgs {
   const type = field(1, 'v1') + field(2, 'DeleteOptions');
   const body = `k8s\0${field(1, type)}${field(2, options)}${field(3, '')}${field(4, '')}`;
   return [body, { contentType: 'application/vnd.kubernetes.protobuf' }];
 }
 
 describe.each([
-  { form: 'JSON', wish: (json: object, _: string): Sent => [json] },
-  { form: 'protobuf', wish: (_: object, protobuf: string) => encode(protobuf) },
-])('the options of a deletion in $form', ({ wish }) => {
-  it('can be none', () => {
-    expect(api.ask('DELETE', `${maps}/a`, ...wish({}, ''))).toMatchObject({ status: 'Success' });
-    expect(exists(`${maps}/a`)).toBe(false);
+  { form: 'JSON', toRequest: (json: object, _: string): RequestArgs => [json] },
+  { form: 'protobuf', toRequest: (_: object, protobuf: string) => encode(protobuf) },
+])('DeleteOptions sent as $form', ({ toRequest }) => {
+  it('deletes the object when the options are empty', () => {
+    expect(api.ask('DELETE', `${configMaps}/a`, ...toRequest({}, ''))).toMatchObject({
+      status: 'Success',
+    });
+    expect(exists(`${configMaps}/a`)).toBe(false);
   });
 
-  it('can want that nothing is deleted, neither one object nor all', () => {
-    const dry = wish({ dryRun: ['All'] }, field(5, 'All'));
-    expect(api.ask('DELETE', `${maps}/a`, ...dry)).toMatchObject({ status: 'Success' });
-    expect(api.ask('DELETE', maps, ...dry).items).toHaveLength(2);
-    expect(exists(`${maps}/a`)).toBe(true);
+  it('deletes nothing in a dry run, for an object or a collection', () => {
+    const dryRun = toRequest({ dryRun: ['All'] }, field(5, 'All'));
+    expect(api.ask('DELETE', `${configMaps}/a`, ...dryRun)).toMatchObject({ status: 'Success' });
+    expect(api.ask('DELETE', configMaps, ...dryRun).items).toHaveLength(2);
+    expect(exists(`${configMaps}/a`)).toBe(true);
   });
 
-  it('can name the object that is meant', () => {
-    const { uid } = api.ask('GET', `${maps}/a`).metadata!;
-    const only = (meant: string) =>
-      wish({ preconditions: { uid: meant } }, field(2, field(1, meant)));
-    expect(api.ask('DELETE', `${maps}/a`, ...only('another')).code).toBe(409);
-    expect(api.ask('DELETE', `${maps}/a`, ...only(uid!)).code).toBe(200);
+  it('enforces a UID precondition', () => {
+    const { uid } = api.ask('GET', `${configMaps}/a`).metadata!;
+    const withUid = (expectedUid: string) =>
+      toRequest({ preconditions: { uid: expectedUid } }, field(2, field(1, expectedUid)));
+    expect(api.ask('DELETE', `${configMaps}/a`, ...withUid('another')).code).toBe(409);
+    expect(api.ask('DELETE', `${configMaps}/a`, ...withUid(uid!)).code).toBe(200);
   });
 
-  it('can leave alone what the object owns', () => {
+  it('keeps dependents with the Orphan policy', () => {
     test.deploy('web', 1);
     test.pass(5);
-    const orphan = wish({ propagationPolicy: 'Orphan' }, field(4, 'Orphan'));
+    const orphan = toRequest({ propagationPolicy: 'Orphan' }, field(4, 'Orphan'));
     api.ask('DELETE', '/apis/apps/v1/namespaces/default/deployments/web', ...orphan);
     test.pass(5);
     expect(test.you.list('deployments').items).toEqual([]);
     expect(test.you.list('replicasets').items).toHaveLength(1);
   });
 
-  it('can give a Pod no time, also when many are deleted', () => {
+  it('applies a zero grace period to a collection of Pods', () => {
     const spec = { containers: [{ name: 'main', image: 'busybox' }] };
     for (const name of ['one', 'two']) test.you.create('pods', { metadata: { name }, spec });
     test.pass(5);
-    const now = wish({ gracePeriodSeconds: 0 }, '\u{8}\0');
-    expect(api.ask('DELETE', `${base}/pods`, ...now).code).toBe(200);
+    const immediately = toRequest({ gracePeriodSeconds: 0 }, '\u{8}\0');
+    expect(api.ask('DELETE', `${base}/pods`, ...immediately).code).toBe(200);
     expect(test.pods).toEqual([]);
   });
 });
 
-it('options that contradict each other, or that there are not, are refused', () => {
-  const refuse = (body: object) => api.ask('DELETE', `${maps}/a`, body).message;
-  expect(refuse({ propagationPolicy: 'Later' })).toBe(
+it('rejects conflicting or unsupported DeleteOptions', () => {
+  const errorFor = (body: object) => api.ask('DELETE', `${configMaps}/a`, body).message;
+  expect(errorFor({ propagationPolicy: 'Later' })).toBe(
     'DeleteOptions.meta.k8s.io "" is invalid: propagationPolicy: Unsupported value: "Later": supported values: "Foreground", "Background", "Orphan", "nil"',
   );
-  expect(refuse({ dryRun: ['Some'] })).toContain('dryRun: Unsupported value: ["Some"]');
-  expect(refuse({ propagationPolicy: 'Orphan', orphanDependents: true })).toContain(
+  expect(errorFor({ dryRun: ['Some'] })).toContain('dryRun: Unsupported value: ["Some"]');
+  expect(errorFor({ propagationPolicy: 'Orphan', orphanDependents: true })).toContain(
     'cannot be both set',
   );
-  expect(exists(`${maps}/a`)).toBe(true);
+  expect(exists(`${configMaps}/a`)).toBe(true);
 });
 
-it('an eviction can want that nothing is evicted', () => {
+it('keeps the Pod after a dry-run eviction', () => {
   const spec = { containers: [{ name: 'main', image: 'busybox' }] };
   test.you.create('pods', { metadata: { name: 'one' }, spec });
   const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'one' } };
@@ -96,7 +98,7 @@ it('an eviction can want that nothing is evicted', () => {
   expect(exists(`${base}/pods/one`)).toBe(true);
 });
 
-it('the Pods of a ReplicationController stay, and those of a ReplicaSet go', () => {
+it("orphans a ReplicationController's Pods by default, but deletes a ReplicaSet's", () => {
   const template = {
     metadata: { labels: { app: 'old' } },
     spec: { containers: [{ name: 'a', image: 'nginx' }] },

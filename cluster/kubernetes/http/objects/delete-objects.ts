@@ -2,54 +2,61 @@ import { conflict, type DeleteOptions, formatTime, type Stored } from 'course/ki
 import { hasHabit } from '../../apiserver/catalog/habits.ts';
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
-import { findDeleter, readDeleteOptions } from '../options/delete-options.ts';
+import { getDeleteRegistry, readDeleteOptions } from '../options/delete-options.ts';
 import { readListOptions } from '../options/list-options.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { answerList, answerStored } from './present.ts';
+import { respondWithList, respondWithObject } from './present.ts';
 
-/** `DELETE` of one object. */
+/** Handles `DELETE` for a single object. */
 export function deleteObject(call: ApiCall): WebAnswer {
   const { info, resource } = call;
   const { namespace, name } = info;
   const options = readDeleteOptions(call);
-  const registry = findDeleter(call, options);
+  const registry = getDeleteRegistry(call, options);
   const before = registry.get(namespace, name);
   checkPreconditions(call, options, before);
-  const left = registry.delete(namespace, name, options);
-  if (left) return answerStored(call, left);
-  if (hasHabit(resource, 'returnsDeleted')) return answerStored(call, showGone(call, before));
+  const remaining = registry.delete(namespace, name, options);
+  if (remaining) return respondWithObject(call, remaining);
+  if (hasHabit(resource, 'returnsDeleted'))
+    return respondWithObject(call, markDeleted(call, before));
   const { group, resource: kind } = resource;
   const { uid } = before.metadata;
   return answerObject(makeSuccess({ details: { name, ...(group && { group }), kind, uid } }));
 }
 
-/** `DELETE` of all that a selection means. */
-export function deleteObjects(call: ApiCall): WebAnswer {
+/** Handles `DELETE` for a collection: deletes every object that matches the selectors. */
+export function deleteCollection(call: ApiCall): WebAnswer {
   const options = readDeleteOptions(call);
-  const registry = findDeleter(call, options);
+  const registry = getDeleteRegistry(call, options);
   const list = registry.list(call.info.namespace, readListOptions(call.query));
   for (const { metadata } of list.items)
     registry.delete(metadata.namespace ?? '', metadata.name, options);
-  return answerList(call, list);
+  return respondWithList(call, list);
 }
 
-/** The registry refuses these too, but does not say which one failed. Upstream: apiserver pkg/registry/rest/delete.go. */
+/**
+ * The registry checks preconditions too, but doesn't report which one failed.
+ * Upstream: apiserver pkg/registry/rest/delete.go.
+ */
 function checkPreconditions(call: ApiCall, options: DeleteOptions, { metadata }: Stored): void {
   const { group, kind } = call.resource;
-  for (const [field, word, guess] of [
+  for (const [field, label, likelyCause] of [
     ['uid', 'UID', 'deleted and then recreated'],
     ['resourceVersion', 'ResourceVersion', 'modified'],
   ] as const) {
-    const wanted = options.preconditions?.[field];
-    if (!wanted || wanted === metadata[field]) continue;
-    const why = `the ${word} in the precondition (${wanted}) does not match the ${word} in record (${metadata[field]}). The object might have been ${guess}`;
-    throw conflict({ group, resource: kind }, metadata.name, why);
+    const expected = options.preconditions?.[field];
+    if (!expected || expected === metadata[field]) continue;
+    const message = `the ${label} in the precondition (${expected}) does not match the ${label} in record (${metadata[field]}). The object might have been ${likelyCause}`;
+    throw conflict({ group, resource: kind }, metadata.name, message);
   }
 }
 
-/** A Pod is marked before it goes, even if it goes at once. */
-function showGone({ resource, door }: ApiCall, object: Stored): Stored {
+/** Sets the deletion fields on a Pod, which gets them even when it's deleted immediately. */
+function markDeleted({ resource, door }: ApiCall, object: Stored): Stored {
   if (resource.resource !== 'pods') return object;
-  const marks = { deletionTimestamp: formatTime(door.clock.now()), deletionGracePeriodSeconds: 0 };
-  return { ...object, metadata: { ...object.metadata, ...marks } };
+  const deletionFields = {
+    deletionTimestamp: formatTime(door.clock.now()),
+    deletionGracePeriodSeconds: 0,
+  };
+  return { ...object, metadata: { ...object.metadata, ...deletionFields } };
 }

@@ -1,29 +1,29 @@
 import { ApiError } from 'course/kit';
 
-/** In which form a client wants objects: whole, as lines for people, or without all but their metadata. */
-export type Form = 'Object' | 'Table' | 'PartialObjectMetadata';
+/** The representation that a client requests: full objects, table rows or only metadata. */
+export type ResponseFormat = 'Object' | 'Table' | 'PartialObjectMetadata';
 
 /**
- * Reads the header `Accept`: the first form that there is counts. Throws ApiError 406.
+ * Returns the first supported format in the `Accept` header. Throws ApiError 406 if there is none.
  * Upstream: apiserver pkg/endpoints/handlers/negotiation/negotiate.go.
  */
-export function chooseForm(
+export function negotiateFormat(
   accept: readonly string[] = [],
-  possible: readonly Form[] = ['Object', 'Table', 'PartialObjectMetadata'],
-): Form {
+  supported: readonly ResponseFormat[] = ['Object', 'Table', 'PartialObjectMetadata'],
+): ResponseFormat {
   const clauses = accept
     .join()
     .split(',')
     .map((clause) => clause.trim());
   if (clauses.join() === '') return 'Object';
-  const forms = clauses.map(readClause);
-  const found = forms.find((form) => form && possible.includes(form));
-  if (found) return found;
+  const formats = clauses.map(parseAcceptClause);
+  const chosen = formats.find((format) => format && supported.includes(format));
+  if (chosen) return chosen;
   const message = 'only the following media types are accepted: application/json';
   throw new ApiError({ code: 406, reason: 'NotAcceptable', message });
 }
 
-function readClause(clause: string): Form | undefined {
+function parseAcceptClause(clause: string): ResponseFormat | undefined {
   const [type = '', ...parameters] = clause.split(';').map((part) => part.trim());
   if (!['application/json', 'application/*', '*/*'].includes(type)) return undefined;
   const [, as] = /^as=(.*)$/.exec(parameters.find((each) => each.startsWith('as=')) ?? '') ?? [];

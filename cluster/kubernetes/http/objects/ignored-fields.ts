@@ -1,8 +1,8 @@
 import { deepEqual, isObject, type Unstructured } from 'course/kit';
 import { findPodSpec } from '../../objects/find-pod-spec.ts';
 
-/** What a real cluster does for Pods and this one does not, by its place in their spec. */
-const ofPods = [
+/** Paths of the Pod spec fields that a real cluster implements and this one ignores. */
+const ignoredPodFields = [
   'hostIPC',
   'hostNetwork',
   'hostPID',
@@ -19,8 +19,8 @@ const ofPods = [
   ),
 ];
 
-/** The same for other objects. */
-const ofObjects: Readonly<Record<string, readonly string[]>> = {
+/** Paths of the ignored fields in other objects, by resource. */
+const ignoredFieldsByResource: Readonly<Record<string, readonly string[]>> = {
   cronjobs: ['backoffLimitPerIndex', 'successPolicy'].map(
     (field) => `spec.jobTemplate.spec.${field}`,
   ),
@@ -35,34 +35,37 @@ const ofObjects: Readonly<Record<string, readonly string[]>> = {
   statefulsets: ['spec.persistentVolumeClaimRetentionPolicy'],
 };
 
-/** The fields of an object that say something on which nothing here acts, and did not say it `before`. */
+/** Returns the ignored fields that the object sets, except those unchanged since `before`. */
 export function findIgnoredFields(
   resource: string,
   object: Unstructured,
   before?: Unstructured,
 ): string[] {
-  const pods = findPodSpec(resource, object);
+  const podSpec = findPodSpec(resource, object);
   const paths = [
-    ...(ofObjects[resource] ?? []),
-    ...(pods ? ofPods.map((path) => `${pods.path}.${path}`) : []),
+    ...(ignoredFieldsByResource[resource] ?? []),
+    ...(podSpec ? ignoredPodFields.map((path) => `${podSpec.path}.${path}`) : []),
   ];
   return paths.filter((path) => hasNewValue(object, before, path));
 }
 
-/** Whether an object asks for more at a path than it did `before`, or for something else. */
+/** Returns true if the object adds or changes a value at the path, compared with `before`. */
 export function hasNewValue(object: unknown, before: unknown, path: string): boolean {
   const keys = path.split('.');
-  const [values, old] = [listValues(object, keys), listValues(before, keys)];
-  const isOld = (value: unknown) => old.some((each) => deepEqual(each, value));
-  return values.length > old.length || !values.every(isOld);
+  const [values, oldValues] = [listValues(object, keys), listValues(before, keys)];
+  const isOld = (value: unknown) => oldValues.some((each) => deepEqual(each, value));
+  return values.length > oldValues.length || !values.every(isOld);
 }
 
-/** Whether an object asks for something at a path. */
+/** Returns true if the object sets a value at the path. */
 export function hasValue(value: unknown, keys: readonly string[]): boolean {
   return listValues(value, keys).length > 0;
 }
 
-/** What is false, empty or 0 asks for nothing, but a limit of 0 is a limit. */
+/**
+ * Collects the values at a path. False, empty and 0 count as unset, except for a
+ * `borrowingLimitPercent` of 0.
+ */
 function listValues(value: unknown, keys: readonly string[]): unknown[] {
   const [key, ...rest] = keys;
   if (Array.isArray(value)) return value.flatMap((each) => listValues(each, keys));

@@ -17,20 +17,20 @@ beforeEach(() => {
 
 function warningsOf(method: string, url: string, type: string, object: object): string {
   const headers = { authorization: ['Bearer you'], 'content-type': [`application/${type}`] };
-  const answer = front.answer({
+  const response = front.answer({
     method,
     url: `${url}?fieldManager=me`,
     headers,
     body: JSON.stringify(object),
   });
-  expect(answer.status, answer.body).toBeLessThan(300);
-  return String(answer.headers.warning ?? '');
+  expect(response.status, response.body).toBeLessThan(300);
+  return String(response.headers.warning ?? '');
 }
 
-function deployment(ofPod: object = {}, ofContainer: object = {}): object {
+function deployment(podFields: object = {}, containerFields: object = {}): object {
   const labels = { app: 'web' };
-  const containers = [{ name: 'web', image: 'web', ...ofContainer }];
-  const template = { metadata: { labels }, spec: { containers, ...ofPod } };
+  const containers = [{ name: 'web', image: 'web', ...containerFields }];
+  const template = { metadata: { labels }, spec: { containers, ...podFields } };
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
@@ -43,17 +43,17 @@ describe.each([
   ['PUT', 'json'],
   ['PATCH', 'merge-patch+json'],
   ['PATCH', 'apply-patch+yaml'],
-])('an edit by %s with %s', (method, type) => {
+])('an update using %s with %s', (method, type) => {
   const edit = (object: object) => warningsOf(method, `${deployments}/web`, type, object);
 
-  it('is warned of the fields without effect that it brings in, and of no others', () => {
+  it('warns only about newly added ignored fields', () => {
     warningsOf('POST', deployments, 'json', deployment({ hostIPC: true }));
     const changed = deployment({ hostIPC: true, hostPID: true });
     expect(edit(changed)).toContain('"this cluster ignores spec.template.spec.hostPID"');
     expect(edit(changed)).toBe('');
   });
 
-  it('is warned once of a command that is not confined', () => {
+  it('warns once about an unsandboxed command', () => {
     expect(warningsOf('POST', deployments, 'json', deployment())).toBe('');
     const changed = deployment({}, { command: ['date'], workingDir: '/tmp' });
     expect(edit(changed)).toMatch(/aren't sandboxed.*containers.workingDir/);
@@ -65,24 +65,24 @@ it.each([
   ['ebs.csi.aws.com', true],
   ['rancher.io/local-path', false],
   ['kubernetes.io/no-provisioner', false],
-])('a StorageClass with the provisioner %s gets a warning: %s', (provisioner, isWarned) => {
+])('StorageClass with provisioner %s (warning expected: %s)', (provisioner, expectsWarning) => {
   const object = {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'StorageClass',
     metadata: { name: 'fast' },
     provisioner,
   };
-  const said = warningsOf('POST', '/apis/storage.k8s.io/v1/storageclasses', 'json', object);
-  expect(said.includes("doesn't support the provisioner")).toBe(isWarned);
+  const warnings = warningsOf('POST', '/apis/storage.k8s.io/v1/storageclasses', 'json', object);
+  expect(warnings.includes("doesn't support the provisioner")).toBe(expectsWarning);
 });
 
-it('a NetworkPolicy gets a warning where Pods are not confined', () => {
+it("warns about a NetworkPolicy when Pods aren't sandboxed", () => {
   const url = '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies';
   const policy = { metadata: { name: 'deny' }, spec: { podSelector: {} } };
   expect(warningsOf('POST', url, 'json', policy)).toMatch(/blocks no traffic.*bubblewrap/);
 });
 
-it('an object on which nothing acts gets a warning', () => {
+it('warns about an object that no component acts on', () => {
   const spec = { group: 'a.example', version: 'v1', groupPriorityMinimum: 1, versionPriority: 1 };
   const service = { metadata: { name: 'v1.a.example' }, spec };
   const url = '/apis/apiregistration.k8s.io/v1/apiservices';
@@ -93,23 +93,29 @@ it.each([
   [{}, /^$/],
   [{ lendablePercent: 50 }, /ignores spec.limited.lendablePercent"/],
   [{ borrowingLimitPercent: 0 }, /ignores spec.limited.borrowingLimitPercent"/],
-])('a priority level with %o is warned only of limits to lending', (more, warning) => {
-  const url = '/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations';
-  const level = {
-    metadata: { name: 'mine' },
-    spec: { type: 'Limited', limited: { limitResponse: { type: 'Reject' }, ...more } },
-  };
-  expect(warningsOf('POST', url, 'json', level)).toMatch(warning);
-});
+])(
+  'warns about a priority level with %o only if it sets lending or borrowing limits',
+  (limits, warning) => {
+    const url = '/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations';
+    const level = {
+      metadata: { name: 'mine' },
+      spec: { type: 'Limited', limited: { limitResponse: { type: 'Reject' }, ...limits } },
+    };
+    expect(warningsOf('POST', url, 'json', level)).toMatch(warning);
+  },
+);
 
 it.each([
   [{ runAsUser: 1000, runAsGroup: 3000 }, /runAsGroup 3000, so .* won't show fsGroup 2000/],
   [{}, /no non-root runAsUser/],
   [{ runAsUser: 1000 }, /^$/],
   [{ runAsGroup: 2000 }, /^$/],
-])('fsGroup beside %o is warned of if it would be a second group', (user, warning) => {
-  front = new ApiFront(new TestCluster(parts, testAccess).cluster.apiserver, { note() {} });
-  const object = deployment({ securityContext: { fsGroup: 2000 } }, { securityContext: user });
-  expect(warningsOf('POST', deployments, 'json', object)).toMatch(warning);
-  expect(warningsOf('PUT', `${deployments}/web`, 'json', object)).toBe('');
-});
+])(
+  'warns about fsGroup with %o only if the container would need a second group',
+  (user, warning) => {
+    front = new ApiFront(new TestCluster(parts, testAccess).cluster.apiserver, { note() {} });
+    const object = deployment({ securityContext: { fsGroup: 2000 } }, { securityContext: user });
+    expect(warningsOf('POST', deployments, 'json', object)).toMatch(warning);
+    expect(warningsOf('PUT', `${deployments}/web`, 'json', object)).toBe('');
+  },
+);

@@ -2,27 +2,31 @@ import type { Unstructured } from 'course/kit';
 import { ownProvisioner, provisioners } from '../../objects/provisioners.ts';
 import type { ApiCall } from '../api-call.ts';
 import { findIgnoredFields } from './ignored-fields.ts';
-import { warnOfSecondGroup } from './second-group.ts';
-import { unenforcedPolicy, warnOfUnconfinedPods } from './unconfined-pods.ts';
+import { getFsGroupWarnings } from './second-group.ts';
+import { getUnconfinedPodWarnings, unenforcedPolicyWarning } from './unconfined-pods.ts';
 
-/** Objects on which a component of a real cluster acts, and none of this one. */
-const onlyStored: readonly string[] = ['apiservices'];
+/** Resources that a real cluster acts on, but this one only stores. */
+const inertResources: readonly string[] = ['apiservices'];
 
-/** What people should know who write such an object: nothing else would tell them why nothing happens. An edit of `before` is warned of what it brings in. */
-export function warnOfOnlyStored(
+/**
+ * Returns warnings for the parts of an object that have no effect in this cluster and would
+ * otherwise fail silently. For an update, covers only what changed since `before`.
+ */
+export function getUnsupportedWarnings(
   { resource, info, hasUnconfinedPods }: ApiCall,
   object: Unstructured,
   before?: Unstructured,
 ): string[] {
   if (resource.definition || info.subresource) return [];
-  if (!before && resource.resource === 'storageclasses') return warnOfProvisioner(object);
-  if (!before && onlyStored.includes(resource.resource))
+  if (!before && resource.resource === 'storageclasses') return getProvisionerWarnings(object);
+  if (!before && inertResources.includes(resource.resource))
     return [`this cluster stores ${resource.kind} objects, but no component acts on them`];
-  if (hasUnconfinedPods && resource.resource === 'networkpolicies') return [unenforcedPolicy];
+  if (hasUnconfinedPods && resource.resource === 'networkpolicies')
+    return [unenforcedPolicyWarning];
   const ignored = findIgnoredFields(resource.resource, object, before);
   return [
     ...(ignored.length > 0 ? [`this cluster ignores ${ignored.join(', ')}`] : []),
-    ...(hasUnconfinedPods ? warnOfUnconfinedPods : warnOfSecondGroup)(
+    ...(hasUnconfinedPods ? getUnconfinedPodWarnings : getFsGroupWarnings)(
       resource.resource,
       object,
       before,
@@ -30,7 +34,7 @@ export function warnOfOnlyStored(
   ];
 }
 
-function warnOfProvisioner({ provisioner }: Unstructured): string[] {
+function getProvisionerWarnings({ provisioner }: Unstructured): string[] {
   if (
     typeof provisioner !== 'string' ||
     [...provisioners, 'kubernetes.io/no-provisioner'].includes(provisioner)

@@ -5,31 +5,31 @@ import { writeEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import { findCallType, pruneCustom, readJson, readValidation, refuseMediaType } from '../bodies.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { placeObject } from './sent-metadata.ts';
+import { normalizeMetadata } from './sent-metadata.ts';
 import { findView } from './views.ts';
 import { storeChanged } from './write-objects.ts';
 
-const types: Readonly<Record<string, Patch['type']>> = {
+const patchTypes: Readonly<Record<string, Patch['type']>> = {
   'application/json-patch+json': 'json',
   'application/merge-patch+json': 'merge',
   'application/strategic-merge-patch+json': 'strategic',
 };
 
-/** `PATCH`: reads, patches and writes. Nobody can come in between. */
-export function patchStored(call: ApiCall): WebAnswer {
+/** Handles `PATCH`. The read, patch and write are synchronous, so no other write can interleave. */
+export function handlePatch(call: ApiCall): WebAnswer {
   const patch = readPatch(call);
   const view = findView(call);
   const before = view.show(call.registry.get(call.info.namespace, call.info.name));
   const { object, warnings } = patchView(call, writeEmptyFields(before), patch);
   call.warn(warnings);
-  return storeChanged(call, placeObject(call, object), before);
+  return storeChanged(call, normalizeMetadata(call, object), before);
 }
 
 function readPatch({ request }: ApiCall): Patch {
   const [type = ''] = (request.headers['content-type']?.[0] ?? '').split(';');
-  const dialect = types[type.trim()];
-  if (dialect) return { type: dialect, patch: readJson(request.body) } as Patch;
-  throw refuseMediaType([...Object.keys(types), 'application/apply-patch+yaml']);
+  const patchType = patchTypes[type.trim()];
+  if (patchType) return { type: patchType, patch: readJson(request.body) } as Patch;
+  throw refuseMediaType([...Object.keys(patchTypes), 'application/apply-patch+yaml']);
 }
 
 function patchView(call: ApiCall, before: Stored<Unstructured>, patch: Patch) {

@@ -17,91 +17,97 @@ import {
 import { answerObject, writeWarnings } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { chooseForm, type Form } from './forms.ts';
+import { negotiateFormat, type ResponseFormat } from './forms.ts';
 
-/** What an answer says besides its object. */
-export interface Remarks {
+export interface ResponseOptions {
   readonly status?: number;
   readonly warnings?: readonly string[];
 }
 
-/** Answers with an object in the form that the client wants. */
-export function answerStored(
+/** Responds with an object in the format that the client requested. */
+export function respondWithObject(
   call: ApiCall,
   object: Stored,
-  { status, warnings }: Remarks = {},
+  { status, warnings }: ResponseOptions = {},
 ): WebAnswer {
-  const presented = presentObject(call, readForm(call), object);
-  return answerObject(presented, status, writeWarnings(warnings));
+  const formatted = formatObject(call, readResponseFormat(call), object);
+  return answerObject(formatted, status, writeWarnings(warnings));
 }
 
-/** In which form a client wants its answer. Throws ApiError 400 and 406. */
-export function readForm(call: ApiCall): Form {
-  const form = chooseForm(call.request.headers.accept);
-  if (form === 'Table') readAmount(call.query);
-  return form;
+/** Returns the response format that the client requested. Throws ApiError 400 or 406. */
+export function readResponseFormat(call: ApiCall): ResponseFormat {
+  const format = negotiateFormat(call.request.headers.accept);
+  if (format === 'Table') readIncludeObject(call.query);
+  return format;
 }
 
-/** An object in a form. */
-export function presentObject(call: ApiCall, form: Form, object: Stored): object {
-  if (form === 'Table') return makeTable(call, [object], object.metadata.resourceVersion);
-  return form === 'Object' ? writeObject(call, object) : leaveMetadata(object);
+/** Converts an object to a response format. */
+export function formatObject(call: ApiCall, format: ResponseFormat, object: Stored): object {
+  if (format === 'Table') return buildTable(call, [object], object.metadata.resourceVersion);
+  return format === 'Object' ? toResponseObject(call, object) : toPartialMetadata(object);
 }
 
-/** A bookmark in the form of the objects around it. */
-export function presentBookmark(call: ApiCall, form: Form, { metadata }: BookmarkEvent['object']) {
+/** Converts a bookmark to the same format as the watch's other events. */
+export function formatBookmark(
+  call: ApiCall,
+  format: ResponseFormat,
+  { metadata }: BookmarkEvent['object'],
+) {
   const { resource } = call;
   const { apiVersion, kind } = resource;
   const bookmark = { kind, apiVersion, metadata } as Stored;
-  if (form !== 'Table') return form === 'Object' ? bookmark : leaveMetadata(bookmark);
+  if (format !== 'Table') return format === 'Object' ? bookmark : toPartialMetadata(bookmark);
   return toBookmarkTable(resource, bookmark, readTableOptions(call, metadata.resourceVersion));
 }
 
-/** Answers with a list in the form that the client wants. */
-export function answerList(call: ApiCall, list: KubernetesList<Stored>): WebAnswer {
-  const form = readForm(call);
+/** Responds with a list in the format that the client requested. */
+export function respondWithList(call: ApiCall, list: KubernetesList<Stored>): WebAnswer {
+  const format = readResponseFormat(call);
   const { metadata, items } = list;
-  if (form === 'Object')
-    return answerObject({ ...list, items: items.map((item) => writeObject(call, item)) });
-  if (form === 'Table') {
-    const table = makeTable(call, items, metadata.resourceVersion);
+  if (format === 'Object')
+    return answerObject({ ...list, items: items.map((item) => toResponseObject(call, item)) });
+  if (format === 'Table') {
+    const table = buildTable(call, items, metadata.resourceVersion);
     return answerObject({ ...table, metadata });
   }
   const type = { kind: 'PartialObjectMetadataList', apiVersion: 'meta.k8s.io/v1' };
-  return answerObject({ ...type, metadata, items: items.map(leaveMetadata) });
+  return answerObject({ ...type, metadata, items: items.map(toPartialMetadata) });
 }
 
-/** A registry counts a deletion as a generation, even for a resource that has none. */
-function writeObject({ resource }: ApiCall, object: Stored): object {
-  const all: Unstructured = { ...object };
-  return writeEmptyFields(isBuiltIn(resource) ? dropGeneration(resource.resource, all) : all);
+/**
+ * Prepares an object for a response. The registry bumps the generation on deletion even for
+ * resources that don't have one, so it's dropped here.
+ */
+function toResponseObject({ resource }: ApiCall, object: Stored): object {
+  const copy: Unstructured = { ...object };
+  return writeEmptyFields(isBuiltIn(resource) ? dropGeneration(resource.resource, copy) : copy);
 }
 
-function leaveMetadata({ metadata }: Stored): object {
+function toPartialMetadata({ metadata }: Stored): object {
   return { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
 }
 
 const scaleType = { apiVersion: 'autoscaling/v1', kind: 'Scale' };
 
-function makeTable(call: ApiCall, items: readonly Stored[], resourceVersion: string): object {
+function buildTable(call: ApiCall, items: readonly Stored[], resourceVersion: string): object {
   const type = call.info.subresource === 'scale' ? scaleType : {};
   const options = readTableOptions(call, resourceVersion);
   const table = toTable({ ...call.resource, ...type }, items, options);
   if (options.includeObject !== 'Object') return table;
-  const rows = table.rows.map((row, i) => ({ ...row, object: writeObject(call, items[i]!) }));
+  const rows = table.rows.map((row, i) => ({ ...row, object: toResponseObject(call, items[i]!) }));
   return { ...table, rows };
 }
 
 function readTableOptions(call: ApiCall, resourceVersion: string): TableOptions {
-  const includeObject = readAmount(call.query);
+  const includeObject = readIncludeObject(call.query);
   const now = call.door.clock.now();
   const { definition } = call.resource;
   const printerColumns = definition && (definition.additionalPrinterColumns ?? []);
   return { now, includeObject, resourceVersion, ...(printerColumns && { printerColumns }) };
 }
 
-function readAmount(query: URLSearchParams): IncludeObject {
-  const asked = query.get('includeObject') || 'Metadata';
-  if (asked === 'None' || asked === 'Metadata' || asked === 'Object') return asked;
-  throw badRequest(`invalid includeObject value: ${JSON.stringify(asked)}`);
+function readIncludeObject(query: URLSearchParams): IncludeObject {
+  const value = query.get('includeObject') || 'Metadata';
+  if (value === 'None' || value === 'Metadata' || value === 'Object') return value;
+  throw badRequest(`invalid includeObject value: ${JSON.stringify(value)}`);
 }

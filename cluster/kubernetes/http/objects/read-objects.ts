@@ -3,22 +3,25 @@ import type { ApiCall } from '../api-call.ts';
 import { readListOptions } from '../options/list-options.ts';
 import type { WebAnswer } from '../web-request.ts';
 import { listFresh } from './list-fresh.ts';
-import { answerList, answerStored } from './present.ts';
+import { respondWithList, respondWithObject } from './present.ts';
 import { findView } from './views.ts';
 
-/** `GET` of one object. */
+/** Handles `GET` for a single object. */
 export function getObject(call: ApiCall): WebAnswer {
   const { namespace, name } = call.info;
-  return answerStored(call, findView(call).show(call.registry.get(namespace, name)));
+  return respondWithObject(call, findView(call).show(call.registry.get(namespace, name)));
 }
 
-/** `GET` of many. */
+/** Handles `GET` for a collection. */
 export function listObjects(call: ApiCall): WebAnswer {
   const list = listFresh(call, readListOptions(call.query));
-  const isMissed = call.info.resource === 'pods' && call.info.namespace === 'kube-system';
-  return addWarnings(answerList(call, list), isMissed && list.items.length === 0 ? [noPods] : []);
+  const listsSystemPods = call.info.resource === 'pods' && call.info.namespace === 'kube-system';
+  return addWarnings(
+    respondWithList(call, list),
+    listsSystemPods && list.items.length === 0 ? [noSystemPodsWarning] : [],
+  );
 }
 
-/** Tutorials show the Pods of a real cluster's own parts. */
-const noPods =
+/** Tutorials list the Pods in kube-system to show a real cluster's components. */
+const noSystemPodsWarning =
   "this cluster's components don't run as Pods; run `npx course cluster status` to see them";

@@ -3,13 +3,15 @@ import { validateNonNegative } from '#apimachinery';
 import { showScale, withScale } from '../../apiserver/catalog/scale.ts';
 import type { ScalePaths } from '../../apiserver/crd/definition.ts';
 import type { View } from '../api-call.ts';
-import { track } from './track-fields.ts';
+import { updateManagedFields } from './track-fields.ts';
 
-/** The size of a workload. */
-export const workloadScale = customScale();
+/** The `scale` subresource of built-in workloads. */
+export const workloadScaleView = createScaleView();
 
-/** The size stands where the definition says. */
-export function customScale(paths?: ScalePaths): View {
+/**
+ * Creates a `scale` subresource. For a custom resource, `paths` are the field paths from its CRD.
+ */
+export function createScaleView(paths?: ScalePaths): View {
   return {
     show: (object) => showScale(object, paths),
     store(call, changed) {
@@ -21,7 +23,7 @@ export function customScale(paths?: ScalePaths): View {
       const { resourceVersion = stored.metadata.resourceVersion } = changed.metadata ?? {};
       const scaled = withScale(stored, changed, paths);
       const metadata = { ...stored.metadata, resourceVersion };
-      return call.registry.update(track(call, stored, { ...scaled, metadata }));
+      return call.registry.update(updateManagedFields(call, stored, { ...scaled, metadata }));
     },
   };
 }

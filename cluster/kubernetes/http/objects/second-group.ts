@@ -3,25 +3,26 @@ import { findPodSpec } from '../../objects/find-pod-spec.ts';
 import { listContainers } from './unconfined-pods.ts';
 
 /**
- * A sandbox without root maps one group, which its processes and its files both have. So `fsGroup` cannot be a second one. An edit of
- * `before` is warned of what it brings in.
+ * Warns about containers whose `fsGroup` differs from their primary group. A rootless sandbox maps
+ * only one group, which its processes and files share. For an update, omits warnings that already
+ * applied to `before`.
  */
-export function warnOfSecondGroup(
+export function getFsGroupWarnings(
   resource: string,
   object: Unstructured,
   before?: Unstructured,
 ): string[] {
-  const known = before ? warnOfSecondGroup(resource, before) : [];
+  const previousWarnings = before ? getFsGroupWarnings(resource, before) : [];
   const spec = findPodSpec(resource, object)?.spec;
-  const ofPod = spec?.securityContext;
-  const fsGroup = ofPod?.fsGroup;
+  const podContext = spec?.securityContext;
+  const fsGroup = podContext?.fsGroup;
   if (!spec || typeof fsGroup !== 'number') return [];
-  const warnings = listContainers(spec).flatMap(({ name, securityContext: own }) => {
-    const user = own?.runAsUser ?? ofPod?.runAsUser;
-    const group = own?.runAsGroup ?? ofPod?.runAsGroup;
+  const warnings = listContainers(spec).flatMap(({ name, securityContext: containerContext }) => {
+    const user = containerContext?.runAsUser ?? podContext?.runAsUser;
+    const group = containerContext?.runAsGroup ?? podContext?.runAsGroup;
     if ((group ?? (user ? fsGroup : 0)) === fsGroup) return [];
-    const why = group === undefined ? 'has no non-root runAsUser' : `has runAsGroup ${group}`;
-    return `container "${name}" ${why}, so \`id\` and the files in its volumes won't show fsGroup ${fsGroup}: in this cluster, a container has only one group. It can still use its volumes`;
+    const reason = group === undefined ? 'has no non-root runAsUser' : `has runAsGroup ${group}`;
+    return `container "${name}" ${reason}, so \`id\` and the files in its volumes won't show fsGroup ${fsGroup}: in this cluster, a container has only one group. It can still use its volumes`;
   });
-  return warnings.filter((each) => !known.includes(each));
+  return warnings.filter((each) => !previousWarnings.includes(each));
 }

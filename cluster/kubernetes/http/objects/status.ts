@@ -2,43 +2,52 @@ import { deepEqual, invalid, type Unstructured } from 'course/kit';
 import { checkStatus } from '../../apiserver/defaults-and-validation/workloads/statuses.ts';
 import type { ApiCall, View } from '../api-call.ts';
 
-const notes = ['labels', 'annotations'] as const;
+const labelsAndAnnotations = ['labels', 'annotations'] as const;
 
-/** What stays as it was when the status of such an object is written. A custom resource keeps all notes. */
-const kept: Readonly<Record<string, readonly string[]>> = {
-  apiservices: notes,
-  customresourcedefinitions: notes,
+/**
+ * The metadata fields that a status update can't change, by resource. For custom resources, it
+ * can't change either field.
+ */
+const preservedFields: Readonly<Record<string, readonly string[]>> = {
+  apiservices: labelsAndAnnotations,
+  customresourcedefinitions: labelsAndAnnotations,
   deployments: ['labels'],
-  flowschemas: notes,
-  prioritylevelconfigurations: notes,
-  validatingadmissionpolicies: notes,
-  volumeattachments: notes,
+  flowschemas: labelsAndAnnotations,
+  prioritylevelconfigurations: labelsAndAnnotations,
+  validatingadmissionpolicies: labelsAndAnnotations,
+  volumeattachments: labelsAndAnnotations,
 };
 
 /**
- * The status of an object. Labels and annotations that a client sends along with it are stored, too.
- * Upstream: the status strategy in each pkg/registry/<group>/<resource>/strategy.go: most of them restore only the spec.
+ * The `status` subresource. Labels and annotations sent along with the status are stored too.
+ * Upstream: the status strategy in each pkg/registry/<group>/<resource>/strategy.go. Most of them
+ * restore only the spec.
  */
 export const statusView: View = {
   show: (object) => object,
   store(call, changed) {
     const { registry, resource } = call;
-    if (!resource.definition) requirePossible(call, changed);
+    if (!resource.definition) requireValidStatus(call, changed);
     const written = registry.updateStatus(changed);
     const { metadata } = written;
-    const fixed = resource.definition ? notes : (kept[resource.resource] ?? []);
-    const sent = notes.filter((name) => !fixed.includes(name));
-    const news = Object.fromEntries(sent.map((name) => [name, changed.metadata?.[name]]));
-    if (deepEqual({ ...metadata, ...news }, metadata)) return written;
-    return registry.update({ ...written, metadata: { ...metadata, ...news } });
+    const preserved = resource.definition
+      ? labelsAndAnnotations
+      : (preservedFields[resource.resource] ?? []);
+    const writable = labelsAndAnnotations.filter((name) => !preserved.includes(name));
+    const updates = Object.fromEntries(writable.map((name) => [name, changed.metadata?.[name]]));
+    if (deepEqual({ ...metadata, ...updates }, metadata)) return written;
+    return registry.update({ ...written, metadata: { ...metadata, ...updates } });
   },
 };
 
-/** Throws ApiError 422. A client that has not seen the latest state is told that by the registry. */
-function requirePossible({ registry, resource, info }: ApiCall, changed: Unstructured): void {
+/**
+ * Throws ApiError 422 for an invalid status. Skips stale updates, which get a conflict from the
+ * registry.
+ */
+function requireValidStatus({ registry, resource, info }: ApiCall, changed: Unstructured): void {
   const stored = registry.get(info.namespace, info.name);
-  const seen = changed.metadata?.resourceVersion;
-  if (seen && seen !== stored.metadata.resourceVersion) return;
+  const sentVersion = changed.metadata?.resourceVersion;
+  if (sentVersion && sentVersion !== stored.metadata.resourceVersion) return;
   const errors = checkStatus(resource.resource, changed, stored);
   if (errors.length > 0) throw invalid(resource, info.name, errors);
 }

@@ -3,22 +3,22 @@ import { findKindType } from '#apimachinery';
 import { type TrackedWrite, trackFields } from '../../objects/apply/track-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 
-/** The object that a call wants to store, with the books of who wrote which field. */
-export function track(
+/** Returns `after` with its `managedFields` updated to record this write. */
+export function updateManagedFields(
   call: ApiCall,
   before: Unstructured | undefined,
   after: Unstructured,
 ): Unstructured {
-  return trackFields({ ...describeWrite(call), before, after, operation: 'Update' });
+  return trackFields({ ...getWriteInfo(call), before, after, operation: 'Update' });
 }
 
-/** Who writes, where and when. */
-export function describeWrite(
+/** Returns the field manager, type, time and subresource of a write. */
+export function getWriteInfo(
   call: ApiCall,
 ): Required<Pick<TrackedWrite, 'manager' | 'now' | 'subresource'>> & Pick<TrackedWrite, 'type'> {
   const { query, request, info, door, resource } = call;
-  const [program = ''] = (request.headers['user-agent']?.[0] ?? '').split('/');
-  const manager = query.get('fieldManager') || program || 'unknown';
+  const [clientName = ''] = (request.headers['user-agent']?.[0] ?? '').split('/');
+  const manager = query.get('fieldManager') || clientName || 'unknown';
   return {
     manager,
     type: findKindType(resource.apiVersion, resource.kind),

@@ -1,18 +1,18 @@
-// What kubectl says on a computer without bubblewrap, where Pods are plain processes.
+// Warnings for hosts without bubblewrap, where Pods run as ordinary, unsandboxed processes.
 import type { Container, PodSpec, Unstructured } from 'course/kit';
 import { findPodSpec } from '../../objects/find-pod-spec.ts';
 import type { WebRequest } from '../web-request.ts';
 import { hasNewValue, hasValue } from './ignored-fields.ts';
 
-const meaning =
+const unsandboxedExplanation =
   'with your permissions, files and network, because bubblewrap is missing or broken on this computer (see `npx course doctor`)';
 
-/** For each write of a NetworkPolicy. */
-export const unenforcedPolicy =
+/** Sent with every write of a NetworkPolicy. */
+export const unenforcedPolicyWarning =
   'this NetworkPolicy blocks no traffic, because bubblewrap is missing or broken on this computer (see `npx course doctor`)';
 
-/** What only a Pod with its own files and users can have, by its place in the spec. */
-const needWalls = [
+/** Paths of the Pod spec fields that only work if the Pod has its own file system and users. */
+const fieldsNeedingIsolation = [
   'hostAliases',
   ...['runAsUser', 'runAsGroup', 'fsGroup'].map((field) => `securityContext.${field}`),
   ...['containers', 'initContainers'].flatMap((list) =>
@@ -26,61 +26,69 @@ const needWalls = [
   ),
 ];
 
-/** Supplied images whose program is one of this computer, and calls others or runs what it is given. */
-const borrowing = /(^|\/)(curl|kubectl|gb-redis-follower)([:@]|$)/;
+/** Built-in images that use a host binary which can start other programs or run arbitrary input. */
+const hostBinaryImages = /(^|\/)(curl|kubectl|gb-redis-follower)([:@]|$)/;
 
-/** What people should know who create an object that makes such Pods, or bring more of it into the object `before`. */
-export function warnOfUnconfinedPods(
+/**
+ * Returns warnings for an object that creates unsandboxed Pods. For an update, covers only what's
+ * new since `before`.
+ */
+export function getUnconfinedPodWarnings(
   resource: string,
   object: Unstructured,
   before?: Unstructured,
 ): string[] {
-  const pods = findPodSpec(resource, object);
-  if (!pods) return [];
-  const old = before && findPodSpec(resource, before)?.spec;
+  const podSpec = findPodSpec(resource, object);
+  if (!podSpec) return [];
+  const oldSpec = before && findPodSpec(resource, before)?.spec;
   const listNew = (list: (spec: PodSpec) => string[]) => {
-    const known = old ? list(old) : [];
-    return list(pods.spec).filter((each) => !known.includes(each));
+    const previous = oldSpec ? list(oldSpec) : [];
+    return list(podSpec.spec).filter((each) => !previous.includes(each));
   };
-  const ignored = needWalls.filter((path) => hasNewValue(pods.spec, old, path));
-  const fields = ignored.map((path) => `${pods.path}.${path}`).join(', ');
+  const ignored = fieldsNeedingIsolation.filter((path) => hasNewValue(podSpec.spec, oldSpec, path));
+  const fields = ignored.map((path) => `${podSpec.path}.${path}`).join(', ');
   return [
-    ...warnOfCommands(listNew(listCommanding)),
-    ...warnOfVolumes(listNew(listMountPaths)),
+    ...getCommandWarnings(listNew(listContainersWithCommands)),
+    ...getVolumeWarnings(listNew(listMountPaths)),
     ...(fields ? [`without bubblewrap, this cluster ignores ${fields}`] : []),
   ];
 }
 
-/** The same for a command that people run in a Pod. kubectl shows no warning of that call itself, but it reads the Pod first. */
-export function warnOfUnconfinedExec({ method, headers }: WebRequest): string[] {
+/**
+ * Returns a warning for a command that a user runs in a Pod. kubectl doesn't show warnings from the
+ * exec request itself, so this one goes on the GET of the Pod that precedes it.
+ */
+export function getUnconfinedExecWarnings({ method, headers }: WebRequest): string[] {
   const [command = ''] = headers['kubectl-command'] ?? [];
   return method === 'GET' && /^kubectl (exec|cp|debug)$/.test(command)
-    ? [`this command isn't sandboxed: it runs ${meaning}. The container's files are in $POD_FILES`]
+    ? [
+        `this command isn't sandboxed: it runs ${unsandboxedExplanation}. The container's files are in $POD_FILES`,
+      ]
     : [];
 }
 
-/** The names of the containers that run commands of their own, in quotes. */
-function listCommanding(spec: PodSpec): string[] {
+/** Returns the quoted names of the containers that run custom commands. */
+function listContainersWithCommands(spec: PodSpec): string[] {
   return listContainers(spec)
-    .filter(hasOwnCommand)
+    .filter(hasCustomCommand)
     .map(({ name }) => `"${name}"`);
 }
 
-function warnOfCommands(names: readonly string[]): string[] {
+function getCommandWarnings(names: readonly string[]): string[] {
   if (names.length === 0) return [];
   return [
-    `commands in container ${names.join(', ')} aren't sandboxed: they run ${meaning}`,
+    `commands in container ${names.join(', ')} aren't sandboxed: they run ${unsandboxedExplanation}`,
     "these commands have no ServiceAccount token in /var/run/secrets, only the provided wget, curl, nc, nslookup and dig can resolve Service names, and Services can't reach servers that you start yourself",
   ];
 }
 
 function listMountPaths(spec: PodSpec): string[] {
   return listContainers(spec)
-    .flatMap(({ volumeMounts }) => listOf(volumeMounts))
+    .flatMap(({ volumeMounts }) => asArray(volumeMounts))
     .map(({ mountPath }) => mountPath);
 }
 
-function warnOfVolumes(paths: readonly string[]): string[] {
+function getVolumeWarnings(paths: readonly string[]): string[] {
   if (paths.length === 0) return [];
   const moved = [...new Set(paths)].map((path) => `${path} at $POD_FILES${path}`).join(', ');
   return [
@@ -88,24 +96,26 @@ function warnOfVolumes(paths: readonly string[]): string[] {
   ];
 }
 
-function hasOwnCommand(container: Container): boolean {
+function hasCustomCommand(container: Container): boolean {
   const { image = '', args } = container;
-  // Flags go to the supplied program, and so do all arguments of agnhost.
-  const isCommand = /^[^-]/.test(listOf(args)[0] ?? '') && !/agnhost/.test(image);
+  // Flags go to the image's built-in program, as do all arguments to agnhost.
+  const isCommand = /^[^-]/.test(asArray(args)[0] ?? '') && !/agnhost/.test(image);
   const probes = ['livenessProbe', 'readinessProbe', 'startupProbe'];
   const handlers = [...probes, 'lifecycle.postStart', 'lifecycle.preStop'];
   const paths = ['command', 'stdin', ...handlers.map((each) => `${each}.exec`)];
   return (
-    paths.some((path) => hasValue(container, path.split('.'))) || borrowing.test(image) || isCommand
+    paths.some((path) => hasValue(container, path.split('.'))) ||
+    hostBinaryImages.test(image) ||
+    isCommand
   );
 }
 
-/** Also of a spec that has not been validated yet. */
+/** Returns the init and regular containers. Safe to call on an unvalidated spec. */
 export function listContainers({ initContainers, containers }: PodSpec): Container[] {
-  return [...listOf(initContainers), ...listOf(containers)];
+  return [...asArray(initContainers), ...asArray(containers)];
 }
 
-/** The object has not been validated yet. */
-function listOf<Item>(items: readonly Item[] | undefined): Item[] {
+/** Tolerates non-arrays and null items, because the object hasn't been validated yet. */
+function asArray<Item>(items: readonly Item[] | undefined): Item[] {
   return Array.isArray(items) ? items.filter(Boolean) : [];
 }

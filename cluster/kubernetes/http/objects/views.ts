@@ -2,32 +2,34 @@ import { notFound } from 'course/kit';
 import type { ApiCall, View } from '../api-call.ts';
 import { certificateRequestViews } from './certificate-requests.ts';
 import { podViews } from './pod-views.ts';
-import { customScale, workloadScale } from './scale.ts';
+import { createScaleView, workloadScaleView } from './scale.ts';
 import { statusView } from './status.ts';
-import { track } from './track-fields.ts';
+import { updateManagedFields } from './track-fields.ts';
 
-const applied: View = {
+const applyView: View = {
   show: (object) => object,
   store: ({ registry }, changed) => registry.update(changed),
 };
 
-const whole: View = {
+const objectView: View = {
   show: (object) => object,
   store: (call, changed) => {
     const { namespace, name } = call.info;
-    return call.registry.update(track(call, call.registry.get(namespace, name), changed));
+    return call.registry.update(
+      updateManagedFields(call, call.registry.get(namespace, name), changed),
+    );
   },
 };
 
-const views: Readonly<Record<string, View>> = {
-  '': whole,
+const defaultViews: Readonly<Record<string, View>> = {
+  '': objectView,
   status: statusView,
-  scale: workloadScale,
-  finalize: whole,
+  scale: workloadScaleView,
+  finalize: objectView,
 };
 
-/** What a namespace waits for at its end is changed at `finalize` alone. */
-function keepFinalizers(view: View): View {
+/** Preserves a Namespace's `spec.finalizers`, which can only be changed through `finalize`. */
+function preserveFinalizers(view: View): View {
   return {
     show: view.show,
     store(call, changed) {
@@ -37,27 +39,40 @@ function keepFinalizers(view: View): View {
   };
 }
 
-/** The sides of objects that are not like others, by resource. */
-const special: Readonly<Record<string, Readonly<Record<string, View>>>> = {
+/** Views that override the defaults, by resource and subresource. */
+const viewOverrides: Readonly<Record<string, Readonly<Record<string, View>>>> = {
   certificatesigningrequests: certificateRequestViews,
-  namespaces: { '': keepFinalizers(whole) },
-  pods: podViews(whole, statusView),
+  namespaces: { '': preserveFinalizers(objectView) },
+  pods: podViews(objectView, statusView),
 };
 
-/** The same for a server-side apply, which keeps the books itself. */
-export function findAppliedView(call: ApiCall): View {
+/** Returns the view for a server-side apply, which updates `managedFields` itself. */
+export function findApplyView(call: ApiCall): View {
   const { info, resource } = call;
   if (info.subresource !== '') return findView(call);
-  const own = { namespaces: keepFinalizers(applied), pods: podViews(applied, statusView)[''] };
-  return (!resource.definition && new Map(Object.entries(own)).get(resource.resource)) || applied;
+  const overrides = {
+    namespaces: preserveFinalizers(applyView),
+    pods: podViews(applyView, statusView)[''],
+  };
+  return (
+    (!resource.definition && new Map(Object.entries(overrides)).get(resource.resource)) || applyView
+  );
 }
 
-/** From which side a call looks at its object. Throws ApiError 404. */
+/**
+ * Returns the view through which a request reads and writes its object: the whole object or a
+ * subresource. Throws ApiError 404.
+ */
 export function findView({ info, resource }: ApiCall): View {
   const paths = resource.definition?.subresources?.scale;
-  if (paths && info.subresource === 'scale') return customScale(paths);
-  const own = { ...views, ...(resource.definition ? {} : special[resource.resource]) };
-  const view = Object.hasOwn(own, info.subresource) ? own[info.subresource] : undefined;
+  if (paths && info.subresource === 'scale') return createScaleView(paths);
+  const resourceViews = {
+    ...defaultViews,
+    ...(resource.definition ? {} : viewOverrides[resource.resource]),
+  };
+  const view = Object.hasOwn(resourceViews, info.subresource)
+    ? resourceViews[info.subresource]
+    : undefined;
   if (view) return view;
   throw notFound(resource, info.name);
 }

@@ -6,8 +6,8 @@ import { TestApi } from '../../testing/test-api.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
-const maps = '/api/v1/namespaces/default/configmaps';
-const streamed =
+const configMaps = '/api/v1/namespaces/default/configmaps';
+const streamingQuery =
   'watch=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true';
 const endAnnotation = 'k8s.io/initial-events-end';
 
@@ -23,74 +23,87 @@ function create(name: string, labels = {}, namespace = 'default'): void {
   test.you.create('configmaps', { metadata: { name, namespace, labels } });
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: an event's object has one of many forms.
+// biome-ignore lint/suspicious/noExplicitAny: an event's object can have many shapes.
 const objectOf = (event: WatchEvent | undefined): any => event?.object;
-/** `ADDED a`, `end` for the bookmark behind the list, `BOOKMARK` for any other. */
-const tell = (event: WatchEvent) => {
+/**
+ * Formats an event as `ADDED a`, as `end` for the bookmark that ends the initial events, or as
+ * `BOOKMARK`.
+ */
+const formatEvent = (event: WatchEvent) => {
   const { name, annotations } = objectOf(event).metadata;
   if (event.type !== 'BOOKMARK') return `${event.type} ${name}`;
   return annotations?.[endAnnotation] === 'true' ? 'end' : 'BOOKMARK';
 };
 
-describe('a streamed list', () => {
-  it('tells all objects, then where the list ends, then what happens', () => {
-    const { resourceVersion } = api.ask('GET', maps).metadata!;
-    const next = api.watch(`${maps}?${streamed}&fieldSelector=metadata.name!=kube-root-ca.crt`);
+describe('a streaming list', () => {
+  it('sends the existing objects, then an end bookmark, then live events', () => {
+    const { resourceVersion } = api.ask('GET', configMaps).metadata!;
+    const next = api.watch(
+      `${configMaps}?${streamingQuery}&fieldSelector=metadata.name!=kube-root-ca.crt`,
+    );
     const first = next();
-    expect(first.map(tell)).toEqual(['ADDED a', 'ADDED b', 'end']);
+    expect(first.map(formatEvent)).toEqual(['ADDED a', 'ADDED b', 'end']);
     const end = objectOf(first.at(-1));
     expect(end).toMatchObject({ kind: 'ConfigMap', apiVersion: 'v1' });
     expect(end.metadata.resourceVersion).toBe(resourceVersion);
     create('c');
     test.you.delete('configmaps', 'default', 'a');
-    expect(next().map(tell)).toEqual(['ADDED c', 'DELETED a']);
+    expect(next().map(formatEvent)).toEqual(['ADDED c', 'DELETED a']);
   });
 
   it.each([
-    ['an empty one', '/api/v1/namespaces/default/secrets', '', ['end']],
-    ['one with a label', maps, 'labelSelector=tier%3Da', ['ADDED a', 'end']],
-    ['one object', maps, 'fieldSelector=metadata.name%3Db', ['ADDED b', 'end']],
+    ['an empty collection', '/api/v1/namespaces/default/secrets', '', ['end']],
+    ['a label selector', configMaps, 'labelSelector=tier%3Da', ['ADDED a', 'end']],
+    ['a single object', configMaps, 'fieldSelector=metadata.name%3Db', ['ADDED b', 'end']],
+    ['all namespaces', '/api/v1/configmaps', 'labelSelector=tier', ['ADDED a', 'ADDED b', 'end']],
     [
-      'one of all namespaces',
-      '/api/v1/configmaps',
-      'labelSelector=tier',
-      ['ADDED a', 'ADDED b', 'end'],
+      'resourceVersion 0',
+      configMaps,
+      'resourceVersion=0&labelSelector=tier%3Da',
+      ['ADDED a', 'end'],
     ],
-    ['one at any state', maps, 'resourceVersion=0&labelSelector=tier%3Da', ['ADDED a', 'end']],
-    ['one not older than', maps, 'resourceVersion=2&labelSelector=tier%3Da', ['ADDED a', 'end']],
-  ])('can be %s', (_, url, query, events) => {
-    expect(api.watch(`${url}?${streamed}&${query}`)().map(tell)).toEqual(events);
+    [
+      'a minimum resourceVersion',
+      configMaps,
+      'resourceVersion=2&labelSelector=tier%3Da',
+      ['ADDED a', 'end'],
+    ],
+  ])('works for %s', (_, url, query, events) => {
+    expect(api.watch(`${url}?${streamingQuery}&${query}`)().map(formatEvent)).toEqual(events);
   });
 
-  it('can be one of custom objects', () => {
+  it('works for custom resources', () => {
     const [group, apiVersion] = ['example.com', 'example.com/v1'];
     const names = { plural: 'shops', kind: 'Shop' };
     const schema = { openAPIV3Schema: { type: 'object' } };
     const versions = [{ name: 'v1', served: true, storage: true, schema }];
-    const definition = {
+    const crd = {
       apiVersion: 'apiextensions.k8s.io/v1',
       kind: 'CustomResourceDefinition',
       metadata: { name: `shops.${group}` },
       spec: { group, scope: 'Cluster', names, versions },
     };
-    const definitions = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
-    expect(api.ask('POST', definitions, definition).code).toBe(201);
+    const crds = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+    expect(api.ask('POST', crds, crd).code).toBe(201);
     const shops = `/apis/${apiVersion}/shops`;
-    const next = api.watch(`${shops}?${streamed}`);
+    const next = api.watch(`${shops}?${streamingQuery}`);
     expect(next()).toMatchObject([{ type: 'BOOKMARK', object: { kind: 'Shop', apiVersion } }]);
     api.ask('POST', shops, { apiVersion, kind: 'Shop', metadata: { name: 'one' } });
-    expect(next().map(tell)).toEqual(['ADDED one']);
+    expect(next().map(formatEvent)).toEqual(['ADDED one']);
   });
 
-  it('ends in the version that was asked for', () => {
+  it('sends the end bookmark in the requested API version', () => {
     const scalers = '/apis/autoscaling/v1/horizontalpodautoscalers';
-    const [end] = api.watch(`${scalers}?${streamed}`)();
+    const [end] = api.watch(`${scalers}?${streamingQuery}`)();
     expect(objectOf(end).apiVersion).toBe('autoscaling/v1');
   });
 
-  it('has its end in the form of its objects', () => {
-    const form = (kind: string) => ({ accept: `application/json;as=${kind};g=meta.k8s.io;v=v1` });
-    const end = (kind: string) => objectOf(api.watch(`${maps}?${streamed}`, form(kind))().at(-1));
+  it('sends the end bookmark in the requested response format', () => {
+    const acceptAs = (kind: string) => ({
+      accept: `application/json;as=${kind};g=meta.k8s.io;v=v1`,
+    });
+    const end = (kind: string) =>
+      objectOf(api.watch(`${configMaps}?${streamingQuery}`, acceptAs(kind))().at(-1));
     const metadata = { annotations: { [endAnnotation]: 'true' } };
     expect(end('PartialObjectMetadata')).toMatchObject({ kind: 'PartialObjectMetadata', metadata });
     const table = end('Table');
@@ -98,48 +111,53 @@ describe('a streamed list', () => {
     expect(table.rows[0].cells).toHaveLength(table.columnDefinitions.length);
   });
 
-  it('has no end if its client takes no bookmarks', () => {
-    const query = streamed.replace('&allowWatchBookmarks=true', '&labelSelector=tier');
-    expect(api.watch(`${maps}?${query}`)().map(tell)).toEqual(['ADDED b', 'ADDED a']);
+  it("omits the end bookmark if the client doesn't allow bookmarks", () => {
+    const query = streamingQuery.replace('&allowWatchBookmarks=true', '&labelSelector=tier');
+    expect(api.watch(`${configMaps}?${query}`)().map(formatEvent)).toEqual(['ADDED b', 'ADDED a']);
   });
 
-  it('is also what a watch without a revision gets, but not one that wants no list', () => {
+  it('is the default without a resourceVersion, unless sendInitialEvents is false', () => {
     const selection = 'labelSelector=tier&allowWatchBookmarks=true';
-    const [all, news] = ['', '&sendInitialEvents=false&resourceVersionMatch=NotOlderThan'].map(
-      (query) => api.watch(`${maps}?watch=true&${selection}${query}`),
-    );
-    expect([all!(), news!()].map((events) => events.map(tell))).toEqual([
+    const [all, changesOnly] = [
+      '',
+      '&sendInitialEvents=false&resourceVersionMatch=NotOlderThan',
+    ].map((query) => api.watch(`${configMaps}?watch=true&${selection}${query}`));
+    expect([all!(), changesOnly!()].map((events) => events.map(formatEvent))).toEqual([
       ['ADDED a', 'ADDED b', 'end'],
       [],
     ]);
     create('c', { tier: 'c' });
-    expect(news!().map(tell)).toEqual(['ADDED c']);
+    expect(changesOnly!().map(formatEvent)).toEqual(['ADDED c']);
   });
 });
 
-describe('a list or a watch is refused', () => {
+describe('invalid list and watch options', () => {
   const needsMatch = 'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan';
   it.each([
     ['watch=true&sendInitialEvents=true', 422, needsMatch],
     ['watch=true&sendInitialEvents=true&resourceVersionMatch=Exact', 422, needsMatch],
     ['watch=true&resourceVersionMatch=NotOlderThan', 422, 'unless sendInitialEvents is provided'],
     ['watch=true&resourceVersion=new', 422, 'parsing "new": invalid syntax'],
-    [`${streamed}&resourceVersion=99999`, 504, 'Too large resource version: 99999, current: '],
+    [
+      `${streamingQuery}&resourceVersion=99999`,
+      504,
+      'Too large resource version: 99999, current: ',
+    ],
     ['sendInitialEvents=true', 422, 'sendInitialEvents is forbidden for list'],
     ['resourceVersionMatch=Exact', 422, 'forbidden unless resourceVersion is provided'],
     ['resourceVersionMatch=Exact&resourceVersion=0', 422, 'forbidden for resourceVersion "0"'],
     ['resourceVersionMatch=Old&resourceVersion=1', 422, 'Unsupported value: "Old"'],
     ['resourceVersion=99999', 504, 'Too large resource version: 99999, current: '],
-  ])('%s', (query, code, message) => {
-    const answer = api.ask('GET', `${maps}?${query}`);
-    expect(answer).toMatchObject({ kind: 'Status', code });
-    expect(answer.message).toContain(message);
+  ])('rejects %s', (query, code, message) => {
+    const response = api.ask('GET', `${configMaps}?${query}`);
+    expect(response).toMatchObject({ kind: 'Status', code });
+    expect(response.message).toContain(message);
   });
 
-  it('before it begins, if it wants a table that there is not', () => {
+  it('rejects an invalid includeObject before the watch starts', () => {
     const accept = 'application/json;as=Table;g=meta.k8s.io;v=v1';
     expect(
-      api.ask('GET', `${maps}?watch=true&includeObject=All`, undefined, { accept }),
+      api.ask('GET', `${configMaps}?watch=true&includeObject=All`, undefined, { accept }),
     ).toMatchObject({
       code: 400,
       message: 'invalid includeObject value: "All"',
@@ -147,8 +165,8 @@ describe('a list or a watch is refused', () => {
   });
 });
 
-it('the old path of a watch can name one object', () => {
+it('watches a single object through the legacy /watch path', () => {
   const next = api.watch('/api/v1/watch/namespaces/default/configmaps/a');
   create('c');
-  expect(next().map(tell)).toEqual(['ADDED a']);
+  expect(next().map(formatEvent)).toEqual(['ADDED a']);
 });

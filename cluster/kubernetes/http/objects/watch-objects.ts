@@ -2,65 +2,67 @@ import { ApiError, type Watch, type WatchEvent } from 'course/kit';
 import type { ApiCall } from '../api-call.ts';
 import { readNumber } from '../options/read-number.ts';
 import type { AnswerStream, WebAnswer } from '../web-request.ts';
-import { beginWatch } from './begin-watch.ts';
-import type { Form } from './forms.ts';
-import { presentBookmark, presentObject, readForm } from './present.ts';
+import { resolveWatchStart } from './begin-watch.ts';
+import type { ResponseFormat } from './forms.ts';
+import { formatBookmark, formatObject, readResponseFormat } from './present.ts';
 
-/** How long a watch lasts when the client does not say: the shortest time of the real one, which draws lots. */
-const defaultSeconds = 1800;
+/**
+ * Upstream picks a random timeout if the client doesn't set one. This is the low end of its range.
+ */
+const defaultTimeoutSeconds = 1800;
 
-/** Bookmarks tell how far a quiet watch is. Once a minute is enough. */
-const bookmarkMs = 60_000;
+/** Bookmarks report the progress of an idle watch. One per minute is enough. */
+const bookmarkIntervalMs = 60_000;
 
-/** `GET` with `watch=true`: one event a line, as it happens. */
+/** Handles `GET` with `watch=true`: streams one event per line. */
 export function watchObjects(call: ApiCall): WebAnswer {
   const { query, info, registry, door } = call;
-  const form = readForm(call);
-  const seconds = Math.max(0, readNumber(query, 'timeoutSeconds') ?? 0) || defaultSeconds;
-  const { first, rest } = beginWatch(call);
-  const watch = registry.watch(info.namespace, rest);
-  const end = door.clock.now() + seconds * 1000;
-  const stream = new EventStream(call, { form, first, watch, end });
+  const format = readResponseFormat(call);
+  const timeoutSeconds =
+    Math.max(0, readNumber(query, 'timeoutSeconds') ?? 0) || defaultTimeoutSeconds;
+  const { initialEvents, watchOptions } = resolveWatchStart(call);
+  const watch = registry.watch(info.namespace, watchOptions);
+  const deadline = door.clock.now() + timeoutSeconds * 1000;
+  const stream = new EventStream(call, { format, initialEvents, watch, deadline });
   return { status: 200, headers: { 'content-type': 'application/json' }, body: '', stream };
 }
 
-/** What a client hears of a watch, and how. */
-interface EventStreamParts {
-  readonly form: Form;
-  /** Told before all that the watch tells. */
-  readonly first: readonly WatchEvent[];
+interface EventStreamOptions {
+  readonly format: ResponseFormat;
+  /** Sent before any event from `watch`. */
+  readonly initialEvents: readonly WatchEvent[];
   readonly watch: Watch;
-  /** When it is over, in milliseconds since 1970. */
-  readonly end: number;
+  /** When the watch times out, in epoch milliseconds. */
+  readonly deadline: number;
 }
 
-/** The events of a watch as lines of JSON. */
+/** Streams a watch's events as newline-delimited JSON. */
 class EventStream implements AnswerStream {
   readonly #call: ApiCall;
-  readonly #form: Form;
+  readonly #format: ResponseFormat;
   readonly #watch: Watch;
-  readonly #end: number;
-  #first: readonly WatchEvent[];
-  #bookmarkAt: number;
+  readonly #deadline: number;
+  #initialEvents: readonly WatchEvent[];
+  #nextBookmarkAt: number;
 
-  constructor(call: ApiCall, { form, first, watch, end }: EventStreamParts) {
+  constructor(call: ApiCall, { format, initialEvents, watch, deadline }: EventStreamOptions) {
     this.#call = call;
-    this.#form = form;
-    this.#first = first;
+    this.#format = format;
+    this.#initialEvents = initialEvents;
     this.#watch = watch;
-    this.#end = end;
-    this.#bookmarkAt = call.door.clock.now() + bookmarkMs;
+    this.#deadline = deadline;
+    this.#nextBookmarkAt = call.door.clock.now() + bookmarkIntervalMs;
   }
 
   read(): string {
-    const news = this.#watch.drain().filter((event) => this.#isDue(event));
-    const events = [...this.#first, ...news];
-    this.#first = [];
-    return events.map((event) => `${JSON.stringify(this.#present(event))}\n`).join('');
+    const newEvents = this.#watch.drain().filter((event) => this.#shouldSend(event));
+    const events = [...this.#initialEvents, ...newEvents];
+    this.#initialEvents = [];
+    return events.map((event) => `${JSON.stringify(this.#formatEvent(event))}\n`).join('');
   }
 
   ended(): boolean {
-    if (this.#call.door.clock.now() >= this.#end) this.#watch.stop();
+    if (this.#call.door.clock.now() >= this.#deadline) this.#watch.stop();
     return this.#watch.ended();
   }
 
@@ -73,19 +75,19 @@ class EventStream implements AnswerStream {
     return `${JSON.stringify({ type: 'ERROR', object: status })}\n`;
   }
 
-  #isDue({ type }: WatchEvent): boolean {
+  #shouldSend({ type }: WatchEvent): boolean {
     if (type !== 'BOOKMARK') return true;
     const now = this.#call.door.clock.now();
-    if (now < this.#bookmarkAt) return false;
-    this.#bookmarkAt = now + bookmarkMs;
+    if (now < this.#nextBookmarkAt) return false;
+    this.#nextBookmarkAt = now + bookmarkIntervalMs;
     return true;
   }
 
-  #present(event: WatchEvent): object {
-    const [call, form] = [this.#call, this.#form];
+  #formatEvent(event: WatchEvent): object {
+    const [call, format] = [this.#call, this.#format];
     const { type } = event;
     if (type === 'ERROR') return event;
-    if (type === 'BOOKMARK') return { type, object: presentBookmark(call, form, event.object) };
-    return { type, object: presentObject(call, form, event.object) };
+    if (type === 'BOOKMARK') return { type, object: formatBookmark(call, format, event.object) };
+    return { type, object: formatObject(call, format, event.object) };
   }
 }

@@ -5,68 +5,81 @@ import { keepEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { warnOfOnlyStored } from './only-stored.ts';
-import { answerStored } from './present.ts';
+import { getUnsupportedWarnings } from './only-stored.ts';
+import { respondWithObject } from './present.ts';
 import {
-  checkChangedMetadata,
-  checkNewMetadata,
-  checkTarget,
-  placeObject,
+  normalizeMetadata,
+  validateMetadataUpdate,
+  validateNewMetadata,
+  validateUpdateTarget,
 } from './sent-metadata.ts';
-import { track } from './track-fields.ts';
+import { updateManagedFields } from './track-fields.ts';
 import { findView } from './views.ts';
 
-/** `POST`: a new object. */
+/** Handles `POST`. */
 export function createObject(call: ApiCall): WebAnswer {
   const { object, warnings } = readSentObject(call);
   call.warn(warnings);
-  return storeNew(call, track(call, undefined, placeObject(call, object)));
+  return storeNew(call, updateManagedFields(call, undefined, normalizeMetadata(call, object)));
 }
 
-/** Stores an object that was not there, and answers with it. */
+/** Stores a new object and responds with it. */
 export function storeNew(call: ApiCall, object: Unstructured): WebAnswer {
   if (call.info.verb !== 'create') authorizeCreation(call);
-  checkNewMetadata(call, object);
+  validateNewMetadata(call, object);
   const created = call.registry.create(object);
-  return answerStored(call, created, { status: 201, warnings: warnOfOnlyStored(call, object) });
+  return respondWithObject(call, created, {
+    status: 201,
+    warnings: getUnsupportedWarnings(call, object),
+  });
 }
 
-/** The guards were asked about an update or a patch. Upstream: apiserver pkg/endpoints/handlers/update.go, withAuthorization. */
+/**
+ * Checks the `create` permission, because the request was only authorized as an update or a patch.
+ * Upstream: apiserver pkg/endpoints/handlers/update.go, withAuthorization.
+ */
 function authorizeCreation({ info, user, door }: ApiCall): void {
   const attributes = { ...info, verb: 'create', user };
   const { allowed, reason } = door.guards.authorize(attributes);
   if (!allowed) throw refuseRequest(attributes, reason);
 }
 
-/** `PUT`: the new state of an object, of its status or of its size. */
+/** Handles `PUT` for an object or one of its subresources. */
 export function updateObject(call: ApiCall): WebAnswer {
   const { object, warnings } = readSentObject(call);
   call.warn(warnings);
-  const placed = placeObject(call, object);
-  // With a uid, the client means an object that is gone.
-  if (hasHabit(call.resource, 'createsOnUpdate') && !placed.metadata?.uid && !findStored(call)) {
-    const metadata = { ...placed.metadata, resourceVersion: undefined };
-    return storeNew(call, track(call, undefined, { ...placed, metadata }));
+  const normalized = normalizeMetadata(call, object);
+  // A UID refers to an object that has since been deleted, so don't create it again.
+  if (
+    hasHabit(call.resource, 'createsOnUpdate') &&
+    !normalized.metadata?.uid &&
+    !findStored(call)
+  ) {
+    const metadata = { ...normalized.metadata, resourceVersion: undefined };
+    return storeNew(call, updateManagedFields(call, undefined, { ...normalized, metadata }));
   }
   const before = findView(call).show(call.registry.get(call.info.namespace, call.info.name));
-  checkTarget(call, object);
-  return storeChanged(call, placed, before);
+  validateUpdateTarget(call, object);
+  return storeChanged(call, normalized, before);
 }
 
-/** Stores what a client has made of what it saw, and answers with it. */
+/** Stores the client's modified version of `before` and responds with it. */
 export function storeChanged(
   call: ApiCall,
   changed: Unstructured,
   before: Stored<Unstructured>,
 ): WebAnswer {
-  checkChangedMetadata(call, changed, before);
+  validateMetadataUpdate(call, changed, before);
   const view = findView(call);
   const written = view.store(call, keepEmptyFields(changed, before));
-  call.warn(warnOfOnlyStored(call, changed, before));
-  return answerStored(call, view.show(written));
+  call.warn(getUnsupportedWarnings(call, changed, before));
+  return respondWithObject(call, view.show(written));
 }
 
-/** The object that a call names, if it is there. Throws ApiError 404 for a subresource of one that is not. */
+/**
+ * Returns the requested object, or undefined if it doesn't exist. For a subresource request, throws
+ * ApiError 404 instead.
+ */
 export function findStored({ registry, info }: ApiCall): Stored<Unstructured> | undefined {
   try {
     return registry.get(info.namespace, info.name);

@@ -2,14 +2,17 @@ import type { RequestInfo } from 'course/kit';
 import type { WriteOptions } from '../api-backend.ts';
 import { readDryRun } from './write-options.ts';
 
-/** What webhooks and policies hear of the URL of a write. Upstream: apimachinery pkg/apis/meta/v1/types.go, CreateOptions. */
-export function describeWriting(
+/**
+ * Extracts the write options that admission webhooks and policies see from the request's URL.
+ * Upstream: apimachinery pkg/apis/meta/v1/types.go, CreateOptions.
+ */
+export function readWriteOptions(
   { subresource }: RequestInfo,
   query: URLSearchParams,
 ): WriteOptions {
   const names = ['fieldManager', 'fieldValidation'];
-  const given = names.filter((name) => query.get(name)).map((name) => [name, query.get(name)]);
+  const entries = names.filter((name) => query.get(name)).map((name) => [name, query.get(name)]);
   const dryRun = readDryRun(query);
-  const options = { ...(dryRun.length > 0 && { dryRun }), ...Object.fromEntries(given) };
+  const options = { ...(dryRun.length > 0 && { dryRun }), ...Object.fromEntries(entries) };
   return { dryRun: dryRun.length > 0, subresource, options };
 }

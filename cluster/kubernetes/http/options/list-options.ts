@@ -1,40 +1,40 @@
 import { type FieldError, invalid, type ListOptions } from 'course/kit';
 import { forbiddenValue, invalidValue, validateEnum } from '#apimachinery';
 import { readNumber } from './read-number.ts';
-import { readSelection } from './read-selection.ts';
+import { readSelectors } from './read-selection.ts';
 
-const match = 'resourceVersionMatch';
+const matchParam = 'resourceVersionMatch';
 
-/** What a list's query says. Throws ApiError 400 and 422. */
+/** Parses the query of a list request. Throws ApiError 400 or 422. */
 export function readListOptions(query: URLSearchParams): ListOptions {
-  refuse([...findWrongVersion(query), ...findListMistakes(query)]);
-  const [resourceVersion, resourceVersionMatch, next] = [
+  throwIfInvalid([...validateResourceVersion(query), ...validateListOptions(query)]);
+  const [resourceVersion, resourceVersionMatch, continueToken] = [
     query.get('resourceVersion'),
-    query.get(match),
+    query.get(matchParam),
     query.get('continue'),
   ];
   const limit = Math.max(0, readNumber(query, 'limit') ?? 0);
   readNumber(query, 'timeoutSeconds');
   return {
-    ...readSelection(query),
+    ...readSelectors(query),
     ...(resourceVersion && { resourceVersion }),
     ...(resourceVersionMatch && { resourceVersionMatch }),
-    ...(next && { continue: next }),
+    ...(continueToken && { continue: continueToken }),
     ...(limit && { limit }),
   } as ListOptions;
 }
 
-/** Throws ApiError 422 for a watch that says contradictory things about where it begins. */
-export function checkWatchOptions(query: URLSearchParams): void {
-  refuse([...findWrongVersion(query), ...findWatchMistakes(query)]);
+/** Throws ApiError 422 if a watch's options conflict about where it starts. */
+export function requireValidWatchOptions(query: URLSearchParams): void {
+  throwIfInvalid([...validateResourceVersion(query), ...validateWatchOptions(query)]);
 }
 
-function refuse(mistakes: readonly FieldError[]): void {
-  if (mistakes.length === 0) return;
-  throw invalid({ group: 'meta.k8s.io', kind: 'ListOptions' }, '', mistakes);
+function throwIfInvalid(errors: readonly FieldError[]): void {
+  if (errors.length === 0) return;
+  throw invalid({ group: 'meta.k8s.io', kind: 'ListOptions' }, '', errors);
 }
 
-function findWrongVersion(query: URLSearchParams): FieldError[] {
+function validateResourceVersion(query: URLSearchParams): FieldError[] {
   const text = query.get('resourceVersion') ?? '';
   if (/^\d*$/.test(text)) return [];
   const detail = `strconv.ParseUint: parsing ${JSON.stringify(text)}: invalid syntax`;
@@ -42,36 +42,53 @@ function findWrongVersion(query: URLSearchParams): FieldError[] {
 }
 
 /** Upstream: apimachinery pkg/apis/meta/internalversion/validation/validation.go, ValidateListOptions. */
-function findListMistakes(query: URLSearchParams): FieldError[] {
-  const [asked, version] = [query.get(match), query.get('resourceVersion')];
-  const forbid = (is: unknown, why: string) => (is ? [forbiddenValue(match, why)] : []);
-  const streamed = forbiddenValue('sendInitialEvents', 'sendInitialEvents is forbidden for list');
+function validateListOptions(query: URLSearchParams): FieldError[] {
+  const [versionMatch, version] = [query.get(matchParam), query.get('resourceVersion')];
+  const forbidIf = (condition: unknown, detail: string) =>
+    condition ? [forbiddenValue(matchParam, detail)] : [];
+  const initialEventsError = forbiddenValue(
+    'sendInitialEvents',
+    'sendInitialEvents is forbidden for list',
+  );
   return [
-    ...forbid(asked && !version, `${match} is forbidden unless resourceVersion is provided`),
-    ...forbid(asked && query.get('continue'), `${match} is forbidden when continue is provided`),
-    ...validateEnum(match, asked || undefined, ['Exact', 'NotOlderThan', '']),
-    ...forbid(
-      asked === 'Exact' && version === '0',
-      `${match} "exact" is forbidden for resourceVersion "0"`,
+    ...forbidIf(
+      versionMatch && !version,
+      `${matchParam} is forbidden unless resourceVersion is provided`,
     ),
-    ...(query.has('sendInitialEvents') ? [streamed] : []),
+    ...forbidIf(
+      versionMatch && query.get('continue'),
+      `${matchParam} is forbidden when continue is provided`,
+    ),
+    ...validateEnum(matchParam, versionMatch || undefined, ['Exact', 'NotOlderThan', '']),
+    ...forbidIf(
+      versionMatch === 'Exact' && version === '0',
+      `${matchParam} "exact" is forbidden for resourceVersion "0"`,
+    ),
+    ...(query.has('sendInitialEvents') ? [initialEventsError] : []),
   ];
 }
 
 /** Upstream: validateWatchOptions in the same file. */
-function findWatchMistakes(query: URLSearchParams): FieldError[] {
-  const [asked, isStreamed] = [query.get(match), query.has('sendInitialEvents')];
-  const forbid = (is: unknown, why: string) => (is ? [forbiddenValue(match, why)] : []);
+function validateWatchOptions(query: URLSearchParams): FieldError[] {
+  const [versionMatch, hasSendInitialEvents] = [
+    query.get(matchParam),
+    query.has('sendInitialEvents'),
+  ];
+  const forbidIf = (condition: unknown, detail: string) =>
+    condition ? [forbiddenValue(matchParam, detail)] : [];
   return [
-    ...forbid(
-      isStreamed && asked !== 'NotOlderThan',
-      `sendInitialEvents requires setting ${match} to NotOlderThan`,
+    ...forbidIf(
+      hasSendInitialEvents && versionMatch !== 'NotOlderThan',
+      `sendInitialEvents requires setting ${matchParam} to NotOlderThan`,
     ),
-    ...forbid(
-      asked && !isStreamed,
-      `${match} is forbidden for watch unless sendInitialEvents is provided`,
+    ...forbidIf(
+      versionMatch && !hasSendInitialEvents,
+      `${matchParam} is forbidden for watch unless sendInitialEvents is provided`,
     ),
-    ...validateEnum(match, asked || undefined, ['NotOlderThan']),
-    ...forbid(asked && query.get('continue'), `${match} is forbidden when continue is provided`),
+    ...validateEnum(matchParam, versionMatch || undefined, ['NotOlderThan']),
+    ...forbidIf(
+      versionMatch && query.get('continue'),
+      `${matchParam} is forbidden when continue is provided`,
+    ),
   ];
 }

@@ -1,6 +1,9 @@
 import { badRequest } from 'course/kit';
 
-/** A whole number of a query; undefined when it is not there. Throws ApiError 400. */
+/**
+ * Parses an integer query parameter. Returns undefined if it's absent, and throws ApiError 400 if
+ * it's malformed.
+ */
 export function readNumber(query: URLSearchParams, name: string): number | undefined {
   const text = query.get(name);
   if (!text) return undefined;

@@ -1,7 +1,7 @@
 import type { ObjectSelection } from 'course/kit';
 
-/** Which objects a query means. */
-export function readSelection(query: URLSearchParams): ObjectSelection {
+/** Reads the label and field selectors from a query. */
+export function readSelectors(query: URLSearchParams): ObjectSelection {
   const [labelSelector, fieldSelector] = [query.get('labelSelector'), query.get('fieldSelector')];
   return { ...(labelSelector && { labelSelector }), ...(fieldSelector && { fieldSelector }) };
 }

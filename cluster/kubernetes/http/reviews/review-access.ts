@@ -14,7 +14,7 @@ import { writeEmptyFields } from '../../objects/empty-fields.ts';
 import { answerObject } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
-import { placeObject } from '../objects/sent-metadata.ts';
+import { normalizeMetadata } from '../objects/sent-metadata.ts';
 import type { WebAnswer } from '../web-request.ts';
 
 type Review = Unstructured & SubjectAccessReview;
@@ -27,7 +27,7 @@ export function reviewOwnAccess(call: ApiCall): WebAnswer {
 
 /** May somebody else? Upstream: kubernetes pkg/registry/authorization/subjectaccessreview/rest.go. */
 export function reviewAccess(call: ApiCall): WebAnswer {
-  const review = placeObject(call, readSentObject(call).object) as Review;
+  const review = normalizeMetadata(call, readSentObject(call).object) as Review;
   const { user = '', uid = '', groups = [], extra = {} } = review.spec ?? {};
   const nobody = invalidValue('spec.user', '', 'at least one of user or group must be specified');
   const errors = user === '' && groups.length === 0 ? [nobody] : [];

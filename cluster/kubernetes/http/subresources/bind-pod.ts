@@ -12,7 +12,7 @@ import { isGated } from '../../apiserver/defaults-and-validation/pods/validate-p
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
-import { placeObject } from '../objects/sent-metadata.ts';
+import { normalizeMetadata } from '../objects/sent-metadata.ts';
 import type { WebAnswer } from '../web-request.ts';
 import { admitSent } from './admit-sent.ts';
 
@@ -22,7 +22,7 @@ export function bindToNode(call: ApiCall): WebAnswer {
     ...call.writeOptions,
     subresource: 'binding',
   });
-  const binding = admitSent(call, placeObject(call, readSentObject(call).object));
+  const binding = admitSent(call, normalizeMetadata(call, readSentObject(call).object));
   const { target, metadata } = binding as Unstructured & Binding;
   if (!target?.name) throw badRequest('Binding "" is invalid: target.name: Required value');
   const { namespace } = call.info;

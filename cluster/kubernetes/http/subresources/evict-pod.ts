@@ -17,8 +17,8 @@ import {
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
-import { placeObject } from '../objects/sent-metadata.ts';
-import { checkDeleteOptions, findDeleter } from '../options/delete-options.ts';
+import { normalizeMetadata } from '../objects/sent-metadata.ts';
+import { getDeleteRegistry, normalizeDeleteOptions } from '../options/delete-options.ts';
 import type { WebAnswer } from '../web-request.ts';
 import { admitSent } from './admit-sent.ts';
 
@@ -29,12 +29,12 @@ import { admitSent } from './admit-sent.ts';
  */
 export function evictPod(call: ApiCall): WebAnswer {
   const { namespace, name } = call.info;
-  const eviction = admitSent(call, placeObject(call, readSentObject(call).object));
+  const eviction = admitSent(call, normalizeMetadata(call, readSentObject(call).object));
   const { deleteOptions = {} } = eviction as { deleteOptions?: DeleteOptions };
-  const options = checkDeleteOptions(deleteOptions);
+  const options = normalizeDeleteOptions(deleteOptions);
   const pod = call.registry.get(namespace, name) as Stored<Pod>;
   if (runs(pod)) requireBudget(call, pod);
-  const registry = findDeleter(call, options);
+  const registry = getDeleteRegistry(call, options);
   registry.updateStatus(announceEviction(pod, call.door.clock.now()));
   registry.delete(namespace, name, options);
   return answerObject(makeSuccess({ code: 201 }), 201);

@@ -1,6 +1,6 @@
 import { badRequest, type Container, type Pod, parseTime, type Stored } from 'course/kit';
 import type { ApiCall } from '../api-call.ts';
-import { checkLogOptions } from '../options/log-options.ts';
+import { validateLogOptions } from '../options/log-options.ts';
 import { readNumber } from '../options/read-number.ts';
 import type { ContainerPlace, PodConnection } from '../pod-connection.ts';
 import { isTrue } from '../query-flag.ts';
@@ -10,7 +10,7 @@ import { admitConnection } from './admit-connection.ts';
 /** `pods/<name>/log`. */
 export function readLog(call: ApiCall): WebAnswer {
   const { query } = call;
-  checkLogOptions(query, call.info.name);
+  validateLogOptions(query, call.info.name);
   const pod = getPod(call);
   const container = chooseContainer(pod, query);
   // There is nothing to read yet, and that is no mistake.

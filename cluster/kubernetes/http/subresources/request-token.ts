@@ -12,7 +12,7 @@ import { writeEmptyFields } from '../../objects/empty-fields.ts';
 import { answerObject, writeWarnings } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
-import { placeObject } from '../objects/sent-metadata.ts';
+import { normalizeMetadata } from '../objects/sent-metadata.ts';
 import type { WebAnswer } from '../web-request.ts';
 import { admitSent } from './admit-sent.ts';
 import { findBound } from './bound-object.ts';
@@ -28,7 +28,7 @@ export function requestToken(call: ApiCall): WebAnswer {
   const { object, warnings } = readSentObject(call);
   const account = registry.get(info.namespace, info.name) as Stored<ServiceAccount>;
   const now = door.clock.now();
-  const sent = placeObject({ ...call, info: { ...info, name: '' } }, object) as Request;
+  const sent = normalizeMetadata({ ...call, info: { ...info, name: '' } }, object) as Request;
   const filled = { ...sent, spec: { expirationSeconds: usualSeconds, ...sent.spec } };
   const complete = (each: Unstructured) => completeRequest(each as Request, account, now);
   const request = admitSent(call, filled, { complete }) as Request;
