@@ -9,7 +9,7 @@ import type {
 import type { ServedResource } from '../apiserver/catalog/served-resource.ts';
 import type { Metrics } from '../node/metrics/metrics-server.ts';
 import type { ApiBackend, WriteOptions } from './api-backend.ts';
-import type { Health } from './health/answer-health.ts';
+import type { Health } from './health/health-checks.ts';
 import type { WebRequest } from './web-request.ts';
 
 /** A request about a resource that exists, by somebody whom the guards have let in. */

@@ -1,5 +1,5 @@
 import type { ApiCall } from './api-call.ts';
-import { findDiscoveryEntry } from './discovery/served-row.ts';
+import { findDiscoveryEntry } from './discovery/find-discovery-entry.ts';
 import { getComponentStatuses } from './health/component-statuses.ts';
 import { readMetrics } from './metrics/read-metrics.ts';
 import { handleApply, isApply } from './objects/apply-object.ts';

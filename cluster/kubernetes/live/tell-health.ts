@@ -1,6 +1,6 @@
 import { findComponent } from '../apiserver/users.ts';
 import { components } from '../components.ts';
-import type { Health } from '../http/health/answer-health.ts';
+import type { Health } from '../http/health/health-checks.ts';
 
 /** How the control plane is. `failing` are the components that wait for their next turn, and `members` those of etcd that run. */
 export function tellHealth(

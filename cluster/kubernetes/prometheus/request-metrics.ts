@@ -2,7 +2,7 @@ import { ApiError, apiResources, type RequestInfo, type ResourceName, readUrl } 
 import type { ClientRequest, Relay } from '#small-cluster';
 import type { OutsideCalls } from '../apiserver/admission/outside-calls.ts';
 import type { ApiBackend, FinishRequest } from '../http/api-backend.ts';
-import { findDiscoveryEntry } from '../http/discovery/served-row.ts';
+import { findDiscoveryEntry } from '../http/discovery/find-discovery-entry.ts';
 import { isApply } from '../http/objects/apply-object.ts';
 import type { AnswerStream, WebRequest } from '../http/web-request.ts';
 import { type Meter, requestBuckets } from './meter.ts';

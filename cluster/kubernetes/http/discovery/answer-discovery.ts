@@ -2,7 +2,7 @@ import type { Catalog } from '../../apiserver/catalog/catalog.ts';
 import { answerObject } from '../answers.ts';
 import type { WebAnswer, WebRequest } from '../web-request.ts';
 import { describeGroups } from './aggregated.ts';
-import { listGroups, listResources, listVersions } from './plain.ts';
+import { listGroups, listResources, listVersions } from './legacy-discovery.ts';
 
 /**
  * Tells which resources there are: `/api`, `/apis`, `/apis/apps`, `/apis/apps/v1`. Undefined for a path that tells nothing.

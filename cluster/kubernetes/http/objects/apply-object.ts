@@ -12,10 +12,10 @@ import {
 import { isTrue } from '../query-flag.ts';
 import { readBody } from '../read-body.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { getUnsupportedWarnings } from './only-stored.ts';
-import { respondWithObject } from './present.ts';
-import { normalizeMetadata, validateMetadataUpdate } from './sent-metadata.ts';
-import { getWriteInfo } from './track-fields.ts';
+import { respondWithObject } from './format-response.ts';
+import { getWriteInfo } from './managed-fields.ts';
+import { normalizeMetadata, validateMetadataUpdate } from './request-metadata.ts';
+import { getUnsupportedWarnings } from './unsupported-warnings.ts';
 import { findApplyView } from './views.ts';
 import { findStored, storeNew } from './write-objects.ts';
 

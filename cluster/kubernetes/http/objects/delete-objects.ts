@@ -5,7 +5,7 @@ import type { ApiCall } from '../api-call.ts';
 import { getDeleteRegistry, readDeleteOptions } from '../options/delete-options.ts';
 import { readListOptions } from '../options/list-options.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { respondWithList, respondWithObject } from './present.ts';
+import { respondWithList, respondWithObject } from './format-response.ts';
 
 /** Handles `DELETE` for a single object. */
 export function deleteObject(call: ApiCall): WebAnswer {

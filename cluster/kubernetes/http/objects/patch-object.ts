@@ -5,7 +5,7 @@ import { writeEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import { findCallType, pruneCustom, readJson, readValidation, refuseMediaType } from '../bodies.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { normalizeMetadata } from './sent-metadata.ts';
+import { normalizeMetadata } from './request-metadata.ts';
 import { findView } from './views.ts';
 import { storeChanged } from './write-objects.ts';
 

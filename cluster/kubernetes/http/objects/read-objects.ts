@@ -2,8 +2,8 @@ import { addWarnings } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readListOptions } from '../options/list-options.ts';
 import type { WebAnswer } from '../web-request.ts';
+import { respondWithList, respondWithObject } from './format-response.ts';
 import { listFresh } from './list-fresh.ts';
-import { respondWithList, respondWithObject } from './present.ts';
 import { findView } from './views.ts';
 
 /** Handles `GET` for a single object. */

@@ -3,7 +3,7 @@ import { validateNonNegative } from '#apimachinery';
 import { showScale, withScale } from '../../apiserver/catalog/scale.ts';
 import type { ScalePaths } from '../../apiserver/crd/definition.ts';
 import type { View } from '../api-call.ts';
-import { updateManagedFields } from './track-fields.ts';
+import { updateManagedFields } from './managed-fields.ts';
 
 /** The `scale` subresource of built-in workloads. */
 export const workloadScaleView = createScaleView();

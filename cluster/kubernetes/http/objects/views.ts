@@ -1,10 +1,10 @@
 import { notFound } from 'course/kit';
 import type { ApiCall, View } from '../api-call.ts';
 import { certificateRequestViews } from './certificate-requests.ts';
+import { updateManagedFields } from './managed-fields.ts';
 import { podViews } from './pod-views.ts';
 import { createScaleView, workloadScaleView } from './scale.ts';
 import { statusView } from './status.ts';
-import { updateManagedFields } from './track-fields.ts';
 
 const applyView: View = {
   show: (object) => object,

@@ -2,9 +2,9 @@ import { ApiError, type Watch, type WatchEvent } from 'course/kit';
 import type { ApiCall } from '../api-call.ts';
 import { readNumber } from '../options/read-number.ts';
 import type { AnswerStream, WebAnswer } from '../web-request.ts';
-import { resolveWatchStart } from './begin-watch.ts';
-import type { ResponseFormat } from './forms.ts';
-import { formatBookmark, formatObject, readResponseFormat } from './present.ts';
+import { formatBookmark, formatObject, readResponseFormat } from './format-response.ts';
+import type { ResponseFormat } from './response-format.ts';
+import { resolveWatchStart } from './watch-start.ts';
 
 /**
  * Upstream picks a random timeout if the client doesn't set one. This is the low end of its range.

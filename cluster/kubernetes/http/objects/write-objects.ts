@@ -5,15 +5,15 @@ import { keepEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { getUnsupportedWarnings } from './only-stored.ts';
-import { respondWithObject } from './present.ts';
+import { respondWithObject } from './format-response.ts';
+import { updateManagedFields } from './managed-fields.ts';
 import {
   normalizeMetadata,
   validateMetadataUpdate,
   validateNewMetadata,
   validateUpdateTarget,
-} from './sent-metadata.ts';
-import { updateManagedFields } from './track-fields.ts';
+} from './request-metadata.ts';
+import { getUnsupportedWarnings } from './unsupported-warnings.ts';
 import { findView } from './views.ts';
 
 /** Handles `POST`. */

@@ -1,7 +1,7 @@
 import { type FieldError, invalid, type ListOptions } from 'course/kit';
 import { forbiddenValue, invalidValue, validateEnum } from '#apimachinery';
 import { readNumber } from './read-number.ts';
-import { readSelectors } from './read-selection.ts';
+import { readSelectors } from './read-selectors.ts';
 
 const matchParam = 'resourceVersionMatch';
 

@@ -12,7 +12,7 @@ import { isGated } from '../../apiserver/defaults-and-validation/pods/validate-p
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
-import { normalizeMetadata } from '../objects/sent-metadata.ts';
+import { normalizeMetadata } from '../objects/request-metadata.ts';
 import type { WebAnswer } from '../web-request.ts';
 import { admitSent } from './admit-sent.ts';
 

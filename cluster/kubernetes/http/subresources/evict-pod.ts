@@ -17,7 +17,7 @@ import {
 import { answerObject, makeSuccess } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
-import { normalizeMetadata } from '../objects/sent-metadata.ts';
+import { normalizeMetadata } from '../objects/request-metadata.ts';
 import { getDeleteRegistry, normalizeDeleteOptions } from '../options/delete-options.ts';
 import type { WebAnswer } from '../web-request.ts';
 import { admitSent } from './admit-sent.ts';

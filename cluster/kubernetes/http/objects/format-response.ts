@@ -17,7 +17,7 @@ import {
 import { answerObject, writeWarnings } from '../answers.ts';
 import type { ApiCall } from '../api-call.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { negotiateFormat, type ResponseFormat } from './forms.ts';
+import { negotiateFormat, type ResponseFormat } from './response-format.ts';
 
 export interface ResponseOptions {
   readonly status?: number;

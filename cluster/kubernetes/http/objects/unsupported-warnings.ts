@@ -1,8 +1,8 @@
 import type { Unstructured } from 'course/kit';
 import { ownProvisioner, provisioners } from '../../objects/provisioners.ts';
 import type { ApiCall } from '../api-call.ts';
+import { getFsGroupWarnings } from './fs-group-warnings.ts';
 import { findIgnoredFields } from './ignored-fields.ts';
-import { getFsGroupWarnings } from './second-group.ts';
 import { getUnconfinedPodWarnings, unenforcedPolicyWarning } from './unconfined-pods.ts';
 
 /** Resources that a real cluster acts on, but this one only stores. */

@@ -1,7 +1,7 @@
 import type { KubernetesList, ResourceWatchOptions, Stored, WatchEvent } from 'course/kit';
 import type { ApiCall } from '../api-call.ts';
 import { requireValidWatchOptions } from '../options/list-options.ts';
-import { readSelectors } from '../options/read-selection.ts';
+import { readSelectors } from '../options/read-selectors.ts';
 import { isTrue } from '../query-flag.ts';
 import { listFresh } from './list-fresh.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { handleHealthCheck } from './answer-health.ts';
+import { handleHealthCheck } from './health-checks.ts';
 
 const get = (url: string, ...memberProblems: string[]) =>
   handleHealthCheck(url, () =>

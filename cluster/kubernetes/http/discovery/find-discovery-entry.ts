@@ -1,7 +1,7 @@
 import { type APIResource, ApiError, type RequestInfo } from 'course/kit';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
 import type { ApiBackend } from '../api-backend.ts';
-import { listResources } from './plain.ts';
+import { listResources } from './legacy-discovery.ts';
 
 type DiscoverySources = Pick<ApiBackend, 'requests' | 'catalog'>;
 
