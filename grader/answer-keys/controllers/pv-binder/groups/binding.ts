@@ -16,17 +16,17 @@ const bindingWrites = [
 export function testBinding(): void {
   describe('Binding', () => {
     it('points the volume and the claim at each other (rules 11 and 12)', () => {
-      const w = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
-      expect(w.sync()).toBe('done');
-      expect(w.claims()).toEqual({ data: 'Bound on disk' });
-      const { spec } = w.server.get('persistentvolumes', '', 'disk');
+      const world = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+      expect(world.sync()).toBe('done');
+      expect(world.claims()).toEqual({ data: 'Bound on disk' });
+      const { spec } = world.server.get('persistentvolumes', '', 'disk');
       expect(spec?.claimRef).toEqual(referToClaim(dataClaim));
     });
 
     it('writes the volume, then the claim, then its status (rules 11 and 12)', () => {
-      const w = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
-      w.sync();
-      expect(w.takeWrites()).toEqual(bindingWrites);
+      const world = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+      world.sync();
+      expect(world.takeWrites()).toEqual(bindingWrites);
     });
 
     it('keeps everything else in both objects (rule 13)', () => {
@@ -41,10 +41,10 @@ export function testBinding(): void {
         ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: 'n1', uid: 'uid-n1' }],
       };
       for (const { metadata } of [disk, withSelector]) Object.assign(metadata, extraMetadata);
-      const w = createWorld({ volumes: [disk], claims: [withSelector] });
-      w.sync();
-      const boundVolume = w.server.get('persistentvolumes', '', 'disk');
-      const boundClaim = w.server.get('persistentvolumeclaims', 'default', 'data');
+      const world = createWorld({ volumes: [disk], claims: [withSelector] });
+      world.sync();
+      const boundVolume = world.server.get('persistentvolumes', '', 'disk');
+      const boundClaim = world.server.get('persistentvolumeclaims', 'default', 'data');
       expect(boundVolume.metadata, "The volume's metadata").toMatchObject(extraMetadata);
       expect(boundVolume.spec, "The volume's spec").toMatchObject({ ...disk.spec });
       expect(boundClaim.metadata, "The claim's metadata").toMatchObject(extraMetadata);
@@ -53,24 +53,29 @@ export function testBinding(): void {
 
     it('adds the uid to a volume that was reserved by name (rule 11)', () => {
       const disk = volume('disk', '5Gi', { claim: { name: 'data' } });
-      const w = createWorld({ volumes: [disk], claims: [dataClaim] });
-      w.sync();
-      expect(w.server.get('persistentvolumes', '', 'disk').spec?.claimRef?.uid).toBe('uid-data');
+      const world = createWorld({ volumes: [disk], claims: [dataClaim] });
+      world.sync();
+      expect(world.server.get('persistentvolumes', '', 'disk').spec?.claimRef?.uid).toBe(
+        'uid-data',
+      );
     });
 
     it('never binds two claims to the same volume (rule 11)', () => {
       const claims = [claim('a', '3Gi'), claim('b', '3Gi'), claim('c', '3Gi')];
-      const w = createWorld({ volumes: [volume('disk', '5Gi'), volume('large', '9Gi')], claims });
-      w.sync();
-      expect(w.claims()).toEqual({ a: 'Bound on disk', b: 'Bound on large', c: 'Pending' });
+      const world = createWorld({
+        volumes: [volume('disk', '5Gi'), volume('large', '9Gi')],
+        claims,
+      });
+      world.sync();
+      expect(world.claims()).toEqual({ a: 'Bound on disk', b: 'Bound on large', c: 'Pending' });
     });
 
     it('leaves the claim alone if the first write is rejected (rule 13)', () => {
-      const w = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
-      w.fail({ verb: 'update', resource: 'persistentvolumes', error: serverError });
-      expect(w.sync()).toBe('etcd is unavailable');
-      expect(w.takeWrites()).toEqual(['update persistentvolumes disk, rejected with 500']);
-      expect(w.claims()).toEqual({ data: 'Pending' });
+      const world = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+      world.fail({ verb: 'update', resource: 'persistentvolumes', error: serverError });
+      expect(world.sync()).toBe('etcd is unavailable');
+      expect(world.takeWrites()).toEqual(['update persistentvolumes disk, rejected with 500']);
+      expect(world.claims()).toEqual({ data: 'Pending' });
     });
 
     /**
@@ -80,23 +85,23 @@ export function testBinding(): void {
     const changeBeforeWrite = (
       resource: string,
       description: string,
-      change: (w: World) => void,
+      change: (world: World) => void,
     ) => {
-      const w = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
-      const { client } = w.cluster;
+      const world = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+      const { client } = world.cluster;
       const { update } = client;
       client.update = (written, object) => {
         if (written === resource) {
           client.update = update;
-          w.meanwhile(`Just before your write, someone ${description}.`, () => change(w));
+          world.meanwhile(`Just before your write, someone ${description}.`, () => change(world));
         }
         return update(written, object);
       };
-      return w;
+      return world;
     };
 
     it("doesn't take a volume that someone else reserved first (rules 11 and 13)", () => {
-      const w = changeBeforeWrite(
+      const world = changeBeforeWrite(
         'persistentvolumes',
         'reserves disk for another claim',
         ({ server }) => {
@@ -105,14 +110,14 @@ export function testBinding(): void {
           server.update('persistentvolumes', { ...disk, spec: { ...disk.spec, claimRef } });
         },
       );
-      expect(w.sync()).toMatch('the object has been modified');
-      expect(w.claims()).toEqual({ data: 'Pending' });
-      const { spec } = w.server.get('persistentvolumes', '', 'disk');
+      expect(world.sync()).toMatch('the object has been modified');
+      expect(world.claims()).toEqual({ data: 'Pending' });
+      const { spec } = world.server.get('persistentvolumes', '', 'disk');
       expect(spec?.claimRef?.name).toBe('other');
     });
 
     it("preserves someone else's change to the claim (rules 12 and 13)", () => {
-      const w = changeBeforeWrite(
+      const world = changeBeforeWrite(
         'persistentvolumeclaims',
         'adds a label to the claim',
         ({ server }) => {
@@ -121,95 +126,95 @@ export function testBinding(): void {
           server.update('persistentvolumeclaims', { ...claim, metadata });
         },
       );
-      expect(w.sync()).toMatch('the object has been modified');
-      expect(w.sync(), 'The next sync').toBe('done');
-      const { metadata } = w.server.get('persistentvolumeclaims', 'default', 'data');
+      expect(world.sync()).toMatch('the object has been modified');
+      expect(world.sync(), 'The next sync').toBe('done');
+      const { metadata } = world.server.get('persistentvolumeclaims', 'default', 'data');
       expect(metadata.labels).toEqual({ app: 'db' });
-      expect(w.claims()).toEqual({ data: 'Bound on disk' });
+      expect(world.claims()).toEqual({ data: 'Bound on disk' });
     });
 
     /**
      * Creates a cluster in which another client makes a change right after the controller lists
      * volumes for a claim.
      */
-    const changeAfterList = (description: string, change: (w: World) => void) => {
-      const w = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
-      const { client } = w.cluster;
+    const changeAfterList = (description: string, change: (world: World) => void) => {
+      const world = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+      const { client } = world.cluster;
       const { list } = client;
       let listCount = 0;
       client.list = (resource, ...rest) => {
         const found = list(resource, ...rest);
         // The first list is the one that the controller uses to update the volumes' phases.
         if (resource === 'persistentvolumes' && ++listCount === 2)
-          w.meanwhile(
+          world.meanwhile(
             `After your controller has read the volume and the claim, someone ${description}.`,
-            () => change(w),
+            () => change(world),
           );
         return found;
       };
-      return w;
+      return world;
     };
 
     it("doesn't reread a volume that has changed (rule 13)", () => {
-      const w = changeAfterList('reserves disk for another claim', ({ server }) => {
+      const world = changeAfterList('reserves disk for another claim', ({ server }) => {
         const disk = server.get('persistentvolumes', '', 'disk');
         const claimRef = { namespace: 'default', name: 'other' };
         server.update('persistentvolumes', { ...disk, spec: { ...disk.spec, claimRef } });
       });
-      expect(w.sync()).toMatch('the object has been modified');
-      expect(w.server.get('persistentvolumes', '', 'disk').spec?.claimRef?.name).toBe('other');
+      expect(world.sync()).toMatch('the object has been modified');
+      expect(world.server.get('persistentvolumes', '', 'disk').spec?.claimRef?.name).toBe('other');
     });
 
     it("doesn't reread a claim that has changed (rule 13)", () => {
-      const w = changeAfterList('changes the claim to request 9Gi', ({ server }) => {
+      const world = changeAfterList('changes the claim to request 9Gi', ({ server }) => {
         const { spec } = claim('data', '9Gi');
         const { metadata } = server.get('persistentvolumeclaims', 'default', 'data');
         server.update('persistentvolumeclaims', { metadata, spec: spec! });
       });
-      expect(w.sync()).toMatch('the object has been modified');
-      expect(w.sync(), 'The next sync').toBe('done');
-      expect(w.claims(), 'disk has only 5Gi').toEqual({ data: 'Pending' });
+      expect(world.sync()).toMatch('the object has been modified');
+      expect(world.sync(), 'The next sync').toBe('done');
+      expect(world.claims(), 'disk has only 5Gi').toEqual({ data: 'Pending' });
     });
 
     it("doesn't mark the claim Bound if the second write is rejected (rules 12 and 13)", () => {
-      const w = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
+      const world = createWorld({ volumes: [volume('disk', '5Gi')], claims: [dataClaim] });
       const error = conflict(apiResources.persistentvolumeclaims, 'data');
-      w.fail({ verb: 'update', resource: 'persistentvolumeclaims', nth: 1, error });
-      expect(w.sync()).toBe(error.message);
-      expect(w.takeWrites()).toEqual([
+      world.fail({ verb: 'update', resource: 'persistentvolumeclaims', nth: 1, error });
+      expect(world.sync()).toBe(error.message);
+      expect(world.takeWrites()).toEqual([
         'update persistentvolumes disk',
         'update persistentvolumeclaims default/data, rejected with 409',
       ]);
-      expect(w.sync(), 'The next sync').toBe('done');
-      expect(w.claims()).toEqual({ data: 'Bound on disk' });
+      expect(world.sync(), 'The next sync').toBe('done');
+      expect(world.claims()).toEqual({ data: 'Bound on disk' });
     });
 
     it('finishes the binding after a crash, and keeps the volume from a rival claim (rules 8 and 11)', () => {
       for (let writes = 1; ; writes++) {
         const volumes = [volume('disk', '5Gi', { phase: 'Available' })];
         // The controller processes the rival claim first.
-        const w = createWorld({
+        const world = createWorld({
           volumes,
           claims: [claim('rival', '3Gi', { isTerminating: true }), dataClaim],
         });
-        const hasCrashed = w.crashAfter(writes);
-        w.meanwhile('Someone creates a new claim called rival.', () => {
-          w.server.place('persistentvolumeclaims', claim('rival', '3Gi', { uid: 'uid-new' }));
+        const hasCrashed = world.crashAfter(writes);
+        world.meanwhile('Someone creates a new claim called rival.', () => {
+          world.server.place('persistentvolumeclaims', claim('rival', '3Gi', { uid: 'uid-new' }));
         });
-        w.syncUntilStable();
+        world.syncUntilStable();
         const when = hasCrashed
           ? `The controller crashed after write ${writes}`
           : 'Without a crash';
-        expect(w.claims(), when).toEqual({ rival: 'Pending', data: 'Bound on disk' });
+        expect(world.claims(), when).toEqual({ rival: 'Pending', data: 'Bound on disk' });
         if (!hasCrashed) return;
       }
     });
 
     it('finishes an interrupted binding, even if a better volume is free (rule 8)', () => {
       const volumes = [volume('better', '3Gi'), volume('begun', '5Gi', { claim: dataClaimRef })];
-      const w = createWorld({ volumes, claims: [dataClaim] });
-      w.sync();
-      expect(w.claims()).toEqual({ data: 'Bound on begun' });
+      const world = createWorld({ volumes, claims: [dataClaim] });
+      world.sync();
+      expect(world.claims()).toEqual({ data: 'Bound on begun' });
     });
   });
 }

@@ -6,11 +6,11 @@ import { createWorld } from './create-world.ts';
 export function testDeletedClaims(): void {
   describe('Deleted claims', () => {
     it('marks a volume Released when its claim is gone, and keeps the claimRef (rule 16)', () => {
-      const w = createWorld({
+      const world = createWorld({
         volumes: [volume('disk', '5Gi', { policy: 'Retain', claim: dataClaimRef })],
       });
-      w.sync();
-      expect(w.volumes()).toEqual({ disk: 'Released for data' });
+      world.sync();
+      expect(world.volumes()).toEqual({ disk: 'Released for data' });
     });
 
     it('deletes a volume only if its policy is Delete (rule 16)', () => {
@@ -20,9 +20,9 @@ export function testDeletedClaims(): void {
         volume('plain', '5Gi', { claim: dataClaimRef }),
         volume('aged', '5Gi', { policy: 'Recycle', claim: dataClaimRef }),
       ];
-      const w = createWorld({ volumes });
-      expect(w.sync()).toBe('done');
-      expect(w.volumes()).toEqual({
+      const world = createWorld({ volumes });
+      expect(world.sync()).toBe('done');
+      expect(world.volumes()).toEqual({
         keep: 'Released for data',
         plain: 'Released for data',
         aged: 'Released for data',
@@ -30,11 +30,11 @@ export function testDeletedClaims(): void {
     });
 
     it('throws from sync if the apiserver rejects the deletion (rule 16)', () => {
-      const w = createWorld({
+      const world = createWorld({
         volumes: [volume('temp', '5Gi', { policy: 'Delete', claim: dataClaimRef })],
       });
-      w.fail({ verb: 'delete', resource: 'persistentvolumes', error: serverError });
-      expect(w.sync()).toBe('etcd is unavailable');
+      world.fail({ verb: 'delete', resource: 'persistentvolumes', error: serverError });
+      expect(world.sync()).toBe('etcd is unavailable');
     });
 
     it('marks a volume Available until a claim takes it (rule 14)', () => {
@@ -43,9 +43,9 @@ export function testDeletedClaims(): void {
         volume('given-back', '1Gi', { phase: 'Released' }),
         volume('promised', '1Gi', { claim: { name: 'later' }, policy: 'Delete' }),
       ];
-      const w = createWorld({ volumes });
-      w.sync();
-      expect(w.volumes()).toEqual({
+      const world = createWorld({ volumes });
+      world.sync();
+      expect(world.volumes()).toEqual({
         free: 'Available',
         'given-back': 'Available',
         promised: 'Available for later',
@@ -54,19 +54,19 @@ export function testDeletedClaims(): void {
 
     it('marks a volume Bound while its claim exists, whatever its policy (rule 15)', () => {
       const volumes = [volume('disk', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
-      const w = createWorld({
+      const world = createWorld({
         volumes,
         claims: [claim('data', '3Gi', { on: 'disk', phase: 'Bound' })],
       });
-      w.sync();
-      expect(w.volumes()).toEqual({ disk: 'Bound for data' });
+      world.sync();
+      expect(world.volumes()).toEqual({ disk: 'Bound for data' });
     });
 
     it('marks a volume Bound even before its claim points to it (rule 15)', () => {
       const volumes = [volume('begun', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
-      const w = createWorld({ volumes, claims: [dataClaim] });
-      w.sync();
-      expect(w.volumes(), 'The controller crashed after its first write').toEqual({
+      const world = createWorld({ volumes, claims: [dataClaim] });
+      world.sync();
+      expect(world.volumes(), 'The controller crashed after its first write').toEqual({
         begun: 'Bound for data',
       });
     });
@@ -80,12 +80,12 @@ export function testDeletedClaims(): void {
           volume('left', '5Gi', { phase, claim: deletedClaimRef, policy: 'Retain' }),
           volume('useless', '5Gi', { phase, claim: deletedClaimRef, policy: 'Delete' }),
         ];
-        const w = createWorld({
+        const world = createWorld({
           volumes,
           claims: [claim('data', '3Gi', { on: 'taken', phase: 'Bound' })],
         });
-        w.sync();
-        expect(w.volumes(), `They all started in phase ${phase}`).toEqual({
+        world.sync();
+        expect(world.volumes(), `They all started in phase ${phase}`).toEqual({
           free: 'Available',
           taken: 'Bound for data',
           left: 'Released for old',
@@ -96,18 +96,18 @@ export function testDeletedClaims(): void {
     it('treats a claim that is being deleted as still existing (rule 15)', () => {
       const terminating = claim('data', '3Gi', { on: 'disk', phase: 'Bound', isTerminating: true });
       const volumes = [volume('disk', '5Gi', { claim: dataClaimRef, policy: 'Delete' })];
-      const w = createWorld({ volumes, claims: [terminating] });
-      w.sync();
-      expect(w.volumes()).toEqual({ disk: 'Bound for data' });
+      const world = createWorld({ volumes, claims: [terminating] });
+      world.sync();
+      expect(world.volumes()).toEqual({ disk: 'Bound for data' });
     });
 
     it("doesn't give the old data to a new claim with the same name (rules 7 and 15)", () => {
       const old = { name: 'data', uid: 'uid-old' };
       const volumes = [volume('disk', '5Gi', { claim: old, policy: 'Retain', phase: 'Bound' })];
-      const w = createWorld({ volumes, claims: [dataClaim] });
-      w.sync();
-      expect(w.volumes()).toEqual({ disk: 'Released for data' });
-      expect(w.claims()).toEqual({ data: 'Pending' });
+      const world = createWorld({ volumes, claims: [dataClaim] });
+      world.sync();
+      expect(world.volumes()).toEqual({ disk: 'Released for data' });
+      expect(world.claims()).toEqual({ data: 'Pending' });
     });
 
     it("releases only the deleted claim's volume among several (rules 15 and 16)", () => {
@@ -119,9 +119,9 @@ export function testDeletedClaims(): void {
         claim('a', '9Gi', { namespace: 'dev', uid: 'uid-dev' }),
         ...['b', 'c'].map((name) => claim(name, '3Gi', { on: `disk-${name}`, phase: 'Bound' })),
       ];
-      const w = createWorld({ volumes, claims });
-      w.sync();
-      expect(w.volumes(), 'The claim default/a is gone').toEqual({
+      const world = createWorld({ volumes, claims });
+      world.sync();
+      expect(world.volumes(), 'The claim default/a is gone').toEqual({
         'disk-a': 'Released for a',
         'disk-b': 'Bound for b',
         'disk-c': 'Bound for c',
@@ -130,24 +130,24 @@ export function testDeletedClaims(): void {
 
     it('handles a claim from creation through binding to deletion (rules 11 to 16)', () => {
       const volumes = [volume('disk', '5Gi', { policy: 'Retain' }), volume('spare', '9Gi')];
-      const w = createWorld({ volumes });
-      const deleteClaim = () => w.server.delete('persistentvolumeclaims', 'default', 'data');
-      w.sync();
-      expect(w.volumes()).toEqual({ disk: 'Available', spare: 'Available' });
-      w.meanwhile('Someone creates the claim data.', () => {
-        w.server.create('persistentvolumeclaims', dataClaim);
+      const world = createWorld({ volumes });
+      const deleteClaim = () => world.server.delete('persistentvolumeclaims', 'default', 'data');
+      world.sync();
+      expect(world.volumes()).toEqual({ disk: 'Available', spare: 'Available' });
+      world.meanwhile('Someone creates the claim data.', () => {
+        world.server.create('persistentvolumeclaims', dataClaim);
       });
-      w.syncUntilStable();
-      expect(w.volumes()).toEqual({ disk: 'Bound for data', spare: 'Available' });
-      w.meanwhile('Someone deletes it.', deleteClaim);
-      w.syncUntilStable();
-      expect(w.volumes()).toEqual({ disk: 'Released for data', spare: 'Available' });
-      w.meanwhile('Someone recreates it.', () => {
-        w.server.create('persistentvolumeclaims', claim('data', '3Gi', { uid: 'uid-new' }));
+      world.syncUntilStable();
+      expect(world.volumes()).toEqual({ disk: 'Bound for data', spare: 'Available' });
+      world.meanwhile('Someone deletes it.', deleteClaim);
+      world.syncUntilStable();
+      expect(world.volumes()).toEqual({ disk: 'Released for data', spare: 'Available' });
+      world.meanwhile('Someone recreates it.', () => {
+        world.server.create('persistentvolumeclaims', claim('data', '3Gi', { uid: 'uid-new' }));
       });
-      w.syncUntilStable();
-      expect(w.claims()).toEqual({ data: 'Bound on spare' });
-      expect(w.volumes()).toEqual({ disk: 'Released for data', spare: 'Bound for data' });
+      world.syncUntilStable();
+      expect(world.claims()).toEqual({ data: 'Bound on spare' });
+      expect(world.volumes()).toEqual({ disk: 'Released for data', spare: 'Bound for data' });
     });
   });
 }

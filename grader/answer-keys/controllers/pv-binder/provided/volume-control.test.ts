@@ -12,14 +12,17 @@ const storageClass = (name: string, overrides: Partial<StorageClass> = {}): Stor
   ...overrides,
 });
 
-const eventReasons = (w: World) => w.cluster.told.map(({ reason }) => reason);
+const eventReasons = (world: World) => world.cluster.told.map(({ reason }) => reason);
 
 it('provisions a pre-bound volume from the storage class of a claim that has no volume', () => {
   const claims = [claim('data', '3Gi', { type: 'fast' })];
-  const w = createWorld({ claims, classes: [storageClass('fast', { reclaimPolicy: 'Retain' })] });
-  w.syncUntilStable();
-  expect(w.claims()).toEqual({ data: 'Bound on pvc-uid-data' });
-  const [provisioned] = w.server.list('persistentvolumes').items;
+  const world = createWorld({
+    claims,
+    classes: [storageClass('fast', { reclaimPolicy: 'Retain' })],
+  });
+  world.syncUntilStable();
+  expect(world.claims()).toEqual({ data: 'Bound on pvc-uid-data' });
+  const [provisioned] = world.server.list('persistentvolumes').items;
   expect(provisioned?.spec).toMatchObject({
     capacity: { storage: '3Gi' },
     storageClassName: 'fast',
@@ -30,9 +33,12 @@ it('provisions a pre-bound volume from the storage class of a claim that has no 
 
 it('assigns the default storage class to a claim that has none', () => {
   const metadata = { name: 'standard', annotations: { [defaultClass]: 'true' } };
-  const w = createWorld({ claims: [dataClaim], classes: [storageClass('standard', { metadata })] });
-  w.syncUntilStable();
-  const { spec } = w.server.get('persistentvolumeclaims', 'default', 'data');
+  const world = createWorld({
+    claims: [dataClaim],
+    classes: [storageClass('standard', { metadata })],
+  });
+  world.syncUntilStable();
+  const { spec } = world.server.get('persistentvolumeclaims', 'default', 'data');
   expect(spec).toMatchObject({ storageClassName: 'standard', volumeName: 'pvc-uid-data' });
 });
 
@@ -45,17 +51,17 @@ it('waits for a scheduled Pod before provisioning with WaitForFirstConsumer', ()
       volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
     },
   });
-  const w = createWorld({
+  const world = createWorld({
     claims: [claim('data', '3Gi', { type: 'slow' })],
     classes: [storageClass('slow', { volumeBindingMode: 'WaitForFirstConsumer' })],
     pods: [pod()],
   });
-  w.syncUntilStable();
-  expect(w.claims()).toEqual({ data: 'Pending' });
-  expect(eventReasons(w)).toContain('WaitForFirstConsumer');
-  w.server.place('pods', pod('node-1'));
-  w.syncUntilStable();
-  expect(w.claims()).toEqual({ data: 'Bound on pvc-uid-data' });
+  world.syncUntilStable();
+  expect(world.claims()).toEqual({ data: 'Pending' });
+  expect(eventReasons(world)).toContain('WaitForFirstConsumer');
+  world.server.place('pods', pod('node-1'));
+  world.syncUntilStable();
+  expect(world.claims()).toEqual({ data: 'Bound on pvc-uid-data' });
 });
 
 it('records an event that explains why a claim has no volume', () => {
@@ -65,39 +71,43 @@ it('records an event that explains why a claim has no volume', () => {
     claim('b', '3Gi', { type: 'none' }),
     claim('c', '3Gi', { type: 'local' }),
   ];
-  const w = createWorld({ claims, classes: [manual] });
-  w.sync();
-  expect(eventReasons(w)).toEqual(['FailedBinding', 'ProvisioningFailed', 'ExternalProvisioning']);
+  const world = createWorld({ claims, classes: [manual] });
+  world.sync();
+  expect(eventReasons(world)).toEqual([
+    'FailedBinding',
+    'ProvisioningFailed',
+    'ExternalProvisioning',
+  ]);
 });
 
 it("doesn't provision a volume or wait for a consumer if the claim names its volume", () => {
   const classes = [storageClass('slow', { volumeBindingMode: 'WaitForFirstConsumer' })];
   const claims = [claim('data', '3Gi', { type: 'slow', on: 'disk' })];
-  const w = createWorld({ claims, classes });
-  w.syncUntilStable();
-  expect([w.volumes(), eventReasons(w)]).toEqual([{}, []]);
-  w.server.place('persistentvolumes', volume('disk', '5Gi', { type: 'slow' }));
-  w.syncUntilStable();
-  expect(w.claims()).toEqual({ data: 'Bound on disk' });
+  const world = createWorld({ claims, classes });
+  world.syncUntilStable();
+  expect([world.volumes(), eventReasons(world)]).toEqual([{}, []]);
+  world.server.place('persistentvolumes', volume('disk', '5Gi', { type: 'slow' }));
+  world.syncUntilStable();
+  expect(world.claims()).toEqual({ data: 'Bound on disk' });
 });
 
 it('keeps binding other claims after a rejected write', () => {
-  const w = createWorld({
+  const world = createWorld({
     volumes: [volume('a', '5Gi'), volume('b', '5Gi')],
     claims: [dataClaim, claim('more', '3Gi')],
   });
-  w.fail({ verb: 'update', resource: 'persistentvolumes', nth: 1, error: serverError });
-  expect(w.sync()).toBe('etcd is unavailable');
-  expect(w.claims()).toEqual({ data: 'Pending', more: 'Bound on a' });
+  world.fail({ verb: 'update', resource: 'persistentvolumes', nth: 1, error: serverError });
+  expect(world.sync()).toBe('etcd is unavailable');
+  expect(world.claims()).toEqual({ data: 'Pending', more: 'Bound on a' });
 });
 
 it("doesn't bind a volume or a claim that is being deleted", () => {
   const disk = volume('disk', '5Gi');
   const deletionTimestamp = '2025-01-01T00:00:00Z';
   const volumes = [{ ...disk, metadata: { ...disk.metadata, deletionTimestamp } }];
-  const w = createWorld({ volumes, claims: [dataClaim] });
-  w.syncUntilStable();
-  expect(w.claims()).toEqual({ data: 'Pending' });
+  const world = createWorld({ volumes, claims: [dataClaim] });
+  world.syncUntilStable();
+  expect(world.claims()).toEqual({ data: 'Pending' });
   const withDeletedClaim = createWorld({
     volumes: [disk],
     claims: [claim('data', '3Gi', { isTerminating: true })],

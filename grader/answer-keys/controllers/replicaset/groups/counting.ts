@@ -11,7 +11,7 @@ import {
   secondsAgo,
   webOwner,
 } from '../objects.ts';
-import { createClaimingWorld as world } from './create-world.ts';
+import { createClaimingWorld as createWorld } from './create-world.ts';
 
 /** Tests which Pods are active, and which of them a ReplicaSet claims. */
 export function testCounting(): void {
@@ -40,7 +40,7 @@ export function testCounting(): void {
 
     it('counts its own Pods that match the selector (rule 3)', () => {
       const unrelated = pod('c', { labels: { app: 'x' } });
-      const w = world({
+      const w = createWorld({
         replicaSets: [createReplicaSet(2)],
         pods: [ownedPod('a'), ownedPod('b'), unrelated],
       });
@@ -51,14 +51,17 @@ export function testCounting(): void {
 
     it('counts its own Pods even while the ReplicaSet is being deleted (rule 3)', () => {
       const metadata = { deletionTimestamp: secondsAgo(1), finalizers: ['foregroundDeletion'] };
-      const w = world({ replicaSets: [createReplicaSet(1, { metadata })], pods: [ownedPod('a')] });
+      const w = createWorld({
+        replicaSets: [createReplicaSet(1, { metadata })],
+        pods: [ownedPod('a')],
+      });
       w.sync();
       w.expectCounted(1);
     });
 
     it("matches Pods by the selector, not by the template's labels (rule 3)", () => {
       const template = { metadata: { labels: { app: 'web', tier: 'new' } } };
-      const w = world({
+      const w = createWorld({
         replicaSets: [createReplicaSet(1, { spec: { template } })],
         pods: [ownedPod('a')],
       });
@@ -71,14 +74,17 @@ export function testCounting(): void {
       const matchExpressions = [{ key: 'app', operator: 'In', values: ['web', 'shop'] }];
       const unrelated = pod('b', { labels: { app: 'x' } });
       const set = createReplicaSet(1, { spec: { selector: { matchExpressions } } });
-      const w = world({ replicaSets: [set], pods: [ownedPod('a'), unrelated] });
+      const w = createWorld({ replicaSets: [set], pods: [ownedPod('a'), unrelated] });
       w.sync();
       w.expect(w.takeWrites(), 'web selects Pods with app=web or app=shop').toEqual([]);
     });
 
     it('releases and stops counting its own Pod when it no longer matches (rule 3)', () => {
       const mismatched = ownedPod('b', { labels: { app: 'x' } });
-      const w = world({ replicaSets: [createReplicaSet(1)], pods: [ownedPod('a'), mismatched] });
+      const w = createWorld({
+        replicaSets: [createReplicaSet(1)],
+        pods: [ownedPod('a'), mismatched],
+      });
       w.sync();
       w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([
         'change the owner of default/b',
@@ -89,7 +95,7 @@ export function testCounting(): void {
 
     it('adopts a matching orphan and counts it immediately (rule 4)', () => {
       const orphan = pod('b', { labels: { app: 'web', x: 'y' } });
-      const w = world({ replicaSets: [createReplicaSet(2)], pods: [ownedPod('a'), orphan] });
+      const w = createWorld({ replicaSets: [createReplicaSet(2)], pods: [ownedPod('a'), orphan] });
       w.sync();
       w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([
         'change the owner of default/b',
@@ -106,7 +112,7 @@ export function testCounting(): void {
         pod('b', { ...pending, labels: { app: 'web' } }),
         ownedPod('c', { ...pending, labels: { app: 'x' } }),
       ];
-      const w = world({ replicaSets: [createReplicaSet(2)], pods });
+      const w = createWorld({ replicaSets: [createReplicaSet(2)], pods });
       w.sync();
       w.expect(w.controllers(), 'The controller of each Pod').toEqual({
         a: 'u-web',
@@ -121,7 +127,7 @@ export function testCounting(): void {
         ownedPod('b', { owner: otherOwner }),
         ownedPod('c', { owner: otherOwner, labels: { app: 'x' } }),
       ];
-      const w = world({
+      const w = createWorld({
         replicaSets: [createReplicaSet(1)],
         pods: [ownedPod('a'), ...foreignPods],
       });
@@ -132,7 +138,7 @@ export function testCounting(): void {
 
     it('identifies the controller by uid, not by name (rule 2)', () => {
       const former = ownedPod('b', { owner: owner('u-former') });
-      const w = world({ replicaSets: [createReplicaSet(1)], pods: [ownedPod('a'), former] });
+      const w = createWorld({ replicaSets: [createReplicaSet(1)], pods: [ownedPod('a'), former] });
       w.sync();
       w.expect(w.takeWrites(), 'b belongs to an earlier ReplicaSet with the same name').toEqual([]);
       w.expectCounted(1);
@@ -142,7 +148,7 @@ export function testCounting(): void {
       const [a, b] = [ownedPod('a'), pod('b', { labels: { app: 'web' } })];
       a.metadata = { ...a.metadata, ownerReferences: [nonController, webOwner] };
       b.metadata = { ...b.metadata, ownerReferences: [nonController] };
-      const w = world({ replicaSets: [createReplicaSet(2)], pods: [a, b] });
+      const w = createWorld({ replicaSets: [createReplicaSet(2)], pods: [a, b] });
       w.sync();
       w.expect(w.takeWrites(), 'Both have another owner, which does not control them').toEqual([
         'change the owner of default/b',
@@ -154,7 +160,7 @@ export function testCounting(): void {
       const [a, b] = [ownedPod('a'), ownedPod('b', { owner: owner('u-web2', 'web2') })];
       const { controller: _no, ...nonControllerRef } = webOwner;
       a.metadata = { ...a.metadata, ownerReferences: [nonControllerRef, otherOwner] };
-      const w = world({
+      const w = createWorld({
         replicaSets: [createReplicaSet(0)],
         pods: [a, b, ownedPod('c', { owner: owner('u-we', 'we') })],
       });
@@ -178,7 +184,7 @@ export function testCounting(): void {
         ownedPod('gone', { deleted }),
         pod('going', { labels, deleted }),
       ];
-      const w = world({ replicaSets: [createReplicaSet(1)], pods });
+      const w = createWorld({ replicaSets: [createReplicaSet(1)], pods });
       w.sync();
       w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([]);
       w.expectCounted(1);
