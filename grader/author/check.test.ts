@@ -61,16 +61,16 @@ export const simulation = {
   begin(_, seed) {
     const random = seededRandom(seed);
     let count = 0;
-    let said = 'The count is new.';
+    let narration = 'The count is new.';
     const add = (by) => {
       count += by;
-      said = \`It is \${count} now.\`;
+      narration = \`It is \${count} now.\`;
     };
     return {
       step: () => add(random.next()),
       choices: () => [{ id: 'add', label: 'add one' }],
       choose: () => add(1),
-      frame: () => ({ sentences: [said], picture: [line('count ', String(count).slice(0, 4))] }),
+      frame: () => ({ sentences: [narration], picture: [line('count ', String(count).slice(0, 4))] }),
     };
   },
 };
@@ -251,7 +251,7 @@ ${text}`,
     ],
     [
       'has no narration',
-      (source) => source.replace('sentences: [said]', 'sentences: []'),
+      (source) => source.replace('sentences: [narration]', 'sentences: []'),
       /has no narration after the start/,
     ],
     [

@@ -92,7 +92,7 @@ export interface ResetMessage {
   readonly do: 'renew';
 }
 
-/** The outcome of one step. */
+/** The outcome of one step: its encoded result or the error that it threw. */
 export type Outcome = { readonly value: Wire } | { readonly threw: Wire };
 
 /**

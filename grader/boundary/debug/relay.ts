@@ -18,9 +18,9 @@ interface Command {
   readonly params?: object;
 }
 
-const { debuggerFd: door, memory } = workerData as RelayWorkerData;
+const { debuggerFd, memory } = workerData as RelayWorkerData;
 const state = new Int32Array(memory);
-const socket = new Socket({ fd: door, readable: true, writable: true });
+const socket = new Socket({ fd: debuggerFd, readable: true, writable: true });
 const sessions = new Map<number, Session>();
 /** URL patterns of the course's own scripts in the sandbox. */
 const internalScripts = ['^node:', 'box\\.cjs$', '/fd/\\d+$'];

@@ -6,18 +6,18 @@ import { Side, type SideOptions } from '../side.ts';
  * JSON text.
  */
 export function createConnectedSides(staysInSandbox: (target: object) => boolean = () => false) {
-  const sides: { trusted: Side; box: Side } = {
+  const sides: { trusted: Side; sandbox: Side } = {
     trusted: new Side({
       ...createSideOptions(
-        () => sides.box,
+        () => sides.sandbox,
         () => sides.trusted,
       ),
       mayBeCallable,
     }),
-    box: new Side({
+    sandbox: new Side({
       ...createSideOptions(
         () => sides.trusted,
-        () => sides.box,
+        () => sides.sandbox,
       ),
       isPassedByReference: staysInSandbox,
       mayBeCallable: () => true,
@@ -26,8 +26,8 @@ export function createConnectedSides(staysInSandbox: (target: object) => boolean
   return {
     ...sides,
     /** Returns the value as the trusted side receives it. */
-    toTrusted: (value: unknown) => transfer(value, sides.box, sides.trusted),
-    toSandbox: (value: unknown) => transfer(value, sides.trusted, sides.box),
+    toTrusted: (value: unknown) => transfer(value, sides.sandbox, sides.trusted),
+    toSandbox: (value: unknown) => transfer(value, sides.trusted, sides.sandbox),
   };
 }
 

@@ -18,6 +18,7 @@ const functionPattern = /^(?:export )?function ([\w$]+)/;
 const statelessValuePattern =
   /^[^=]*=\s*(?:[-\d'"`]|true\b|false\b|function\b|\/.*\/[^gy]*$|(?:\w+|[(<].*)\s*=>|\($)/;
 const mutatingMethods = 'push|pop|shift|unshift|splice|sort|reverse|fill|set|add|delete|clear';
+/** Longer lines are truncated before matching. */
 const maxLineLength = 300;
 const maxVariables = 100;
 

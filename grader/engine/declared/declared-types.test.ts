@@ -16,7 +16,7 @@ writeFileSync(
   export declare function options(): { after?: number };
   export declare function event(): { type: 'put'; value: string } | { type: 'delete'; last?: string };
   export declare function follow(step: Step): Step;
-  export declare function tell(listeners: { hear(step: Step): void }[]): void;
+  export declare function notify(listeners: { onStep(step: Step): void }[]): void;
   export declare function write(etcd: KeyValueStore): void;
   export declare class Planner { next(): Step; describe(): string }`,
 );
@@ -82,11 +82,11 @@ describe('a file whose results are narrowed', () => {
   it('passes only declared fields to callbacks, and can still mutate an array argument', () => {
     const received: unknown[] = [];
     const listeners = [0, 1].map(() =>
-      Object.freeze({ hear: (step: object) => received.push(step) }),
+      Object.freeze({ onStep: (step: object) => received.push(step) }),
     );
     const [first] = listeners;
-    const tell = (all: typeof listeners) => all.reverse()[0]!.hear({ name: 'a', score: 1 });
-    narrowExports({ tell }, types).tell(listeners);
+    const notify = (all: typeof listeners) => all.reverse()[0]!.onStep({ name: 'a', score: 1 });
+    narrowExports({ notify }, types).notify(listeners);
     expect(received).toStrictEqual([{ name: 'a' }]);
     expect(listeners[1]).toBe(first);
   });

@@ -188,7 +188,7 @@ async function gradeDirectly(
       const root = join(dir, 'direct');
       mkdirSync(join(root, exercise.component), { recursive: true });
       writeFileSync(join(root, exercise.file), text);
-      const request = { exercise, root, owner: 'the truth', patience: 200 };
+      const request = { exercise, root, owner: 'the truth', wallClockFactor: 200 };
       const record: ResultRecord = await grader.grade(request);
       const points = Math.round((record.points / record.maxPoints) * 50 * 100) / 100;
       truth.set(`${exercise.id}\n${text}`, { status: record.status, points });
