@@ -167,8 +167,8 @@ function buildLegend({ parts, nodes, waiting, call }: ClusterPicture, columns: n
   const areCounted = pods.some(({ requests }) => requests !== undefined);
   const hasNew = items.some(({ state }) => state === 'new');
   const entries = [
-    ...states.map(([, { sign, tone, says }], at) =>
-      entry(true, [span(sign, tone)], at === 0 ? `Pod ${says}` : says),
+    ...states.map(([, { symbol, tone, label }], at) =>
+      entry(true, [span(symbol, tone)], at === 0 ? `Pod ${label}` : label),
     ),
     entry(areCounted, [span('━', 'accent')], 'requests'),
     entry(hasNew, [span('+', 'good')], 'new'),

@@ -8,13 +8,13 @@ import type { Line, Tone } from './simulation.ts';
  * too.
  */
 export const podSymbols: Readonly<
-  Record<PodPicture['state'], { sign: string; tone: Tone; says: string }>
+  Record<PodPicture['state'], { symbol: string; tone: Tone; label: string }>
 > = {
-  running: { sign: '■', tone: 'good', says: 'running' },
-  starting: { sign: '◐', tone: 'warn', says: 'starting' },
-  waiting: { sign: '○', tone: 'warn', says: 'waiting' },
-  failing: { sign: '✗', tone: 'bad', says: 'failing' },
-  leaving: { sign: '◌', tone: 'dim', says: 'stopping' },
+  running: { symbol: '■', tone: 'good', label: 'running' },
+  starting: { symbol: '◐', tone: 'warn', label: 'starting' },
+  waiting: { symbol: '○', tone: 'warn', label: 'waiting' },
+  failing: { symbol: '✗', tone: 'bad', label: 'failing' },
+  leaving: { symbol: '◌', tone: 'dim', label: 'stopping' },
 };
 
 /** What to show next to a Pod's symbol. `bar` is the length of the longest request bar. */
@@ -60,9 +60,9 @@ export function drawPods(
 }
 
 function drawPod(pod: PodPicture, { name, hasNote, bar }: DetailLevel, maxRequests: number): Line {
-  const { sign, tone } = podSymbols[pod.state];
+  const { symbol, tone } = podSymbols[pod.state];
   const { requests, note } = pod;
-  const named = joinLines([[span(sign, tone)], [span(name?.(pod.name) ?? '')]], 1);
+  const named = joinLines([[span(symbol, tone)], [span(name?.(pod.name) ?? '')]], 1);
   const length = Math.ceil((bar * (requests ?? 0)) / maxRequests);
   return joinLines(
     [
@@ -77,10 +77,10 @@ function drawPod(pod: PodPicture, { name, hasNote, bar }: DetailLevel, maxReques
 
 /** Draws the number of Pods in each state, such as `■ ×40  [◐ ×2]`. */
 function drawPodCounts(pods: readonly PodPicture[]): Line {
-  const counts = Object.entries(podSymbols).flatMap(([state, { sign, tone }]) =>
+  const counts = Object.entries(podSymbols).flatMap(([state, { symbol, tone }]) =>
     [false, true].map((mine) => {
       const { length } = pods.filter((pod) => pod.state === state && Boolean(pod.mine) === mine);
-      return length > 0 ? highlight([span(sign, tone), span(` ×${length}`)], mine) : [];
+      return length > 0 ? highlight([span(symbol, tone), span(` ×${length}`)], mine) : [];
     }),
   );
   return joinLines(counts, 2);

@@ -74,7 +74,7 @@ function narratePods(pods: readonly PodPicture[]): string {
 
 function narratePod({ name, state, requests, note, mine }: PodPicture): string {
   const requestsText = requests !== undefined && countNoun(requests, 'request');
-  return `${name} is ${podSymbols[state].says}${parenthesize(requestsText, note, mine && byLearner)}`;
+  return `${name} is ${podSymbols[state].label}${parenthesize(requestsText, note, mine && byLearner)}`;
 }
 
 function narrateCall({ from, to, label, mine }: CallPicture): string {

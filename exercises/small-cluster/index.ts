@@ -72,7 +72,7 @@ export { msUntilAvailable } from './workloads/availability.ts';
 export { captureError } from './workloads/capture-error.ts';
 export { claimObjects } from './workloads/claim-objects.ts';
 export { resolveIntOrPercent } from './workloads/int-or-percent.ts';
-export { isSelectedBy } from './workloads/is-meant.ts';
+export { selectsObject } from './workloads/is-meant.ts';
 export {
   buildPod,
   enqueueOwnersOnChange,

@@ -66,9 +66,9 @@ ${noteMarkup(note, isWrong)}
 
 function podMarkup(pod: PodPicture, mostRequests: number, controls?: Controls): Markup {
   const { name, state, requests, note, mine } = pod;
-  const { sign, says } = podSymbols[state];
+  const { symbol, label } = podSymbols[state];
   const [, stem = '', ending = ''] = /^(.*-)?(.*)$/.exec(shortName(name)) ?? [];
-  const face = markup`<i aria-hidden="true">${sign}</i><span class="name"><span>${stem}</span>${ending}</span><span class="spoken"> ${says}</span>`;
+  const face = markup`<i aria-hidden="true">${symbol}</i><span class="name"><span>${stem}</span>${ending}</span><span class="spoken"> ${label}</span>`;
   return markup`<li class="${classes('pod', state, mine && 'mine')}" id="pod-${name}" data-name="${name}">
 ${controls ? markup`<button type="button" data-pod="${name}" title="Delete ${shortName(name)}"><span class="spoken">Delete: </span>${face}</button>` : markup`<span>${face}</span>`}
 ${note ? markup`<small>${note}</small>` : null}

@@ -143,7 +143,7 @@ async function createPods(
 ): Promise<PodTracker[]> {
   for (const { metadata } of await stage.cluster.list('pods'))
     await stage.cluster.delete('pods', metadata.name);
-  const trackers = scenarios.map((role) => new PodTracker(role));
+  const trackers = scenarios.map((scenario) => new PodTracker(scenario));
   stage.draw((picture) => PodTracker.draw(picture, trackers));
   await stage.step(`The scene creates ${description}.`, 'kubectl get pods --watch');
   for (const { name, spec } of scenarios)

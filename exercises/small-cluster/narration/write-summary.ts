@@ -9,6 +9,7 @@ export interface WriteSummary {
   readonly one: string;
   /** The plural form. Absent if each subject needs its own sentence. */
   readonly many?: string;
+  /** The object's name, which replaces `%`. */
   readonly subject: string;
   /** A short label for the picture, such as `create pods`. */
   readonly label: string;

@@ -70,6 +70,7 @@ export interface SharedFolders {
   readonly shared: Readonly<Record<string, string>>;
   /** The mount paths that are read-only in this container. */
   readonly readOnly?: readonly string[];
+  /** The `hostPath` checks that must pass before the container starts. */
   readonly demands?: readonly HostPathRequirement[];
 }
 

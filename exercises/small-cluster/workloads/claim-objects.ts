@@ -1,5 +1,5 @@
 import { ApiError, type Client, controllerOf, type Stored } from 'course/kit';
-import { isSelectedBy } from './is-meant.ts';
+import { selectsObject } from './is-meant.ts';
 import { newControllerRef } from './owned-pods.ts';
 
 /**
@@ -19,8 +19,8 @@ export function claimObjects(
   const changed = objects.filter((object) => {
     const controller = controllerOf(object);
     if (controller && controller.uid !== uid) return false;
-    const isAdoptable = !object.metadata.deletionTimestamp && isSelectedBy(workload, object);
-    return controller ? !isSelectedBy(workload, object) : isAdoptable;
+    const isAdoptable = !object.metadata.deletionTimestamp && selectsObject(workload, object);
+    return controller ? !selectsObject(workload, object) : isAdoptable;
   });
   for (const object of changed) {
     const { namespace = '', name, ownerReferences = [], finalizers = [] } = object.metadata;

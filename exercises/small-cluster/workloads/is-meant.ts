@@ -9,7 +9,7 @@ import {
  * Reports whether an object's labels match a workload's selector. A missing or empty selector
  * matches nothing.
  */
-export function isSelectedBy(workload: KubernetesObject, { metadata }: KubernetesObject): boolean {
+export function selectsObject(workload: KubernetesObject, { metadata }: KubernetesObject): boolean {
   const { selector } = (workload as { spec?: { selector?: LabelSelector | StringMap } }).spec ?? {};
   // A ReplicationController's selector is a plain label map, because it predates match expressions.
   const isLabelMap = workload.kind === 'ReplicationController';

@@ -11,7 +11,7 @@ import {
   type WorkQueue,
 } from 'course/kit';
 import { copyObject } from '../store/copy-object.ts';
-import { isSelectedBy } from './is-meant.ts';
+import { selectsObject } from './is-meant.ts';
 
 /**
  * Lists the Pods that an object controls. It reads from the apiserver, because a cache wouldn't
@@ -65,7 +65,7 @@ export function enqueueOwnersOnChange<T extends KubernetesObject, Child extends 
     if (owner?.kind === kind) queue.add(keyOf({ metadata: { namespace, name: owner.name } }));
     if (owner) return;
     for (const candidate of owners.list(namespace))
-      if (isSelectedBy(candidate, child)) queue.add(keyOf(candidate));
+      if (selectsObject(candidate, child)) queue.add(keyOf(candidate));
   });
 }
 

@@ -1,8 +1,8 @@
 import { controllerOf, keyOf, splitKey } from 'course/kit';
 import {
   claimObjects,
-  isSelectedBy,
   onAnyChange,
+  selectsObject,
   summarizeDeploymentWrite,
   summarizeReplicaSetWrite,
 } from '#small-cluster';
@@ -33,7 +33,7 @@ export const component = defineController({
     onAnyChange(sets, (set) => {
       if (controllerOf(set)) return;
       for (const each of deployments.list(set.metadata.namespace))
-        if (isSelectedBy(each, set)) given.queue.add(keyOf(each));
+        if (selectsObject(each, set)) given.queue.add(keyOf(each));
     });
     const sync = (key: string) => {
       const { namespace, name } = splitKey(key);

@@ -2,8 +2,8 @@ import { JobControl } from 'course/kit';
 import {
   claimObjects,
   enqueueOwnersOnChange,
-  isSelectedBy,
   onAnyChange,
+  selectsObject,
   summarizePodWrite,
 } from '#small-cluster';
 import { defineController } from '../../component.ts';
@@ -44,7 +44,7 @@ export const component = defineController({
         !deletionTimestamp &&
         jobs
           .list(namespace)
-          .some((job) => !job.metadata.deletionTimestamp && isSelectedBy(job, pod));
+          .some((job) => !job.metadata.deletionTimestamp && selectsObject(job, pod));
       if (key && !isAdoptable) queue.add(key);
     });
     const { JobController } = parts['controllers/job'];

@@ -17,7 +17,7 @@ export interface PodView {
   readonly startsAt: ReadonlyMap<string, number>;
 }
 
-const columns = { state: 11, restarts: 37, answers: 47, line: 11 } as const;
+const columns = { state: 11, restarts: 37, probes: 47, line: 11 } as const;
 const timelineWidth = 60;
 const phaseTones: Readonly<Record<string, Tone>> = { Running: 'good', Failed: 'bad' };
 
@@ -38,7 +38,7 @@ export function drawPod(view: PodView): Line[] {
       canvas.put(columns.line + offset, 2 + index, text, tone);
     drawContainerRow(canvas, 6 + index, name, view.pod, view);
   }
-  const headers = { state: 'state', restarts: 'restarts', answers: 'recent probes' };
+  const headers = { state: 'state', restarts: 'restarts', probes: 'recent probes' };
   for (const [name, text] of Object.entries(headers))
     canvas.put(columns[name as keyof typeof headers], 5, text, 'dim');
   canvas.put(1, 10, markLegend, 'dim');
@@ -74,7 +74,7 @@ function drawContainerRow(canvas: Canvas, y: number, name: string, pod: Pod, vie
   canvas.put(columns.state, y, state, tone);
   canvas.put(columns.restarts, y, String(status?.restartCount ?? 0));
   if (!status?.state?.running) return;
-  let column: number = columns.answers;
+  let column: number = columns.probes;
   for (const type of probeTypes) {
     const results = view.processes.recentResults(name, type);
     if (results.length === 0) continue;

@@ -39,7 +39,7 @@ export function rejectForResources(
   return undefined;
 }
 
-/** Converts a quantity to a number. CPU is in millicores, as upstream. */
+/** Converts a quantity to a number. Like upstream, it uses millicores for CPU. */
 function toNumber(name: string, quantity: Quantity): number {
   return name === 'cpu' ? quantityMilliValue(quantity) : quantityValue(quantity);
 }

@@ -75,12 +75,12 @@ export class ContainerPreparer {
     const resolved = fullMounts.flatMap((mount) => {
       const contents = unlessMissing(() => this.#resolveMount(pod, mount));
       return contents && 'files' in contents
-        ? [{ place: normalizeMountPath(mount), files: contents.files }]
+        ? [{ mountPoint: normalizeMountPath(mount), files: contents.files }]
         : [];
     });
     return {
-      files: resolved.flatMap(({ place: mountPoint, files }) => mountFiles(files, mountPoint, '')),
-      folders: resolved.map(({ place: mountPoint }) => mountPoint),
+      files: resolved.flatMap(({ mountPoint, files }) => mountFiles(files, mountPoint, '')),
+      folders: resolved.map(({ mountPoint }) => mountPoint),
     };
   }
 

@@ -1,5 +1,9 @@
 /** One event in a packet's trace: a row of the picture, and a sentence of narration. */
 export interface TraceEntry {
+  /**
+   * `fits` is a match, `passed by` is a rule or chain that the packet skipped, and `ends` is a dead
+   * end.
+   */
   readonly outcome: 'fits' | 'passed by' | 'ends';
   /** A chain, a table, or the packet's recipient. */
   readonly location: string;
