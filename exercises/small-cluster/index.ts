@@ -72,7 +72,6 @@ export { msUntilAvailable } from './workloads/availability.ts';
 export { captureError } from './workloads/capture-error.ts';
 export { claimObjects } from './workloads/claim-objects.ts';
 export { resolveIntOrPercent } from './workloads/int-or-percent.ts';
-export { selectsObject } from './workloads/is-meant.ts';
 export {
   buildPod,
   enqueueOwnersOnChange,
@@ -83,5 +82,6 @@ export {
 } from './workloads/owned-pods.ts';
 export { recordRevision, revisionLabel } from './workloads/record-revision.ts';
 export { restoringPatch } from './workloads/restoring-patch.ts';
+export { selectsObject } from './workloads/selects-object.ts';
 export { buildVolumeClaims } from './workloads/statefulset/claims.ts';
 export { StatefulSetController } from './workloads/statefulset/statefulset-controller.ts';

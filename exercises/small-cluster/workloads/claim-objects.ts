@@ -1,6 +1,6 @@
 import { ApiError, type Client, controllerOf, type Stored } from 'course/kit';
-import { selectsObject } from './is-meant.ts';
 import { newControllerRef } from './owned-pods.ts';
+import { selectsObject } from './selects-object.ts';
 
 /**
  * Adopts the orphans that match a workload's selector, and releases the objects that no longer do.

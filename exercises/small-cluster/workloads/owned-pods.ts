@@ -11,7 +11,7 @@ import {
   type WorkQueue,
 } from 'course/kit';
 import { copyObject } from '../store/copy-object.ts';
-import { selectsObject } from './is-meant.ts';
+import { selectsObject } from './selects-object.ts';
 
 /**
  * Lists the Pods that an object controls. It reads from the apiserver, because a cache wouldn't
