@@ -71,7 +71,7 @@ export async function transformForDebugger(
 /**
  * Strips the types and converts imports to `require` calls. It compiles a single file with fixed
  * options, so the learner's tsconfig.json and other files have no effect. Throws
- * LearnerSyntaxError, or an error if compiling takes too long.
+ * LearnerSyntaxError or ParseTimeoutError.
  */
 export async function transformLearnerFile(file: string, text: string): Promise<LearnerCode> {
   const { code, map } = await transform(file, text, sandboxOptions);
