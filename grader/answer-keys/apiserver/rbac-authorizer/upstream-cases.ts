@@ -194,7 +194,7 @@ export const ruleCases: readonly RuleCase[] = [
     denied: ['v2 /foo', 'v2 /foo/bar', 'v2 /foo/baz', 'v2 /foo/bar/one', 'v2 /foo/baz/one'],
   },
   {
-    origin: ruleMatches('all paths below one'),
+    origin: ruleMatches('all paths under a prefix'),
     rule: allowPath('v1', '/foo/*'),
     allowed: ['v1 /foo/bar', 'v1 /foo/baz', 'v1 /foo/bar/one', 'v1 /foo/baz/one'],
     denied: [
@@ -258,8 +258,8 @@ export const subjectCases: readonly SubjectCase[] = [
   appliesTo('a group, whatever the namespace', [barfoo, foobars], user('zimzam', 'foobar'), 'namespace1', true),
   appliesTo('a service account', [barfoo, foobars, systemDefault], user('system:serviceaccount:kube-system:default'), 'default', true),
   appliesTo('* is not every user', [{ kind: 'User', name: '*' }], user('foobar'), 'default', false),
-  appliesTo('all, and the user is known', everybody, user('foobar', 'system:authenticated'), 'default', true),
-  appliesTo('all, and the user is anonymous', everybody, user('system:anonymous', 'system:unauthenticated'), 'default', true),
+  appliesTo('both system groups, for an authenticated user', everybody, user('foobar', 'system:authenticated'), 'default', true),
+  appliesTo('both system groups, for an anonymous user', everybody, user('system:anonymous', 'system:unauthenticated'), 'default', true),
 ];
 
 const readPods = rule('GET WATCH | v1 | pods');

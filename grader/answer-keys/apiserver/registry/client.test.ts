@@ -12,11 +12,11 @@ import {
 } from 'course/kit';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { Registry } from './reference.ts';
-import { Etcd, pods, refused, selects } from './world.ts';
+import { catchApiError, matchesSelectors, pods, TestEtcd } from './world.ts';
 
-/** One etcd, a registry of the reference for each resource, and the kit's client in front of them. */
+/** The kit's client, backed by one etcd and one reference registry per resource. */
 class Cluster {
-  readonly etcd = new Etcd();
+  readonly etcd = new TestEtcd();
   readonly clock = manualClock();
   readonly client: Client;
   readonly #registries = new Map<string, ResourceRegistry>();
@@ -32,21 +32,24 @@ class Cluster {
   }
 
   #registryOf(resource: ResourceName): ResourceRegistry {
-    const known = this.#registries.get(resource);
-    if (known) return known;
-    const made = new Registry(resource === 'pods' ? pods : { resource: apiResources[resource] }, {
-      store: this.etcd,
-      clock: this.clock,
-      matches: selects,
-      random: seededRandom(1),
-      newUid: () => `u${++this.#uids}`,
-    });
-    this.#registries.set(resource, made);
-    return made;
+    const cached = this.#registries.get(resource);
+    if (cached) return cached;
+    const registry = new Registry(
+      resource === 'pods' ? pods : { resource: apiResources[resource] },
+      {
+        store: this.etcd,
+        clock: this.clock,
+        matches: matchesSelectors,
+        random: seededRandom(1),
+        newUid: () => `u${++this.#uids}`,
+      },
+    );
+    this.#registries.set(resource, registry);
+    return registry;
   }
 }
 
-/** Lays a merge patch of one level of metadata over an object. */
+/** Applies a shallow merge patch to an object's metadata. */
 const mergeMetadata: Patcher = (object, { patch }) => ({
   ...object,
   metadata: { ...object.metadata, ...(patch as Unstructured).metadata },
@@ -54,7 +57,7 @@ const mergeMetadata: Patcher = (object, { patch }) => ({
 
 const pod = (name: string) => ({ metadata: { name }, spec: { containers: [] } });
 
-describe('many registries behind one client', () => {
+describe('RegistryClient', () => {
   let cluster: Cluster;
   let client: Client;
   beforeEach(() => {
@@ -62,7 +65,7 @@ describe('many registries behind one client', () => {
     client = cluster.client;
   });
 
-  it('every resource has its own objects, in one order of revisions', () => {
+  it('stores each resource separately, with one shared sequence of revisions', () => {
     client.create('nodes', { metadata: { name: 'n1' } });
     client.create('pods', pod('a'));
     client.create('deployments', { metadata: { name: 'a' } });
@@ -75,7 +78,7 @@ describe('many registries behind one client', () => {
     expect(client.list('pods').items.map(({ metadata }) => metadata.name)).toEqual(['a']);
   });
 
-  it('what a client writes, a watch of it tells', () => {
+  it("delivers the client's writes to a watch", () => {
     const watch = client.watch('pods', '', {});
     const created = client.create('pods', pod('a'));
     client.updateStatus('pods', { ...created, status: { phase: 'Running' } });
@@ -83,7 +86,7 @@ describe('many registries behind one client', () => {
     expect(watch.drain().map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED', 'DELETED']);
   });
 
-  it('bind gives a Pod its node and says so in its status', () => {
+  it('assigns a node and sets the PodScheduled condition on bind', () => {
     client.create('pods', pod('a'));
     client.bind('default', 'a', 'n1');
     expect(client.get('pods', 'default', 'a')).toMatchObject({
@@ -100,13 +103,13 @@ describe('many registries behind one client', () => {
     });
   });
 
-  it('bind refuses a Pod that has a node, or is being deleted, or is not there', () => {
+  it('rejects binding a Pod that is already bound, being deleted or missing', () => {
     client.create('pods', pod('a'));
     client.bind('default', 'a', 'n1');
     client.create('pods', pod('b'));
     client.delete('pods', 'default', 'b');
     const messages = ['a', 'b', 'c'].map(
-      (name) => refused(() => client.bind('default', name, 'n2'), `bind ${name}`).message,
+      (name) => catchApiError(() => client.bind('default', name, 'n2'), `bind ${name}`).message,
     );
     expect(messages).toEqual([
       'Operation cannot be fulfilled on pods/binding "a": pod a is already assigned to node "n1"',
@@ -115,10 +118,10 @@ describe('many registries behind one client', () => {
     ]);
   });
 
-  it('a patch is read, laid over, written, and again when somebody was faster', () => {
+  it('retries a patch on the new state after a concurrent write', () => {
     client.create('pods', pod('a'));
     const key = '/registry/pods/default/a';
-    cluster.etcd.meanwhile(() => {
+    cluster.etcd.beforeNextTxn(() => {
       const stored = JSON.parse(cluster.etcd.range(key).kvs[0]?.value ?? '{}');
       cluster.etcd.put(key, JSON.stringify({ ...stored, data: 'others' }));
     });
@@ -130,16 +133,20 @@ describe('many registries behind one client', () => {
     });
   });
 
-  it('a patch that names a version which is not the latest is 409', () => {
+  it('rejects a patch with a stale resourceVersion with 409', () => {
     client.create('pods', pod('a'));
     const patch = { type: 'merge', patch: { metadata: { resourceVersion: '1' } } } as const;
-    expect(refused(() => client.patch('pods', 'default', 'a', patch), 'patch').code).toBe(409);
+    expect(catchApiError(() => client.patch('pods', 'default', 'a', patch), 'patch').code).toBe(
+      409,
+    );
   });
 
-  it('without a patcher a patch is 405', () => {
-    const { client: plain } = new Cluster();
+  it('rejects a patch with 405 if no patcher is configured', () => {
+    const { client: withoutPatcher } = new Cluster();
     const patch = { type: 'merge', patch: {} } as const;
-    expect(() => plain.patch('pods', 'default', 'a', patch)).toThrow(ApiError);
-    expect(refused(() => plain.patch('pods', 'default', 'a', patch), 'patch').code).toBe(405);
+    expect(() => withoutPatcher.patch('pods', 'default', 'a', patch)).toThrow(ApiError);
+    expect(
+      catchApiError(() => withoutPatcher.patch('pods', 'default', 'a', patch), 'patch').code,
+    ).toBe(405);
   });
 });

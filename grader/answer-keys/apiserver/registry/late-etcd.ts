@@ -6,37 +6,42 @@ import type {
   WatchOptions,
   WatchResponse,
 } from 'course/kit';
-import { Etcd } from './world.ts';
+import { TestEtcd } from './world.ts';
 
-/** Writes that happened before the test begins: more than 32 bits can count. */
-const past = 2 ** 32;
+/** Added to every revision, so that revisions don't fit in 32 bits. */
+const revisionOffset = 2 ** 32;
 
-/** An etcd that has been there for years: its first revision is 2 ** 32 + 1. */
-export class LateEtcd extends Etcd {
+/**
+ * A fake etcd that looks as if it has been running for years: its first revision is 2 ** 32 + 1.
+ */
+export class HighRevisionEtcd extends TestEtcd {
   override range(key: string, options?: RangeOptions): RangeResponse {
-    return later(super.range(key, options));
+    return shiftRevisions(super.range(key, options));
   }
 
   override txn({ compare, ...request }: TxnRequest): TxnResponse {
-    const earlier = compare.map((each) =>
-      each.target === 'mod' && each.than > 0 ? { ...each, than: each.than - past } : each,
+    const unshifted = compare.map((each) =>
+      each.target === 'mod' && each.than > 0 ? { ...each, than: each.than - revisionOffset } : each,
     );
-    return later(super.txn({ ...request, compare: earlier }));
+    return shiftRevisions(super.txn({ ...request, compare: unshifted }));
   }
 
   override watch(key: string, options: WatchOptions = {}): number {
     const { startRevision = 0 } = options;
-    return super.watch(key, { ...options, startRevision: startRevision && startRevision - past });
+    return super.watch(key, {
+      ...options,
+      startRevision: startRevision && startRevision - revisionOffset,
+    });
   }
 
   override drain(watchId: number): readonly WatchResponse[] {
-    return later(super.drain(watchId));
+    return shiftRevisions(super.drain(watchId));
   }
 }
 
-/** The same answer with all of its revisions, years later. */
-function later<Answer>(answer: Answer): Answer {
-  return JSON.parse(JSON.stringify(answer), (field, value) =>
-    /revision$/i.test(field) && value > 0 ? value + past : value,
+/** Returns a copy of a response with the offset added to every revision. */
+function shiftRevisions<T>(response: T): T {
+  return JSON.parse(JSON.stringify(response), (field, value) =>
+    /revision$/i.test(field) && value > 0 ? value + revisionOffset : value,
   );
 }

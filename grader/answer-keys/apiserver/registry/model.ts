@@ -3,33 +3,42 @@ import fc from 'fast-check';
 import type { Registry } from '#exercise/apiserver/registry';
 import type { BatchOutcome, BatchStep } from '#suite';
 
-/** Namespace and name. */
-type Name = `${string}/${string}`;
+type ObjectKey = `${string}/${string}`;
 
-/** A random request. `since`: how many writes ago the client read the object; undefined: it names no resourceVersion. */
-export type Act =
-  | { readonly do: 'create'; readonly name: Name; readonly size: number; readonly held: boolean }
+/**
+ * A random request. `held` means that the object has a finalizer, and `version` is the
+ * resourceVersion that the client sends, if any.
+ */
+export type Action =
+  | {
+      readonly do: 'create';
+      readonly name: ObjectKey;
+      readonly size: number;
+      readonly held: boolean;
+    }
   | {
       readonly do: 'update' | 'updateStatus';
-      readonly name: Name;
+      readonly name: ObjectKey;
       readonly size: number;
       readonly held: boolean;
       readonly version?: number;
     }
   | {
       readonly do: 'delete';
-      readonly name: Name;
+      readonly name: ObjectKey;
       readonly grace?: number;
       readonly version?: number;
     };
 
-const name = fc.constantFrom<Name>(...(['dev/web', 'dev/web', 'dev/web2', 'dev2/web'] as const));
+const name = fc.constantFrom<ObjectKey>(
+  ...(['dev/web', 'dev/web', 'dev/web2', 'dev2/web'] as const),
+);
 const size = fc.integer({ min: 1, max: 2 });
 const version = fc.option(fc.integer({ min: 2, max: 7 }), { nil: undefined, freq: 2 });
 const grace = fc.constantFrom(undefined, 0, 10, 20);
 
-/** Histories of requests; versions are guessed, so that some are right and some stale. */
-export const acts = fc.array(
+/** Generates request histories. Versions are random, so some are current and some are stale. */
+export const anyHistory = fc.array(
   fc.oneof(
     fc.record({ do: fc.constant('create' as const), name, size, held: fc.boolean() }),
     fc.record({ do: fc.constant('update' as const), name, size, held: fc.boolean(), version }),
@@ -45,7 +54,10 @@ export const acts = fc.array(
   { minLength: 4, maxLength: 12 },
 );
 
-/** What a client sees: one namespace or all (''), objects of one size or of any. It begins to watch after some requests. */
+/**
+ * What a client lists and watches: one namespace or all (''), and objects of one size or any. The
+ * watch starts after `after` requests.
+ */
 interface View {
   readonly namespace: string;
   readonly size: number | undefined;
@@ -53,15 +65,15 @@ interface View {
   readonly resourceVersion: string | undefined;
 }
 
-export const views: fc.Arbitrary<View> = fc.record({
+export const anyView: fc.Arbitrary<View> = fc.record({
   namespace: fc.constantFrom('', 'dev'),
   size: fc.constantFrom(undefined, 1),
   after: fc.integer({ min: 0, max: 12 }),
   resourceVersion: fc.constantFrom('1', undefined),
 });
 
-/** The view as the arguments of a list or watch. */
-export function argsOf({ namespace, size, resourceVersion }: View) {
+/** Converts a view to the arguments of `list` and `watch`. */
+export function toViewArgs({ namespace, size, resourceVersion }: View) {
   const selector = size === undefined ? {} : { fieldSelector: `spec.size=${size}` };
   return {
     list: [namespace, selector],
@@ -69,24 +81,24 @@ export function argsOf({ namespace, size, resourceVersion }: View) {
   };
 }
 
-/** The request in a line. */
-export function toldAct(act: Act): string {
-  const facts = [
-    'size' in act && `size ${act.size}`,
-    'held' in act && (act.held ? 'a finalizer' : 'no finalizer'),
-    'grace' in act && act.grace !== undefined && `gracePeriodSeconds ${act.grace}`,
-    'version' in act && act.version && `resourceVersion ${act.version}`,
+export function formatAction(action: Action): string {
+  const details = [
+    'size' in action && `size ${action.size}`,
+    'held' in action && (action.held ? 'a finalizer' : 'no finalizer'),
+    'grace' in action && action.grace !== undefined && `gracePeriodSeconds ${action.grace}`,
+    'version' in action && action.version && `resourceVersion ${action.version}`,
   ].filter(Boolean);
-  return `${act.do} ${act.name}${facts.length > 0 ? ` with ${facts.join(', ')}` : ''}`;
+  return `${action.do} ${action.name}${details.length > 0 ? ` with ${details.join(', ')}` : ''}`;
 }
 
-/** The call that makes the request. */
-export function stepOf(act: Act, registry: Registry): BatchStep {
-  const [namespace, name] = act.name.split('/');
-  const resourceVersion = 'version' in act && act.version ? String(act.version) : undefined;
-  if (act.do === 'delete') {
+/** Converts an action to a batched call on the registry. */
+export function toBatchStep(action: Action, registry: Registry): BatchStep {
+  const [namespace, name] = action.name.split('/');
+  const resourceVersion =
+    'version' in action && action.version ? String(action.version) : undefined;
+  if (action.do === 'delete') {
     const options = {
-      ...(act.grace !== undefined && { gracePeriodSeconds: act.grace }),
+      ...(action.grace !== undefined && { gracePeriodSeconds: action.grace }),
       ...(resourceVersion && { preconditions: { resourceVersion } }),
     };
     return { on: registry, method: 'delete', args: [namespace, name, options] };
@@ -95,17 +107,17 @@ export function stepOf(act: Act, registry: Registry): BatchStep {
     metadata: {
       name,
       namespace,
-      finalizers: act.held ? ['x/y'] : [],
+      finalizers: action.held ? ['x/y'] : [],
       ...(resourceVersion && { resourceVersion }),
     },
-    spec: { size: act.size },
-    status: { size: act.size },
+    spec: { size: action.size },
+    status: { size: action.size },
   };
-  return { on: registry, method: act.do, args: [object] };
+  return { on: registry, method: action.do, args: [object] };
 }
 
-/** What a request gave, in short: the reason of a refusal, or what distinguishes the object. */
-export function outcomeOf(outcome: BatchOutcome | undefined): string {
+/** Summarizes a call's outcome as either the error's reason or the object's relevant fields. */
+export function formatOutcome(outcome: BatchOutcome | undefined): string {
   if (!outcome) return 'nothing';
   if ('error' in outcome) {
     const { reason, message } = outcome.error as Error & { reason?: string };
@@ -115,7 +127,7 @@ export function outcomeOf(outcome: BatchOutcome | undefined): string {
   if (!object) return 'gone';
   const { namespace, name, generation, resourceVersion, finalizers, deletionGracePeriodSeconds } =
     object.metadata ?? {};
-  return line({
+  return formatEntry({
     name: `${namespace}/${name}`,
     generation: generation ?? 0,
     version: Number(resourceVersion),
@@ -136,7 +148,7 @@ interface Entry {
   readonly grace: number | undefined;
 }
 
-function line({ name, generation, version, size, status, held, grace }: Entry): string {
+function formatEntry({ name, generation, version, size, status, held, grace }: Entry): string {
   return [
     `${name}: generation ${generation}, resourceVersion ${version}, spec.size ${size}`,
     status === undefined ? 'no status' : `status.size ${status}`,
@@ -145,33 +157,33 @@ function line({ name, generation, version, size, status, held, grace }: Entry): 
   ].join(', ');
 }
 
-/** What a registry comes to when nobody else is there: a map and a counter. */
-export class Model {
+/** A model of a registry with no concurrent writers: just a map and a revision counter. */
+export class RegistryModel {
   readonly #entries = new Map<string, Entry>();
   #revision = 1;
 
-  /** Those that a client sees, in the order of their keys. */
+  /** Returns the objects in a view, sorted by key. */
   list({ namespace, size }: View): string[] {
     return [...this.#entries.values()]
       .filter((each) => namespace === '' || each.name.startsWith(`${namespace}/`))
       .filter((each) => size === undefined || each.size === size)
       .sort((a, b) => (a.name < b.name ? -1 : 1))
-      .map(line);
+      .map(formatEntry);
   }
 
-  run(act: Act): string {
-    const entry = this.#entries.get(act.name);
-    if (act.do === 'create') return entry ? 'AlreadyExists' : this.#create(act);
+  run(action: Action): string {
+    const entry = this.#entries.get(action.name);
+    if (action.do === 'create') return entry ? 'AlreadyExists' : this.#create(action);
     if (!entry) return 'NotFound';
-    if (act.version !== undefined && act.version !== entry.version) return 'Conflict';
-    if (act.do === 'updateStatus') return this.#write(entry, { status: act.size });
-    if (act.do === 'delete') return this.#delete(entry, act.grace);
-    const { size, held } = act;
-    if (entry.grace === 0 && !held) return this.#letGo(entry, { size, held });
+    if (action.version !== undefined && action.version !== entry.version) return 'Conflict';
+    if (action.do === 'updateStatus') return this.#write(entry, { status: action.size });
+    if (action.do === 'delete') return this.#delete(entry, action.grace);
+    const { size, held } = action;
+    if (entry.grace === 0 && !held) return this.#finalize(entry, { size, held });
     return this.#write(entry, { size, held });
   }
 
-  #create({ name, size, held }: Act & { do: 'create' }): string {
+  #create({ name, size, held }: Action & { do: 'create' }): string {
     const version = ++this.#revision;
     const entry = {
       name,
@@ -183,41 +195,47 @@ export class Model {
       grace: undefined,
     };
     this.#entries.set(name, entry);
-    return line(entry);
+    return formatEntry(entry);
   }
 
   #write(entry: Entry, change: Partial<Entry>): string {
     const next = { ...entry, ...change };
-    if (line(next) === line(entry)) return line(entry);
-    const counts = next.size !== entry.size || (entry.grace === undefined && 'grace' in change);
-    const generation = entry.generation + (counts ? 1 : 0);
+    if (formatEntry(next) === formatEntry(entry)) return formatEntry(entry);
+    const bumpsGeneration =
+      next.size !== entry.size || (entry.grace === undefined && 'grace' in change);
+    const generation = entry.generation + (bumpsGeneration ? 1 : 0);
     const written = { ...next, generation, version: ++this.#revision };
     this.#entries.set(entry.name, written);
-    return line(written);
+    return formatEntry(written);
   }
 
-  #delete(entry: Entry, asked: number | undefined): string {
+  #delete(entry: Entry, requestedGrace: number | undefined): string {
     const grace =
-      entry.grace === undefined ? (asked ?? 0) : Math.min(entry.grace, asked ?? entry.grace);
+      entry.grace === undefined
+        ? (requestedGrace ?? 0)
+        : Math.min(entry.grace, requestedGrace ?? entry.grace);
     if (grace > 0 || entry.held) return this.#write(entry, { grace });
     this.#revision += 1;
     this.#entries.delete(entry.name);
     return 'gone';
   }
 
-  /** The answer is what would have been written. */
-  #letGo(entry: Entry, change: Partial<Entry>): string {
+  /**
+   * Deletes an object because an update removed its last finalizer. Returns the object as it would
+   * have been written.
+   */
+  #finalize(entry: Entry, change: Partial<Entry>): string {
     this.#revision += 1;
     this.#entries.delete(entry.name);
     const next = { ...entry, ...change };
     const generation = entry.generation + (next.size === entry.size ? 0 : 1);
-    return anyVersion(line({ ...next, generation }));
+    return maskVersion(formatEntry({ ...next, generation }));
   }
 }
 
-const someVersion = /resourceVersion [^,]+/;
+const versionPattern = /resourceVersion [^,]+/;
 
-/** Leaves out of a line which version the object has. */
-export function anyVersion(text: string): string {
-  return text.replace(someVersion, 'any resourceVersion');
+/** Replaces the resourceVersion in a formatted object with a placeholder. */
+export function maskVersion(text: string): string {
+  return text.replace(versionPattern, 'any resourceVersion');
 }

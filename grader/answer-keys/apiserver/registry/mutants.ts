@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make when they keep objects for others. */
+/** Common mistakes in storing API objects in etcd. */
 export const mutants: Mutant[] = [
   {
     name: 'looks-first-then-writes',

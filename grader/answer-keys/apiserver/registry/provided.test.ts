@@ -6,12 +6,13 @@ import { newObjects } from './provided/new-object.ts';
 import { updatedObjects } from './provided/update.ts';
 import { quietAndLateWatches } from './provided/watch.ts';
 
-// What learners are given finished, in the stub and in the kit, and what the cluster needs of it.
+// Tests the code that the stub and the kit provide, including the behavior that the cluster relies
+// on.
 vi.mock('#exercise/apiserver/registry', () => import('./reference.ts'));
 
 describe('New objects', newObjects);
-describe('Default, admit, validate', hooks);
+describe('Defaulting, admission and validation', hooks);
 describe('Updated objects', updatedObjects);
 describe('Delete', deletion);
 describe('List', list);
-describe('Quiet and late watches', quietAndLateWatches);
+describe('Idle and expired watches', quietAndLateWatches);

@@ -1,18 +1,18 @@
 // @seed 2009995105
 import { describe } from 'vitest';
-import { anyHistory } from './groups/any-history.ts';
-import { createAndGet } from './groups/create-and-get.ts';
-import { loseRaces } from './groups/races.ts';
+import { testRandomHistories } from './groups/any-history.ts';
+import { testCreateAndGet } from './groups/create-and-get.ts';
+import { testRaces } from './groups/races.ts';
 import { status } from './groups/status.ts';
 import { keepNothing, update } from './groups/update.ts';
 import { watch } from './groups/watch.ts';
 import { watchChanges } from './groups/watch-changes.ts';
 import { watchForLong } from './groups/watch-for-long.ts';
 
-describe('Create and get', createAndGet);
+describe('Create and get', testCreateAndGet);
 describe('Update', () => {
   update();
-  loseRaces();
+  testRaces();
   keepNothing();
 });
 describe('Status', status);
@@ -20,5 +20,5 @@ describe('Watch', () => {
   watch();
   watchChanges();
   watchForLong();
-  anyHistory();
+  testRandomHistories();
 });

@@ -1,6 +1,6 @@
 import type { DeleteOptions, ListOptions, ResourceWatchOptions, Unstructured } from 'course/kit';
 
-/** One request, or something that happens meanwhile, and what upstream's test says about it. */
+/** One step of a case: a request with its expected result, a compaction, or time passing. */
 export interface Step {
   readonly create?: Unstructured;
   readonly update?: Unstructured;
@@ -8,105 +8,112 @@ export interface Step {
   readonly get?: string;
   /** `namespace/name`. */
   readonly delete?: string;
-  /** A namespace; '' for all. */
+  /** The namespace to list, or '' for all. */
   readonly list?: string;
-  /** A namespace; '' for all. What it tells is asked by `told`. */
+  /**
+   * The namespace to watch, or '' for all. A later `events` step checks what the watch delivers.
+   */
   readonly watch?: string;
-  /** Of delete, list or watch. `continue: 'last'` stands for what the last list gave. */
+  /**
+   * Options for delete, list or watch. `continue: 'last'` stands for the previous list's continue
+   * token.
+   */
   readonly options?: DeleteOptions & ListOptions & ResourceWatchOptions;
-  /** The reason of the refusal. */
+  /** The reason of the expected ApiError. */
   readonly error?: string;
-  /** Part of the answer; `gone` after a delete that leaves nothing. */
+  /** A subset of the expected result, or `gone` if a delete removes the object. */
   readonly returns?: object | 'gone';
-  /** `namespace/name` of a list's items. */
+  /** The expected items of a list, as `namespace/name`. */
   readonly items?: readonly string[];
-  /** Whether a list has a `continue`. */
+  /** Whether the list should have a continue token. */
   readonly more?: boolean;
-  /** A list's resourceVersion. */
+  /** The list's expected resourceVersion. */
   readonly listVersion?: string;
-  /** What the watch tells now: `TYPE name resourceVersion`. */
+  /** The events that the watch should deliver now, as `TYPE name resourceVersion`. */
   readonly events?: readonly string[];
-  /** etcd is compacted at this revision. */
+  /** Compacts etcd at this revision. */
   readonly compact?: number;
-  /** So many seconds pass. */
+  /** Advances the clock by this many seconds. */
   readonly seconds?: number;
 }
 
 export interface Case {
-  /** File and test of apiserver v0.32, below pkg/. */
+  /** The upstream file and test, relative to pkg/ in apiserver v0.32. */
   readonly origin: string;
-  /** Whether deletes have a period: none, or 30 seconds unless something else is asked. */
+  /** Whether deletion is graceful, with a default grace period of 30 seconds. */
   readonly graceful?: boolean;
   readonly steps: readonly Step[];
 }
 
-const stores = 'storage/testing/store_tests.go';
-const watchers = 'storage/testing/watcher_tests.go';
-const registry = 'registry/generic/registry/store_test.go';
-const rest = 'registry/rest/resttest/resttest.go';
+const storeTests = 'storage/testing/store_tests.go';
+const watcherTests = 'storage/testing/watcher_tests.go';
+const registryTests = 'registry/generic/registry/store_test.go';
+const restTests = 'registry/rest/resttest/resttest.go';
 
-/** A Pod `ns/name` with more metadata and a spec. */
+/** Builds a Pod from a `namespace/name` key, with optional metadata and spec. */
 function pod(key: string, metadata: object = {}, spec?: object): Unstructured {
   const [namespace = '', name = ''] = key.split('/');
   return { metadata: { namespace, name, ...metadata }, ...(spec && { spec }) };
 }
 
-const on = (nodeName: string) => ({ nodeName });
+const onNode = (nodeName: string) => ({ nodeName });
 const selected = { labels: { select: 'true' } };
-const bare = (key: string) => ({ create: pod(key) });
-/** The five Pods of seedMultiLevelData, at revisions 2 to 6. */
-const seeded = ['first/bar', 'second/bar', 'second/foo', 'third/barfoo', 'third/foo'].map(bare);
-const named = (name: string) => ({ fieldSelector: `metadata.name=${name}` });
+const createStep = (key: string) => ({ create: pod(key) });
+/** Creates the five Pods of upstream's seedMultiLevelData, at revisions 2 to 6. */
+const seeded = ['first/bar', 'second/bar', 'second/foo', 'third/barfoo', 'third/foo'].map(
+  createStep,
+);
+const byName = (name: string) => ({ fieldSelector: `metadata.name=${name}` });
 
 export const cases: readonly Case[] = [
   {
-    origin: `${stores}: RunTestCreate`,
+    origin: `${storeTests}: RunTestCreate`,
     steps: [
       { create: pod('ns/foo'), returns: { metadata: { resourceVersion: '2' } } },
       { get: 'ns/foo', returns: { metadata: { name: 'foo', resourceVersion: '2' } } },
     ],
   },
   {
-    origin: `${stores}: RunTestCreateWithKeyExist`,
-    steps: [bare('ns/foo'), { create: pod('ns/foo'), error: 'AlreadyExists' }],
+    origin: `${storeTests}: RunTestCreateWithKeyExist`,
+    steps: [createStep('ns/foo'), { create: pod('ns/foo'), error: 'AlreadyExists' }],
   },
   {
-    origin: `${stores}: RunTestGet, "get existing" and "get non-existing"`,
+    origin: `${storeTests}: RunTestGet, "get existing" and "get non-existing"`,
     steps: [
-      bare('ns/foo'),
+      createStep('ns/foo'),
       { get: 'ns/foo', returns: { metadata: { namespace: 'ns', name: 'foo' } } },
       { get: 'ns/non-existing', error: 'NotFound' },
     ],
   },
   {
-    origin: `${stores}: RunTestUnconditionalDelete, "existing key"`,
-    steps: [bare('ns/foo'), { delete: 'ns/foo', returns: 'gone' }],
+    origin: `${storeTests}: RunTestUnconditionalDelete, "existing key"`,
+    steps: [createStep('ns/foo'), { delete: 'ns/foo', returns: 'gone' }],
   },
   {
-    origin: `${stores}: RunTestUnconditionalDelete, "non-existing key"`,
-    steps: [bare('ns/foo'), { delete: 'ns/non-existing', error: 'NotFound' }],
+    origin: `${storeTests}: RunTestUnconditionalDelete, "non-existing key"`,
+    steps: [createStep('ns/foo'), { delete: 'ns/non-existing', error: 'NotFound' }],
   },
   {
-    origin: `${stores}: RunTestConditionalDelete, "UID match"`,
+    origin: `${storeTests}: RunTestConditionalDelete, "UID match"`,
     steps: [
-      bare('ns/foo'),
+      createStep('ns/foo'),
       { delete: 'ns/foo', options: { preconditions: { uid: 'u1' } }, returns: 'gone' },
     ],
   },
   {
-    origin: `${stores}: RunTestConditionalDelete, "UID mismatch"`,
+    origin: `${storeTests}: RunTestConditionalDelete, "UID mismatch"`,
     steps: [
-      bare('ns/foo'),
+      createStep('ns/foo'),
       { delete: 'ns/foo', options: { preconditions: { uid: 'B' } }, error: 'Conflict' },
       { get: 'ns/foo' },
     ],
   },
   {
-    origin: `${stores}: RunTestList, "test List on existing key"`,
+    origin: `${storeTests}: RunTestList, "test List on existing key"`,
     steps: [...seeded, { list: 'first', items: ['first/bar'], more: false }],
   },
   {
-    origin: `${stores}: RunTestList, "... set to current resource version, match=Exact"`,
+    origin: `${storeTests}: RunTestList, "... set to current resource version, match=Exact"`,
     steps: [
       ...seeded,
       {
@@ -117,7 +124,7 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${stores}: RunTestList, "... set before first write, match=NotOlderThan"`,
+    origin: `${storeTests}: RunTestList, "... set before first write, match=NotOlderThan"`,
     steps: [
       ...seeded,
       {
@@ -128,21 +135,27 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${stores}: RunTestList, "test List on non-existing key"`,
+    origin: `${storeTests}: RunTestList, "test List on non-existing key"`,
     steps: [...seeded, { list: 'non-existing', items: [], more: false }],
   },
   {
-    origin: `${stores}: RunTestList, "test List with pod name matching"`,
+    origin: `${storeTests}: RunTestList, "test List with pod name matching"`,
     steps: [
       ...seeded,
       { list: 'first', options: { fieldSelector: 'metadata.name!=bar' }, items: [], more: false },
     ],
   },
   {
-    origin: `${stores}: RunTestList, "test List with limit" and "... with pregenerated continue token"`,
+    origin: `${storeTests}: RunTestList, "test List with limit" and "... with pregenerated continue token"`,
     steps: [
       ...seeded,
-      { list: 'second', options: { limit: 1 }, items: ['second/bar'], more: true, listVersion: '6' },
+      {
+        list: 'second',
+        options: { limit: 1 },
+        items: ['second/bar'],
+        more: true,
+        listVersion: '6',
+      },
       {
         list: 'second',
         options: { limit: 1, continue: 'last' },
@@ -151,24 +164,29 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${stores}: RunTestList, "filter returns two items split across multiple pages"`,
+    origin: `${storeTests}: RunTestList, "filter returns two items split across multiple pages"`,
     steps: [
       ...seeded,
-      { list: '', options: { ...named('foo'), limit: 2 }, items: ['second/foo', 'third/foo'] },
+      { list: '', options: { ...byName('foo'), limit: 2 }, items: ['second/foo', 'third/foo'] },
     ],
   },
   {
-    origin: `${stores}: RunTestList, "filter returns one item, page size equal to total list size"`,
+    origin: `${storeTests}: RunTestList, "filter returns one item, page size equal to total list size"`,
     steps: [
       ...seeded,
-      { list: '', options: { ...named('barfoo'), limit: 5 }, items: ['third/barfoo'], more: false },
+      {
+        list: '',
+        options: { ...byName('barfoo'), limit: 5 },
+        items: ['third/barfoo'],
+        more: false,
+      },
     ],
   },
   {
-    origin: `${stores}: RunTestList, "verify list returns updated version of object; ..."`,
+    origin: `${storeTests}: RunTestList, "verify list returns updated version of object; ..."`,
     steps: [
       ...seeded,
-      { update: pod('first/bar', {}, on('fakeNode')) },
+      { update: pod('first/bar', {}, onNode('fakeNode')) },
       {
         list: '',
         options: { fieldSelector: 'spec.nodeName=fakeNode', limit: 5, resourceVersion: '7' },
@@ -177,22 +195,22 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${stores}: RunTestList, "verify list does not return deleted object; ..."`,
+    origin: `${storeTests}: RunTestList, "verify list does not return deleted object; ..."`,
     steps: [
       ...seeded,
-      bare('third/baz'),
+      createStep('third/baz'),
       { delete: 'third/baz', returns: 'gone' },
-      { list: '', options: { ...named('baz'), limit: 5, resourceVersion: '8' }, items: [] },
+      { list: '', options: { ...byName('baz'), limit: 5, resourceVersion: '8' }, items: [] },
     ],
   },
   {
-    origin: `${stores}: RunTestList, "test consistent List"`,
+    origin: `${storeTests}: RunTestList, "test consistent List"`,
     steps: [...seeded, { list: 'empty', items: [], listVersion: '6' }],
   },
   {
-    origin: `${stores}: RunTestListContinuation`,
+    origin: `${storeTests}: RunTestListContinuation`,
     steps: [
-      ...[bare('first/bar'), bare('second/bar'), bare('second/foo')],
+      ...[createStep('first/bar'), createStep('second/bar'), createStep('second/foo')],
       { list: '', options: { limit: 1 }, items: ['first/bar'], more: true, listVersion: '4' },
       {
         list: '',
@@ -202,9 +220,9 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${stores}: RunTestListContinuationWithFilter`,
+    origin: `${storeTests}: RunTestListContinuationWithFilter`,
     steps: [
-      ...['1/foo', '2/bar', '3/foo', '4/foo'].map(bare),
+      ...['1/foo', '2/bar', '3/foo', '4/foo'].map(createStep),
       {
         list: '',
         options: { limit: 2, fieldSelector: 'metadata.name!=bar' },
@@ -218,9 +236,9 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${stores}: RunTestListInconsistentContinuation`,
+    origin: `${storeTests}: RunTestListInconsistentContinuation`,
     steps: [
-      ...[bare('first/bar'), bare('second/bar'), bare('second/foo')],
+      ...[createStep('first/bar'), createStep('second/bar'), createStep('second/foo')],
       { list: '', options: { limit: 1 }, items: ['first/bar'], more: true },
       { update: pod('second/bar', { annotations: { a: 'b' } }) },
       { compact: 5 },
@@ -228,31 +246,31 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${stores}: RunTestListPaging`,
+    origin: `${storeTests}: RunTestListPaging`,
     steps: [
-      ...['test-0', 'test-1', 'test-2', 'test-3'].map((name) => bare(`paging/${name}`)),
+      ...['test-0', 'test-1', 'test-2', 'test-3'].map((name) => createStep(`paging/${name}`)),
       { list: '', options: { limit: 1 }, items: ['paging/test-0'], more: true },
       { list: '', options: { limit: 1, continue: 'last' }, items: ['paging/test-1'], more: true },
-      bare('paging/test-5'),
+      createStep('paging/test-5'),
       { list: '', options: { limit: 1, continue: 'last' }, items: ['paging/test-2'], more: true },
       { list: '', options: { limit: 1, continue: 'last' }, items: ['paging/test-3'], more: false },
     ],
   },
   {
-    origin: `${stores}: RunTestNamespaceScopedList, "request without namespace, field selector with metadata.namespace"`,
+    origin: `${storeTests}: RunTestNamespaceScopedList, "request without namespace, field selector with metadata.namespace"`,
     steps: [
-      ...[bare('ns1/foo1'), bare('ns2/foo1')],
+      ...[createStep('ns1/foo1'), createStep('ns2/foo1')],
       { list: '', options: { fieldSelector: 'metadata.namespace=ns1' }, items: ['ns1/foo1'] },
     ],
   },
   {
-    origin: `${stores}: RunTestGuaranteedUpdate, "non-existing key, ignoreNotFound=false"`,
+    origin: `${storeTests}: RunTestGuaranteedUpdate, "non-existing key, ignoreNotFound=false"`,
     steps: [{ update: pod('ns/foo'), error: 'NotFound' }],
   },
   {
-    origin: `${stores}: RunTestGuaranteedUpdate, "existing key" and "same data"`,
+    origin: `${storeTests}: RunTestGuaranteedUpdate, "existing key" and "same data"`,
     steps: [
-      bare('ns/foo'),
+      createStep('ns/foo'),
       {
         update: pod('ns/foo', { annotations: { version: '1' } }),
         returns: { metadata: { annotations: { version: '1' }, resourceVersion: '3' } },
@@ -264,58 +282,60 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${stores}: RunTestGuaranteedUpdate, "UID match" and "UID mismatch"`,
+    origin: `${storeTests}: RunTestGuaranteedUpdate, "UID match" and "UID mismatch"`,
     steps: [
-      bare('ns/foo'),
+      createStep('ns/foo'),
       { update: pod('ns/foo', { uid: 'u1' }), returns: { metadata: { resourceVersion: '2' } } },
       { update: pod('ns/foo', { uid: 'B' }), error: 'Conflict' },
     ],
   },
   {
-    origin: `${watchers}: testWatch, "create a key" and "update"`,
+    origin: `${watcherTests}: testWatch, "create a key" and "update"`,
     steps: [
       { watch: 'ns', options: { resourceVersion: '1' } },
-      bare('ns-bad/foo'),
-      bare('ns/foo'),
+      createStep('ns-bad/foo'),
+      createStep('ns/foo'),
       { events: ['ADDED foo 3'] },
-      { update: pod('ns/foo', {}, on('bar')) },
+      { update: pod('ns/foo', {}, onNode('bar')) },
       { events: ['MODIFIED foo 4'] },
     ],
   },
   {
-    origin: `${watchers}: testWatch, "key updated to match predicate"`,
+    origin: `${watcherTests}: testWatch, "key updated to match predicate"`,
     steps: [
       { watch: 'ns', options: { resourceVersion: '1', fieldSelector: 'spec.nodeName=bar' } },
-      { create: pod('ns/foo', {}, on('')) },
-      { update: pod('ns/foo', {}, on('bar')) },
+      { create: pod('ns/foo', {}, onNode('')) },
+      { update: pod('ns/foo', {}, onNode('bar')) },
       { events: ['ADDED foo 3'] },
     ],
   },
   {
-    origin: `${watchers}: testWatch, "delete because of being filtered"`,
+    origin: `${watcherTests}: testWatch, "delete because of being filtered"`,
     steps: [
       { watch: 'ns', options: { resourceVersion: '1', fieldSelector: 'spec.nodeName!=bar' } },
-      { create: pod('ns/foo', {}, on('')) },
-      { update: pod('ns/foo', {}, on('bar')) },
+      { create: pod('ns/foo', {}, onNode('')) },
+      { update: pod('ns/foo', {}, onNode('bar')) },
       { events: ['ADDED foo 2', 'DELETED foo 3'] },
     ],
   },
   {
-    origin: `${watchers}: testWatch, "filtering"`,
+    origin: `${watcherTests}: testWatch, "filtering"`,
     steps: [
       { watch: 'ns', options: { resourceVersion: '1', labelSelector: 'select=true' } },
-      { create: pod('ns/foo', selected, on('')) },
-      { update: pod('ns/foo', {}, on('')) },
-      { update: pod('ns/foo', selected, on('')) },
-      { update: pod('ns/foo', selected, on('bar')) },
+      { create: pod('ns/foo', selected, onNode('')) },
+      { update: pod('ns/foo', {}, onNode('')) },
+      { update: pod('ns/foo', selected, onNode('')) },
+      { update: pod('ns/foo', selected, onNode('bar')) },
       { delete: 'ns/foo', returns: 'gone' },
-      { events: ['ADDED foo 2', 'DELETED foo 3', 'ADDED foo 4', 'MODIFIED foo 5', 'DELETED foo 6'] },
+      {
+        events: ['ADDED foo 2', 'DELETED foo 3', 'ADDED foo 4', 'MODIFIED foo 5', 'DELETED foo 6'],
+      },
     ],
   },
   {
-    origin: `${watchers}: RunTestWatchFromZero`,
+    origin: `${watcherTests}: RunTestWatchFromZero`,
     steps: [
-      bare('ns/foo'),
+      createStep('ns/foo'),
       { watch: 'ns', options: { resourceVersion: '0' } },
       { events: ['ADDED foo 2'] },
       { update: pod('ns/foo', { annotations: { a: '1' } }) },
@@ -326,87 +346,88 @@ export const cases: readonly Case[] = [
       { compact: 4 },
       { watch: 'ns', options: { resourceVersion: '0' } },
       { events: ['ADDED foo 4'] },
-      // Upstream watches from 3 here, with etcd compacted at 4: the start is 4, which 3.4.23 gets wrong. One earlier is plain.
+      // Upstream watches from 3 here, which starts at the compaction revision 4, a case that etcd
+      // 3.4.23 gets wrong. Watching from 2 is unambiguous.
       { watch: 'ns', options: { resourceVersion: '2' } },
       { events: ['ERROR 410'] },
     ],
   },
   {
-    origin: `${watchers}: RunTestDeleteTriggerWatch and RunTestWatchDeleteEventObjectHaveLatestRV`,
+    origin: `${watcherTests}: RunTestDeleteTriggerWatch and RunTestWatchDeleteEventObjectHaveLatestRV`,
     steps: [
-      bare('ns/foo'),
+      createStep('ns/foo'),
       { watch: 'ns', options: { resourceVersion: '2' } },
       { delete: 'ns/foo', returns: 'gone' },
       { events: ['DELETED foo 3'] },
     ],
   },
   {
-    origin: `${watchers}: RunTestWatchFromNonZero`,
+    origin: `${watcherTests}: RunTestWatchFromNonZero`,
     steps: [
-      bare('ns/foo'),
+      createStep('ns/foo'),
       { watch: 'ns', options: { resourceVersion: '2' } },
       { update: pod('ns/foo', { annotations: { version: '2' } }) },
       { events: ['MODIFIED foo 3'] },
     ],
   },
   {
-    origin: `${watchers}: RunTestNamespaceScopedWatch, "... without namespace, field selector with metadata.namespace"`,
+    origin: `${watcherTests}: RunTestNamespaceScopedWatch, "... without namespace, field selector with metadata.namespace"`,
     steps: [
       { watch: '', options: { resourceVersion: '1', fieldSelector: 'metadata.namespace=ns1' } },
-      ...[bare('ns1/foo1'), bare('ns2/foo1')],
+      ...[createStep('ns1/foo1'), createStep('ns2/foo1')],
       { update: pod('ns1/foo1', selected) },
       { update: pod('ns2/foo1', selected) },
       { events: ['ADDED foo1 2', 'MODIFIED foo1 4'] },
     ],
   },
   {
-    origin: `${registry}: TestStoreCreate, create before a graceful deletion is over`,
+    origin: `${registryTests}: TestStoreCreate, create before a graceful deletion is over`,
     graceful: true,
     steps: [
-      bare('test/foo'),
-      { create: pod('test/foo', {}, on('machine2')), error: 'AlreadyExists' },
+      createStep('test/foo'),
+      { create: pod('test/foo', {}, onNode('machine2')), error: 'AlreadyExists' },
       { delete: 'test/foo', options: { gracePeriodSeconds: 50 }, returns: { metadata: {} } },
       { create: pod('test/foo'), error: 'AlreadyExists' },
     ],
   },
   {
-    origin: `${registry}: TestStoreUpdate`,
+    origin: `${registryTests}: TestStoreUpdate`,
     steps: [
       { update: pod('test/foo'), error: 'NotFound' },
-      { create: pod('test/foo', {}, on('machine')) },
+      { create: pod('test/foo', {}, onNode('machine')) },
       {
-        update: pod('test/foo', { resourceVersion: '7' }, on('machine')),
+        update: pod('test/foo', { resourceVersion: '7' }, onNode('machine')),
         error: 'Conflict',
       },
-      { update: pod('test/foo', {}, on('machine2')), returns: { spec: on('machine2') } },
-      { get: 'test/foo', returns: { spec: on('machine2') } },
+      { update: pod('test/foo', {}, onNode('machine2')), returns: { spec: onNode('machine2') } },
+      { get: 'test/foo', returns: { spec: onNode('machine2') } },
     ],
   },
   {
-    origin: `${registry}: TestNoOpUpdates`,
+    origin: `${registryTests}: TestNoOpUpdates`,
     steps: [
-      { create: pod('default/foo', selected, on('machine')) },
+      { create: pod('default/foo', selected, onNode('machine')) },
       {
-        update: pod('default/foo', selected, on('machine')),
+        update: pod('default/foo', selected, onNode('machine')),
         returns: { metadata: { resourceVersion: '2', ...selected } },
       },
       { get: 'default/foo', returns: { metadata: { resourceVersion: '2' } } },
     ],
   },
   {
-    origin: `${registry}: TestStoreDelete`,
+    origin: `${registryTests}: TestStoreDelete`,
     steps: [
       { delete: 'test/foo', error: 'NotFound' },
-      bare('test/foo'),
+      createStep('test/foo'),
       { delete: 'test/foo', returns: 'gone' },
       { get: 'test/foo', error: 'NotFound' },
     ],
   },
   {
-    origin: `${registry}: TestStoreGracefulDeleteWithResourceVersion`,
+    origin: `${registryTests}: TestStoreGracefulDeleteWithResourceVersion`,
     graceful: true,
     steps: [
-      bare('test/foo'),
+      createStep('test/foo'),
       {
         delete: 'test/foo',
         options: { gracePeriodSeconds: 0, preconditions: { resourceVersion: '2' } },
@@ -415,21 +436,21 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${registry}: TestGracefulStoreHandleFinalizers`,
+    origin: `${registryTests}: TestGracefulStoreHandleFinalizers`,
     graceful: true,
     steps: [
-      { create: pod('test/foo', { finalizers: ['foo.com/x'] }, on('machine')) },
+      { create: pod('test/foo', { finalizers: ['foo.com/x'] }, onNode('machine')) },
       { delete: 'test/foo', options: { gracePeriodSeconds: 0 }, returns: { metadata: {} } },
-      { update: pod('test/foo', { finalizers: ['foo.com/x'] }, on('machine')) },
+      { update: pod('test/foo', { finalizers: ['foo.com/x'] }, onNode('machine')) },
       { get: 'test/foo' },
-      { update: pod('test/foo', {}, on('anothermachine')) },
+      { update: pod('test/foo', {}, onNode('anothermachine')) },
       { get: 'test/foo', error: 'NotFound' },
     ],
   },
   {
-    origin: `${registry}: TestNonGracefulStoreHandleFinalizers`,
+    origin: `${registryTests}: TestNonGracefulStoreHandleFinalizers`,
     steps: [
-      { create: pod('test/foo', { finalizers: ['foo.com/x'] }, on('machine')) },
+      { create: pod('test/foo', { finalizers: ['foo.com/x'] }, onNode('machine')) },
       {
         delete: 'test/foo',
         returns: {
@@ -439,14 +460,14 @@ export const cases: readonly Case[] = [
           },
         },
       },
-      { update: pod('test/foo', { finalizers: ['foo.com/x'] }, on('machine')) },
+      { update: pod('test/foo', { finalizers: ['foo.com/x'] }, onNode('machine')) },
       { get: 'test/foo' },
-      { update: pod('test/foo', {}, on('anothermachine')) },
+      { update: pod('test/foo', {}, onNode('anothermachine')) },
       { get: 'test/foo', error: 'NotFound' },
     ],
   },
   {
-    origin: `${rest}: testCreateResetsUserData`,
+    origin: `${restTests}: testCreateResetsUserData`,
     steps: [
       {
         create: pod('test/foo', { uid: 'bad-uid', creationTimestamp: '2024-01-01T00:00:00Z' }),
@@ -455,21 +476,24 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${rest}: testUpdateWithWrongUID`,
-    steps: [bare('test/foo'), { update: pod('test/foo', { uid: 'UID1111' }), error: 'Conflict' }],
+    origin: `${restTests}: testUpdateWithWrongUID`,
+    steps: [
+      createStep('test/foo'),
+      { update: pod('test/foo', { uid: 'UID1111' }), error: 'Conflict' },
+    ],
   },
   {
-    origin: `${rest}: testUpdateIgnoreGenerationUpdates`,
+    origin: `${restTests}: testUpdateIgnoreGenerationUpdates`,
     steps: [
-      bare('test/foo'),
+      createStep('test/foo'),
       { update: pod('test/foo', { generation: 2 }), returns: { metadata: { generation: 1 } } },
     ],
   },
   {
-    origin: `${rest}: testDeleteGracefulHasDefault`,
+    origin: `${restTests}: testDeleteGracefulHasDefault`,
     graceful: true,
     steps: [
-      bare('test/foo'),
+      createStep('test/foo'),
       {
         delete: 'test/foo',
         returns: { metadata: { deletionGracePeriodSeconds: 30, generation: 2 } },
@@ -478,10 +502,10 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${rest}: testDeleteGracefulWithValue`,
+    origin: `${restTests}: testDeleteGracefulWithValue`,
     graceful: true,
     steps: [
-      bare('test/foo'),
+      createStep('test/foo'),
       {
         delete: 'test/foo',
         options: { gracePeriodSeconds: 32 },
@@ -490,10 +514,10 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${rest}: testDeleteGracefulExtend`,
+    origin: `${restTests}: testDeleteGracefulExtend`,
     graceful: true,
     steps: [
-      bare('test/foo'),
+      createStep('test/foo'),
       { delete: 'test/foo', options: { gracePeriodSeconds: 30 } },
       {
         delete: 'test/foo',
@@ -503,20 +527,20 @@ export const cases: readonly Case[] = [
     ],
   },
   {
-    origin: `${rest}: testDeleteGracefulImmediate`,
+    origin: `${restTests}: testDeleteGracefulImmediate`,
     graceful: true,
     steps: [
-      bare('test/foo'),
+      createStep('test/foo'),
       { delete: 'test/foo', options: { gracePeriodSeconds: 30 } },
       { delete: 'test/foo', options: { gracePeriodSeconds: 0 }, returns: 'gone' },
       { get: 'test/foo', error: 'NotFound' },
     ],
   },
   {
-    origin: `${rest}: testDeleteGracefulShorten`,
+    origin: `${restTests}: testDeleteGracefulShorten`,
     graceful: true,
     steps: [
-      bare('test/foo'),
+      createStep('test/foo'),
       { delete: 'test/foo', options: { gracePeriodSeconds: 3600 } },
       { seconds: 5 },
       {

@@ -11,12 +11,12 @@ import {
 import { describe, expect, it } from 'vitest';
 import { Registry } from './reference.ts';
 import { type Case, cases, type Step } from './upstream-cases.ts';
-import { Etcd, pods, selects } from './world.ts';
+import { matchesSelectors, pods, TestEtcd } from './world.ts';
 
-/** A registry of Pods and what a case needs around it. */
-class Bench {
+/** Runs the steps of a case against a Pod registry. */
+class CaseRunner {
   readonly clock = manualClock();
-  readonly etcd = new Etcd();
+  readonly etcd = new TestEtcd();
   readonly registry: Registry;
   #continue = '';
   #watch: Watch<Unstructured> | undefined;
@@ -27,7 +27,7 @@ class Bench {
       store: this.etcd,
       clock: this.clock,
       random,
-      matches: selects,
+      matches: matchesSelectors,
       newUid: () => `u${++uids}`,
     });
   }
@@ -36,17 +36,17 @@ class Bench {
     if (step.compact) this.etcd.compact(step.compact);
     else if (step.seconds) this.clock.advance(step.seconds * 1000);
     else if (step.watch !== undefined) this.#watch = this.registry.watch(step.watch, step.options);
-    else if (step.events) expect(this.#watch?.drain().map(line)).toEqual(step.events);
+    else if (step.events) expect(this.#watch?.drain().map(formatEvent)).toEqual(step.events);
     else if (step.list !== undefined) this.#list(step.list, step);
     else this.#write(step);
   }
 
   #write(step: Step): void {
-    const answer = outcome(() => this.#request(step));
-    const what = JSON.stringify(step);
-    if (step.error) expect(answer, what).toBe(step.error);
-    else if (step.returns === 'gone') expect(answer, what).toBeUndefined();
-    else expect(answer, what).toMatchObject(step.returns ?? {});
+    const result = outcomeOf(() => this.#request(step));
+    const message = JSON.stringify(step);
+    if (step.error) expect(result, message).toBe(step.error);
+    else if (step.returns === 'gone') expect(result, message).toBeUndefined();
+    else expect(result, message).toMatchObject(step.returns ?? {});
   }
 
   #request(step: Step): unknown {
@@ -58,11 +58,11 @@ class Bench {
   }
 
   #list(namespace: string, { options, error, items, more, listVersion }: Step): void {
-    const goesOn = options?.continue === 'last' ? { continue: this.#continue } : {};
-    const answer = outcome(() => this.registry.list(namespace, { ...options, ...goesOn }));
-    expect(typeof answer === 'string' ? answer : undefined).toBe(error);
+    const continuation = options?.continue === 'last' ? { continue: this.#continue } : {};
+    const result = outcomeOf(() => this.registry.list(namespace, { ...options, ...continuation }));
+    expect(typeof result === 'string' ? result : undefined).toBe(error);
     if (error) return;
-    const list = answer as ReturnType<Registry['list']>;
+    const list = result as ReturnType<Registry['list']>;
     this.#continue = list.metadata.continue ?? '';
     const keys = list.items.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
     expect(keys).toEqual(items);
@@ -71,8 +71,8 @@ class Bench {
   }
 }
 
-/** What a request gives, or the reason of its refusal as a text. */
-function outcome(request: () => unknown): unknown {
+/** Returns a request's result, or the reason of the ApiError that it throws. */
+function outcomeOf(request: () => unknown): unknown {
   try {
     return request();
   } catch (error) {
@@ -81,28 +81,28 @@ function outcome(request: () => unknown): unknown {
   }
 }
 
-function line({ type, object }: WatchEvent<Unstructured>): string {
+function formatEvent({ type, object }: WatchEvent<Unstructured>): string {
   if (type === 'ERROR') return `ERROR ${object.code}`;
   const { name, resourceVersion } = object.metadata as { name?: string; resourceVersion: string };
   return [type, name, resourceVersion].join(' ');
 }
 
-describe('the reference agrees with the tests of Kubernetes', () => {
+describe('the reference solution agrees with the Kubernetes tests', () => {
   it.each(cases)('$origin', ({ graceful, steps }: Case) => {
-    const bench = new Bench(graceful ? pods : { resource: pods.resource });
-    for (const step of steps) bench.run(step);
+    const runner = new CaseRunner(graceful ? pods : { resource: pods.resource });
+    for (const step of steps) runner.run(step);
   });
 
-  // Upstream counts its names up; so does this chance.
+  // Upstream generates sequential names, so this fake Random counts up too.
   it('registry/generic/registry/store_test.go: TestStoreCreateWithRetryNameGenerate', () => {
-    let drawn = 0;
-    const counting: Random = { next: () => 0, intn: () => drawn++ };
-    const { registry } = new Bench(pods, counting);
+    let counter = 0;
+    const counting: Random = { next: () => 0, intn: () => counter++ };
+    const { registry } = new CaseRunner(pods, counting);
     const generate = { metadata: { generateName: 'prefix-', namespace: 'test' } };
-    const made = Array.from({ length: 7 }, () => registry.create(generate).metadata.name);
-    drawn = 0;
-    expect(made).not.toContain(registry.create(generate).metadata.name);
-    drawn = 0;
-    expect(outcome(() => registry.create(generate))).toBe('AlreadyExists');
+    const names = Array.from({ length: 7 }, () => registry.create(generate).metadata.name);
+    counter = 0;
+    expect(names).not.toContain(registry.create(generate).metadata.name);
+    counter = 0;
+    expect(outcomeOf(() => registry.create(generate))).toBe('AlreadyExists');
   });
 });

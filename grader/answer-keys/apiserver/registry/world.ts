@@ -21,34 +21,40 @@ import { MvccStore } from '#reference/etcd/mvcc-store';
 import { txn } from '#reference/etcd/txn-cas-cad';
 import { WatchHub } from '#reference/etcd/watch';
 
-/** More requests than any test needs. An endless loop is easier to understand as an error than as time that ran out. */
-const patience = 120;
+/**
+ * More requests than any test needs. This turns an endless retry loop into a clear error instead of
+ * a timeout.
+ */
+const maxRequests = 120;
 
-/** An etcd that is right, and that can let others act just before a transaction arrives, or after a question. */
-export class Etcd extends EtcdServer {
-  readonly #meanwhile: (() => unknown)[] = [];
-  readonly #thereupon: (() => unknown)[] = [];
+/**
+ * A correct etcd with hooks that simulate other clients, which can act just before a transaction or
+ * just after a response.
+ */
+export class TestEtcd extends EtcdServer {
+  readonly #beforeTxn: (() => unknown)[] = [];
+  readonly #afterResponse: (() => unknown)[] = [];
   cancelled = 0;
-  /** Whether the last watcher has asked for prevKv. */
+  /** Whether the most recent watch requested prevKv. */
   givesPrevKv = false;
   #requests = 0;
-  /** Those of the last transaction, if they did not hold. */
-  #brokenConditions: TxnRequest['compare'] | undefined;
-  #fault: Error | undefined;
+  /** The conditions of the last transaction, if it failed. */
+  #failedConditions: TxnRequest['compare'] | undefined;
+  #nextError: Error | undefined;
 
   constructor() {
     const store = new MvccStore();
     super({ store, watches: new WatchHub(store), txn });
   }
 
-  /** What others do just before the next transaction, the one after that, and so on. */
-  meanwhile(...events: (() => unknown)[]): void {
-    this.#meanwhile.push(...events);
+  /** Queues callbacks, one to run just before each upcoming transaction. */
+  beforeNextTxn(...callbacks: (() => unknown)[]): void {
+    this.#beforeTxn.push(...callbacks);
   }
 
-  /** What others do just after the next range, transaction or drain is answered, the one after that, and so on. */
-  thereupon(...events: (() => unknown)[]): void {
-    this.#thereupon.push(...events);
+  /** Queues callbacks, one to run just after each upcoming range, transaction or drain. */
+  afterNextResponse(...callbacks: (() => unknown)[]): void {
+    this.#afterResponse.push(...callbacks);
   }
 
   get revision(): number {
@@ -56,10 +62,10 @@ export class Etcd extends EtcdServer {
   }
 
   override range(key: string, options?: RangeOptions): RangeResponse {
-    this.#arrived();
-    const answer = super.range(key, options);
-    this.#thereupon.shift()?.();
-    return answer;
+    this.#onRequest();
+    const response = super.range(key, options);
+    this.#afterResponse.shift()?.();
+    return response;
   }
 
   override watch(key: string, options?: WatchOptions): number {
@@ -68,38 +74,38 @@ export class Etcd extends EtcdServer {
   }
 
   override drain(watchId: number): readonly WatchResponse[] {
-    const answer = super.drain(watchId);
-    this.#thereupon.shift()?.();
-    return answer;
+    const response = super.drain(watchId);
+    this.#afterResponse.shift()?.();
+    return response;
   }
 
   override txn(request: TxnRequest): TxnResponse {
-    this.#arrived();
-    this.#meanwhile.shift()?.();
-    const answer = super.txn(request);
-    this.#brokenConditions = answer.succeeded ? undefined : request.compare;
-    this.#thereupon.shift()?.();
-    return answer;
+    this.#onRequest();
+    this.#beforeTxn.shift()?.();
+    const response = super.txn(request);
+    this.#failedConditions = response.succeeded ? undefined : request.compare;
+    this.#afterResponse.shift()?.();
+    return response;
   }
 
-  /** The next range or transaction fails with this error. */
-  fails(error: Error): void {
-    this.#fault = error;
+  /** Makes the next range or transaction throw this error. */
+  failNextRequest(error: Error): void {
+    this.#nextError = error;
   }
 
-  #arrived(): void {
-    const fault = this.#fault;
-    this.#fault = undefined;
-    if (fault) throw fault;
+  #onRequest(): void {
+    const error = this.#nextError;
+    this.#nextError = undefined;
+    if (error) throw error;
     this.#requests += 1;
-    if (this.#requests > patience)
+    if (this.#requests > maxRequests)
       throw new Error(
-        `etcd has received ${patience} requests and your code is still looping. ${this.#explainLoop()}`,
+        `etcd has received ${maxRequests} requests and your code is still looping. ${this.#explainLoop()}`,
       );
   }
 
   #explainLoop(): string {
-    const [condition] = this.#brokenConditions ?? [];
+    const [condition] = this.#failedConditions ?? [];
     if (!condition) return 'Exit the loop once a transaction succeeds (rule 6)';
     return `Your transaction fails on the condition ${JSON.stringify(condition)}. It must compare 'mod' with the revision you read most recently (rules 2 and 6)`;
   }
@@ -112,34 +118,37 @@ export class Etcd extends EtcdServer {
 
 export const deployments: ResourceStrategy = { resource: apiResources.deployments };
 export const nodes: ResourceStrategy = { resource: apiResources.nodes };
-/** As Pods are: 30 seconds, or what the client asks for. */
+/** The strategy for Pods, whose grace period is 30 seconds unless the client requests another. */
 export const pods: ResourceStrategy = {
   resource: apiResources.pods,
-  gracePeriodSeconds: (_pod, asked) => asked ?? 30,
+  gracePeriodSeconds: (_pod, requested) => requested ?? 30,
 };
 
-/** An object `web` with these replicas and more metadata. */
+/** Builds an object named `web`. */
 export function web(replicas = 1, metadata: object = {}): Unstructured {
   return { metadata: { name: 'web', ...metadata }, spec: { replicas } };
 }
 
-/** An object of this name, with labels. */
+/** Builds an object with only a name, and optional labels and namespace. */
 export function named(name: string, labels?: Record<string, string>, namespace?: string) {
   return { metadata: { name, ...(namespace && { namespace }), ...(labels && { labels }) } };
 }
 
-/** Where `web` stands in etcd. */
+/** The etcd key of the Deployment `web`. */
 export const webKey = '/registry/deployments/default/web';
 
-/** Selector texts: labels by the reference of their exercise, fields as `path=value` or `path!=value`. */
-export const selects: ObjectMatcher = (object, { labelSelector, fieldSelector }) =>
-  matches(read(labelSelector ?? ''), object.metadata?.labels) &&
+/**
+ * Matches an object against selector strings. Labels use the reference solution of the label
+ * selector exercise, and fields support `path=value` and `path!=value`.
+ */
+export const matchesSelectors: ObjectMatcher = (object, { labelSelector, fieldSelector }) =>
+  matches(parseLabelSelector(labelSelector ?? ''), object.metadata?.labels) &&
   (fieldSelector ?? '')
     .split(',')
     .filter(Boolean)
     .every((term) => fieldHolds(object, term));
 
-function read(labelSelector: string) {
+function parseLabelSelector(labelSelector: string) {
   try {
     return parseSelector(labelSelector);
   } catch (error) {
@@ -149,26 +158,28 @@ function read(labelSelector: string) {
 
 function fieldHolds(object: KubernetesObject, term: string): boolean {
   const [, path = '', not = '', value = ''] = /^(.*?)(!?)=(.*)$/.exec(term) ?? [];
-  const found = path.split('.').reduce<unknown>((at, field) => {
-    return at && typeof at === 'object' ? (at as Record<string, unknown>)[field] : undefined;
+  const actual = path.split('.').reduce<unknown>((parent, field) => {
+    return parent && typeof parent === 'object'
+      ? (parent as Record<string, unknown>)[field]
+      : undefined;
   }, object);
-  return (String(found ?? '') === value) === (not === '');
+  return (String(actual ?? '') === value) === (not === '');
 }
 
-/** The ApiError that a call throws. Anything else that happens fails the test. */
-export function refused(call: () => unknown, what: string): ApiError {
+/** Returns the ApiError that a call throws. Any other outcome fails the test. */
+export function catchApiError(call: () => unknown, message: string): ApiError {
   try {
     call();
   } catch (error) {
     if (error instanceof ApiError) return error;
     throw error;
   }
-  expect('the call succeeded', what).toBe('an ApiError is thrown');
+  expect('the call succeeded', message).toBe('an ApiError is thrown');
   throw new Error('never reached');
 }
 
-/** What a call gives; undefined when it is refused. */
-export function unlessRefused<T>(call: () => T): T | undefined {
+/** Returns a call's result, or undefined if it throws an ApiError. */
+export function ignoreApiError<T>(call: () => T): T | undefined {
   try {
     return call();
   } catch (error) {
@@ -177,9 +188,9 @@ export function unlessRefused<T>(call: () => T): T | undefined {
   }
 }
 
-/** Expects a call to be refused with this reason: `Conflict`, `NotFound` ... */
-export function expectRefused(call: () => unknown, reason: string, what: string): void {
-  expect(reasonOf(call), what).toBe(reason);
+/** Expects a call to throw an ApiError with this reason, such as `Conflict` or `NotFound`. */
+export function expectApiError(call: () => unknown, reason: string, message: string): void {
+  expect(reasonOf(call), message).toBe(reason);
 }
 
 function reasonOf(call: () => unknown): string {

@@ -5,48 +5,58 @@ import { namesLike } from '#lifelike';
 import { batch, copyBack } from '#suite';
 import { ann, subject, user } from '../objects.ts';
 
-/** A subject, and a user who is not meant by it. */
-type Stranger = [why: string, subject: Subject, user: User];
+/** A subject and a user that it must not match. */
+type Mismatch = [why: string, subject: Subject, user: User];
 
-/** Asks about all of them together. One that goes wrong is asked alone, so that a learner reads one small case. */
-function expectStrangers(bindingNamespace: string, strangers: readonly Stranger[]): void {
-  const answers = batch(
+/**
+ * Checks all the cases in one batch. A failing case is repeated on its own, so the failure message
+ * shows only that call.
+ */
+function expectMismatches(bindingNamespace: string, mismatches: readonly Mismatch[]): void {
+  const outcomes = batch(
     subjectMatches,
-    strangers.map(([, named, who]) => [named, who, bindingNamespace]),
+    mismatches.map(([, candidate, caller]) => [candidate, caller, bindingNamespace]),
   );
-  for (const [i, [why, named, who]] of strangers.entries()) {
-    const answer = answers[i]!;
-    if ('value' in answer && answer.value === false) continue;
-    expect(subjectMatches(named, who, bindingNamespace), why).toBe(false);
-    expect(answer, why).toEqual({ value: false });
+  for (const [i, [why, candidate, caller]] of mismatches.entries()) {
+    const outcome = outcomes[i]!;
+    if ('value' in outcome && outcome.value === false) continue;
+    expect(subjectMatches(candidate, caller, bindingNamespace), why).toBe(false);
+    expect(outcome, why).toEqual({ value: false });
   }
 }
 
-/** Rules 6 and 7. */
-export function subjects(): void {
+/** Tests matching a binding's subjects against a user (rules 6 and 7). */
+export function testSubjects(): void {
   it('matches a User by name', () => {
-    const meant = (text: string) => subjectMatches(subject(text), ann, '');
-    expect(meant('User ann'), 'rule 6: User ann').toBe(true);
-    expect(meant('User bob'), 'rule 6: User bob').toBe(false);
-    expect(meant('User devs'), 'rule 6: User devs, which is a group').toBe(false);
-    expect(meant('User Ann'), 'rule 6: names are case-sensitive').toBe(false);
+    const matches = (text: string) => subjectMatches(subject(text), ann, '');
+    expect(matches('User ann'), 'rule 6: User ann').toBe(true);
+    expect(matches('User bob'), 'rule 6: User bob').toBe(false);
+    expect(matches('User devs'), 'rule 6: User devs, which is a group').toBe(false);
+    expect(matches('User Ann'), 'rule 6: names are case-sensitive').toBe(false);
   });
 
   it('matches a Group if the user is in it', () => {
-    const who = user('ann', 'devs', 'ops');
-    const meant = (text: string) => subjectMatches(subject(text), who, '');
-    expect(meant('Group ops'), 'rule 6: Group ops').toBe(true);
-    expect(meant('Group qa'), 'rule 6: Group qa').toBe(false);
-    expect(meant('Group ann'), 'rule 6: Group ann, which is a user').toBe(false);
+    const caller = user('ann', 'devs', 'ops');
+    const matches = (text: string) => subjectMatches(subject(text), caller, '');
+    expect(matches('Group ops'), 'rule 6: Group ops').toBe(true);
+    expect(matches('Group qa'), 'rule 6: Group qa').toBe(false);
+    expect(matches('Group ann'), 'rule 6: Group ann, which is a user').toBe(false);
     expect(subjectMatches(subject('Group ops'), user('bob'), ''), 'rule 6: no groups').toBe(false);
   });
 
   it("doesn't confuse similar names", () => {
-    const [, ...like] = namesLike('ops');
-    const names = [...like, 'Ops', 'devops', 'ops:guests', 'ops@example.com', 'constructor'];
-    expectStrangers(
+    const [, ...similarNames] = namesLike('ops');
+    const names = [
+      ...similarNames,
+      'Ops',
+      'devops',
+      'ops:guests',
+      'ops@example.com',
+      'constructor',
+    ];
+    expectMismatches(
       '',
-      names.flatMap((name): Stranger[] => [
+      names.flatMap((name): Mismatch[] => [
         [`rule 6: Group ops, for a user in ${name}`, subject('Group ops'), user('bob', name)],
         [`rule 6: User ops, for the user ${name}`, subject('User ops'), user(name, 'ops')],
       ]),
@@ -55,10 +65,10 @@ export function subjects(): void {
 
   it('uses only the name and groups that the user actually has', () => {
     const builder = { ...user('system:serviceaccount:ci:builder', 'devs'), uid: '1000' };
-    const ofSystem = ['masters', 'authenticated', 'serviceaccounts', 'serviceaccounts:ci'];
-    const groups = ['constructor', ...ofSystem.map((name) => `system:${name}`)];
+    const systemGroups = ['masters', 'authenticated', 'serviceaccounts', 'serviceaccounts:ci'];
+    const groups = ['constructor', ...systemGroups.map((name) => `system:${name}`)];
     const texts = [...groups.map((name) => `Group ${name}`), 'User builder', 'User 1000'];
-    expectStrangers(
+    expectMismatches(
       'ci',
       texts.map((text) => [`rule 6: ${text}`, subject(text), builder]),
     );
@@ -66,10 +76,10 @@ export function subjects(): void {
 
   it('matches a User on its name alone', () => {
     const name = 'system:serviceaccount:ci:builder';
-    const isMeant = subjectMatches(subject(`User ${name}`), user(name), 'dev');
-    expect(isMeant, "rule 6: a service account's full username").toBe(true);
-    const elsewhere = { ...subject('User ann'), namespace: 'prod' };
-    expect(subjectMatches(elsewhere, ann, 'dev'), 'rule 6: a User with a namespace').toBe(true);
+    const isMatch = subjectMatches(subject(`User ${name}`), user(name), 'dev');
+    expect(isMatch, "rule 6: a service account's full username").toBe(true);
+    const withNamespace = { ...subject('User ann'), namespace: 'prod' };
+    expect(subjectMatches(withNamespace, ann, 'dev'), 'rule 6: a User with a namespace').toBe(true);
   });
 
   it('treats * as an ordinary name', () => {
@@ -79,27 +89,29 @@ export function subjects(): void {
   });
 
   it("ignores a subject's API group", () => {
-    const named = { kind: 'User', name: 'ann', apiGroup: 'example.com' };
-    expect(subjectMatches(named, ann, ''), 'rule 6: apiGroup').toBe(true);
+    const candidate = { kind: 'User', name: 'ann', apiGroup: 'example.com' };
+    expect(subjectMatches(candidate, ann, ''), 'rule 6: apiGroup').toBe(true);
   });
 
   it('matches a ServiceAccount to its username', () => {
     const builder = user('system:serviceaccount:ci:builder', 'system:serviceaccounts:ci');
-    const meant = (text: string) => subjectMatches(subject(text), builder, 'dev');
-    expect(meant('ServiceAccount ci/builder'), 'rule 7: ci/builder').toBe(true);
-    expect(meant('ServiceAccount qa/builder'), 'rule 7: qa/builder').toBe(false);
-    expect(meant('ServiceAccount ci/default'), 'rule 7: ci/default').toBe(false);
-    const plain = subjectMatches(subject('ServiceAccount ci/ann'), ann, 'dev');
-    expect(plain, "rule 7: a user named ann isn't the service account ci/ann").toBe(false);
+    const matches = (text: string) => subjectMatches(subject(text), builder, 'dev');
+    expect(matches('ServiceAccount ci/builder'), 'rule 7: ci/builder').toBe(true);
+    expect(matches('ServiceAccount qa/builder'), 'rule 7: qa/builder').toBe(false);
+    expect(matches('ServiceAccount ci/default'), 'rule 7: ci/default').toBe(false);
+    const matchesPlainUser = subjectMatches(subject('ServiceAccount ci/ann'), ann, 'dev');
+    expect(matchesPlainUser, "rule 7: a user named ann isn't the service account ci/ann").toBe(
+      false,
+    );
   });
 
   it("compares a service account's whole username", () => {
     const long = ['my-ci:builder', 'ci:builder2', 'ci:builder:x', 'x:ci:builder', 'ci2:builder'];
     const names = [...long.map((each) => `system:serviceaccount:${each}`), 'ci:builder', 'builder'];
     const builder = subject('ServiceAccount ci/builder');
-    expectStrangers('ci', [
+    expectMismatches('ci', [
       ...names.map(
-        (name): Stranger => [`rule 7: ci/builder, for the user ${name}`, builder, user(name)],
+        (name): Mismatch => [`rule 7: ci/builder, for the user ${name}`, builder, user(name)],
       ),
       [
         "rule 7: a dot isn't a wildcard",
@@ -116,8 +128,8 @@ export function subjects(): void {
     expect(subjectMatches(local, builder, 'dev'), 'rule 7: binding in dev').toBe(false);
     const empty = { ...local, namespace: '' };
     expect(subjectMatches(empty, builder, 'ci'), "rule 7: namespace ''").toBe(true);
-    const given = subject('ServiceAccount ci/builder');
-    expect(subjectMatches(given, builder, ''), 'rule 7: its own namespace').toBe(true);
+    const input = subject('ServiceAccount ci/builder');
+    expect(subjectMatches(input, builder, ''), 'rule 7: its own namespace').toBe(true);
   });
 
   it('matches nobody for a ServiceAccount if neither namespace is set', () => {
@@ -135,8 +147,8 @@ export function subjects(): void {
   });
 
   it("doesn't modify the subject or the user", () => {
-    const given = [subject('ServiceAccount builder'), user('ann', 'b', 'a'), 'ci'];
-    expect(copyBack(subjectMatches, ...given).args, 'rule 7').toEqual(structuredClone(given));
+    const input = [subject('ServiceAccount builder'), user('ann', 'b', 'a'), 'ci'];
+    expect(copyBack(subjectMatches, ...input).args, 'rule 7').toEqual(structuredClone(input));
   });
 
   it('matches nobody for any other kind of subject', () => {

@@ -4,29 +4,29 @@ import { formatCluster, formatRules } from '../format-objects.ts';
 import * as model from '../model.ts';
 import * as random from '../random-clusters.ts';
 import { uncoveredRules } from '../reference.ts';
-import { authorizer } from './authorizer.ts';
+import { createReferenceAuthorizer } from './authorizer.ts';
 
-/** Random clusters and rules against the model. */
-export function anyRules(): void {
-  it('random clusters list the rules of their grants', () => {
+/** Compares `rulesFor` and `uncoveredRules` with the model on random input. */
+export function testRandomRules(): void {
+  it("lists a user's rules in random clusters", () => {
     const property = fc.property(
       random.clusters,
       random.usersAndNamespaces,
-      (cluster, [who, namespace]) => {
-        const status = authorizer(cluster).rulesFor(who, namespace);
-        const why = `${formatCluster(cluster)}\nrulesFor ${who.name} (${who.groups.join(', ')}), '${namespace}'`;
-        const got = model.formatRuleSet([...status.resourceRules, ...status.nonResourceRules]);
-        expect(got, why).toEqual(model.expectedRules(cluster, who, namespace));
+      (cluster, [user, namespace]) => {
+        const status = createReferenceAuthorizer(cluster).rulesFor(user, namespace);
+        const why = `${formatCluster(cluster)}\nrulesFor ${user.name} (${user.groups.join(', ')}), '${namespace}'`;
+        const actual = model.formatRuleSet([...status.resourceRules, ...status.nonResourceRules]);
+        expect(actual, why).toEqual(model.expectedRules(cluster, user, namespace));
       },
     );
     fc.assert(property, { seed: 1, numRuns: 200 });
   });
 
-  it('random rules leave uncovered what is in none of them', () => {
+  it('finds the uncovered permissions of random rules', () => {
     const property = fc.property(random.rules, random.rules, (owned, wanted) => {
       const why = `owned ${formatRules(owned)}\nwanted ${formatRules(wanted)}\nuncovered`;
-      const got = model.formatPermissions(uncoveredRules(owned, wanted));
-      expect(got, why).toEqual(model.uncoveredPermissions(owned, wanted));
+      const actual = model.formatPermissions(uncoveredRules(owned, wanted));
+      expect(actual, why).toEqual(model.uncoveredPermissions(owned, wanted));
     });
     fc.assert(property, { seed: 1, numRuns: 400 });
   });

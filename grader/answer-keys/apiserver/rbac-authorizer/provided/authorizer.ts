@@ -1,7 +1,7 @@
 import { createListers, type RbacObjects } from '../objects.ts';
 import { RbacAuthorizer } from '../reference.ts';
 
-/** Our authorizer over a world. */
-export function authorizer(cluster: RbacObjects): RbacAuthorizer {
+/** Creates the reference solution's authorizer for a cluster. */
+export function createReferenceAuthorizer(cluster: RbacObjects): RbacAuthorizer {
   return new RbacAuthorizer(createListers(cluster));
 }

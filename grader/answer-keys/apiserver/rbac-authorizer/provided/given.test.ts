@@ -1,12 +1,12 @@
 import { describe } from 'vitest';
-import { anyRules } from './any-rules.ts';
-import { paths } from './paths.ts';
-import { reasons } from './reasons.ts';
-import { granting, whatMayIDo } from './rights.ts';
+import { testRandomRules } from './any-rules.ts';
+import { testPaths } from './paths.ts';
+import { testReasons } from './reasons.ts';
+import { testEscalation, testRulesFor } from './rights.ts';
 
-// What the stub gives. Its suite tests only what learners write.
-describe('Paths', paths);
-describe('Reasons', reasons);
-describe('What may I do', whatMayIDo);
-describe('Granting', granting);
-describe('Any rules', anyRules);
+// Tests the code that the stub provides. The hidden suite covers only what learners write.
+describe('Non-resource paths', testPaths);
+describe('Reasons', testReasons);
+describe("Listing a user's rules", testRulesFor);
+describe('Escalation prevention', testEscalation);
+describe('Random rules', testRandomRules);

@@ -3,53 +3,52 @@ import { expect, it } from 'vitest';
 import { allow, allowPath, pathRequest, request } from '../objects.ts';
 import { ruleAllows } from '../reference.ts';
 
-/** A rule allows these requests. */
-function allows(why: string, rule: PolicyRule, ...requests: RequestInfo[]): void {
+function expectAllowed(why: string, rule: PolicyRule, ...requests: RequestInfo[]): void {
   for (const each of requests) expect(ruleAllows(rule, each), why).toBe(true);
 }
 
-/** A rule does not allow any of these requests. */
-function refuses(why: string, rule: PolicyRule, ...requests: RequestInfo[]): void {
+function expectDenied(why: string, rule: PolicyRule, ...requests: RequestInfo[]): void {
   for (const each of requests) expect(ruleAllows(rule, each), why).toBe(false);
 }
 
-export function paths(): void {
-  it('a path is allowed by a rule with this path and this verb', () => {
+/** Tests rules for non-resource URLs, such as /healthz. */
+export function testPaths(): void {
+  it('allows a request if both the path and the verb match', () => {
     const rule = allowPath('get', '/version /healthz');
-    allows('the second URL', rule, pathRequest('get', '/healthz'));
-    refuses('another verb', rule, pathRequest('post', '/healthz'));
-    refuses(
+    expectAllowed('the second URL', rule, pathRequest('get', '/healthz'));
+    expectDenied('another verb', rule, pathRequest('post', '/healthz'));
+    expectDenied(
       'another path',
       rule,
       pathRequest('get', '/healthz/etcd'),
       pathRequest('get', '/metrics'),
     );
-    allows('the verb *', allowPath('*', '/version'), pathRequest('post', '/version'));
+    expectAllowed('the verb *', allowPath('*', '/version'), pathRequest('post', '/version'));
   });
 
-  it('resources say nothing about paths, paths nothing about resources', () => {
-    refuses('resources for a path', allow('*', '*'), pathRequest('get', '/healthz'));
-    refuses('URLs for a resource', allowPath('*', '*'), request('get', 'pods'));
-    const asked = request('get', 'pods');
-    refuses('a path that is equal', allowPath('*', asked.path), asked);
+  it("doesn't apply resource rules to paths, or path rules to resources", () => {
+    expectDenied('resources for a path', allow('*', '*'), pathRequest('get', '/healthz'));
+    expectDenied('URLs for a resource', allowPath('*', '*'), request('get', 'pods'));
+    const getPods = request('get', 'pods');
+    expectDenied("the resource's own path", allowPath('*', getPods.path), getPods);
   });
 
-  it('a rule with both counts for both', () => {
+  it('applies a rule with resources and paths to both', () => {
     const rule = { ...allow('get', 'pods', { resourceNames: ['web'] }), nonResourceURLs: ['/a'] };
-    allows('a path; names do not count', rule, pathRequest('get', '/a'));
-    allows('a resource', rule, request('get', 'pods', { name: 'web' }));
+    expectAllowed('a path, ignoring resourceNames', rule, pathRequest('get', '/a'));
+    expectAllowed('a resource', rule, request('get', 'pods', { name: 'web' }));
   });
 
-  it('/a/* covers what is below /a, not /a itself', () => {
+  it('matches paths under /a with /a/*, but not /a itself', () => {
     const rule = allowPath('get', '/a/*');
-    allows(
+    expectAllowed(
       '/a/*',
       rule,
       pathRequest('get', '/a/b'),
       pathRequest('get', '/a/b/c'),
       pathRequest('get', '/a/'),
     );
-    refuses(
+    expectDenied(
       '/a/*',
       rule,
       pathRequest('get', '/a'),
@@ -58,28 +57,43 @@ export function paths(): void {
     );
   });
 
-  it('a * at the end is a beginning of texts, not of directories', () => {
+  it('treats a trailing * as a string prefix, not a directory prefix', () => {
     const rule = allowPath('get', '/a*');
-    allows(
+    expectAllowed(
       '/a*',
       rule,
       pathRequest('get', '/a'),
       pathRequest('get', '/abc'),
       pathRequest('get', '/a/b'),
     );
-    refuses('/a*', rule, pathRequest('get', '/b'));
+    expectDenied('/a*', rule, pathRequest('get', '/b'));
     const several = allowPath('get', '/a**');
-    allows('several * at the end', several, pathRequest('get', '/a'), pathRequest('get', '/ab'));
+    expectAllowed(
+      'several * at the end',
+      several,
+      pathRequest('get', '/a'),
+      pathRequest('get', '/ab'),
+    );
   });
 
-  it('* alone covers all paths', () => {
+  it('matches every path with *', () => {
     const rule = allowPath('get', '*');
-    allows('*', rule, pathRequest('get', '/'), pathRequest('get', '/healthz/etcd'));
+    expectAllowed('*', rule, pathRequest('get', '/'), pathRequest('get', '/healthz/etcd'));
   });
 
-  it('a * elsewhere is a character', () => {
+  it('treats a * in the middle of a path literally', () => {
     const rule = allowPath('get', '/*/b /*/c/*');
-    refuses('a * in the middle', rule, pathRequest('get', '/a/b'), pathRequest('get', '/a/c/d'));
-    allows('a * in the middle', rule, pathRequest('get', '/*/b'), pathRequest('get', '/*/c/d'));
+    expectDenied(
+      'a * in the middle',
+      rule,
+      pathRequest('get', '/a/b'),
+      pathRequest('get', '/a/c/d'),
+    );
+    expectAllowed(
+      'a * in the middle',
+      rule,
+      pathRequest('get', '/*/b'),
+      pathRequest('get', '/*/c/d'),
+    );
   });
 }

@@ -12,17 +12,17 @@ import {
   roleBinding,
   user,
 } from '../objects.ts';
-import { authorizer } from './authorizer.ts';
+import { createReferenceAuthorizer } from './authorizer.ts';
 
-/** What is told with a yes and with a no. */
-export function reasons(): void {
+/** Tests the reason that accompanies each decision. */
+export function testReasons(): void {
   const get = request('get', 'pods', { namespace: 'dev' });
   const reader = allow('get', 'pods');
   const notFound = (kind: string, name: string) => `${kind}.${rbacGroup} "${name}" not found`;
-  const reason = (cluster: RbacObjects, who = ann, asked = get) =>
-    authorizer(cluster).authorize(attributesFor(who, asked)).reason;
+  const reason = (cluster: RbacObjects, caller = ann, info = get) =>
+    createReferenceAuthorizer(cluster).authorize(attributesFor(caller, info)).reason;
 
-  it('a yes names the RoleBinding, the role and the subject', () => {
+  it('names the RoleBinding, role and subject that allowed a request', () => {
     const cluster = {
       roles: [role('dev', 'reader', reader)],
       roleBindings: [roleBinding('dev', 'read', 'Role reader', 'User ann')],
@@ -32,7 +32,7 @@ export function reasons(): void {
     );
   });
 
-  it('a yes names the ClusterRoleBinding', () => {
+  it('names the ClusterRoleBinding that allowed a request', () => {
     const cluster = {
       clusterRoles: [clusterRole('view', reader)],
       clusterRoleBindings: [clusterRoleBinding('all', 'ClusterRole view', 'Group devs')],
@@ -42,7 +42,7 @@ export function reasons(): void {
     );
   });
 
-  it('the subject is the first that is the user', () => {
+  it('names the first subject that matches the user', () => {
     const cluster = {
       clusterRoles: [clusterRole('view', reader)],
       roleBindings: [
@@ -54,7 +54,7 @@ export function reasons(): void {
     );
   });
 
-  it('a service account is told with its namespace', () => {
+  it("includes a service account's namespace", () => {
     const account = user('system:serviceaccount:dev:ci');
     const expected =
       'RBAC: allowed by RoleBinding "r/dev" of ClusterRole "view" to ServiceAccount "ci/dev"';
@@ -67,7 +67,7 @@ export function reasons(): void {
     }
   });
 
-  it('the binding is one that allows it', () => {
+  it("skips bindings that don't allow the request", () => {
     const cluster = {
       roles: [role('dev', 'a', allow('list', 'pods')), role('dev', 'b', reader)],
       roleBindings: [
@@ -80,16 +80,16 @@ export function reasons(): void {
     );
   });
 
-  it('a plain no has no reason', () => {
+  it('returns an empty reason for an ordinary denial', () => {
     const cluster = {
       roles: [role('dev', 'a', allow('list', 'pods'))],
       roleBindings: [roleBinding('dev', 'one', 'Role a', 'User ann')],
     };
-    const decision = authorizer(cluster).authorize(attributesFor(ann, get));
+    const decision = createReferenceAuthorizer(cluster).authorize(attributesFor(ann, get));
     expect(decision).toEqual({ allowed: false, reason: '' });
   });
 
-  it('a role that does not exist is told with a no', () => {
+  it('reports a missing role in a denial', () => {
     const local = { roleBindings: [roleBinding('dev', 'one', 'Role a', 'User ann')] };
     expect(reason(local)).toBe(`RBAC: ${notFound('role', 'a')}`);
     const global = {
@@ -100,12 +100,12 @@ export function reasons(): void {
     expect(reason(mixed), 'no Role is cluster-wide').toBe(`RBAC: ${notFound('role', 'a')}`);
   });
 
-  it('a reference to another kind is told with a no', () => {
+  it('reports an unsupported roleRef kind in a denial', () => {
     const cluster = { roleBindings: [roleBinding('dev', 'one', 'Team a', 'User ann')] };
     expect(reason(cluster)).toBe('RBAC: unsupported role reference kind: "Team"');
   });
 
-  it('several problems are told together, each once', () => {
+  it('aggregates several errors without duplicates', () => {
     const cluster = {
       roleBindings: [
         roleBinding('dev', 'one', 'Role a', 'User ann'),
@@ -118,10 +118,10 @@ export function reasons(): void {
     const twice = {
       roleBindings: ['one', 'two'].map((name) => roleBinding('dev', name, 'Role a', 'User ann')),
     };
-    expect(reason(twice), 'one text, no brackets').toBe(`RBAC: ${a}`);
+    expect(reason(twice), 'a single error has no brackets').toBe(`RBAC: ${a}`);
   });
 
-  it('bindings that do not count are no problem', () => {
+  it("ignores errors in bindings that don't apply to the request", () => {
     const cluster = {
       roleBindings: [
         roleBinding('dev', 'one', 'Role a', 'User bob'),
@@ -129,10 +129,10 @@ export function reasons(): void {
       ],
       clusterRoleBindings: [clusterRoleBinding('three', 'ClusterRole a', 'Group ops')],
     };
-    expect(reason(cluster), "bob's, prod's, and that of ops").toBe('');
+    expect(reason(cluster), 'bindings for bob, for prod and for ops').toBe('');
   });
 
-  it('a problem does not take away what others give', () => {
+  it('allows a request even if other bindings are broken', () => {
     const cluster = {
       clusterRoles: [clusterRole('view', reader)],
       clusterRoleBindings: [
@@ -141,7 +141,7 @@ export function reasons(): void {
       ],
       roleBindings: [roleBinding('dev', 'three', 'Role lost', 'User ann')],
     };
-    expect(authorizer(cluster).authorize(attributesFor(ann, get))).toEqual({
+    expect(createReferenceAuthorizer(cluster).authorize(attributesFor(ann, get))).toEqual({
       allowed: true,
       reason: 'RBAC: allowed by ClusterRoleBinding "two" of ClusterRole "view" to User "ann"',
     });

@@ -3,76 +3,80 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { batchAll } from '#suite';
 import {
-  type Act,
-  acts,
-  anyVersion,
-  argsOf,
-  Model,
-  outcomeOf,
-  stepOf,
-  toldAct,
-  views,
+  type Action,
+  anyHistory,
+  anyView,
+  formatAction,
+  formatOutcome,
+  maskVersion,
+  RegistryModel,
+  toBatchStep,
+  toViewArgs,
 } from '../model.ts';
-import { Etcd, pods } from '../world.ts';
+import { pods, TestEtcd } from '../world.ts';
 import { over } from './set-up.ts';
 
-/** All rules together, against a map and a counter. */
-export function anyHistory(): void {
+/** Tests all the rules together by comparing random request histories with a model. */
+export function testRandomHistories(): void {
   it('agrees with a simple model on random requests, and a watch reports every change', () => {
-    const property = fc.property(acts, views, (history, view) => {
-      const store = new Etcd();
+    const property = fc.property(anyHistory, anyView, (history, view) => {
+      const store = new TestEtcd();
       const strategy = {
         ...pods,
-        gracePeriodSeconds: (_pod: unknown, asked?: number) => asked ?? 0,
+        gracePeriodSeconds: (_pod: unknown, requested?: number) => requested ?? 0,
       };
       const registry = over(store, strategy);
-      const steps = history.map((act) => stepOf(act, registry));
-      const args = argsOf(view);
-      const at = Math.min(view.after, history.length);
+      const steps = history.map((action) => toBatchStep(action, registry));
+      const args = toViewArgs(view);
+      const watchIndex = Math.min(view.after, history.length);
       const outcomes = batchAll([
-        ...steps.slice(0, at),
+        ...steps.slice(0, watchIndex),
         { on: registry, method: 'watch', args: args.watch },
-        ...steps.slice(at),
+        ...steps.slice(watchIndex),
         { on: registry, method: 'list', args: args.list },
-        { on: at, method: 'drain', args: [] },
+        { on: watchIndex, method: 'drain', args: [] },
       ]);
-      outcomes.splice(at, 1);
-      const model = new Model();
-      for (const [i, act] of history.entries()) {
-        const expected = model.run(act);
-        const got = outcomeOf(outcomes[i]);
+      outcomes.splice(watchIndex, 1);
+      const model = new RegistryModel();
+      for (const [i, action] of history.entries()) {
+        const expected = model.run(action);
+        const actual = formatOutcome(outcomes[i]);
         expect(
-          expected.includes('any resourceVersion') ? anyVersion(got) : got,
-          `${story(history, i)}\nThe last one returns`,
+          expected.includes('any resourceVersion') ? maskVersion(actual) : actual,
+          `${formatHistory(history, i)}\nThe last one returns`,
         ).toBe(expected);
       }
       const [list, events] = outcomes.slice(-2).map((each) => {
         if ('error' in each) throw each.error;
         return each.value;
       }) as [{ items: Stored<Unstructured>[] }, WatchEvent<Unstructured>[]];
-      const told = story(history, history.length);
-      const seen = model.list(view);
-      expect(shortly(list.items), `${told}\nThen list(${texts(args.list)}) returns`).toEqual(seen);
+      const historyText = formatHistory(history, history.length);
+      const visible = model.list(view);
       expect(
-        shortly(replayed(events)),
-        `${told}\nThe events from watch(${texts(args.watch)}), opened after ${at} of these requests, add up to`,
-      ).toEqual(seen);
+        summarize(list.items),
+        `${historyText}\nThen list(${formatArgs(args.list)}) returns`,
+      ).toEqual(visible);
+      expect(
+        summarize(replayEvents(events)),
+        `${historyText}\nThe events from watch(${formatArgs(args.watch)}), opened after ${watchIndex} of these requests, add up to`,
+      ).toEqual(visible);
     });
     fc.assert(property, { numRuns: 10 });
   });
 
-  const story = (history: readonly Act[], last: number) =>
+  const formatHistory = (history: readonly Action[], last: number) =>
     history
       .slice(0, last + 1)
-      .map(toldAct)
+      .map(formatAction)
       .join('\n');
 
-  const texts = (args: readonly unknown[]) => args.map((each) => JSON.stringify(each)).join(', ');
+  const formatArgs = (args: readonly unknown[]) =>
+    args.map((each) => JSON.stringify(each)).join(', ');
 
-  const shortly = (objects: readonly Stored<Unstructured>[]) =>
-    objects.map((object) => outcomeOf({ value: object }));
+  const summarize = (objects: readonly Stored<Unstructured>[]) =>
+    objects.map((object) => formatOutcome({ value: object }));
 
-  function replayed(events: readonly WatchEvent<Unstructured>[]): Stored<Unstructured>[] {
+  function replayEvents(events: readonly WatchEvent<Unstructured>[]): Stored<Unstructured>[] {
     const objects = new Map<string, Stored<Unstructured>>();
     for (const { type, object } of events) {
       if (type === 'ERROR' || type === 'BOOKMARK') continue;

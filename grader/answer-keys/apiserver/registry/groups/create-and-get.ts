@@ -2,11 +2,11 @@ import { ApiError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { objectNames } from '#lifelike';
 import { callAll } from '#suite';
-import { deployments, expectRefused, named, nodes, refused, web, webKey } from '../world.ts';
+import { catchApiError, deployments, expectApiError, named, nodes, web, webKey } from '../world.ts';
 import { createAll, draws, etcd, hidden, others, registryOf, relabel, storedAt } from './set-up.ts';
 
-/** Rules 1 to 3. */
-export function createAndGet(): void {
+/** Tests creating and reading objects (rules 1 to 3). */
+export function testCreateAndGet(): void {
   it('stores a new object and returns its resourceVersion (rules 2 and 3)', () => {
     const created = registryOf().create(web());
     expect(created).toEqual({
@@ -34,9 +34,9 @@ export function createAndGet(): void {
   it("throws 404 for an object that doesn't exist (rule 1)", () => {
     const registry = registryOf();
     registry.create(web());
-    const error = refused(() => registry.get('other', 'web'), 'get in another namespace');
+    const error = catchApiError(() => registry.get('other', 'web'), 'get in another namespace');
     expect([error.reason, error.message]).toEqual(['NotFound', 'deployments.apps "web" not found']);
-    expectRefused(
+    expectApiError(
       () => registry.get('default', 'we'),
       'NotFound',
       'get of we, when only web exists',
@@ -109,7 +109,7 @@ export function createAndGet(): void {
   it("doesn't report an etcd failure as 404 (rule 1)", () => {
     const registry = registryOf();
     registry.create(web());
-    hidden.fails(new Error('etcdserver: request timed out'));
+    hidden.failNextRequest(new Error('etcdserver: request timed out'));
     let isMissing = false;
     try {
       registry.get('default', 'web');
@@ -121,7 +121,7 @@ export function createAndGet(): void {
 
   it("doesn't report an etcd failure as AlreadyExists (rule 3)", () => {
     const registry = registryOf();
-    hidden.fails(new Error('etcdserver: request timed out'));
+    hidden.failNextRequest(new Error('etcdserver: request timed out'));
     let isTaken = false;
     try {
       registry.create(web());
@@ -148,7 +148,7 @@ export function createAndGet(): void {
   it('throws 409 for a second create with the same name, and keeps the first object (rules 2 and 3)', () => {
     const registry = registryOf();
     const first = registry.create(web(1));
-    const error = refused(() => registry.create(web(9)), 'A second create of web');
+    const error = catchApiError(() => registry.create(web(9)), 'A second create of web');
     expect([error.reason, error.message]).toEqual([
       'AlreadyExists',
       'deployments.apps "web" already exists',
@@ -159,19 +159,23 @@ export function createAndGet(): void {
 
   it('never overwrites an object that another client created first (rule 2)', () => {
     const registry = registryOf();
-    hidden.meanwhile(() => etcd.put(webKey, '{"metadata":{"name":"web"},"mine":true}'));
-    expectRefused(() => registry.create(web()), 'AlreadyExists', 'web was created in the meantime');
+    hidden.beforeNextTxn(() => etcd.put(webKey, '{"metadata":{"name":"web"},"mine":true}'));
+    expectApiError(
+      () => registry.create(web()),
+      'AlreadyExists',
+      'web was created in the meantime',
+    );
     expect(storedAt(webKey), 'What the other client stored').toMatchObject({ mine: true });
   });
 
   it('sends one transaction per write, even if the key is free a moment later (rule 3)', () => {
     for (const metadata of [{}, { generateName: 'w-' }]) {
       const registry = registryOf();
-      hidden.meanwhile(
+      hidden.beforeNextTxn(
         () => etcd.put(webKey, '{"metadata":{"name":"web"}}'),
         () => etcd.deleteRange(webKey),
       );
-      expectRefused(
+      expectApiError(
         () => registry.create(web(1, metadata)),
         ...(['AlreadyExists', 'web existed when the transaction arrived'] as const),
       );
@@ -180,10 +184,10 @@ export function createAndGet(): void {
 
   it("returns the create's own revision, not the next write's (rule 3)", () => {
     const registry = registryOf();
-    hidden.thereupon(others(webKey, relabel('others')));
+    hidden.afterNextResponse(others(webKey, relabel('others')));
     const { metadata } = registry.create(web());
-    const what = 'Another client writes web, at revision 3, right after your transaction';
-    expect([metadata.resourceVersion, metadata.labels], what).toEqual(['2', undefined]);
+    const message = 'Another client writes web, at revision 3, right after your transaction';
+    expect([metadata.resourceVersion, metadata.labels], message).toEqual(['2', undefined]);
   });
 
   it('lets a create retry with a new generated name (rule 3)', () => {

@@ -1,6 +1,6 @@
 import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
-import { expectRefused, named, refused, web, webKey } from '../world.ts';
+import { catchApiError, expectApiError, named, web, webKey } from '../world.ts';
 import {
   createAll,
   etcd,
@@ -13,17 +13,19 @@ import {
   storedAt,
 } from './set-up.ts';
 
-/** Rule 6: others write between a reading and its write. */
-export function loseRaces(): void {
-  const hold = (object: Unstructured) => ({
+/**
+ * Tests races in which another client writes between the registry's read and its write (rule 6).
+ */
+export function testRaces(): void {
+  const addFinalizer = (object: Unstructured) => ({
     ...object,
     metadata: { ...object.metadata, finalizers: ['x/y'] },
   });
 
   it('throws 409 if an update with a resourceVersion loses a race (rule 6)', () => {
     const { registry, first } = holdWeb();
-    hidden.meanwhile(others(webKey, relabel('others')));
-    expectRefused(
+    hidden.beforeNextTxn(others(webKey, relabel('others')));
+    expectApiError(
       () => registry.update({ ...first, spec: { replicas: 2 } }),
       ...(['Conflict', 'web changed between the read and the write'] as const),
     );
@@ -34,7 +36,7 @@ export function loseRaces(): void {
 
   it('retries an unconditional update on the new state if it loses a race (rule 6)', () => {
     const { registry } = holdWeb();
-    hidden.meanwhile(
+    hidden.beforeNextTxn(
       others(webKey, (object) => ({ ...object, status: { ready: 1 } })),
       others(webKey, (object) => ({ ...object, status: { ready: 2 } })),
     );
@@ -49,11 +51,11 @@ export function loseRaces(): void {
 
   it('retries an update as many times as it loses a race (rule 6)', () => {
     const { registry } = holdWeb();
-    const count = (object: Unstructured) => ({
+    const countWrite = (object: Unstructured) => ({
       ...object,
       status: { writes: ((object.status as { writes: number })?.writes ?? 0) + 1 },
     });
-    hidden.meanwhile(...Array.from({ length: 12 }, () => others(webKey, count)));
+    hidden.beforeNextTxn(...Array.from({ length: 12 }, () => others(webKey, countWrite)));
     const updated = registry.update(web(2));
     expect(updated, 'After 12 writes by another client').toMatchObject({
       spec: { replicas: 2 },
@@ -63,7 +65,7 @@ export function loseRaces(): void {
 
   it("doesn't lose a change made right after the read (rule 6)", () => {
     const { registry } = holdWeb();
-    hidden.thereupon(others(webKey, (object) => ({ ...object, status: { ready: 1 } })));
+    hidden.afterNextResponse(others(webKey, (object) => ({ ...object, status: { ready: 1 } })));
     expect(
       registry.update(web(2)),
       'Another client writes the status right after etcd responds to your first request',
@@ -72,12 +74,12 @@ export function loseRaces(): void {
 
   it('throws 409 for an update with a uid if the object is recreated during it (rule 6)', () => {
     const { registry, first } = holdWeb();
-    hidden.meanwhile(() => {
+    hidden.beforeNextTxn(() => {
       etcd.deleteRange(webKey);
       seed(web());
     });
     const { uid } = first.metadata;
-    expectRefused(
+    expectApiError(
       () => registry.update(web(2, { uid })),
       ...(['Conflict', 'web was deleted and recreated in the meantime'] as const),
     );
@@ -85,7 +87,7 @@ export function loseRaces(): void {
 
   it("applies an update without a uid to the new object if it's recreated during it (rule 6)", () => {
     const { registry } = holdWeb();
-    hidden.meanwhile(() => {
+    hidden.beforeNextTxn(() => {
       etcd.deleteRange(webKey);
       seed(web());
     });
@@ -98,15 +100,15 @@ export function loseRaces(): void {
   it('skips the write if another client just made the same change (rules 5 and 6)', () => {
     const registry = registryOf();
     seed(web());
-    hidden.meanwhile(others(webKey, relabel('both')));
+    hidden.beforeNextTxn(others(webKey, relabel('both')));
     const { metadata } = registry.update(web(1, { labels: { by: 'both' } }));
     expect(metadata.resourceVersion, 'The version that the other client wrote').toBe('3');
   });
 
   it('throws 404 if another client deletes the object during an update (rule 6)', () => {
     const { registry } = holdWeb();
-    hidden.meanwhile(() => etcd.deleteRange(webKey));
-    expectRefused(() => registry.update(web(2)), 'NotFound', 'web was deleted in the meantime');
+    hidden.beforeNextTxn(() => etcd.deleteRange(webKey));
+    expectApiError(() => registry.update(web(2)), 'NotFound', 'web was deleted in the meantime');
     expect(storedAt(webKey), "What's stored").toEqual({ nothing: `at ${webKey}` });
   });
 
@@ -114,18 +116,18 @@ export function loseRaces(): void {
     const registry = registryOf();
     createAll(registry, web(), named('b'), named('c'));
     const keyOf = (name: string) => `/registry/deployments/default/${name}`;
-    hidden.meanwhile(others(webKey, relabel('others')));
+    hidden.beforeNextTxn(others(webKey, relabel('others')));
     expect(registry.delete('default', 'web'), 'Without preconditions').toBeUndefined();
-    hidden.meanwhile(others(keyOf('b'), relabel('others')));
-    expectRefused(
+    hidden.beforeNextTxn(others(keyOf('b'), relabel('others')));
+    expectApiError(
       () => registry.delete('default', 'b', { preconditions: { resourceVersion: '3' } }),
       ...([
         'Conflict',
         'b changed in the meantime, and the precondition has its old version',
       ] as const),
     );
-    hidden.meanwhile(() => etcd.deleteRange(keyOf('c')));
-    expectRefused(
+    hidden.beforeNextTxn(() => etcd.deleteRange(keyOf('c')));
+    expectApiError(
       () => registry.delete('default', 'c'),
       'NotFound',
       'c was deleted in the meantime',
@@ -134,7 +136,7 @@ export function loseRaces(): void {
 
   it('respects a finalizer that another client adds during a delete (rule 6)', () => {
     const { registry } = holdWeb();
-    hidden.meanwhile(others(webKey, hold));
+    hidden.beforeNextTxn(others(webKey, addFinalizer));
     const marked = registry.delete('default', 'web');
     expect(marked?.metadata).toMatchObject({ finalizers: ['x/y'], resourceVersion: '4' });
     expect(registry.get('default', 'web')).toEqual(marked);
@@ -142,12 +144,12 @@ export function loseRaces(): void {
 
   it('deletes the object when an update removes its last finalizer (rules 2 and 6)', () => {
     const { registry } = holdWeb();
-    others(webKey, hold)();
+    others(webKey, addFinalizer)();
     registry.delete('default', 'web');
-    hidden.meanwhile(others(webKey, relabel('others')));
+    hidden.beforeNextTxn(others(webKey, relabel('others')));
     const last = registry.update({ ...web(), data: { last: 'words' } });
     expect(last, 'What would have been written').toMatchObject({ data: { last: 'words' } });
-    expectRefused(
+    expectApiError(
       () => registry.get('default', 'web'),
       'NotFound',
       'get after removing the last finalizer',
@@ -168,7 +170,10 @@ export function loseRaces(): void {
     for (let round = 0; round < 3; round++) {
       const [one, two] = [read(), read()];
       increment(one);
-      const error = refused(() => increment(two), 'The second client to write the same version');
+      const error = catchApiError(
+        () => increment(two),
+        'The second client to write the same version',
+      );
       if (error.reason === 'Conflict') conflicts += 1;
       increment(read());
     }

@@ -9,11 +9,11 @@ import {
 } from 'course/kit';
 import { Registry } from '#exercise/apiserver/registry';
 import { callAll, runBeside, shown } from '#suite';
-import { deployments, Etcd, selects, web } from '../world.ts';
+import { deployments, matchesSelectors, TestEtcd, web } from '../world.ts';
 
 /** What the graded registry is given, and the same etcd as the tests use it, which shows their calls. Anew with each registryOf. */
-export let hidden: Etcd;
-export let etcd: Etcd;
+export let hidden: TestEtcd;
+export let etcd: TestEtcd;
 export let clock = manualClock();
 /** How many uids were given. */
 let uids = 0;
@@ -28,7 +28,7 @@ export function registryOf(
   strategy: ResourceStrategy = deployments,
   { random }: Setting = {},
 ): Registry {
-  hidden = new Etcd();
+  hidden = new TestEtcd();
   clock = manualClock();
   uids = 0;
   const registry = over(hidden, strategy, random);
@@ -36,18 +36,18 @@ export function registryOf(
   return registry;
 }
 
-export function over(store: Etcd, strategy: ResourceStrategy, random?: Random) {
+export function over(store: TestEtcd, strategy: ResourceStrategy, random?: Random) {
   return new Registry(strategy, {
     store,
     clock,
     newUid,
-    matches: selects,
+    matches: matchesSelectors,
     random: random ?? seededRandom(1),
   });
 }
 
 /** A registry for hundreds of objects. Its `matches` takes all and stands beside it, because each call of ours takes time. */
-export function makeQuickRegistry(store: Etcd): Registry {
+export function makeQuickRegistry(store: TestEtcd): Registry {
   const matches = runBeside(Registry, () => () => true);
   return new Registry(deployments, { store, clock, newUid, matches, random: seededRandom(1) });
 }

@@ -2,7 +2,7 @@ import type { Stored, Unstructured } from 'course/kit';
 import { beforeEach, expect, it } from 'vitest';
 import type { Registry } from '#exercise/apiserver/registry';
 import { callAll, copyBack } from '#suite';
-import { deployments, expectRefused, named, refused, web, webKey } from '../world.ts';
+import { catchApiError, deployments, expectApiError, named, web, webKey } from '../world.ts';
 import { etcd, hidden, others, registryOf, relabel, seed, wrong } from './set-up.ts';
 
 /** Rule 7. */
@@ -73,9 +73,9 @@ export function status(): void {
     registry.update(web(2));
     const status = (metadata: object) => () =>
       registry.updateStatus({ ...web(2, metadata), status: { ready: 1 } });
-    expectRefused(status({ name: 'b' }), 'NotFound', 'Status of b');
-    expectRefused(status({ resourceVersion: '2' }), 'Conflict', 'Status with a stale version');
-    expectRefused(status({ uid: 'u9' }), 'Conflict', 'Status with a different uid');
+    expectApiError(status({ name: 'b' }), 'NotFound', 'Status of b');
+    expectApiError(status({ resourceVersion: '2' }), 'Conflict', 'Status with a stale version');
+    expectApiError(status({ uid: 'u9' }), 'Conflict', 'Status with a different uid');
     expect(status({ resourceVersion: '3', uid: 'u1' })().metadata.resourceVersion).toBe('4');
   });
 
@@ -87,7 +87,10 @@ export function status(): void {
     });
     registry.create(web());
     const sent = { ...web(5), status: { ready: -1 } };
-    const error = refused(() => registry.updateStatus(sent), 'updateStatus of an invalid object');
+    const error = catchApiError(
+      () => registry.updateStatus(sent),
+      'updateStatus of an invalid object',
+    );
     expect(error.status.details?.causes).toMatchObject([
       {
         field: '{"ready":-1}',
@@ -105,7 +108,7 @@ export function status(): void {
   });
 
   it('applies the status to the new state if it loses a race (rules 6 and 7)', () => {
-    hidden.meanwhile(others(webKey, relabel('others')));
+    hidden.beforeNextTxn(others(webKey, relabel('others')));
     expect(registry.updateStatus({ ...web(), status: { ready: 1 } })).toMatchObject({
       status: { ready: 1 },
       metadata: { labels: { by: 'others' } },

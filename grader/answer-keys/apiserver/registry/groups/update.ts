@@ -1,8 +1,17 @@
 import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { attachCalls, callAll, countLeft } from '#suite';
-import { ForgetfulEtcd } from '../forgetful-etcd.ts';
-import { deployments, expectRefused, named, nodes, pods, refused, web, webKey } from '../world.ts';
+import { SingleKeyEtcd } from '../forgetful-etcd.ts';
+import {
+  catchApiError,
+  deployments,
+  expectApiError,
+  named,
+  nodes,
+  pods,
+  web,
+  webKey,
+} from '../world.ts';
 import { createAll, etcd, holdWeb, over, registryOf, seed } from './set-up.ts';
 
 /** Rules 4 and 5: what an update and a delete refuse, and what they leave alone. */
@@ -25,8 +34,8 @@ export function update(): void {
 
   it("throws 404 when updating an object that doesn't exist (rule 4)", () => {
     const { registry } = holdWeb();
-    expectRefused(() => registry.update(named('b')), 'NotFound', 'update of b');
-    expectRefused(() => registry.update(web(2, { namespace: 'x' })), 'NotFound', 'web in x');
+    expectApiError(() => registry.update(named('b')), 'NotFound', 'update of b');
+    expectApiError(() => registry.update(web(2, { namespace: 'x' })), 'NotFound', 'web in x');
     expect(etcd.revision, "etcd's revision").toBe(2);
   });
 
@@ -46,7 +55,7 @@ export function update(): void {
     registry.update(named('n1', { zone: 'a' }));
     expect(registry.get('', 'n1').metadata.labels, "n1's labels").toEqual({ zone: 'a' });
     registry.delete('', 'n1');
-    expectRefused(() => registry.get('', 'n1'), 'NotFound', 'get after the delete');
+    expectApiError(() => registry.get('', 'n1'), 'NotFound', 'get after the delete');
   });
 
   it("uses the object's own resourceVersion, whatever else etcd has written (rules 4 to 6)", () => {
@@ -60,7 +69,7 @@ export function update(): void {
   it("throws 409 for a resourceVersion that's too new (rule 4)", () => {
     const { registry } = holdWeb();
     seed(named('b'));
-    expectRefused(
+    expectApiError(
       () => registry.update(web(2, { resourceVersion: '3' })),
       'Conflict',
       'update from version 3, while web is at 2',
@@ -70,7 +79,10 @@ export function update(): void {
   it('throws 409 Conflict for a stale resourceVersion and writes nothing (rule 4)', () => {
     const { registry, first } = holdWeb();
     const second = registry.update({ ...first, spec: { replicas: 2 } });
-    const error = refused(() => registry.update({ ...first, spec: {} }), 'update from version 2');
+    const error = catchApiError(
+      () => registry.update({ ...first, spec: {} }),
+      'update from version 2',
+    );
     expect([error.reason, error.message]).toEqual([
       'Conflict',
       'Operation cannot be fulfilled on deployments.apps "web": the object has been modified; please apply your changes to the latest version and try again',
@@ -89,7 +101,7 @@ export function update(): void {
     const { registry } = holdWeb();
     etcd.deleteRange(webKey);
     const [second] = seed(web());
-    expectRefused(
+    expectApiError(
       () => registry.update(web(5, { uid: 'u1' })),
       ...(['Conflict', "update with the previous web's uid"] as const),
     );
@@ -102,14 +114,14 @@ export function update(): void {
     registry.update({ ...first, spec: { replicas: 2 } });
     const stale = { ...registry.get('default', 'web') };
     stale.metadata = { ...stale.metadata, resourceVersion: '2' };
-    expectRefused(() => registry.update(stale), 'Conflict', 'Stale and unchanged');
+    expectApiError(() => registry.update(stale), 'Conflict', 'Stale and unchanged');
     const strict = registryOf({
       ...deployments,
       validate: (_object, old) =>
         old ? [{ type: 'FieldValueForbidden', field: 'spec', detail: 'always' }] : [],
     });
     strict.create(web());
-    expectRefused(
+    expectApiError(
       () => strict.update(web(2, { resourceVersion: '1' })),
       ...(['Conflict', 'Stale and invalid'] as const),
     );
@@ -186,14 +198,18 @@ export function update(): void {
     const [created] = createAll(registry, web(), named('b'));
     const given = (preconditions: object) => () =>
       registry.delete('default', 'web', { preconditions });
-    expectRefused(given({ uid: 'u2' }), 'Conflict', "Another object's uid");
-    expectRefused(given({ resourceVersion: '3' }), 'Conflict', 'A different resourceVersion');
-    expectRefused(
+    expectApiError(given({ uid: 'u2' }), 'Conflict', "Another object's uid");
+    expectApiError(given({ resourceVersion: '3' }), 'Conflict', 'A different resourceVersion');
+    expectApiError(
       given({ uid: 'u1', resourceVersion: '1' }),
       'Conflict',
       'One of the two is wrong',
     );
-    expectRefused(given({ uid: 'u2', resourceVersion: '2' }), 'Conflict', 'The other one is wrong');
+    expectApiError(
+      given({ uid: 'u2', resourceVersion: '2' }),
+      'Conflict',
+      'The other one is wrong',
+    );
     expect(registry.get('default', 'web')).toEqual(created);
     expect(given({ uid: 'u1', resourceVersion: '2' })()).toBeUndefined();
   });
@@ -207,7 +223,7 @@ export function keepNothing(): void {
       ['create', named(name)] as const,
       ['delete', 'default', name] as const,
     ]);
-    const left = countLeft(over(new ForgetfulEtcd(), deployments), calls, 1);
+    const left = countLeft(over(new SingleKeyEtcd(), deployments), calls, 1);
     attachCalls(() => [
       `for (let i = 0; i < ${times}; i++) {
   registry.create({ metadata: { name: 'web-' + i } });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { expectRefused, named, pods } from '../world.ts';
+import { expectApiError, named, pods } from '../world.ts';
 import { createAll, etcd, hidden, names, registryOf, seed } from './set-up.ts';
 import { brief } from './watch-events.ts';
 
@@ -104,7 +104,7 @@ export function watchForLong(): void {
     expect(registry.delete('default', 'p', { gracePeriodSeconds: 0 })).toMatchObject({
       status: { phase: 'Succeeded' },
     });
-    expectRefused(() => registry.create(named('p')), 'AlreadyExists', 'p is still held back');
+    expectApiError(() => registry.create(named('p')), 'AlreadyExists', 'p is still held back');
     registry.update(named('p'));
     expect(registry.create(named('p')).metadata).toMatchObject({ generation: 1 });
     expect(watch.drain().map(({ type }) => type)).toEqual([

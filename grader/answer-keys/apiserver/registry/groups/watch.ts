@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { attachCalls, runBeside } from '#suite';
-import { LateEtcd } from '../late-etcd.ts';
-import { deployments, Etcd, expectRefused, named, web } from '../world.ts';
+import { HighRevisionEtcd } from '../late-etcd.ts';
+import { deployments, expectApiError, named, TestEtcd, web } from '../world.ts';
 import { etcd, hidden, makeQuickRegistry, over, registryOf, seed } from './set-up.ts';
 import { brief } from './watch-events.ts';
 
@@ -58,7 +58,7 @@ export function watch(): void {
   it('reports a change made right after the list (rule 10)', () => {
     const registry = registryOf();
     seed(named('a'));
-    hidden.thereupon(() => seed(named('b')));
+    hidden.afterNextResponse(() => seed(named('b')));
     const watch = registry.watch();
     expect(
       brief(watch.drain()),
@@ -110,7 +110,7 @@ export function watch(): void {
   });
 
   it('starts with all existing objects, even if they fill more than one page (rule 10)', () => {
-    const store = new Etcd();
+    const store = new TestEtcd();
     for (let i = 0; i < 501; i++) store.put(`/registry/deployments/default/${i}`, '{}');
     attachCalls(() => ['registry.watch().drain(), while etcd has 501 Deployments']);
     const watch = makeQuickRegistry(store).watch();
@@ -121,10 +121,10 @@ export function watch(): void {
   });
 
   it("handles revisions that don't fit in 32 bits (rules 2 to 4 and 9)", () => {
-    const registry = over(new LateEtcd(), deployments);
+    const registry = over(new HighRevisionEtcd(), deployments);
     const created = registry.create(web());
     registry.update({ ...created, spec: { replicas: 2 } });
-    expectRefused(
+    expectApiError(
       () => registry.update(created),
       'Conflict',
       'A second write from the same version',

@@ -1,7 +1,7 @@
 import { apiResources, forbidden, type ResourceStrategy, type Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { etcd, registryOf, shapeOf, wrong } from '../groups/set-up.ts';
-import { deployments, named, pods, refused, web } from '../world.ts';
+import { catchApiError, deployments, named, pods, web } from '../world.ts';
 
 /** What the hooks of a strategy do. */
 export function hooks(): void {
@@ -62,7 +62,7 @@ export function hooks(): void {
       ...deployments,
       validate: () => [wrong('spec.replicas'), wrong('spec.minReadySeconds')],
     });
-    const error = refused(() => registry.create(web(-1)), 'create of what is invalid');
+    const error = catchApiError(() => registry.create(web(-1)), 'create of what is invalid');
     expect(shapeOf(error)).toEqual({
       code: 422,
       reason: 'Invalid',
@@ -74,12 +74,15 @@ export function hooks(): void {
 
   it('a missing name is told with all the rest', () => {
     const registry = registryOf({ ...deployments, validate: () => [wrong('spec.replicas')] });
-    const error = refused(() => registry.create({ metadata: { name: '' } }), 'create without name');
+    const error = catchApiError(
+      () => registry.create({ metadata: { name: '' } }),
+      'create without name',
+    );
     expect(shapeOf(error)).toMatchObject({ code: 422, fields: ['metadata.name', 'spec.replicas'] });
     expect(error.message).toContain(
       'metadata.name: Required value: name or generateName is required',
     );
-    const bare = refused(() => registryOf().create({}), 'create of {}');
+    const bare = catchApiError(() => registryOf().create({}), 'create of {}');
     expect(bare.message).toBe(
       'Deployment.apps "" is invalid: metadata.name: Required value: name or generateName is required',
     );
@@ -92,7 +95,7 @@ export function hooks(): void {
         throw forbidden(apiResources.pods, 'p', 'exceeded quota');
       },
     });
-    const error = refused(() => registry.create(named('p')), 'create that admit refuses');
+    const error = catchApiError(() => registry.create(named('p')), 'create that admit refuses');
     expect([error.code, error.message]).toEqual([403, 'pods "p" is forbidden: exceeded quota']);
     expect(etcd.revision, 'Revision of etcd').toBe(1);
   });

@@ -1,7 +1,7 @@
 import type { Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { clock, createAll, etcd, hidden, others, registryOf, relabel } from '../groups/set-up.ts';
-import { expectRefused, named, pods, web, webKey } from '../world.ts';
+import { expectApiError, named, pods, web, webKey } from '../world.ts';
 
 /** Grace periods and finalizers. */
 export function deletion(): void {
@@ -21,15 +21,15 @@ export function deletion(): void {
     createAll(registry, web(), held('b'));
     expect(registry.delete('default', 'web')).toBeUndefined();
     expect(registry.delete('default', 'b'), 'An empty list of finalizers').toBeUndefined();
-    expectRefused(() => registry.get('default', 'web'), 'NotFound', 'get after delete');
+    expectApiError(() => registry.get('default', 'web'), 'NotFound', 'get after delete');
     expect(etcd.revision, 'Revision of etcd after two creates and two deletes').toBe(5);
   });
 
   it('what is not there is 404', () => {
     const registry = registryOf();
     registry.create(web());
-    expectRefused(() => registry.delete('x', 'web'), 'NotFound', 'web in another namespace');
-    expectRefused(() => registry.delete('default', 'we'), 'NotFound', 'the beginning of a name');
+    expectApiError(() => registry.delete('x', 'web'), 'NotFound', 'web in another namespace');
+    expectApiError(() => registry.delete('default', 'we'), 'NotFound', 'the beginning of a name');
   });
 
   it('preconditions that do not hold are 409, and nothing is deleted', () => {
@@ -37,9 +37,9 @@ export function deletion(): void {
     const [created] = createAll(registry, web(), named('b'));
     const given = (preconditions: object) => () =>
       registry.delete('default', 'web', { preconditions });
-    expectRefused(given({ uid: 'u2' }), 'Conflict', 'The uid of another object');
-    expectRefused(given({ resourceVersion: '3' }), 'Conflict', 'Another resourceVersion');
-    expectRefused(given({ uid: 'u1', resourceVersion: '1' }), 'Conflict', 'One of two is wrong');
+    expectApiError(given({ uid: 'u2' }), 'Conflict', 'The uid of another object');
+    expectApiError(given({ resourceVersion: '3' }), 'Conflict', 'Another resourceVersion');
+    expectApiError(given({ uid: 'u1', resourceVersion: '1' }), 'Conflict', 'One of two is wrong');
     expect(registry.get('default', 'web')).toEqual(created);
     expect(given({ uid: 'u1', resourceVersion: '2' })()).toBeUndefined();
   });
@@ -48,15 +48,15 @@ export function deletion(): void {
     const registry = registryOf();
     createAll(registry, web(), named('b'), named('c'));
     const keyOf = (name: string) => `/registry/deployments/default/${name}`;
-    hidden.meanwhile(others(webKey, relabel('others')));
+    hidden.beforeNextTxn(others(webKey, relabel('others')));
     expect(registry.delete('default', 'web'), 'Without preconditions').toBeUndefined();
-    hidden.meanwhile(others(keyOf('b'), relabel('others')));
-    expectRefused(
+    hidden.beforeNextTxn(others(keyOf('b'), relabel('others')));
+    expectApiError(
       () => registry.delete('default', 'b', { preconditions: { resourceVersion: '3' } }),
       ...(['Conflict', 'b was changed meanwhile, the precondition names its old version'] as const),
     );
-    hidden.meanwhile(() => etcd.deleteRange(keyOf('c')));
-    expectRefused(() => registry.delete('default', 'c'), 'NotFound', 'c was deleted meanwhile');
+    hidden.beforeNextTxn(() => etcd.deleteRange(keyOf('c')));
+    expectApiError(() => registry.delete('default', 'c'), 'NotFound', 'c was deleted meanwhile');
   });
 
   it('a finalizer that comes in time holds it', () => {
@@ -66,7 +66,7 @@ export function deletion(): void {
       ...object,
       metadata: { ...object.metadata, finalizers: ['x/y'] },
     });
-    hidden.meanwhile(others(webKey, hold));
+    hidden.beforeNextTxn(others(webKey, hold));
     expect(brief(registry.delete('default', 'web'))).toBe(
       `until ${at(0)}, 0 s, generation 2, version 4`,
     );
@@ -188,7 +188,11 @@ export function deletion(): void {
       metadata: { uid: marked?.metadata.uid },
       data: { last: 'words' },
     });
-    expectRefused(() => registry.get('default', 'web'), 'NotFound', 'get after the last finalizer');
+    expectApiError(
+      () => registry.get('default', 'web'),
+      'NotFound',
+      'get after the last finalizer',
+    );
     expect(etcd.revision, 'Revision of etcd: the last update is a deletion, no put').toBe(5);
   });
 
@@ -218,13 +222,13 @@ export function deletion(): void {
       ...object,
       metadata: { ...object?.metadata, finalizers: [] },
     });
-    hidden.meanwhile(others(webKey, relabel('others')));
-    expectRefused(() => registry.update(free(a)), 'Conflict', 'web was changed meanwhile');
+    hidden.beforeNextTxn(others(webKey, relabel('others')));
+    expectApiError(() => registry.update(free(a)), 'Conflict', 'web was changed meanwhile');
     expect(registry.get('default', 'web').metadata.labels).toEqual({ by: 'others' });
-    hidden.meanwhile(others('/registry/deployments/default/b', relabel('others')));
+    hidden.beforeNextTxn(others('/registry/deployments/default/b', relabel('others')));
     const unconditional = { ...free(b).metadata, resourceVersion: '' };
     registry.update({ metadata: { ...unconditional, name: 'b' } });
-    expectRefused(() => registry.get('default', 'b'), 'NotFound', 'b is let go');
+    expectApiError(() => registry.get('default', 'b'), 'NotFound', 'b is let go');
   });
 
   it('a deletion cannot be taken back', () => {

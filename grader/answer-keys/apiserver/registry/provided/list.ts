@@ -2,7 +2,7 @@ import { EtcdError } from 'course/kit';
 import { expect, it } from 'vitest';
 import type { Registry } from '#exercise/apiserver/registry';
 import { createAll, etcd, hidden, names, registryOf, seed } from '../groups/set-up.ts';
-import { expectRefused, named, nodes, refused, unlessRefused, web } from '../world.ts';
+import { catchApiError, expectApiError, ignoreApiError, named, nodes, web } from '../world.ts';
 
 /** Selectors, pages and old states. */
 export function list(): void {
@@ -154,14 +154,14 @@ export function list(): void {
     const exact = { resourceVersion: '4', resourceVersionMatch: 'Exact' } as const;
     const list = (options: object) => () => registry.list('', options);
     const rest = { continue: first.metadata.continue ?? '' };
-    expectRefused(list(rest), 'Expired', 'The next page of a list at revision 4');
-    expectRefused(list(exact), 'Expired', 'Exact at revision 4');
+    expectApiError(list(rest), 'Expired', 'The next page of a list at revision 4');
+    expectApiError(list(exact), 'Expired', 'Exact at revision 4');
     expect(names(registry.list()), 'A new list').toEqual(['a', 'b']);
   });
 
   it('any other error of etcd is no 410, and goes through as it is', () => {
     const registry = registryOf();
-    hidden.fails(new EtcdError('FutureRev'));
+    hidden.failNextRequest(new EtcdError('FutureRev'));
     expect(() => registry.list()).toThrow(new EtcdError('FutureRev').message);
   });
 
@@ -170,7 +170,7 @@ export function list(): void {
     seed(named('a', {}, 'x'), named('b', {}, 'x'), named('c', {}, 'y'));
     const { metadata } = registry.list('x', { limit: 1 });
     const options = { continue: metadata.continue ?? '' };
-    const found = unlessRefused(() => names(registry.list('y', options))) ?? [];
+    const found = ignoreApiError(() => names(registry.list('y', options))) ?? [];
     expect(
       found.filter((name) => name !== 'c'),
       'What a list of y gives of x',
@@ -188,7 +188,7 @@ export function list(): void {
       { revision: '1', after: 'a' },
     ];
     for (const text of ['{', 'null', '5', ...tokens.map((token) => JSON.stringify(token))]) {
-      const error = refused(() => registry.list('', { continue: text }), `continue: ${text}`);
+      const error = catchApiError(() => registry.list('', { continue: text }), `continue: ${text}`);
       expect([error.reason, error.message]).toEqual(['BadRequest', 'continue key is not valid']);
     }
   });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { copyBack } from '#suite';
 import { createAll, draws, registryOf } from '../groups/set-up.ts';
-import { deployments, expectRefused, web } from '../world.ts';
+import { deployments, expectApiError, web } from '../world.ts';
 
 /** What a create makes of what was sent. */
 export function newObjects(): void {
@@ -80,7 +80,7 @@ export function newObjects(): void {
     expect(taken.create(generate).metadata.name, 'The eighth name is free').toBe('w-cbbbb');
     const hopeless = registryOf(deployments, { random: draws(0, 0, 0, 0, 0, 0, 0, 0, 0, 1) });
     hopeless.create(generate);
-    expectRefused(() => hopeless.create(generate), 'AlreadyExists', 'Eight names are taken');
+    expectApiError(() => hopeless.create(generate), 'AlreadyExists', 'Eight names are taken');
   });
 
   it('the argument is not changed', () => {

@@ -2,7 +2,7 @@ import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { callAll, copyBack } from '#suite';
 import { clock, holdWeb, others, registryOf, shapeOf, wrong } from '../groups/set-up.ts';
-import { deployments, named, refused, web, webKey } from '../world.ts';
+import { catchApiError, deployments, named, web, webKey } from '../world.ts';
 
 /** What an update takes from what was sent. */
 export function updatedObjects(): void {
@@ -97,7 +97,7 @@ export function updatedObjects(): void {
         old && JSON.stringify(spec) !== JSON.stringify(old.spec) ? [wrong('spec')] : [],
     });
     const created = registry.create(web());
-    const error = refused(() => registry.update(web(2)), 'update of an immutable field');
+    const error = catchApiError(() => registry.update(web(2)), 'update of an immutable field');
     expect(shapeOf(error)).toMatchObject({ code: 422, subject: 'Deployment apps web' });
     expect(registry.get('default', 'web'), 'What is stored').toEqual(created);
   });

@@ -49,7 +49,7 @@ export function quietAndLateWatches(): void {
     const registry = registryOf();
     const watch = registry.watch('', { resourceVersion: '1', allowWatchBookmarks: true });
     etcd.put('/registry/pods/default/p', '{}');
-    hidden.thereupon(() => seed(named('a')));
+    hidden.afterNextResponse(() => seed(named('a')));
     const told = [1, 2].flatMap(() => brief(watch.drain()));
     expect(
       told.filter((line) => line !== 'BOOKMARK 2'),
