@@ -11,8 +11,8 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { catchApiError, matchesSelectors, pods, TestEtcd } from './fixtures.ts';
 import { Registry } from './reference.ts';
-import { catchApiError, matchesSelectors, pods, TestEtcd } from './world.ts';
 
 /** The kit's client, backed by one etcd and one reference registry per resource. */
 class Cluster {

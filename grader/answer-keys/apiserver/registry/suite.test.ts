@@ -1,8 +1,8 @@
 // @seed 2009995105
 import { describe } from 'vitest';
-import { testRandomHistories } from './groups/any-history.ts';
 import { testCreateAndGet } from './groups/create-and-get.ts';
 import { testRaces } from './groups/races.ts';
+import { testRandomHistories } from './groups/random-histories.ts';
 import { status } from './groups/status.ts';
 import { keepNothing, update } from './groups/update.ts';
 import { watch } from './groups/watch.ts';

@@ -9,9 +9,9 @@ import {
   type WatchEvent,
 } from 'course/kit';
 import { describe, expect, it } from 'vitest';
+import { matchesSelectors, pods, TestEtcd } from './fixtures.ts';
 import { Registry } from './reference.ts';
 import { type Case, cases, type Step } from './upstream-cases.ts';
-import { matchesSelectors, pods, TestEtcd } from './world.ts';
 
 /** Runs the steps of a case against a Pod registry. */
 class CaseRunner {

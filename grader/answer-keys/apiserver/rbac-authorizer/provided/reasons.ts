@@ -12,7 +12,7 @@ import {
   roleBinding,
   user,
 } from '../objects.ts';
-import { createReferenceAuthorizer } from './authorizer.ts';
+import { createReferenceAuthorizer } from './reference-authorizer.ts';
 
 /** Tests the reason that accompanies each decision. */
 export function testReasons(): void {

@@ -2,7 +2,15 @@ import { ApiError } from 'course/kit';
 import { expect, it } from 'vitest';
 import { objectNames } from '#lifelike';
 import { callAll } from '#suite';
-import { catchApiError, deployments, expectApiError, named, nodes, web, webKey } from '../world.ts';
+import {
+  catchApiError,
+  deployments,
+  expectApiError,
+  named,
+  nodes,
+  web,
+  webKey,
+} from '../fixtures.ts';
 import { createAll, draws, etcd, hidden, others, registryOf, relabel, storedAt } from './set-up.ts';
 
 /** Tests creating and reading objects (rules 1 to 3). */

@@ -1,6 +1,6 @@
 import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
-import { catchApiError, expectApiError, named, web, webKey } from '../world.ts';
+import { catchApiError, expectApiError, named, web, webKey } from '../fixtures.ts';
 import {
   createAll,
   etcd,

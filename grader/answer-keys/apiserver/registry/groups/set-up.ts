@@ -9,7 +9,7 @@ import {
 } from 'course/kit';
 import { Registry } from '#exercise/apiserver/registry';
 import { callAll, runBeside, shown } from '#suite';
-import { deployments, matchesSelectors, TestEtcd, web } from '../world.ts';
+import { deployments, matchesSelectors, TestEtcd, web } from '../fixtures.ts';
 
 /** What the graded registry is given, and the same etcd as the tests use it, which shows their calls. Anew with each registryOf. */
 export let hidden: TestEtcd;

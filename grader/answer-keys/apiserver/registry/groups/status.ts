@@ -2,7 +2,7 @@ import type { Stored, Unstructured } from 'course/kit';
 import { beforeEach, expect, it } from 'vitest';
 import type { Registry } from '#exercise/apiserver/registry';
 import { callAll, copyBack } from '#suite';
-import { catchApiError, deployments, expectApiError, named, web, webKey } from '../world.ts';
+import { catchApiError, deployments, expectApiError, named, web, webKey } from '../fixtures.ts';
 import { etcd, hidden, others, registryOf, relabel, seed, wrong } from './set-up.ts';
 
 /** Rule 7. */

@@ -1,7 +1,6 @@
 import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { attachCalls, callAll, countLeft } from '#suite';
-import { SingleKeyEtcd } from '../forgetful-etcd.ts';
 import {
   catchApiError,
   deployments,
@@ -11,7 +10,8 @@ import {
   pods,
   web,
   webKey,
-} from '../world.ts';
+} from '../fixtures.ts';
+import { SingleKeyEtcd } from '../single-key-etcd.ts';
 import { createAll, etcd, holdWeb, over, registryOf, seed } from './set-up.ts';
 
 /** Rules 4 and 5: what an update and a delete refuse, and what they leave alone. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { named, web, webKey } from '../world.ts';
+import { named, web, webKey } from '../fixtures.ts';
 import { etcd, registryOf, seed } from './set-up.ts';
 import { brief } from './watch-events.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { expectApiError, named, pods } from '../world.ts';
+import { expectApiError, named, pods } from '../fixtures.ts';
 import { createAll, etcd, hidden, names, registryOf, seed } from './set-up.ts';
 import { brief } from './watch-events.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { attachCalls, runBeside } from '#suite';
-import { HighRevisionEtcd } from '../late-etcd.ts';
-import { deployments, expectApiError, named, TestEtcd, web } from '../world.ts';
+import { deployments, expectApiError, named, TestEtcd, web } from '../fixtures.ts';
+import { HighRevisionEtcd } from '../high-revision-etcd.ts';
 import { etcd, hidden, makeQuickRegistry, over, registryOf, seed } from './set-up.ts';
 import { brief } from './watch-events.ts';
 

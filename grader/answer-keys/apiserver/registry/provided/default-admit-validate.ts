@@ -1,7 +1,7 @@
 import { apiResources, forbidden, type ResourceStrategy, type Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
+import { catchApiError, deployments, named, pods, web } from '../fixtures.ts';
 import { etcd, registryOf, shapeOf, wrong } from '../groups/set-up.ts';
-import { catchApiError, deployments, named, pods, web } from '../world.ts';
 
 /** What the hooks of a strategy do. */
 export function hooks(): void {

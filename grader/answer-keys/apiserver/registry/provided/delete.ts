@@ -1,7 +1,7 @@
 import type { Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
+import { expectApiError, named, pods, web, webKey } from '../fixtures.ts';
 import { clock, createAll, etcd, hidden, others, registryOf, relabel } from '../groups/set-up.ts';
-import { expectApiError, named, pods, web, webKey } from '../world.ts';
 
 /** Grace periods and finalizers. */
 export function deletion(): void {

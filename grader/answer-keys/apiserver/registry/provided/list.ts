@@ -1,8 +1,8 @@
 import { EtcdError } from 'course/kit';
 import { expect, it } from 'vitest';
 import type { Registry } from '#exercise/apiserver/registry';
+import { catchApiError, expectApiError, ignoreApiError, named, nodes, web } from '../fixtures.ts';
 import { createAll, etcd, hidden, names, registryOf, seed } from '../groups/set-up.ts';
-import { catchApiError, expectApiError, ignoreApiError, named, nodes, web } from '../world.ts';
 
 /** Selectors, pages and old states. */
 export function list(): void {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { copyBack } from '#suite';
+import { deployments, expectApiError, web } from '../fixtures.ts';
 import { createAll, draws, registryOf } from '../groups/set-up.ts';
-import { deployments, expectApiError, web } from '../world.ts';
 
 /** What a create makes of what was sent. */
 export function newObjects(): void {

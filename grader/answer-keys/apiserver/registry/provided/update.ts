@@ -1,8 +1,8 @@
 import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { callAll, copyBack } from '#suite';
+import { catchApiError, deployments, named, web, webKey } from '../fixtures.ts';
 import { clock, holdWeb, others, registryOf, shapeOf, wrong } from '../groups/set-up.ts';
-import { catchApiError, deployments, named, web, webKey } from '../world.ts';
 
 /** What an update takes from what was sent. */
 export function updatedObjects(): void {

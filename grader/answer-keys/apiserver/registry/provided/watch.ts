@@ -1,7 +1,7 @@
 import type { Unstructured, WatchEvent } from 'course/kit';
 import { expect, it } from 'vitest';
+import { named } from '../fixtures.ts';
 import { etcd, hidden, registryOf, seed } from '../groups/set-up.ts';
-import { named } from '../world.ts';
 
 /** Bookmarks, and the end of a watch. */
 export function quietAndLateWatches(): void {

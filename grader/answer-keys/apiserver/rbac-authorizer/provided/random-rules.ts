@@ -4,7 +4,7 @@ import { formatCluster, formatRules } from '../format-objects.ts';
 import * as model from '../model.ts';
 import * as random from '../random-clusters.ts';
 import { uncoveredRules } from '../reference.ts';
-import { createReferenceAuthorizer } from './authorizer.ts';
+import { createReferenceAuthorizer } from './reference-authorizer.ts';
 
 /** Compares `rulesFor` and `uncoveredRules` with the model on random input. */
 export function testRandomRules(): void {

@@ -2,6 +2,7 @@ import type { Stored, Unstructured, WatchEvent } from 'course/kit';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { batchAll } from '#suite';
+import { pods, TestEtcd } from '../fixtures.ts';
 import {
   type Action,
   anyHistory,
@@ -13,7 +14,6 @@ import {
   toBatchStep,
   toViewArgs,
 } from '../model.ts';
-import { pods, TestEtcd } from '../world.ts';
 import { over } from './set-up.ts';
 
 /** Tests all the rules together by comparing random request histories with a model. */

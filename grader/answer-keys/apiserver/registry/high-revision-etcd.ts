@@ -6,7 +6,7 @@ import type {
   WatchOptions,
   WatchResponse,
 } from 'course/kit';
-import { TestEtcd } from './world.ts';
+import { TestEtcd } from './fixtures.ts';
 
 /** Added to every revision, so that revisions don't fit in 32 bits. */
 const revisionOffset = 2 ** 32;

@@ -7,7 +7,7 @@ import {
   type TxnRequest,
   type TxnResponse,
 } from 'course/kit';
-import { TestEtcd } from './world.ts';
+import { TestEtcd } from './fixtures.ts';
 
 /**
  * A fake etcd that stores only the most recently written key and no history, so any growth must

@@ -13,7 +13,7 @@ import {
   user,
 } from '../objects.ts';
 import { uncoveredRules } from '../reference.ts';
-import { createReferenceAuthorizer } from './authorizer.ts';
+import { createReferenceAuthorizer } from './reference-authorizer.ts';
 
 /** Tests `rulesFor`, which lists a user's permissions. */
 export function testRulesFor(): void {

@@ -1,8 +1,8 @@
 import { describe } from 'vitest';
-import { testRandomRules } from './any-rules.ts';
 import { testPaths } from './paths.ts';
+import { testEscalation, testRulesFor } from './permissions.ts';
+import { testRandomRules } from './random-rules.ts';
 import { testReasons } from './reasons.ts';
-import { testEscalation, testRulesFor } from './rights.ts';
 
 // Tests the code that the stub provides. The hidden suite covers only what learners write.
 describe('Non-resource paths', testPaths);
