@@ -65,6 +65,7 @@ function* findViolations(world: World): Violations {
   yield* findLeftovers(world, sites);
 }
 
+/** Yields a violation of `rule` if the values differ. */
 function* compare(rule: number, subject: string, actual: unknown, expected: unknown): Violations {
   if (actual === expected) return;
   const actualText = actual === undefined ? 'missing' : JSON.stringify(actual);
@@ -250,6 +251,7 @@ function* findDuplicates(world: World, created: Stored | undefined): Violations 
     yield { rule: 1, text: `Website ${keyOf({ metadata: site })} now has two ${created.kind}s.` };
 }
 
+/** Checks an update or deletion by the operator. */
 function* checkChange(world: World, before: Stored, after: Stored | undefined): Violations {
   if (deepEqual(before, after)) return;
   const subject = formatObject(before);

@@ -56,7 +56,7 @@ export class World extends WebsiteCluster {
    * it has taken.
    */
   readonly foreignObjects = new Map<string, string>();
-  /** The keys that users have added to the directory. */
+  /** The keys that users have added to the directory, a shared ConfigMap of Website URLs. */
   readonly userKeys = new Map<string, string>();
   /** The first rule violation so far. */
   violation: Violation | undefined;
@@ -66,7 +66,7 @@ export class World extends WebsiteCluster {
    * can't always know the latest state.
    */
   fault: string | undefined;
-  /** Once a fault has been injected, even what the operator has just read may be stale. */
+  /** Once a fault has been injected, even the operator's latest read may be stale. */
   wasFaultInjected = false;
   /**
    * Whether a user has changed a Website, or changed or deleted a child or the directory, since all

@@ -326,7 +326,7 @@ export const claimCases: readonly {
 ];
 
 const syncOrigin = (test: string, description: string): Origin => [syncTestFile, test, description];
-const failedWrites = { about: 'a quota of 10 of 100: at most 1+2+4+8 creates' };
+const failedWrites = { description: 'a quota of 10 of 100: at most 1+2+4+8 creates' };
 
 /** Cases for how many Pods one sync creates and deletes, given the desired and running counts. */
 export const syncCases: readonly {
@@ -342,7 +342,7 @@ export const syncCases: readonly {
     ...{ replicas: 2, running: 2, creates: 0, deletes: 0 },
   },
   {
-    origin: syncOrigin('TestSyncReplicaSetCreateFailures', failedWrites.about),
+    origin: syncOrigin('TestSyncReplicaSetCreateFailures', failedWrites.description),
     ...{ replicas: 100, running: 0, quota: 10, creates: 15, deletes: 0 },
   },
   {

@@ -20,13 +20,13 @@ const podState = fc
     const isLeaving = state === 'leaving';
     const phase = state === 'Pending' || state === 'Unknown' ? state : 'Running';
     const isOld = isFromOldTemplate && !isLeaving;
-    return { facts: { phase, isLeaving }, isOld, isAvailable: state === 'ready' };
+    return { options: { phase, isLeaving }, isOld, isAvailable: state === 'ready' };
   });
 
 const update: fc.Arbitrary<Update> = fc.tuple(
   fc.array(podState, { maxLength: 12 }).map((states) =>
-    states.map(({ facts, ...rest }, i) => ({
-      pod: pod(`p${i}`, { on: `n${i}`, ...facts }),
+    states.map(({ options, ...rest }, i) => ({
+      pod: pod(`p${i}`, { on: `n${i}`, ...options }),
       ...rest,
     })),
   ),

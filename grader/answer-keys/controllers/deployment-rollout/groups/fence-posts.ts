@@ -9,7 +9,7 @@ import { createDeployment, type DeploymentOptions } from '../objects.ts';
  */
 function expectFencePosts(
   rule: string,
-  ...rows: [wish: DeploymentOptions, maxSurge: number, maxUnavailable: number][]
+  ...rows: [options: DeploymentOptions, maxSurge: number, maxUnavailable: number][]
 ): void {
   const outcomes = batch(
     fencePosts,

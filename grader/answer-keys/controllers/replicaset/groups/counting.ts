@@ -40,69 +40,72 @@ export function testCounting(): void {
 
     it('counts its own Pods that match the selector (rule 3)', () => {
       const unrelated = pod('c', { labels: { app: 'x' } });
-      const w = createWorld({
+      const world = createWorld({
         replicaSets: [createReplicaSet(2)],
         pods: [ownedPod('a'), ownedPod('b'), unrelated],
       });
-      w.sync();
-      w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([]);
-      w.expectCounted(2);
+      world.sync();
+      world.expect(world.takeWrites(), 'The requests that sync sent').toEqual([]);
+      world.expectCounted(2);
     });
 
     it('counts its own Pods even while the ReplicaSet is being deleted (rule 3)', () => {
       const metadata = { deletionTimestamp: secondsAgo(1), finalizers: ['foregroundDeletion'] };
-      const w = createWorld({
+      const world = createWorld({
         replicaSets: [createReplicaSet(1, { metadata })],
         pods: [ownedPod('a')],
       });
-      w.sync();
-      w.expectCounted(1);
+      world.sync();
+      world.expectCounted(1);
     });
 
     it("matches Pods by the selector, not by the template's labels (rule 3)", () => {
       const template = { metadata: { labels: { app: 'web', tier: 'new' } } };
-      const w = createWorld({
+      const world = createWorld({
         replicaSets: [createReplicaSet(1, { spec: { template } })],
         pods: [ownedPod('a')],
       });
-      w.sync();
-      w.expect(w.takeWrites(), 'The template also has the label tier=new').toEqual([]);
-      w.expectCounted(1);
+      world.sync();
+      world.expect(world.takeWrites(), 'The template also has the label tier=new').toEqual([]);
+      world.expectCounted(1);
     });
 
     it('applies the whole selector, including matchExpressions (rules 3 and 4)', () => {
       const matchExpressions = [{ key: 'app', operator: 'In', values: ['web', 'shop'] }];
       const unrelated = pod('b', { labels: { app: 'x' } });
       const set = createReplicaSet(1, { spec: { selector: { matchExpressions } } });
-      const w = createWorld({ replicaSets: [set], pods: [ownedPod('a'), unrelated] });
-      w.sync();
-      w.expect(w.takeWrites(), 'web selects Pods with app=web or app=shop').toEqual([]);
+      const world = createWorld({ replicaSets: [set], pods: [ownedPod('a'), unrelated] });
+      world.sync();
+      world.expect(world.takeWrites(), 'web selects Pods with app=web or app=shop').toEqual([]);
     });
 
     it('releases and stops counting its own Pod when it no longer matches (rule 3)', () => {
       const mismatched = ownedPod('b', { labels: { app: 'x' } });
-      const w = createWorld({
+      const world = createWorld({
         replicaSets: [createReplicaSet(1)],
         pods: [ownedPod('a'), mismatched],
       });
-      w.sync();
-      w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([
-        'change the owner of default/b',
-      ]);
-      w.expect(w.controllers()).toEqual({ a: 'u-web', b: undefined });
-      w.expectCounted(1);
+      world.sync();
+      world
+        .expect(world.takeWrites(), 'The requests that sync sent')
+        .toEqual(['change the owner of default/b']);
+      world.expect(world.controllers()).toEqual({ a: 'u-web', b: undefined });
+      world.expectCounted(1);
     });
 
     it('adopts a matching orphan and counts it immediately (rule 4)', () => {
       const orphan = pod('b', { labels: { app: 'web', x: 'y' } });
-      const w = createWorld({ replicaSets: [createReplicaSet(2)], pods: [ownedPod('a'), orphan] });
-      w.sync();
-      w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([
-        'change the owner of default/b',
-      ]);
-      const [, b] = w.pods();
+      const world = createWorld({
+        replicaSets: [createReplicaSet(2)],
+        pods: [ownedPod('a'), orphan],
+      });
+      world.sync();
+      world
+        .expect(world.takeWrites(), 'The requests that sync sent')
+        .toEqual(['change the owner of default/b']);
+      const [, b] = world.pods();
       expect(b?.metadata.ownerReferences).toEqual([webOwner]);
-      w.expectCounted(2);
+      world.expectCounted(2);
     });
 
     it("claims a Pod that hasn't started like any other (rules 3 and 4)", () => {
@@ -112,14 +115,14 @@ export function testCounting(): void {
         pod('b', { ...pending, labels: { app: 'web' } }),
         ownedPod('c', { ...pending, labels: { app: 'x' } }),
       ];
-      const w = createWorld({ replicaSets: [createReplicaSet(2)], pods });
-      w.sync();
-      w.expect(w.controllers(), 'The controller of each Pod').toEqual({
+      const world = createWorld({ replicaSets: [createReplicaSet(2)], pods });
+      world.sync();
+      world.expect(world.controllers(), 'The controller of each Pod').toEqual({
         a: 'u-web',
         b: 'u-web',
         c: undefined,
       });
-      w.expectCounted(2);
+      world.expectCounted(2);
     });
 
     it('leaves a Pod with another controller alone, whether or not it matches (rule 2)', () => {
@@ -127,50 +130,54 @@ export function testCounting(): void {
         ownedPod('b', { owner: otherOwner }),
         ownedPod('c', { owner: otherOwner, labels: { app: 'x' } }),
       ];
-      const w = createWorld({
+      const world = createWorld({
         replicaSets: [createReplicaSet(1)],
         pods: [ownedPod('a'), ...foreignPods],
       });
-      w.sync();
-      w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([]);
-      w.expectCounted(1);
+      world.sync();
+      world.expect(world.takeWrites(), 'The requests that sync sent').toEqual([]);
+      world.expectCounted(1);
     });
 
     it('identifies the controller by uid, not by name (rule 2)', () => {
       const former = ownedPod('b', { owner: owner('u-former') });
-      const w = createWorld({ replicaSets: [createReplicaSet(1)], pods: [ownedPod('a'), former] });
-      w.sync();
-      w.expect(w.takeWrites(), 'b belongs to an earlier ReplicaSet with the same name').toEqual([]);
-      w.expectCounted(1);
+      const world = createWorld({
+        replicaSets: [createReplicaSet(1)],
+        pods: [ownedPod('a'), former],
+      });
+      world.sync();
+      world
+        .expect(world.takeWrites(), 'b belongs to an earlier ReplicaSet with the same name')
+        .toEqual([]);
+      world.expectCounted(1);
     });
 
     it("doesn't assume that the first of several owners is the controller (rules 2 and 4)", () => {
       const [a, b] = [ownedPod('a'), pod('b', { labels: { app: 'web' } })];
       a.metadata = { ...a.metadata, ownerReferences: [nonController, webOwner] };
       b.metadata = { ...b.metadata, ownerReferences: [nonController] };
-      const w = createWorld({ replicaSets: [createReplicaSet(2)], pods: [a, b] });
-      w.sync();
-      w.expect(w.takeWrites(), 'Both have another owner, which does not control them').toEqual([
-        'change the owner of default/b',
-      ]);
-      w.expectCounted(2);
+      const world = createWorld({ replicaSets: [createReplicaSet(2)], pods: [a, b] });
+      world.sync();
+      world
+        .expect(world.takeWrites(), 'Both have another owner, which does not control them')
+        .toEqual(['change the owner of default/b']);
+      world.expectCounted(2);
     });
 
     it("determines ownership only by the controller's uid (rule 2)", () => {
       const [a, b] = [ownedPod('a'), ownedPod('b', { owner: owner('u-web2', 'web2') })];
       const { controller: _no, ...nonControllerRef } = webOwner;
       a.metadata = { ...a.metadata, ownerReferences: [nonControllerRef, otherOwner] };
-      const w = createWorld({
+      const world = createWorld({
         replicaSets: [createReplicaSet(0)],
         pods: [a, b, ownedPod('c', { owner: owner('u-we', 'we') })],
       });
-      w.sync();
+      world.sync();
       // Scaling to the desired count is a later step, so ignore creates.
-      const writes = w.takeWrites().filter((write) => !write.startsWith('create'));
-      w.expect(
-        writes,
-        'web owns a, but u-other controls it. b belongs to web2, and c to we',
-      ).toEqual([]);
+      const writes = world.takeWrites().filter((write) => !write.startsWith('create'));
+      world
+        .expect(writes, 'web owns a, but u-other controls it. b belongs to web2, and c to we')
+        .toEqual([]);
     });
 
     it('leaves an inactive Pod alone (rule 2)', () => {
@@ -184,10 +191,10 @@ export function testCounting(): void {
         ownedPod('gone', { deleted }),
         pod('going', { labels, deleted }),
       ];
-      const w = createWorld({ replicaSets: [createReplicaSet(1)], pods });
-      w.sync();
-      w.expect(w.takeWrites(), 'The requests that sync sent').toEqual([]);
-      w.expectCounted(1);
+      const world = createWorld({ replicaSets: [createReplicaSet(1)], pods });
+      world.sync();
+      world.expect(world.takeWrites(), 'The requests that sync sent').toEqual([]);
+      world.expectCounted(1);
     });
   });
 }
