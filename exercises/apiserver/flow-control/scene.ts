@@ -64,16 +64,16 @@ async function addQuietClients(server: FakeApiserver): Promise<Mismatch | undefi
 
 async function drain(server: FakeApiserver): Promise<Mismatch | undefined> {
   await server.board.stage.step('The running requests finish one by one.');
-  const findWaitingQuiet = () => server.list('waits').find(({ flow }) => flow !== 'loud');
+  const findWaitingQuiet = () => server.list('waiting').find(({ flow }) => flow !== 'loud');
   for (let waiting = findWaitingQuiet(); waiting; waiting = findWaitingQuiet()) {
-    if (server.list('waits', 'loud').length === 0)
+    if (server.list('waiting', 'loud').length === 0)
       return {
         expected: `the ${waiting.flow} request to start soon`,
         actual: 'it waited behind the whole flood',
       };
     // Show only the first finish and those that give the seat to a flow other than the loud one.
     const mismatch = await server.finish(
-      () => server.list('done').length === 1 || server.list('runs').at(-1)?.flow !== 'loud',
+      () => server.list('done').length === 1 || server.list('running').at(-1)?.flow !== 'loud',
     );
     if (mismatch) return mismatch;
   }
@@ -145,7 +145,7 @@ async function wakeIdleLevel(server: FakeApiserver): Promise<Mismatch | undefine
   for (let others = 0; others <= maxStartsBeforeLease; others++) {
     const mismatch = await server.serve(1, () => ({ job: 8 }));
     if (mismatch) return mismatch;
-    if (server.list('waits', 'lease').length === 0)
+    if (server.list('waiting', 'lease').length === 0)
       return void stage.narrate('The lease gets the seat.');
   }
   stage.narrate('The lease is still waiting.');

@@ -35,10 +35,10 @@ async function initialList(stage: Stage, pipeline: Pipeline): Promise<void> {
   await pipeline.run(
     [pipeline.list()],
     { heard },
-    { asked: '#fill(web-1, web-2, web-3)', travels: ['apiserver', 'cache', 'list'] },
+    { asked: '#fill(web-1, web-2, web-3)', arrow: ['apiserver', 'cache', 'list'] },
   );
   await stage.step('A second handler registers late. It must be notified of every Pod too.');
-  await pipeline.run([{ do: 'join' }], { heard }, { travels: ['cache', 'handler', 'all Pods'] });
+  await pipeline.run([{ do: 'join' }], { heard }, { arrow: ['cache', 'handler', 'all Pods'] });
 }
 
 async function watch(stage: Stage, pipeline: Pipeline): Promise<void> {
@@ -51,13 +51,13 @@ async function watch(stage: Stage, pipeline: Pipeline): Promise<void> {
   await pipeline.run(
     [watchEvent(pipeline, 'MODIFIED', 'web-1')],
     { heard: ['update web-1 v1 to v2'] },
-    { asked: '#apply(MODIFIED web-1 v2)', travels: ['apiserver', 'cache', 'MODIFIED web-1'] },
+    { asked: '#apply(MODIFIED web-1 v2)', arrow: ['apiserver', 'cache', 'MODIFIED web-1'] },
   );
   await pipeline.delete('web-2');
   await pipeline.run(
     [watchEvent(pipeline, 'DELETED', 'web-2')],
     { heard: ['delete web-2'] },
-    { asked: '#apply(DELETED web-2)', travels: ['apiserver', 'cache', 'DELETED web-2'] },
+    { asked: '#apply(DELETED web-2)', arrow: ['apiserver', 'cache', 'DELETED web-2'] },
   );
   await replacePod(pipeline);
 }
@@ -72,7 +72,7 @@ async function relist(stage: Stage, pipeline: Pipeline): Promise<void> {
   await pipeline.run(
     [pipeline.list()],
     { heard },
-    { asked: '#replace(web-1, web-4)', travels: ['apiserver', 'cache', 'new list'] },
+    { asked: '#replace(web-1, web-4)', arrow: ['apiserver', 'cache', 'new list'] },
   );
   await replacePod(pipeline);
 }
@@ -93,20 +93,20 @@ async function queueKeys(stage: Stage, pipeline: Pipeline): Promise<void> {
       add,
     ],
     { queue: ['web-4', 'web-1'] },
-    { asked: 'add(web-4), add(web-1), add(web-4)', travels: ['handler', 'queue', '3 keys'] },
+    { asked: 'add(web-4), add(web-1), add(web-4)', arrow: ['handler', 'queue', '3 keys'] },
   );
   await pipeline.run(
     [{ do: 'get' }],
     { taken: ['web-4'] },
-    { travels: ['queue', 'worker', 'a key'] },
+    { arrow: ['queue', 'worker', 'a key'] },
   );
   await stage.step('The key is added again while a worker holds it. It must wait for "done".');
-  await pipeline.run([add], { queue: ['web-1'] }, { travels: ['handler', 'queue', 'web-4'] });
+  await pipeline.run([add], { queue: ['web-1'] }, { arrow: ['handler', 'queue', 'web-4'] });
   await replacePod(pipeline);
   await pipeline.run(
     [{ do: 'done', key }],
     { queue: ['web-1', 'web-4'] },
-    { asked: 'done(web-4)', travels: ['worker', 'queue', 'done'] },
+    { asked: 'done(web-4)', arrow: ['worker', 'queue', 'done'] },
   );
 }
 
@@ -120,17 +120,17 @@ async function processKeys(stage: Stage, pipeline: Pipeline): Promise<void> {
   await pipeline.run(
     [{ do: 'connect' }, watchEvent(pipeline, 'DELETED', 'web-5')],
     { queue: keys },
-    { travels: ['handler', 'queue', 'a key'] },
+    { arrow: ['handler', 'queue', 'a key'] },
   );
   await pipeline.run(
     [{ do: 'work', fails: true }],
     { taken: keys, queue: keys },
-    { asked: 'processNextWorkItem(), and sync throws', travels: ['queue', 'worker', 'web-5'] },
+    { asked: 'processNextWorkItem(), and sync throws', arrow: ['queue', 'worker', 'web-5'] },
   );
   await pipeline.run(
     [{ do: 'work', fails: false }],
     { taken: keys, queue: [] },
-    { asked: 'processNextWorkItem(), and sync returns', travels: ['queue', 'worker', 'web-5'] },
+    { asked: 'processNextWorkItem(), and sync returns', arrow: ['queue', 'worker', 'web-5'] },
   );
   await replacePod(pipeline);
 }
@@ -141,7 +141,7 @@ async function replacePod(pipeline: Pipeline): Promise<void> {
   await pipeline.run(
     [watchEvent(pipeline, 'ADDED', name)],
     { heard: [`add ${name}`] },
-    { travels: ['apiserver', 'cache', `ADDED ${name}`] },
+    { arrow: ['apiserver', 'cache', `ADDED ${name}`] },
   );
 }
 

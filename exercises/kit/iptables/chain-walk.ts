@@ -7,7 +7,7 @@ interface WalkResult {
   /** Paths that reached a verdict. */
   readonly ended: PacketPath[];
   /** Paths that return to the calling chain. */
-  readonly back: PacketPath[];
+  readonly returned: PacketPath[];
 }
 
 /** Extends a packet's path through a chain and every chain it jumps to. */
@@ -19,7 +19,7 @@ export function walkChain(
   start: PacketPath,
 ): WalkResult {
   const ended: PacketPath[] = [];
-  const back: PacketPath[] = [];
+  const returned: PacketPath[] = [];
   let active = [start];
   for (const rule of rules[table].get(chain)?.rules ?? []) {
     if (active.length === 0) break;
@@ -31,15 +31,15 @@ export function walkChain(
       if (hit && rule.target?.kind === 'jump') {
         const result = walkChain(rules, host, table, rule.target.chain, hit);
         ended.push(...result.ended);
-        active.push(...result.back);
-      } else if (hit && rule.target?.kind === 'RETURN') back.push(hit);
+        active.push(...result.returned);
+      } else if (hit && rule.target?.kind === 'RETURN') returned.push(hit);
       else if (hit) {
         const applied = applyTarget(hit, rule.target);
         (applied.verdict ? ended : active).push(applied);
       }
     }
   }
-  return { ended, back: [...back, ...active] };
+  return { ended, returned: [...returned, ...active] };
 }
 
 /** Tests a packet against a rule. It matches, misses or, with a random condition, does both. */

@@ -18,9 +18,9 @@ export function tracePacket(
     paths.flatMap((path) => {
       if (path.verdict === 'DROP' || path.verdict === 'REJECT') return [path];
       const { verdict: _, ...undecided } = path;
-      const { ended, back } = walkChain(rules, host, table, chain, undecided);
+      const { ended, returned } = walkChain(rules, host, table, chain, undecided);
       const policy = rules[table].get(chain)?.policy ?? 'ACCEPT';
-      return [...ended, ...back.map((each) => ({ ...each, verdict: policy }))];
+      return [...ended, ...returned.map((each) => ({ ...each, verdict: policy }))];
     });
   const isFromNode = isLocal(packet.source, host);
   const state = { ...packet, mark: 0, redirected: false, masqueraded: false, remembered: [] };

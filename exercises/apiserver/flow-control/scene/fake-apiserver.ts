@@ -19,7 +19,7 @@ type OpenRequests = Partial<Record<Flow, number>>;
 interface TrackedRequest {
   readonly id: number;
   readonly flow: Flow;
-  state: 'waits' | 'runs' | 'refused' | 'done';
+  state: 'waiting' | 'running' | 'refused' | 'done';
 }
 
 /**
@@ -48,12 +48,12 @@ export class FakeApiserver {
   }
 
   list(state: TrackedRequest['state'], flow?: Flow): TrackedRequest[] {
-    const requests = state === 'runs' ? this.#running : this.#requests;
+    const requests = state === 'running' ? this.#running : this.#requests;
     return requests.filter((each) => each.state === state && (!flow || each.flow === flow));
   }
 
   countOpen(flow: Flow): number {
-    return this.list('waits', flow).length + this.list('runs', flow).length;
+    return this.list('waiting', flow).length + this.list('running', flow).length;
   }
 
   /** Sends requests until each flow has its target number open. */
@@ -76,7 +76,7 @@ export class FakeApiserver {
   }
 
   async arrive(flow: Flow, shouldShow: boolean): Promise<Mismatch | undefined> {
-    const tracked: TrackedRequest = { id: this.#requests.length + 1, flow, state: 'waits' };
+    const tracked: TrackedRequest = { id: this.#requests.length + 1, flow, state: 'waiting' };
     this.#requests.push(tracked);
     const request = { id: tracked.id, level: levels[flow], flow };
     const answer = await this.board.call<FlowDecision[]>('server.arrive', request, this.#now);
@@ -112,14 +112,14 @@ export class FakeApiserver {
       label: formatRequest(tracked),
     };
     for (const decision of answer.value) {
-      const chosen = this.list('waits').find(({ id }) => id === decision?.id);
+      const chosen = this.list('waiting').find(({ id }) => id === decision?.id);
       if (!chosen)
         return {
           expected: 'decisions about waiting requests',
           actual: `${asked} decided on request ${decision?.id}, which isn't waiting`,
         };
       const starts = decision.do === 'start';
-      chosen.state = starts ? 'runs' : 'refused';
+      chosen.state = starts ? 'running' : 'refused';
       if (starts) this.#running.push(chosen);
       descriptions.push(`${starts ? 'start' : 'refuse'} ${formatRequest(chosen)}`);
       arrow = {
@@ -139,14 +139,14 @@ export class FakeApiserver {
   #findViolation(decisions: readonly FlowDecision[]): Mismatch | undefined {
     const { seats, levels } = this.#limits;
     const queueLength = levels.find(({ name }) => name === 'users')!.maxWaitingPerFlow;
-    const [running, loud] = [this.#running.length, this.list('waits', 'loud').length];
+    const [running, loud] = [this.#running.length, this.list('waiting', 'loud').length];
     const rejected = this.list('refused').find(({ flow }) => flow !== 'loud');
     if (running > seats)
       return {
         expected: `at most ${countNoun(seats, 'request')} to run`,
         actual: `${running} are running`,
       };
-    if (running < seats && this.list('waits').length > 0)
+    if (running < seats && this.list('waiting').length > 0)
       return { expected: 'no free seat while a request is waiting', actual: 'a seat is free' };
     if (loud > queueLength)
       return {
@@ -173,7 +173,7 @@ export class FakeApiserver {
       });
     set('seats', this.#running);
     for (const flow of this.flows)
-      set(formatQueueName(flow), this.list('waits', flow), ({ id }) => `${id}`);
+      set(formatQueueName(flow), this.list('waiting', flow), ({ id }) => `${id}`);
     set('refused', this.list('refused'), ({ id }) => `${id}`);
     const served = this.flows.map((flow) => `${flow} ${this.list('done', flow).length}`);
     this.board.set({ name: 'served', note: served.join(', ') });

@@ -16,7 +16,7 @@ type Expected = Partial<Pick<Outcome, 'heard' | 'queue' | 'taken'>>;
 /** How a move is shown. It appears as a call only if `asked` is set. */
 interface MoveCaption {
   readonly asked?: string;
-  readonly travels: readonly [from: string, to: string, label: string];
+  readonly arrow: readonly [from: string, to: string, label: string];
 }
 
 /** Thrown to end the scene at the first mismatch. */
@@ -104,7 +104,7 @@ export class Pipeline {
    * Runs the moves and shows the outcome of the last one. Throws MismatchError if it isn't as
    * expected.
    */
-  async run(moves: Move[], expected: Expected, { asked, travels }: MoveCaption): Promise<void> {
+  async run(moves: Move[], expected: Expected, { asked, arrow }: MoveCaption): Promise<void> {
     const stage = this.#stage;
     this.#moves.push(...moves);
     const { result } = await stage.call(exercise, 'pipeline.play', [...this.#moves]);
@@ -123,7 +123,7 @@ export class Pipeline {
       queue: diffItems(last.queue, expected.queue ?? last.queue),
       taken: diffItems(last.taken, expected.taken ?? last.taken),
     };
-    const [from, to, label] = travels;
+    const [from, to, label] = arrow;
     const mismatch = this.#findMismatch(expected);
     if (asked) {
       const [row, items] = this.step < 4 ? ['cache', last.cache] : ['queue', last.queue];

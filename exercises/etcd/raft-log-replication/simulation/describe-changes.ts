@@ -15,15 +15,15 @@ export function describeChanges(
 ): ChangeNarration {
   const pairs = after.flatMap((current, index) => {
     const previous = before[index];
-    return previous?.running && current.running ? [{ was: previous, now: current }] : [];
+    return previous?.running && current.running ? [{ previous, current }] : [];
   });
   return {
-    beforeMessages: pairs.flatMap(({ was: previous, now: current }) => [
+    beforeMessages: pairs.flatMap(({ previous, current }) => [
       ...describeRoleChange(previous, current),
       ...describeLogChange(previous, current),
       ...(current.role === 'leader' ? describeCommit(previous, current) : []),
     ]),
-    afterMessages: pairs.flatMap(({ was: previous, now: current }) =>
+    afterMessages: pairs.flatMap(({ previous, current }) =>
       current.role === 'leader' ? [] : describeCommit(previous, current),
     ),
   };
