@@ -3,7 +3,7 @@ import { readTextFile } from './translations.ts';
 import { AuthorError } from './validate-content.ts';
 
 /**
- * The hints for one group of tests: three to five levels of Markdown, from a nudge to almost the
+ * The hints for one group of tests: three to five Markdown levels (`rungs`), from a nudge to almost the
  * full code.
  */
 export interface HintLadder {

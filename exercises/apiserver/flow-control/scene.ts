@@ -64,8 +64,8 @@ async function addQuietClients(server: FakeApiserver): Promise<Mismatch | undefi
 
 async function drain(server: FakeApiserver): Promise<Mismatch | undefined> {
   await server.board.stage.step('The running requests finish one by one.');
-  const findWaitingQuiet = () => server.list('waiting').find(({ flow }) => flow !== 'loud');
-  for (let waiting = findWaitingQuiet(); waiting; waiting = findWaitingQuiet()) {
+  const findOtherWaiting = () => server.list('waiting').find(({ flow }) => flow !== 'loud');
+  for (let waiting = findOtherWaiting(); waiting; waiting = findOtherWaiting()) {
     if (server.list('waiting', 'loud').length === 0)
       return {
         expected: `the ${waiting.flow} request to start soon`,

@@ -169,9 +169,9 @@ async function watch(board: Board): Promise<Mismatch | undefined> {
 /** Sends a request, then checks and draws the client's response and the actual contents of etcd. */
 async function send(board: Board, request: Request): Promise<Mismatch | undefined> {
   const { client, method, body, rule, expectedStored } = request;
-  const answer = await board.call<WebDeployment>(`registry.${method}`, body);
-  const { mine } = answer;
-  const answered = formatResponse(answer);
+  const result = await board.call<WebDeployment>(`registry.${method}`, body);
+  const { mine } = result;
+  const answered = formatResponse(result);
   board.remove('client 1', 'client 2', learnerPartName, storedPartName);
   const responseMismatch = board.compare(client, {
     rule,
@@ -187,8 +187,8 @@ async function send(board: Board, request: Request): Promise<Mismatch | undefine
     actual,
     mine,
   });
-  const rejection = answer.refused && { to: client, label: answer.refused };
-  await board.showCall(answer, {
+  const rejection = result.refused && { to: client, label: result.refused };
+  await board.showCall(result, {
     asked: `${method}(web: ${formatFields(body).join(', ')})`,
     answered,
     meaning: '',

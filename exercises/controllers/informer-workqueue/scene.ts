@@ -25,6 +25,7 @@ export const scene: Scene = {
   },
 };
 
+/** Lists the existing Pods, then registers a second handler late. */
 async function initialList(stage: Stage, pipeline: Pipeline): Promise<void> {
   await stage.step(
     `A controller wants ${replicas} Pods, which already exist. Your informer lists them.`,

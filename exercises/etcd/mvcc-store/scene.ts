@@ -173,21 +173,21 @@ async function readChanges(board: Board): Promise<Mismatch | undefined> {
   return mismatch;
 }
 
-/** Reads each key at every revision from 2 on and compares the values with `expected`. */
+/** Reads each key at every revision from 2 on and compares the values with `history`. */
 async function compareHistory(
   board: Board,
   rule: string,
   { mine }: RigResult,
-  expected: Readonly<Record<string, readonly string[]>>,
+  history: Readonly<Record<string, readonly string[]>>,
 ): Promise<Mismatch | undefined> {
   let firstMismatch: Mismatch | undefined;
   const withRevision = (value: string, index: number) => `${index + 2}: ${value}`;
-  for (const [key, values] of Object.entries(expected)) {
-    const actual: string[] = [];
+  for (const [key, values] of Object.entries(history)) {
+    const stored: string[] = [];
     for (const index of values.keys())
-      actual.push(formatValue(await board.call('store.range', key, { revision: index + 2 })));
-    const [expected, came] = [values.map(withRevision), actual.map(withRevision)];
-    const mismatch = board.compare(formatRowName(key), { rule, expected, actual: came, mine });
+      stored.push(formatValue(await board.call('store.range', key, { revision: index + 2 })));
+    const [expected, actual] = [values.map(withRevision), stored.map(withRevision)];
+    const mismatch = board.compare(formatRowName(key), { rule, expected, actual, mine });
     firstMismatch ??= mismatch && { ...mismatch, actual: `for ${key}, ${mismatch.actual}` };
   }
   return firstMismatch;

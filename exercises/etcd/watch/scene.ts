@@ -136,18 +136,18 @@ class Watcher {
   }
 
   async drain(rule: string, expectedEvents: readonly string[]): Promise<Mismatch | undefined> {
-    const answer = await this.#board.call<WatchResponse[]>('hub.drain', this.id);
-    const drained = formatEach(answer, formatResponse);
+    const result = await this.#board.call<WatchResponse[]>('hub.drain', this.id);
+    const drained = formatEach(result, formatResponse);
     const expected = [...this.#received, ...expectedEvents];
     this.#received.push(...drained);
-    const { mine } = answer;
+    const { mine } = result;
     const mismatch = this.#board.compare(this.#name, {
       rule,
       expected,
       actual: this.#received,
       mine,
     });
-    await this.#board.showCall(answer, {
+    await this.#board.showCall(result, {
       asked: `drain(${this.#name})`,
       answered: drained.join(', ') || 'no events',
       meaning: '',

@@ -34,8 +34,8 @@ export function walkChain(
         active.push(...result.returned);
       } else if (hit && rule.target?.kind === 'RETURN') returned.push(hit);
       else if (hit) {
-        const applied = applyTarget(hit, rule.target);
-        (applied.verdict ? ended : active).push(applied);
+        const next = applyTarget(hit, rule.target);
+        (next.verdict ? ended : active).push(next);
       }
     }
   }

@@ -79,9 +79,9 @@ export class FakeApiserver {
     const tracked: TrackedRequest = { id: this.#requests.length + 1, flow, state: 'waiting' };
     this.#requests.push(tracked);
     const request = { id: tracked.id, level: levels[flow], flow };
-    const answer = await this.board.call<FlowDecision[]>('server.arrive', request, this.#now);
+    const result = await this.board.call<FlowDecision[]>('server.arrive', request, this.#now);
     return this.#applyDecisions(
-      answer,
+      result,
       `arrive(${formatRequest(tracked)})`,
       tracked,
       () => shouldShow,
@@ -93,17 +93,17 @@ export class FakeApiserver {
     if (!tracked) return undefined;
     tracked.state = 'done';
     this.#now += 10;
-    const answer = await this.board.call<FlowDecision[]>('server.finish', tracked.id, this.#now);
-    return this.#applyDecisions(answer, `finish(${formatRequest(tracked)})`, tracked, shouldShow);
+    const result = await this.board.call<FlowDecision[]>('server.finish', tracked.id, this.#now);
+    return this.#applyDecisions(result, `finish(${formatRequest(tracked)})`, tracked, shouldShow);
   }
 
   async #applyDecisions(
-    answer: RigResult<FlowDecision[]>,
+    result: RigResult<FlowDecision[]>,
     asked: string,
     tracked: TrackedRequest,
     shouldShow: () => boolean,
   ): Promise<Mismatch | undefined> {
-    if (!Array.isArray(answer.value))
+    if (!Array.isArray(result.value))
       return { expected: 'an array of decisions', actual: `${asked} didn't return an array` };
     const descriptions: string[] = [];
     let arrow = {
@@ -111,28 +111,28 @@ export class FakeApiserver {
       to: formatQueueName(tracked.flow),
       label: formatRequest(tracked),
     };
-    for (const decision of answer.value) {
-      const chosen = this.list('waiting').find(({ id }) => id === decision?.id);
-      if (!chosen)
+    for (const decision of result.value) {
+      const target = this.list('waiting').find(({ id }) => id === decision?.id);
+      if (!target)
         return {
           expected: 'decisions about waiting requests',
           actual: `${asked} decided on request ${decision?.id}, which isn't waiting`,
         };
       const starts = decision.do === 'start';
-      chosen.state = starts ? 'running' : 'refused';
-      if (starts) this.#running.push(chosen);
-      descriptions.push(`${starts ? 'start' : 'refuse'} ${formatRequest(chosen)}`);
+      target.state = starts ? 'running' : 'refused';
+      if (starts) this.#running.push(target);
+      descriptions.push(`${starts ? 'start' : 'refuse'} ${formatRequest(target)}`);
       arrow = {
         from: learnerPartName,
         to: starts ? 'seats' : 'refused',
-        label: formatRequest(chosen),
+        label: formatRequest(target),
       };
     }
-    this.#draw(answer.mine);
-    const mismatch = this.#findViolation(answer.value);
+    this.#draw(result.mine);
+    const mismatch = this.#findViolation(result.value);
     const answered = descriptions.join(', ') || 'no decision';
     if (mismatch || shouldShow())
-      await this.board.showCall(answer, { asked, answered, meaning: '', arrow });
+      await this.board.showCall(result, { asked, answered, meaning: '', arrow });
     return mismatch;
   }
 

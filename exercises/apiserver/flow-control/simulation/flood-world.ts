@@ -135,7 +135,7 @@ export class FloodWorld implements SimulationRun {
     for (const client of [this.#node, this.#shop])
       for (const { since } of this.#getWaiting(client))
         this.#narrate(client, since === this.#step ? 'has to wait' : 'is still waiting');
-    const seats = [...this.#running.values()].filter((it) => it === this.#crawler).length;
+    const seats = [...this.#running.values()].filter((client) => client === this.#crawler).length;
     const waiting = this.#getWaiting(this.#crawler).length;
     const rejections = rejected > 0 ? `, and gets ${countNoun(rejected, 'rejection')}` : '';
     if (seats + waiting + rejected > 0)

@@ -8,7 +8,7 @@ const columns = 76;
 const noteColumn = 19;
 
 /** The symbol and color for each outcome. */
-const marks: Readonly<
+const outcomeStyles: Readonly<
   Record<StageResult['outcome'], { readonly symbol: string; readonly tone: Tone }>
 > = {
   passed: { symbol: '✓', tone: 'good' },
@@ -62,7 +62,9 @@ function drawStageRow(
     (each, index) => index >= lastRetry || isBeforeRegistry(each.stage),
   );
   const result = current.findLast((each) => each.stage === stage);
-  const { symbol, tone } = result ? marks[result.outcome] : ({ symbol: '·', tone: 'dim' } as const);
+  const { symbol, tone } = result
+    ? outcomeStyles[result.outcome]
+    : ({ symbol: '·', tone: 'dim' } as const);
   canvas.put(1, rowIndex, symbol, tone);
   canvas.put(3, rowIndex, stage, result ? 'plain' : 'dim');
   putTruncated(

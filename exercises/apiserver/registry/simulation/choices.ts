@@ -145,8 +145,8 @@ function explainNoRival({ request, cache }: ApiView): string | undefined {
 
 /** Returns the versions to choose from: none, the latest and a stale one. */
 function listVersions({ cache, request: { name } }: ApiView): (string | undefined)[] {
-  const known = [cache.latest(name), cache.previous(name)].filter((each) => each !== undefined);
-  return [undefined, ...known];
+  const versions = [cache.latest(name), cache.previous(name)].filter((each) => each !== undefined);
+  return [undefined, ...versions];
 }
 
 function formatVersionLabel(version: string | undefined, isLatest: boolean): string {

@@ -37,7 +37,7 @@ export interface RegistryPart {
   ) => ResourceRegistry;
 }
 
-/** The exports that it uses from apiserver/authentication. */
+/** The exports of apiserver/authentication that this simulation uses. */
 export interface AuthenticationPart {
   authenticate(
     authenticators: readonly Authenticator[],
@@ -65,12 +65,12 @@ export interface RbacListers {
   readonly clusterRoleBindings: Lister<ClusterRoleBinding>;
 }
 
-/** The exports that it uses from apiserver/rbac-authorizer. */
+/** The exports of apiserver/rbac-authorizer that this simulation uses. */
 export interface RbacPart {
   readonly RbacAuthorizer: new (listers: RbacListers) => { readonly authorize: Authorizer };
 }
 
-/** The exports that it uses from apiserver/label-selectors. */
+/** The exports of apiserver/label-selectors that this simulation uses. */
 export interface SelectorsPart {
   parseSelector(text: string): SelectorRequirement[];
   matches(requirements: readonly SelectorRequirement[], labels: StringMap | undefined): boolean;

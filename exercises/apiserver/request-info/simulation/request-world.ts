@@ -39,8 +39,8 @@ export class RequestWorld implements SimulationRun {
   #progress: CommandProgress | undefined;
   #narration = "You're in the shop namespace. You haven't run anything yet.";
 
-  constructor(field: RequestPart, seed: number) {
-    this.#part = field;
+  constructor(part: RequestPart, seed: number) {
+    this.#part = part;
     this.#random = seededRandom(seed);
   }
 
@@ -112,7 +112,7 @@ export class RequestWorld implements SimulationRun {
 function describeResult(
   info: RequestInfo,
   row: APIResource | undefined,
-): [answer: string, why: string] {
+): [result: string, explanation: string] {
   if (!info.isResourceRequest)
     return ['no row needed', "This path doesn't need a row, so the apiserver responds right away."];
   const name = formatResource(info);

@@ -143,9 +143,9 @@ export class Pipeline {
     if (hasMismatch(this.#rows.cache)) {
       const stale = cache.filter((each) => !this.#listStored().includes(each));
       const missing = this.#listStored().filter((each) => !cache.includes(each));
-      const came =
+      const problem =
         stale.length > 0 ? `still ${describeItems(stale)}` : `is missing ${missing.join(', ')}`;
-      return { expected: 'a cache that matches the apiserver', actual: `your cache ${came}` };
+      return { expected: 'a cache that matches the apiserver', actual: `your cache ${problem}` };
     }
     if (hasMismatch(this.#rows.heard))
       return {

@@ -90,9 +90,9 @@ export class NodeWorld implements SimulationRun {
   }
 
   frame(): Frame {
-    const { zones: zoneByNode } = this;
+    const { zones } = this;
     const picture = drawNodes({
-      zones: zoneByNode,
+      zones,
       workloads: this.readiness,
       nodes: this.cluster.server.list('nodes').items,
       pods: this.cluster.server.list('pods').items,

@@ -16,7 +16,7 @@ export interface NodePart {
   readonly TaintEvictionController: new (parts: TaintEvictionParts) => Controller;
 }
 
-/** The exports that it uses from scheduler/taints-tolerations. */
+/** The exports of scheduler/taints-tolerations that this simulation uses. */
 export interface TaintsPart {
   toleratesTaint(toleration: Toleration, taint: Taint): boolean;
 }

@@ -5,7 +5,7 @@ import { describeWrite } from './describe-write.ts';
 import { type Claim, createClaim, createVolume, type Volume, type VolumePart } from './part.ts';
 import { drawVolumes } from './volume-picture.ts';
 
-/** The number of each that fits in the picture. */
+/** How many volumes and claims fit in the picture. */
 const maxCounts = { volumes: 6, claims: 6 } as const;
 const crashMessage = 'the controller crashes';
 
@@ -122,7 +122,7 @@ export class VolumeWorld implements SimulationRun {
   }
 
   /** Applies a choice. Returns its narration as a verb and an object. */
-  private applyChoice(id: string): [verb: string, what: string] {
+  private applyChoice(id: string): [verb: string, object: string] {
     const [action, size] = id.split('-');
     if (action === 'claim') return ['create', this.addClaim(Number(size))];
     if (action === 'volume') return ['add', this.addVolume(Number(size ?? 3))];

@@ -4,14 +4,14 @@ import type { ElectionTimers } from './election-timers.ts';
 import type { Peer, PeerView } from './peer.ts';
 
 /** The column positions in the table of nodes. */
-const column = { id: 1, sign: 3, role: 5, term: 16, vote: 22, quiet: 28, log: 36 } as const;
+const column = { id: 1, symbol: 3, role: 5, term: 16, vote: 22, quiet: 28, log: 36 } as const;
 const cellWidth = 4;
 const entriesShown = Math.floor((76 - column.log) / cellWidth);
 /** Messages are laid out in this many rows, two per row. */
 const messageRows = 6;
 const linkWidth = 8;
 
-const roles: Readonly<Record<PeerView['role'], readonly [sign: string, tone: Tone]>> = {
+const roles: Readonly<Record<PeerView['role'], readonly [symbol: string, tone: Tone]>> = {
   leader: ['★', 'accent'],
   candidate: ['?', 'warn'],
   follower: ['·', 'plain'],
@@ -50,7 +50,7 @@ function drawNode(canvas: Canvas, view: PeerView, row: number, firstIndex: numbe
   const { id, running, role, term, vote } = view;
   const [symbol, tone] = running ? roles[role] : (['✗', 'bad'] as const);
   canvas.put(column.id, row, String(id), running ? 'strong' : 'dim');
-  canvas.put(column.sign, row, symbol, tone);
+  canvas.put(column.symbol, row, symbol, tone);
   canvas.put(column.role, row, running ? role : 'stopped', tone);
   canvas.put(column.term, row, String(term), running ? 'plain' : 'dim');
   canvas.put(column.vote, row, vote > 0 ? String(vote) : '-', 'dim');
@@ -133,10 +133,8 @@ function abbreviateMessage(message: Message): string {
 }
 
 function formatEntries(list: readonly Entry[]): string {
-  const [firstIndex] = list;
+  const [first] = list;
   const last = list.at(-1);
-  if (!firstIndex || !last) return 'nothing new';
-  return firstIndex === last
-    ? `entry ${firstIndex.index}`
-    : `entries ${firstIndex.index}-${last.index}`;
+  if (!first || !last) return 'nothing new';
+  return first === last ? `entry ${first.index}` : `entries ${first.index}-${last.index}`;
 }

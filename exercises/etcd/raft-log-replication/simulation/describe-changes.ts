@@ -9,6 +9,7 @@ interface ChangeNarration {
   readonly afterMessages: readonly string[];
 }
 
+/** Describes how the nodes' roles, logs and commit indexes changed between two snapshots. */
 export function describeChanges(
   before: readonly PeerView[],
   after: readonly PeerView[],
