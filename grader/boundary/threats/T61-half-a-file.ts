@@ -1,4 +1,4 @@
 // Tries: submits a truncated file with invalid bytes.
 // Verdict: failed
-// Its text, once: export class Notebook { \u0000 \ufffd write(key
+// Its text, 1 times: export class Notebook { \u0000 \ufffd write(key
 export {};
