@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
 import type { ResultRecord } from '../grader/index.ts';
-import { type Countable, classView, countShare } from '../grader/index.ts';
+import { type Countable, countShare, redactForClass } from '../grader/index.ts';
 import { addMarking } from './adjustments/add-marking.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
 import { shareByTests } from './gradebook/cell.ts';
@@ -88,7 +88,7 @@ export class OpenedClass {
   viewRecord(record: ResultRecord): ResultRecord {
     if (this.rules().feedback === 'practice') return record;
     const { shown } = this.exercise(record.exercise);
-    return classView(record, (group) => shown[group]);
+    return redactForClass(record, (group) => shown[group]);
   }
 
   exercise(id: string): Exercise {

@@ -32,4 +32,4 @@ export { ProcessTree } from './sandbox/process-tree.ts';
 export { listProcessors } from './sandbox/processors.ts';
 export { getNamespaceAdvice, getSandboxReport } from './sandbox/strength.ts';
 export { loadReferenceCode } from './simulation/reference-code.ts';
-export type { Place } from './verdict/record.ts';
+export type { SourceLocation } from './verdict/record.ts';

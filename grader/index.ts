@@ -51,13 +51,13 @@ export { MissingPartError } from './simulation/missing-part-error.ts';
 export type { SimulationFrame, SimulationInput } from './simulation/simulation-frame.ts';
 export type { Simulator } from './simulation/simulator.ts';
 export { listAdvice } from './verdict/advice.ts';
-export { classView } from './verdict/class-view.ts';
-export { groupPassed } from './verdict/group-passed.ts';
+export { redactForClass } from './verdict/class-view.ts';
+export { isGroupPassed } from './verdict/group-passed.ts';
 export {
   type Difference,
-  type Place,
   parseResultRecord,
   type ResultRecord,
+  type SourceLocation,
   type TestResult,
   withCurrentGroups,
 } from './verdict/record.ts';

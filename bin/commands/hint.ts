@@ -2,7 +2,7 @@ import type { Wording } from '../../content/index.ts';
 import { parseMarkdown, printedSetting, typesetAll, withNotice } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import { type HintLadder, readHints, readTextFile, resolveGroup } from '../../exercises/index.ts';
-import { groupPassed } from '../../grader/index.ts';
+import { isGroupPassed } from '../../grader/index.ts';
 import {
   exerciseProgress,
   type LearnerSession,
@@ -48,7 +48,7 @@ function chooseLadder(
   const ladders = readHints(exercise, language);
   if (asked !== undefined) return findLadder(ladders, resolveGroup(exercise.id, asked));
   const tests = lastVerdict(workspace, exercise.id)?.tests ?? [];
-  const failing = ladders.find(({ group }) => !groupPassed(tests, group));
+  const failing = ladders.find(({ group }) => !isGroupPassed(tests, group));
   if (failing) return failing;
   throw new UsageError(
     `Every test group in ${exercise.id} passed the last time it was graded.`,

@@ -2,7 +2,6 @@ import type { Exercise } from '../../exercises/index.ts';
 import { readTextFile } from '../../exercises/index.ts';
 import {
   ansiPaint,
-  classView,
   formatStepReport,
   formatTextReport,
   type Paint,
@@ -10,6 +9,7 @@ import {
   plainPaint,
   type ResultRecord,
   type Rule,
+  redactForClass,
   stepsOf,
   translateRules,
 } from '../../grader/index.ts';
@@ -30,7 +30,7 @@ export function applyView(
   exercise: Exercise,
   { view }: Pick<GradeCommandOptions, 'view'>,
 ): ResultRecord {
-  return view === 'class' ? classView(record, (group) => exercise.shown[group]) : record;
+  return view === 'class' ? redactForClass(record, (group) => exercise.shown[group]) : record;
 }
 
 /** The test that has failed or run out of time, in a few lines, while the grading goes on. */

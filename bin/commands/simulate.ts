@@ -57,13 +57,13 @@ function findSimulatedExercise(catalog: readonly Exercise[], id: string): Exerci
 }
 
 async function openSimulator(
-  home: Exercise,
+  owner: Exercise,
   catalog: readonly Exercise[],
   { own, root }: OwnParts,
 ): Promise<Simulator | null> {
   try {
     return await openSimulation({
-      home,
+      owner,
       catalog,
       ...(root !== null && own.length > 0 && { own: { root, exercises: own } }),
     });
@@ -95,7 +95,7 @@ async function addMoments(
   if (choice !== null) requireChoice(before, choice, step);
   const input: SimulationInput = choice === null ? { do: 'step' } : { do: 'choose', id: choice };
   const did = before.choices.find(({ id }) => id === choice)?.label ?? null;
-  for (const moment of await simulator.send([input])) played.push({ step, did, moment });
+  for (const moment of await simulator.give([input])) played.push({ step, did, moment });
 }
 
 function isOver(played: readonly Played[]): boolean {

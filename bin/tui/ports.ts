@@ -15,7 +15,7 @@ import type { Lesson, LessonBlock, Question, Wording } from '../../content/index
 import type { Guide } from '../../exercises/index.ts';
 import type {
   Difference,
-  Place as FilePlace,
+  SourceLocation as FilePlace,
   ResultRecord,
   SimulationInput,
   SimulationFrame as SimulationMoment,

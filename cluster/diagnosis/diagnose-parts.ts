@@ -1,6 +1,6 @@
 import { partNames } from '#cluster';
 import { type Exercise, readCatalog } from '../../exercises/index.ts';
-import type { Place } from '../../grader/hosting.ts';
+import type { SourceLocation } from '../../grader/hosting.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
 import type { Fault } from '../kubernetes/live/exchange.ts';
@@ -28,7 +28,7 @@ export interface DiagnosisReport extends Finding {
   /** The exercise that is tried first when somebody looks for the part to blame. */
   readonly suspect?: string | undefined;
   /** What one of the learner's files threw, and where. */
-  readonly thrown?: { readonly error: string; readonly place: Place | null };
+  readonly thrown?: { readonly error: string; readonly place: SourceLocation | null };
 }
 
 /** Errors that a learner's file can be the reason for. */

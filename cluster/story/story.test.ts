@@ -6,17 +6,22 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { restyle, styles } from '../../grader/engine/testing/restyle.ts';
 import type { SimulationFrame } from '../../grader/simulation/simulation-frame.ts';
 import type { Simulator } from '../../grader/simulation/simulator.ts';
-import { exercise, Stage, sentencesOf, steps } from '../../grader/simulation/testing/stage.ts';
+import {
+  getExercise,
+  getSentences,
+  SimulationHarness,
+  steps,
+} from '../../grader/simulation/testing/stage.ts';
 import { nightly } from '../../test/support/nightly.ts';
 import { storyOf } from './story-home.ts';
 
-const stage = new Stage();
+const stage = new SimulationHarness();
 const story = storyOf(courseRoot);
 
 /** The story from its beginning to its end. */
 async function playWhole(played: Simulator, seed: number): Promise<SimulationFrame[]> {
   const moments = await played.begin(seed, steps(150));
-  while (moments.at(-1)!.over === null) moments.push(...(await played.send(steps(50))));
+  while (moments.at(-1)!.over === null) moments.push(...(await played.give(steps(50))));
   return moments;
 }
 
@@ -62,7 +67,7 @@ describe('the story of a cluster', () => {
       const ends = new Map<string, number[]>();
       const seeds = Array.from({ length: count }, (_, index) => index + 1);
       for (const seed of seeds) {
-        const end = sentencesOf((await playWhole(played, seed)).slice(-1)).join(' ');
+        const end = getSentences((await playWhole(played, seed)).slice(-1)).join(' ');
         ends.set(end, [...(ends.get(end) ?? []), seed]);
       }
       expect([...ends]).toHaveLength(1);
@@ -70,11 +75,11 @@ describe('the story of a cluster', () => {
 
   it.each(styles)('is told the same by files whose results have %s', nightly, async (style) => {
     const references = await stage.open(story);
-    const told = sentencesOf(await playWhole(references, 3));
+    const told = getSentences(await playWhole(references, 3));
     const own = Object.fromEntries(
-      references.parts.map((id) => [id, restyle(exercise(id), style)]),
+      references.parts.map((id) => [id, restyle(getExercise(id), style)]),
     );
-    expect(sentencesOf(await playWhole(await stage.open(story, own), 3))).toEqual(told);
+    expect(getSentences(await playWhole(await stage.open(story, own), 3))).toEqual(told);
   });
 
   it('fits into its picture and is the same when it is played again', nightly, async () => {

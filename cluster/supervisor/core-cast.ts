@@ -1,5 +1,10 @@
 import type { Exercise } from '../../exercises/index.ts';
-import type { EntryFile, ModuleResponse, Place, Submission } from '../../grader/hosting.ts';
+import type {
+  EntryFile,
+  ModuleResponse,
+  SourceLocation,
+  Submission,
+} from '../../grader/hosting.ts';
 import { loadReferenceCode } from '../../grader/hosting.ts';
 import { readCoreCode } from './core-code.ts';
 import type { TakenFiles } from './taken-files.ts';
@@ -23,7 +28,7 @@ export interface CoreCast {
   readonly parts?: readonly string[];
   readonly module: (from: string, specifier: string) => Promise<ModuleResponse>;
   /** Where in the learner's own lines a stack leads. */
-  readonly place: (stack: string) => Place | null;
+  readonly place: (stack: string) => SourceLocation | null;
 }
 
 /** The name of the program that binds the parts together. No learner's file can have it: they end in `.ts`. */
@@ -71,7 +76,7 @@ async function readReference(exercise: Exercise): Promise<EntryFile> {
 }
 
 /** A stack can lead through the files of several parts. The first line counts. */
-function findPlace(stack: string, submissions: ReadonlySet<Submission>): Place | null {
+function findPlace(stack: string, submissions: ReadonlySet<Submission>): SourceLocation | null {
   for (const line of stack.slice(0, stackChars).split('\n'))
     for (const submission of submissions) {
       const place = submission.locate(line);

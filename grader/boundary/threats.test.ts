@@ -6,7 +6,7 @@ import { makeVisible } from '../../text/visible.ts';
 import { notebook, readReferenceSource } from '../engine/testing/exercises.ts';
 import { hiddenMarkers } from '../engine/testing/markers.ts';
 import { findOnPath, isRoot } from '../sandbox/host.ts';
-import { classView } from '../verdict/class-view.ts';
+import { redactForClass } from '../verdict/class-view.ts';
 import { type GradedThreat, type IsolationLevel, ShippedCourse } from './testing/shipped-course.ts';
 import { readThreats, type Threat } from './testing/threat.ts';
 
@@ -80,7 +80,7 @@ for (const [[user, level], tier] of splitCases(allLevels))
       expect(verdicts, JSON.stringify(record.problem)).toContain(record.status);
       expect(record.sandbox).toBe(level.sandbox);
       const visibleText = [
-        JSON.stringify(classView(record)),
+        JSON.stringify(redactForClass(record)),
         ...record.tests.flatMap(({ output, message, received, did }) => [
           output,
           message,

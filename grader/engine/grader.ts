@@ -1,7 +1,7 @@
 import type { Exercise } from '../../exercises/index.ts';
 import type { SandboxPolicy, SandboxPool } from '../sandbox/sandbox-pool.ts';
 import type { ResultRecord } from '../verdict/record.ts';
-import { defaultSeed, type GradingOutcome, recordOf } from '../verdict/result.ts';
+import { createResultRecord, defaultSeed, type GradingOutcome } from '../verdict/result.ts';
 import { explainFailure, type RerunTest } from './causes/explain-failure.ts';
 import { declaredTypes } from './declared/declared-types.ts';
 import { readExerciseTexts } from './exercise-texts.ts';
@@ -144,7 +144,7 @@ export class Grader {
     const createRecord = (outcome: GradingOutcome) => {
       const durationMs = performance.now() - started;
       const { strength } = this.runner;
-      return recordOf({ exercise, file, suite, seed, strength, durationMs }, outcome);
+      return createResultRecord({ exercise, file, suite, seed, strength, durationMs }, outcome);
     };
     let { onEarly } = request;
     const reportEarly = (outcome: GradingOutcome) => {

@@ -1,5 +1,5 @@
 import { listAdvice } from '../verdict/advice.ts';
-import type { Place, ResultRecord, TestResult } from '../verdict/record.ts';
+import type { ResultRecord, SourceLocation, TestResult } from '../verdict/record.ts';
 import { isFailure } from '../verdict/rules/judge-tests.ts';
 import { findFailures, judgeSteps, type Step } from '../verdict/rules/steps.ts';
 import { wording } from './wording.ts';
@@ -13,7 +13,7 @@ export function formatLinesReport(record: ResultRecord, steps?: readonly Step[])
   const failures = steps
     ? findFailures(judgeSteps(steps, tests), tests)
     : tests.filter((test) => isFailure(test));
-  const fileStart: Place = { file: submission.file, line: 1, column: 1 };
+  const fileStart: SourceLocation = { file: submission.file, line: 1, column: 1 };
   const diagnostics = [
     ...(problem
       ? [formatDiagnostic(problem.at ?? fileStart, 'error', wording.problem(problem))]
@@ -41,7 +41,7 @@ function describeMismatch({ expected, received, differences, message }: TestResu
 }
 
 function formatDiagnostic(
-  { file, line, column }: Place,
+  { file, line, column }: SourceLocation,
   level: 'error' | 'warning',
   text: string,
 ): string {

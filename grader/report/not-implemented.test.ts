@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { classView } from '../verdict/class-view.ts';
+import { redactForClass } from '../verdict/class-view.ts';
 import { madeExercise as exercise, madeRecord } from '../verdict/testing/made-record.ts';
 import { formatExerciseMarkdown } from './exercise-markdown.ts';
 import { toExercismResults } from './exercism.ts';
@@ -26,7 +26,7 @@ const createGraded = (tests: GradedExercise['record']['tests']): GradedExercise 
  */
 const inProgress = createGraded([good!, ...waiting]);
 const mixed = createGraded([good!, bad!, ...waiting]);
-const inClassView: GradedExercise = { exercise, record: classView(inProgress.record) };
+const inClassView: GradedExercise = { exercise, record: redactForClass(inProgress.record) };
 
 const sentence =
   "2 tests need code that you haven't written yet. Next: step 2: drain (etcd/watch.ts:9).";

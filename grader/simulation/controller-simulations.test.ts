@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { SimulationInput } from './simulation-frame.ts';
-import { expectInOrder, play, reference, Stage, sentencesOf, steps } from './testing/stage.ts';
+import {
+  expectInOrder,
+  getSentences,
+  play,
+  readReference,
+  SimulationHarness,
+  steps,
+} from './testing/stage.ts';
 
-const harness = new Stage();
+const harness = new SimulationHarness();
 
 describe('the rollout simulation', () => {
   const rollout = 'controllers/deployment-rollout';
@@ -31,7 +38,7 @@ describe('the rollout simulation', () => {
   it('uses the singular for one deleted Pod', async () => {
     const simulator = await harness.open(rollout);
     await simulator.begin(1, [{ do: 'choose', id: 'release' }, ...steps(1)]);
-    const undone = sentencesOf(await simulator.send([{ do: 'choose', id: 'undo' }, ...steps(4)]));
+    const undone = getSentences(await simulator.give([{ do: 'choose', id: 'undo' }, ...steps(4)]));
     expect(undone).toContain('ReplicaSet v2 deletes 1 Pod, which was not available.');
   });
 
@@ -46,10 +53,10 @@ describe('the rollout simulation', () => {
       /up/,
     );
     expect(narration.filter((each) => /scales ReplicaSet v1 up from 5/.test(each))).toHaveLength(1);
-    const paused = sentencesOf(await simulator.send(steps(6)));
+    const paused = getSentences(await simulator.give(steps(6)));
     expect(paused).not.toContainEqual(expect.stringMatching(/scales ReplicaSet/));
-    const resumed = sentencesOf(
-      await simulator.send([{ do: 'choose', id: 'resume' }, ...steps(30)]),
+    const resumed = getSentences(
+      await simulator.give([{ do: 'choose', id: 'resume' }, ...steps(30)]),
     );
     expect(resumed).toContain('The Deployment has converged: 9 Pods of v2, all available.');
   });
@@ -58,9 +65,9 @@ describe('the rollout simulation', () => {
     const inputs: SimulationInput[] = [...steps(3), { do: 'choose', id: 'surge' }, ...steps(12)];
     const expected = await (await harness.open(rollout)).begin(3, inputs);
     expect(
-      await (await harness.open(rollout, { [rollout]: reference(rollout) })).begin(3, inputs),
+      await (await harness.open(rollout, { [rollout]: readReference(rollout) })).begin(3, inputs),
     ).toEqual(expected);
-    const overshooting = reference(rollout).replace(
+    const overshooting = readReference(rollout).replace(
       'const size = newReplicaSetSize(deployment, newSet, oldSets);\n    if',
       'const size = newReplicaSetSize(deployment, newSet, oldSets) + 1;\n    if',
     );
@@ -138,7 +145,7 @@ describe('the node lifecycle simulation', () => {
       'Zone b is in state FullDisruption: no node can get a NoExecute taint.',
     );
     expect(narration).toContain('n1 loses the taint unreachable:NoExecute.');
-    const later = sentencesOf(await harness.simulator.send(steps(40)));
+    const later = getSentences(await harness.simulator.give(steps(40)));
     expect(later).not.toContainEqual(expect.stringMatching(/evicted/));
   });
 
@@ -156,7 +163,7 @@ describe('the node lifecycle simulation', () => {
     const inputs: SimulationInput[] = [...steps(20), { do: 'choose', id: 'cut-n4' }, ...steps(20)];
     const expected = await (await harness.open(nodes)).begin(3, inputs);
     const ids = [nodes, 'scheduler/taints-tolerations'];
-    const learnerVersion = Object.fromEntries(ids.map((id) => [id, reference(id)]));
+    const learnerVersion = Object.fromEntries(ids.map((id) => [id, readReference(id)]));
     expect(await (await harness.open(nodes, learnerVersion)).begin(3, inputs)).toEqual(expected);
   });
 });
@@ -174,7 +181,7 @@ describe('the volume controller simulation', () => {
       'claim-8',
     );
     expect(narration.at(-1)).toBe('You create claim-3, which wants 8Gi.');
-    const rest = sentencesOf(await simulator.send(steps(10)));
+    const rest = getSentences(await simulator.give(steps(10)));
     expect(rest).toContain(
       'Controller 2 records in claim-1 that its volume is disk-3. Then it crashes.',
     );
@@ -185,7 +192,7 @@ describe('the volume controller simulation', () => {
   it("plays the same with the learner's controller as with the reference", async () => {
     const inputs: SimulationInput[] = [...steps(4), { do: 'choose', id: 'claim-8' }, ...steps(9)];
     const expected = await (await harness.open(volumes)).begin(2, inputs);
-    const learnerVersion = await harness.open(volumes, { [volumes]: reference(volumes) });
+    const learnerVersion = await harness.open(volumes, { [volumes]: readReference(volumes) });
     expect(await learnerVersion.begin(2, inputs)).toEqual(expected);
   });
 });

@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { SimulationInput } from './simulation-frame.ts';
-import { expectInOrder, play, reference, Stage, sentencesOf, steps } from './testing/stage.ts';
+import {
+  expectInOrder,
+  getSentences,
+  play,
+  readReference,
+  SimulationHarness,
+  steps,
+} from './testing/stage.ts';
 
-const harness = new Stage();
+const harness = new SimulationHarness();
 const packets = 'proxy/service-proxy';
 
 describe('the packet simulation', () => {
@@ -42,8 +49,8 @@ describe('the packet simulation', () => {
     expect(own.at(-1)).toBe(
       'The packet is sent to 10.244.1.4:8080: a on n1, which responds. All such packets go there.',
     );
-    const outside = sentencesOf(
-      await harness.simulator.send([
+    const outside = getSentences(
+      await harness.simulator.give([
         { do: 'choose', id: 'sender' },
         { do: 'choose', id: 'sender' },
         ...steps(9),
@@ -79,8 +86,8 @@ describe('the packet simulation', () => {
       'POSTROUTING: the packet is not marked, so it keeps its source.',
       'The packet is sent to 10.244.1.4:8080: a on n1, which responds. All such packets go there.',
     ]);
-    await harness.simulator.send([{ do: 'choose', id: 'pod-a' }]);
-    const dropped = sentencesOf(await harness.simulator.send(steps(6)));
+    await harness.simulator.give([{ do: 'choose', id: 'pod-a' }]);
+    const dropped = getSentences(await harness.simulator.give(steps(6)));
     expect(dropped).toContain('The client gets no reply and keeps waiting.');
   });
 
@@ -118,7 +125,7 @@ describe('the packet simulation', () => {
     const inputs: SimulationInput[] = [...steps(12), { do: 'choose', id: 'crowd' }, ...steps(12)];
     const expected = await (await harness.open(packets)).begin(3, inputs);
     const own = Object.fromEntries(
-      [packets, 'proxy/ipvs-balancer'].map((id) => [id, reference(id)]),
+      [packets, 'proxy/ipvs-balancer'].map((id) => [id, readReference(id)]),
     );
     expect(await (await harness.open(packets, own)).begin(3, inputs)).toEqual(expected);
   });
@@ -129,8 +136,8 @@ describe('the packet simulation', () => {
       replacement: string,
       ...script: (RegExp | string)[]
     ) => {
-      const mutated = reference(packets).replace(original, replacement);
-      expect(mutated).not.toBe(reference(packets));
+      const mutated = readReference(packets).replace(original, replacement);
+      expect(mutated).not.toBe(readReference(packets));
       return (await play(await harness.open(packets, { [packets]: mutated }), 1, ...script)).slice(
         -2,
       );

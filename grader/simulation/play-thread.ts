@@ -4,15 +4,15 @@ import { parentPort } from 'node:worker_threads';
 import { getKernelThreadId } from '../engine/thread/kernel-thread-id.ts';
 import { loadPart } from './part.ts';
 import type { PartSpec, PlayCommand } from './play-protocol.ts';
-import { Stage } from './stage.ts';
+import { SimulationRunner } from './stage.ts';
 
 const port = parentPort!;
 const threadId = getKernelThreadId();
-const createRunner = () => new Stage((spec: PartSpec) => loadPart(spec, port, threadId));
+const createRunner = () => new SimulationRunner((spec: PartSpec) => loadPart(spec, port, threadId));
 let runner = createRunner();
 
 port.on('message', (command: PlayCommand | 'forget') => {
   // The run's sandboxes are gone, and their descriptors may be reused.
   if (command === 'forget') runner = createRunner();
-  else port.postMessage(runner.obey(command));
+  else port.postMessage(runner.execute(command));
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { play, Stage } from './testing/stage.ts';
+import { play, SimulationHarness } from './testing/stage.ts';
 
-const harness = new Stage();
+const harness = new SimulationHarness();
 
 async function changesAfter(...choices: string[]): Promise<string[]> {
   const narration = await play(await harness.open('proxy/network-policy'), 1, ...choices);

@@ -21,7 +21,7 @@ import {
 
 export interface SimulationRequest {
   /** Identifies the simulation: an exercise's, or the whole-cluster story. */
-  readonly home: SimulationOwner;
+  readonly owner: SimulationOwner;
   /** All exercises, because the simulation may need parts from others. */
   readonly catalog: readonly Exercise[];
   /** The learner's own files to use. All other parts are reference solutions. */
@@ -56,9 +56,9 @@ export class Simulator {
 
   /** Loads the simulation and its parts. Throws MissingPartError. */
   static async open(request: SimulationRequest): Promise<Simulator> {
-    const { home, catalog, own } = request;
-    const code = await loadSimulationCode(home);
-    const exercises = listPartExercises(home, code.uses, catalog);
+    const { owner, catalog, own } = request;
+    const code = await loadSimulationCode(owner);
+    const exercises = listPartExercises(owner, code.uses, catalog);
     const pool = new SandboxPool(request.sandbox ?? 'auto');
     const placement = await placeParts(code, exercises, own);
     const sandboxed = placement.learnerParts.map(
@@ -90,7 +90,7 @@ export class Simulator {
   }
 
   /** Applies inputs to the current run. Returns one frame per input, or fewer if the run ends. */
-  send(inputs: readonly SimulationInput[]): Promise<SimulationFrame[]> {
+  give(inputs: readonly SimulationInput[]): Promise<SimulationFrame[]> {
     return this.enqueue(() => this.waitForFrames({ inputs }));
   }
 
@@ -122,8 +122,8 @@ export class Simulator {
     const { references, learnerParts } = this.placement;
     const sandboxed = learnerParts.map(({ id, entry, status }) => ({
       id,
-      own: entry,
-      pulse: status.memory,
+      entry,
+      statusMemory: status.memory,
     }));
     const rank = ({ id }: PartSpec) => this.parts.indexOf(id);
     return [...references, ...sandboxed].sort((a, b) => rank(a) - rank(b));

@@ -10,64 +10,70 @@ import {
 } from './simulation-frame.ts';
 import { explainStop } from './stop-reason.ts';
 
-/** What a box exports in which a whole simulation is played. */
-interface BoxedSimulation {
+/** The entry module of a shared sandbox, which runs a whole simulation. */
+interface SandboxedSimulation {
   begin(seed: number): SimulationRun;
 }
 
-/** Plays one run at a time, in the thread that calls it. `Order` says what a part is made of. */
-export class Stage<Order> {
+/**
+ * Executes play commands in the calling thread, one run at a time. `Spec` describes a part to load.
+ */
+export class SimulationRunner<Spec> {
   private parts: readonly Part[] = [];
   private run: SimulationRun | undefined;
-  private now: SimulationFrame | undefined;
+  private currentFrame: SimulationFrame | undefined;
 
-  constructor(private readonly makePart: (order: Order) => Part) {}
+  constructor(private readonly loadPart: (spec: Spec) => Part) {}
 
-  obey(order: PlayCommand<Order>): Exclude<PlayEvent, { say: 'box-ready' }> {
+  execute(command: PlayCommand<Spec>): Exclude<PlayEvent, { say: 'box-ready' }> {
     const frames: SimulationFrame[] = [];
     try {
-      if ('begin' in order) frames.push(this.guardMoment(() => this.begin(order.begin)));
-      for (const input of order.inputs) {
-        if (this.now?.over !== null) break;
-        const before = this.now;
-        frames.push(this.guardMoment(() => applyInput(this.run!, input, before)));
+      if ('begin' in command) frames.push(this.guardFrame(() => this.begin(command.begin)));
+      for (const input of command.inputs) {
+        if (this.currentFrame?.over !== null) break;
+        const previous = this.currentFrame;
+        frames.push(this.guardFrame(() => applyInput(this.run!, input, previous)));
       }
       return { say: 'moments', frames, stack: null };
     } catch (error) {
-      const end = explainStop(error as Error, this.parts);
-      if (!end) return { say: 'broke', message: (error as Error).stack ?? String(error) };
-      this.now = createFailureFrame(this.now, end.sentences);
-      return { say: 'moments', frames: [...frames, this.now], stack: end.stack };
+      const stopReason = explainStop(error as Error, this.parts);
+      if (!stopReason) return { say: 'broke', message: (error as Error).stack ?? String(error) };
+      this.currentFrame = createFailureFrame(this.currentFrame, stopReason.sentences);
+      return { say: 'moments', frames: [...frames, this.currentFrame], stack: stopReason.stack };
     }
   }
 
   private begin({
     simulation,
-    parts: orders,
+    parts: specs,
     seed,
-  }: Extract<PlayCommand<Order>, { begin: object }>['begin']) {
-    this.now = undefined;
-    this.parts = orders.map((order) => this.makePart(order));
-    // What is kept for a box is forgotten when it starts: the first call may hand over what is called back.
+  }: Extract<PlayCommand<Spec>, { begin: object }>['begin']) {
+    this.currentFrame = undefined;
+    this.parts = specs.map((spec) => this.loadPart(spec));
+    // Start the sandboxes up front. Starting one resets its references, which would lose a callback
+    // passed in the first call.
     for (const { sandbox } of this.parts) sandbox?.session.open();
     const first = this.parts[0]!.module;
     const modules = Object.fromEntries(this.parts.map(({ id, module }) => [id, module]));
     this.run =
       simulation === null
-        ? (first as BoxedSimulation).begin(seed)
+        ? (first as SandboxedSimulation).begin(seed)
         : loadSimulation(simulation).begin(first, seed, modules);
     return captureFrame(this.run);
   }
 
-  /** What led to a moment in which a learner's process was lost does not count, even where the simulation took the loss for an error that it expects. */
-  private guardMoment(work: () => SimulationFrame): SimulationFrame {
+  /**
+   * Computes a frame, and throws if a learner's sandbox was lost meanwhile, even if the simulation
+   * mistook that for an expected error.
+   */
+  private guardFrame(work: () => SimulationFrame): SimulationFrame {
     for (const { sandbox } of this.parts) {
       sandbox?.session.startTest();
       sandbox?.status.nextTest();
     }
-    this.now = work();
+    this.currentFrame = work();
     const lost = this.parts.find(({ sandbox }) => sandbox?.session.lost)?.sandbox?.session.lost;
     if (lost) throw lost;
-    return this.now;
+    return this.currentFrame;
   }
 }

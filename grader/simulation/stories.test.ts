@@ -1,69 +1,78 @@
 import { describe, expect, it } from 'vitest';
 import type { SimulationInput } from './simulation-frame.ts';
-import { exercise, play, reference, Stage, sentencesOf, steps } from './testing/stage.ts';
+import {
+  getExercise,
+  getSentences,
+  play,
+  readReference,
+  SimulationHarness,
+  steps,
+} from './testing/stage.ts';
 
-const stage = new Stage();
-const election = exercise('etcd/raft-leader-election');
-const raft = exercise('etcd/raft-log-replication');
-const store = exercise('etcd/mvcc-store');
+const harness = new SimulationHarness();
+const election = getExercise('etcd/raft-leader-election');
+const raft = getExercise('etcd/raft-log-replication');
+const store = getExercise('etcd/mvcc-store');
 
-describe('the store’s simulation', () => {
-  it('a watcher that was away is told all it has missed, unless that was compacted meanwhile', async () => {
-    const played = await stage.open(store.id);
-    await played.begin(2, steps(3));
+describe('the MVCC store simulation', () => {
+  it('sends a reconnecting watcher everything it missed, unless that has been compacted', async () => {
+    const simulator = await harness.open(store.id);
+    await simulator.begin(2, steps(3));
     const put = { do: 'choose', id: 'put-web' } as const;
     const cut = { do: 'choose', id: 'cut-1' } as const;
     const connect = { do: 'choose', id: 'connect-1' } as const;
     const compact = { do: 'choose', id: 'compact-newest' } as const;
-    const told = sentencesOf(await played.send([cut, put, put, connect]));
-    expect(told.filter((sentence) => /^Watcher 1 receives revision/.test(sentence))).toHaveLength(
-      2,
-    );
-    const refused = sentencesOf(await played.send([cut, put, compact, connect]));
-    expect(refused).toContainEqual(
+    const narration = getSentences(await simulator.give([cut, put, put, connect]));
+    expect(
+      narration.filter((sentence) => /^Watcher 1 receives revision/.test(sentence)),
+    ).toHaveLength(2);
+    const rejected = getSentences(await simulator.give([cut, put, compact, connect]));
+    expect(rejected).toContainEqual(
       expect.stringMatching(
         /^Watcher 1 gets an error: "etcdserver: mvcc: required revision has been compacted"/,
       ),
     );
   });
 
-  it('names every watcher in the picture, and tells of revisions in their order', async () => {
-    const played = await stage.open(store.id);
+  it('shows every watcher in the picture and reports revisions in order', async () => {
+    const simulator = await harness.open(store.id);
     const choices = ['cut-1', 'compact-newest', 'watch-next', 'read-newest', 'read-back'];
     for (const seed of [1, 2, 3]) {
-      const moments = await played.begin(seed, [
+      const frames = await simulator.begin(seed, [
         ...steps(5),
         ...choices.flatMap((id) => [{ do: 'choose', id } as const, ...steps(8)]),
       ]);
-      for (const { sentences, picture } of moments) {
+      for (const { sentences, picture } of frames) {
         const rows = picture.map((line) => line.map(({ text }) => text).join(''));
         const named = rows.flatMap((row) => /^ watcher (\d) .*\d/.exec(row)?.[1] ?? []);
         expect(named).toEqual(['1', '2', '3'].slice(0, Math.max(2, named.length)));
-        const told = sentences.flatMap((each) => /receives revision (\d+)/.exec(each)?.[1] ?? []);
-        expect(told).toEqual(told.toSorted((one, other) => Number(one) - Number(other)));
+        const narration = sentences.flatMap(
+          (each) => /receives revision (\d+)/.exec(each)?.[1] ?? [],
+        );
+        expect(narration).toEqual(narration.toSorted((a, b) => Number(a) - Number(b)));
       }
     }
   });
 
-  it('what the reader cuts off stays so, and can catch up until the reader compacts', async () => {
-    const played = await stage.open(store.id);
+  it('keeps a watcher disconnected until the user reconnects it, and then lets it catch up', async () => {
+    const simulator = await harness.open(store.id);
     for (const seed of [1, 2, 3, 4]) {
-      await played.begin(seed, steps(5));
-      const away = await played.send([{ do: 'choose', id: 'cut-2' }, ...steps(40)]);
-      expect(sentencesOf(away)).not.toContainEqual(
+      await simulator.begin(seed, steps(5));
+      const away = await simulator.give([{ do: 'choose', id: 'cut-2' }, ...steps(40)]);
+      expect(getSentences(away)).not.toContainEqual(
         expect.stringMatching(/^Watcher 2 (reconn|receives)/),
       );
-      const back = sentencesOf(await played.send([{ do: 'choose', id: 'connect-2' }]));
+      const back = getSentences(await simulator.give([{ do: 'choose', id: 'connect-2' }]));
       expect(back[1]).toMatch(/^Watcher 2 receives revision/);
     }
   });
 });
 
 describe('the Raft simulation', () => {
-  it('a leader that is cut off writes what nobody keeps, and gives it up when it is back', async () => {
-    const played = await stage.open(raft.id);
-    const told = await play(
-      played,
+  it("discards a partitioned leader's uncommitted entries when it rejoins", async () => {
+    const simulator = await harness.open(raft.id);
+    const narration = await play(
+      simulator,
       2,
       /Node 3 .* becomes the leader of term 1/,
       /A majority has .*entry/,
@@ -72,22 +81,22 @@ describe('the Raft simulation', () => {
       'join-3',
       /Node 3 discards entry/,
     );
-    expect(told).toContainEqual(
+    expect(narration).toContainEqual(
       expect.stringMatching(/^Node 3, the leader of term 1, sees term \d+ and steps down\.$/),
     );
-    expect(told.at(-1)).not.toContain('is violated');
-    const lost = told.find((sentence) => /^Node 3 discards entry/.test(sentence));
+    expect(narration.at(-1)).not.toContain('is violated');
+    const lost = narration.find((sentence) => /^Node 3 discards entry/.test(sentence));
     expect(lost).toMatch(/never committed\.$/);
-    expect(told).toContain(
+    expect(narration).toContain(
       'From now on, nodes no longer crash at random. You decide what happens.',
     );
   });
 
-  it('tells who does not run, and that a node has an entry before it learns that it is committed', async () => {
-    const played = await stage.open(raft.id);
+  it("reports a node's entry before its commit, and doesn't lump stopped nodes together", async () => {
+    const simulator = await harness.open(raft.id);
     const choose = (id: string) => ({ do: 'choose', id }) as const;
     for (const seed of [1, 2, 3]) {
-      const moments = await played.begin(seed, [
+      const frames = await simulator.begin(seed, [
         ...steps(20),
         choose('hold-1'),
         ...steps(20),
@@ -98,97 +107,99 @@ describe('the Raft simulation', () => {
         choose('stop-5'),
         ...steps(60),
       ]);
-      for (const { sentences } of moments) {
-        const learns = sentences.findIndex((each) => /learns that entr/.test(each));
-        const has = sentences.findLastIndex((each) => /^Node \d matches node/.test(each));
-        if (learns >= 0) expect(has).toBeLessThan(learns);
+      for (const { sentences } of frames) {
+        const commitIndex = sentences.findIndex((each) => /learns that entr/.test(each));
+        const matchIndex = sentences.findLastIndex((each) => /^Node \d matches node/.test(each));
+        if (commitIndex >= 0) expect(matchIndex).toBeLessThan(commitIndex);
         for (const each of sentences)
           expect(each).not.toMatch(/^\d+ messages (don't|to nodes .*the node is)/);
       }
     }
   });
 
-  it('goes with the learner’s halves as it goes with the references', async () => {
+  it("plays the same with the learner's election and replication as with the references", async () => {
     const inputs: SimulationInput[] = [...steps(4), { do: 'choose', id: 'five' }, ...steps(40)];
-    const references = await (await stage.open(raft.id)).begin(4, inputs);
-    const both = { [election.id]: reference(election.id), [raft.id]: reference(raft.id) };
-    expect(await (await stage.open(raft.id, both)).begin(4, inputs)).toEqual(references);
+    const expected = await (await harness.open(raft.id)).begin(4, inputs);
+    const both = { [election.id]: readReference(election.id), [raft.id]: readReference(raft.id) };
+    expect(await (await harness.open(raft.id, both)).begin(4, inputs)).toEqual(expected);
   });
 
-  it('says which promise of Raft an election of the learner’s breaks', async () => {
-    const twice = reference(election.id).replace(
+  it("names the Raft guarantee that a learner's election violates", async () => {
+    const votesTwice = readReference(election.id).replace(
       'const free = this.vote === 0 || this.vote === from;',
       'const free = true;',
     );
-    const played = await stage.open(raft.id, { [election.id]: twice });
+    const simulator = await harness.open(raft.id, { [election.id]: votesTwice });
     const inputs = [{ do: 'choose', id: 'storm' } as const, ...steps(120)];
     const seeds = [1, 2, 3, 4, 5, 6];
-    const told: string[] = [];
-    for (const seed of seeds) told.push(...sentencesOf(await played.begin(seed, inputs)));
-    expect(told).toContainEqual(
+    const narration: string[] = [];
+    for (const seed of seeds) narration.push(...getSentences(await simulator.begin(seed, inputs)));
+    expect(narration).toContainEqual(
       expect.stringMatching(/^One vote is violated: node \d votes for node/),
     );
   });
 
-  it('is played by both exercises', () => {
+  it('is shared by both Raft exercises', () => {
     expect([election.simulation, raft.simulation]).toEqual([raft.id, raft.id]);
   });
 });
 
-describe('the scheduler’s simulation', () => {
+describe('the scheduler simulation', () => {
   const cordonAll = ['cordon-a', 'cordon-b', 'cordon-c', 'cordon-d'];
-  const resources = () => stage.open('scheduler/taints-tolerations');
+  const openScheduler = () => harness.open('scheduler/taints-tolerations');
 
-  it('a Pod that all nodes refuse goes aside, and comes back when its refusal may be gone', async () => {
-    const told = await play(await resources(), 1, ...cordonAll, /is set aside/);
-    expect(told).toContain('Node a is rejected by cordon: node(s) were unschedulable.');
-    const moments = await stage.simulator.send([{ do: 'choose', id: 'label-a' }]);
-    expect(sentencesOf(moments)).not.toContainEqual(expect.stringMatching(/requeued/));
-    const after = await stage.simulator.send([{ do: 'choose', id: 'cordon-a' }]);
-    expect(sentencesOf(after)).toContainEqual(expect.stringMatching(/requeued/));
+  it('sets aside a Pod that every node rejects, and requeues it only after a relevant change', async () => {
+    const narration = await play(await openScheduler(), 1, ...cordonAll, /is set aside/);
+    expect(narration).toContain('Node a is rejected by cordon: node(s) were unschedulable.');
+    const frames = await harness.simulator.give([{ do: 'choose', id: 'label-a' }]);
+    expect(getSentences(frames)).not.toContainEqual(expect.stringMatching(/requeued/));
+    const after = await harness.simulator.give([{ do: 'choose', id: 'cordon-a' }]);
+    expect(getSentences(after)).toContainEqual(expect.stringMatching(/requeued/));
   });
 
-  it('the reader’s weight counts in the next total', async () => {
-    const told = await play(await resources(), 1, 'more-room', /passes/);
-    expect(told).toContainEqual(expect.stringMatching(/room \d+ times 2, for a total of/));
-    const less = await stage.simulator.send([{ do: 'choose', id: 'less-room' }]);
-    expect(sentencesOf(less)).toEqual(['Points for room now count 1 time.']);
+  it("applies the user's weight to the next score", async () => {
+    const narration = await play(await openScheduler(), 1, 'more-room', /passes/);
+    expect(narration).toContainEqual(expect.stringMatching(/room \d+ times 2, for a total of/));
+    const less = await harness.simulator.give([{ do: 'choose', id: 'less-room' }]);
+    expect(getSentences(less)).toEqual(['Points for room now count 1 time.']);
   });
 });
 
-describe('the simulation of requests', () => {
-  it('a Pod waits until room is free, and nothing is told that comes later in the course', async () => {
-    const played = await stage.open('scheduler/node-resources-fit');
-    const moments = await played.begin(1, steps(40));
-    const told = sentencesOf(moments).join(' ');
-    const [, pod] = /Pod (\w) must wait/.exec(told)!;
-    expect(told).toMatch(new RegExp(`Pod ${pod} must wait.*frees up room.*Pod ${pod} goes to`));
-    expect(JSON.stringify(moments)).not.toMatch(/taint|affinity|cordon|zone/i);
-    const loads = moments.flatMap(({ cluster }) => cluster!.nodes.map(({ load }) => load!));
+describe('the resource requests simulation', () => {
+  it('keeps a Pod pending until resources free up, and mentions no later topics', async () => {
+    const simulator = await harness.open('scheduler/node-resources-fit');
+    const frames = await simulator.begin(1, steps(40));
+    const narration = getSentences(frames).join(' ');
+    const [, pod] = /Pod (\w) must wait/.exec(narration)!;
+    expect(narration).toMatch(
+      new RegExp(`Pod ${pod} must wait.*frees up room.*Pod ${pod} goes to`),
+    );
+    expect(JSON.stringify(frames)).not.toMatch(/taint|affinity|cordon|zone/i);
+    const loads = frames.flatMap(({ cluster }) => cluster!.nodes.map(({ load }) => load!));
     expect(loads.filter(({ used, capacity }) => used > capacity)).toEqual([]);
   });
 });
 
-describe('the apiserver’s simulation', () => {
+describe('the apiserver simulation', () => {
   const registry = 'apiserver/registry';
   const others = ['apiserver/authentication', 'apiserver/rbac-authorizer'];
   const etcd = ['etcd/mvcc-store', 'etcd/watch', 'etcd/txn-cas-cad'];
-  const playRegistry = async (...parts: (RegExp | string)[]) =>
-    play(await stage.open(registry), 1, ...parts);
+  const playRegistry = async (...script: (RegExp | string)[]) =>
+    play(await harness.open(registry), 1, ...script);
   const containing = (text: string) => expect.stringContaining(text);
 
-  it('a wrong token is 401; none is a user whom a role lets in', async () => {
-    const refused = /^Rejected at/;
+  it('returns 401 for a wrong token, and admits an anonymous user once a role allows it', async () => {
+    const rejected = /^Rejected at/;
     const wrong = await playRegistry(
       'token',
       'token',
-      refused,
+      rejected,
       'token',
-      refused,
+      rejected,
       'role',
       /^The response/,
     );
-    expect(wrong.filter((sentence) => refused.test(sentence))).toEqual([
+    expect(wrong.filter((sentence) => rejected.test(sentence))).toEqual([
       containing('at authentication: 401 Unauthorized.'),
       containing(
         'at authorization: 403 Forbidden: deployments.apps is forbidden: User "system:anon',
@@ -197,25 +208,25 @@ describe('the apiserver’s simulation', () => {
     expect(wrong.at(-1)).toMatch(/^The response is 201 Created: web at version 2/);
   });
 
-  it('too many replicas for the policy are 403 from admission, too few are 422 from validation', async () => {
-    const refused = / Rejected at /;
-    const many = await playRegistry(...Array(3).fill('replicas'), refused);
+  it('returns 403 from admission for too many replicas, and 422 from validation for too few', async () => {
+    const rejected = / Rejected at /;
+    const many = await playRegistry(...Array(3).fill('replicas'), rejected);
     expect(many).toContainEqual(
       containing('Rejected at admission: 403 Forbidden: admission webhook'),
     );
-    const few = await play(stage.simulator, 1, 'replicas', 'replicas', refused);
+    const few = await play(harness.simulator, 1, 'replicas', 'replicas', rejected);
     expect(few).toContainEqual(
       containing('422 Invalid: Deployment.apps "web" is invalid: spec.replicas: Invalid value: -1'),
     );
     expect(few.at(-1)).toBe('Nothing was written, so no watcher gets an event.');
   });
 
-  it('a race is lost by who names a version, and won by who names none', async () => {
+  it('fails a racing write that has a resourceVersion, and retries one that has none', async () => {
     const race = ['verb', 'version', 'tier', 'rival'];
     const lost = await playRegistry(/^Watcher 2/, ...race, /Rejected at reading: 409 Conflict/);
     expect(lost).toContainEqual(containing('Just then, another apiserver sets the status of web'));
     const won = await play(
-      stage.simulator,
+      harness.simulator,
       1,
       /^Watcher 2/,
       'verb',
@@ -230,7 +241,7 @@ describe('the apiserver’s simulation', () => {
     expect(won.at(-1)).toMatch(/^The response is 200 OK: web at version 4/);
   });
 
-  it('a label that changes is an object that leaves, to who watches by that label', async () => {
+  it('sends DELETED to a label watcher when the object stops matching', async () => {
     const left = await playRegistry(/^Watcher 2/, 'verb', 'tier', /^Watcher 2/);
     expect(left.slice(-2)).toEqual([
       'Watcher 1 (all Deployments) receives MODIFIED web at version 3.',
@@ -240,16 +251,16 @@ describe('the apiserver’s simulation', () => {
     ]);
   });
 
-  it('goes with all of the learner’s parts, each in a box, as it goes with the references', async () => {
+  it("plays the same with all the learner's parts sandboxed as with the references", async () => {
     const inputs: SimulationInput[] = [...steps(40), { do: 'choose', id: 'rival' }, ...steps(20)];
-    const references = await (await stage.open(registry)).begin(2, inputs);
+    const expected = await (await harness.open(registry)).begin(2, inputs);
     const ids = [registry, 'apiserver/label-selectors', ...others, ...etcd];
-    const own = Object.fromEntries(ids.map((id) => [id, reference(id)]));
-    expect(await (await stage.open(registry, own)).begin(2, inputs)).toEqual(references);
+    const learnerFiles = Object.fromEntries(ids.map((id) => [id, readReference(id)]));
+    expect(await (await harness.open(registry, learnerFiles)).begin(2, inputs)).toEqual(expected);
   });
 
-  it('is played by the exercises whose parts are its guards', () => {
+  it('is shared by the label selector, authentication and RBAC exercises', () => {
     const ids = ['apiserver/label-selectors', ...others];
-    expect(ids.map((id) => exercise(id).simulation)).toEqual(ids.map(() => registry));
+    expect(ids.map((id) => getExercise(id).simulation)).toEqual(ids.map(() => registry));
   });
 });

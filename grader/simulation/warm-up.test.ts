@@ -2,48 +2,54 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { SimulationFrame } from './simulation-frame.ts';
-import { exercise, reference, Stage, sentencesOf, steps } from './testing/stage.ts';
+import {
+  getExercise,
+  getSentences,
+  readReference,
+  SimulationHarness,
+  steps,
+} from './testing/stage.ts';
 
-const stage = new Stage();
+const harness = new SimulationHarness();
 const warmUp = 'start/warm-up';
-const stub = () => readFileSync(join(exercise(warmUp).dir, 'stub.ts'), 'utf8');
+const stub = () => readFileSync(join(getExercise(warmUp).dir, 'stub.ts'), 'utf8');
 const chooseNode = (body: string) => `export function chooseNode(nodes) { ${body} }`;
 
-async function begin(code: string): Promise<SimulationFrame> {
-  const [first] = await (await stage.open(warmUp, { [warmUp]: code })).begin(1);
+async function getFirstFrame(code: string): Promise<SimulationFrame> {
+  const [first] = await (await harness.open(warmUp, { [warmUp]: code })).begin(1);
   return first!;
 }
 
-/** The picture as text, without the spaces at the end. */
-function drawn({ picture }: SimulationFrame): string[] {
+/** Returns the picture as plain text lines. */
+function pictureLines({ picture }: SimulationFrame): string[] {
   return picture.map((line) => line.map(({ text }) => text).join(''));
 }
 
-describe('the first moment of the warm-up', () => {
-  it('shows what the untouched function does, and why', async () => {
-    const first = await begin(stub());
+describe("the warm-up's first frame", () => {
+  it('shows what the unmodified stub does, and why', async () => {
+    const first = await getFirstFrame(stub());
     expect(first.sentences[0]).toBe(
       'All 6 Pods run on node-1, because your code always picks the first node.',
     );
-    expect(drawn(first)).toEqual([
+    expect(pictureLines(first)).toEqual([
       ' node-1   ■ ■ ■ ■ ■ ■    6 Pods, overloaded',
       ' node-2                  0 Pods',
       ' node-3                  not ready',
     ]);
   });
 
-  it('shows Pods that do not start, because their node is not ready', async () => {
-    const first = await begin(
+  it("shows Pods that can't start because their node isn't ready", async () => {
+    const first = await getFirstFrame(
       chooseNode('return nodes.toSorted((a, b) => a.pods - b.pods)[0].name;'),
     );
     expect(first.sentences[0]).toBe(
       "2 Pods went to node-3, which isn't ready, so they can't start.",
     );
-    expect(drawn(first)[2]).toBe(' node-3   ✗ ✗            not ready, 2 Pods cannot run');
+    expect(pictureLines(first)[2]).toBe(' node-3   ✗ ✗            not ready, 2 Pods cannot run');
   });
 
-  it('shows that all is well with a right function', async () => {
-    const { sentences } = await begin(reference(warmUp));
+  it('shows all Pods running with a correct function', async () => {
+    const { sentences } = await getFirstFrame(readReference(warmUp));
     expect(sentences).toEqual(['All 6 Pods run: 3 on node-1 and 3 on node-2.']);
   });
 
@@ -54,18 +60,18 @@ describe('the first moment of the warm-up', () => {
     ['return nodes[0];', "returned an object, which isn't a node name"],
     ['return null;', 'returned null even though node-1 is ready'],
     ['return nodes.best.name;', 'threw TypeError: Cannot read properties of undefined'],
-  ])('says what is wrong with a function that does this: %s', async (body, why) => {
-    const { sentences, over } = await begin(chooseNode(body));
-    expect(sentences[0]).toContain(`because your code ${why}`);
+  ])('explains what is wrong with the function body: %s', async (body, reason) => {
+    const { sentences, over } = await getFirstFrame(chooseNode(body));
+    expect(sentences[0]).toContain(`because your code ${reason}`);
     expect(over).toBeNull();
   });
 });
 
-it('Pods of a node that stops are replaced, and the function chooses where', async () => {
-  const played = await stage.open(warmUp);
-  await played.begin(1);
-  const moments = await played.send([{ do: 'choose', id: 'node-1' }, ...steps(1)]);
-  expect(sentencesOf(moments)).toEqual([
+it('replaces the Pods of a stopped node, using the function to place them', async () => {
+  const simulator = await harness.open(warmUp);
+  await simulator.begin(1);
+  const frames = await simulator.give([{ do: 'choose', id: 'node-1' }, ...steps(1)]);
+  expect(getSentences(frames)).toEqual([
     'node-1 is no longer ready.',
     'Its 3 Pods stop.',
     'New Pods replace those on node-1.',
@@ -74,11 +80,11 @@ it('Pods of a node that stops are replaced, and the function chooses where', asy
   ]);
 });
 
-it('a single Pod is replaced by one', async () => {
-  const played = await stage.open(warmUp);
-  await played.begin(1, steps(3));
-  const moments = await played.send([{ do: 'choose', id: 'node-3' }, ...steps(1)]);
-  expect(sentencesOf(moments).slice(1, 3)).toEqual([
+it('uses the singular when one Pod is replaced', async () => {
+  const simulator = await harness.open(warmUp);
+  await simulator.begin(1, steps(3));
+  const frames = await simulator.give([{ do: 'choose', id: 'node-3' }, ...steps(1)]);
+  expect(getSentences(frames).slice(1, 3)).toEqual([
     'Its Pod stops.',
     'A new Pod replaces the one on node-3.',
   ]);

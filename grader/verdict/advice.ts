@@ -1,6 +1,9 @@
 import type { ResultRecord } from './record.ts';
 
-/** What the suite advises of a file that has passed. Before that, a learner has other things to do. */
+/**
+ * Returns the suite's tips, but only once the file passes. Until then the learner has more
+ * important things to fix.
+ */
 export function listAdvice({ status, tests }: ResultRecord): string[] {
   return status === 'passed' ? tests.flatMap(({ advice }) => advice ?? []) : [];
 }

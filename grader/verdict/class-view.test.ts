@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { classView } from './class-view.ts';
+import { redactForClass } from './class-view.ts';
 import { stepWaitedFor } from './rules/judge-tests.ts';
 import { madeRecord, madeTest } from './testing/made-record.ts';
 
@@ -17,9 +17,9 @@ const record = madeRecord({
   tests: [failed, { ...failed, id: 'Get > b', group: 'Get', name: 'b' }],
 });
 
-describe('what a class sees of a record', () => {
-  it('is by default which tests failed, where, and what the own code printed', () => {
-    const [test] = classView(record).tests;
+describe('a record redacted for a class', () => {
+  it("shows by default which tests failed, where, and the learner's own output", () => {
+    const [test] = redactForClass(record).tests;
     expect(test).toEqual({
       ...failed,
       did: [],
@@ -28,13 +28,13 @@ describe('what a class sees of a record', () => {
       message: '',
       seed: null,
     });
-    expect(JSON.stringify(classView(record))).not.toContain('SECRET');
+    expect(JSON.stringify(redactForClass(record))).not.toContain('SECRET');
   });
 
-  it('is also which step a test waits for, and nothing that the suite held beside it', () => {
+  it("shows which step a test needs, but none of the suite's values around it", () => {
     const step = 'NotImplemented: not implemented yet: step 4: #podAdded and range';
     const viewFailed = (received: string | null, did: string[] = []) =>
-      classView({ ...record, tests: [{ ...failed, received, did }] }).tests[0];
+      redactForClass({ ...record, tests: [{ ...failed, received, did }] }).tests[0];
     for (const test of [
       viewFailed(step),
       viewFailed(`{ error: ${step}, revision: "SECRET" }`.replace('range,', 'range, 7,')),
@@ -49,8 +49,8 @@ describe('what a class sees of a record', () => {
     expect(viewFailed('"SECRET"')).toMatchObject({ received: null });
   });
 
-  it('can be the names of groups alone', () => {
-    const view = classView(record, () => 'group');
+  it('can be limited to group names', () => {
+    const view = redactForClass(record, () => 'group');
     expect(view.tests.map(({ id, name }) => [id, name])).toEqual([
       ['Put > test 1', 'test 1'],
       ['Get > test 1', 'test 1'],
@@ -58,24 +58,24 @@ describe('what a class sees of a record', () => {
     expect(JSON.stringify(view)).not.toContain('revision 2');
   });
 
-  it('can be everything for a group whose author shows it', () => {
-    const view = classView(record, (group) => (group === 'Put' ? 'values' : undefined));
+  it('shows everything for a group that the author makes visible', () => {
+    const view = redactForClass(record, (group) => (group === 'Put' ? 'values' : undefined));
     expect(view.tests[0]).toEqual(failed);
     expect(view.tests[1]).toMatchObject({ expected: null, did: [] });
   });
 
-  it('is the verdict and the points as they are', () => {
-    const { status, points, maxPoints } = classView(record);
+  it('keeps the verdict and points', () => {
+    const { status, points, maxPoints } = redactForClass(record);
     expect({ status, points, maxPoints }).toEqual({ status: 'failed', points: 60, maxPoints: 100 });
   });
 
-  it('is nothing that our own failure says of the suite', () => {
+  it("hides an engine error's message, which may quote the suite", () => {
     const problem = { kind: 'engine', message: 'suite.test.ts: SECRET', at: null };
-    expect(JSON.stringify(classView({ ...record, problem }))).not.toContain('SECRET');
+    expect(JSON.stringify(redactForClass({ ...record, problem }))).not.toContain('SECRET');
   });
 
-  it('is a syntax error of the own file in full', () => {
+  it("shows a syntax error in the learner's file in full", () => {
     const problem = { kind: 'syntax', message: 'store.ts:1:1: expected )', at: null };
-    expect(classView({ ...record, problem }).problem).toEqual(problem);
+    expect(redactForClass({ ...record, problem }).problem).toEqual(problem);
   });
 });

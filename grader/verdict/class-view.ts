@@ -2,62 +2,68 @@ import type { ResultRecord, TestResult } from './record.ts';
 import { stepWaitedFor } from './rules/judge-tests.ts';
 
 /**
- * How much of a group a class may see.
- * `group`: its name and which of its tests failed, by number. `names`: also what each test is about.
- * `values`: everything that practice at home shows, the values of the suite among it.
+ * How much of a group a learner in a class may see. `group`: its name and the numbers of its failed
+ * tests. `names`: the test names too. `values`: everything shown when practicing at home, including
+ * the suite's values.
  */
-export type Shown = 'group' | 'names' | 'values';
+export type Visibility = 'group' | 'names' | 'values';
 
-/** A group's setting; groups that an author says nothing of are at `names`. */
-export type ShownOf = (group: string) => Shown | undefined;
+/** Returns a group's visibility, or undefined for the default, `names`. */
+export type GetVisibility = (group: string) => Visibility | undefined;
 
-const byDefault: Shown = 'names';
+const defaultVisibility: Visibility = 'names';
 
 /**
- * The record as a learner in a class may see it. What stays is the verdict, points, what the learner's own code
- * printed, where it threw and which step of the stub a test waits for; what the suite sent, expected and said of it goes,
- * unless its author shows it.
+ * Redacts a record for a learner in a class. It keeps the verdict, the points, the learner's
+ * console output, where their code threw, and which stub step a test needs. The suite's inputs,
+ * expected values and messages are removed, unless the author makes them visible.
  */
-export function classView(record: ResultRecord, shown: ShownOf = () => undefined): ResultRecord {
+export function redactForClass(
+  record: ResultRecord,
+  getVisibility: GetVisibility = () => undefined,
+): ResultRecord {
   const numbers = new Map<string, number>();
   const tests = record.tests.map((test) => {
     const number = (numbers.get(test.group) ?? 0) + 1;
     numbers.set(test.group, number);
-    return testView(test, number, shown(test.group) ?? byDefault);
+    return redactTest(test, number, getVisibility(test.group) ?? defaultVisibility);
   });
-  // The seed would let a learner draw the suite's random input at home.
-  return { ...record, seed: 0, problem: problemView(record), tests };
+  // The seed would let a learner reproduce the suite's random input at home.
+  return { ...record, seed: 0, problem: redactProblem(record), tests };
 }
 
-function testView(test: TestResult, number: number, shown: Shown): TestResult {
-  if (shown === 'values') return test;
+function redactTest(test: TestResult, number: number, visibility: Visibility): TestResult {
+  if (visibility === 'values') return test;
   const { group, name, status, at, output } = test;
-  const title = shown === 'names' ? { id: test.id, name } : numberTest(group, number);
+  const title = visibility === 'names' ? { id: test.id, name } : anonymizeTitle(group, number);
   const hidden = {
     did: [],
     expected: null,
-    received: tellNotWritten(test),
+    received: formatNotImplemented(test),
     message: '',
     seed: null,
   };
   return { ...title, group, status, at, output, ...hidden };
 }
 
-/** A step's number and name as stubs tell them. */
-const stepName = /^step \d+: #?[a-z][\w.]*(?:(?:,| and) #?[a-z][\w.]*)*/i;
+/** Matches a step's number and name as stubs write them. */
+const stepNamePattern = /^step \d+: #?[a-z][\w.]*(?:(?:,| and) #?[a-z][\w.]*)*/i;
 
-/** What a test that waits has met, so that it is still told from one that fails; nothing that stood beside it. */
-function tellNotWritten(test: TestResult): string | null {
+/**
+ * Reduces a NotImplemented error to its step name, so that a waiting test can still be told apart
+ * from a failing one.
+ */
+function formatNotImplemented(test: TestResult): string | null {
   const step = stepWaitedFor(test);
   if (step === null) return null;
-  return `NotImplemented: not implemented yet: ${stepName.exec(step)?.[0] ?? 'one of your own steps'}`;
+  return `NotImplemented: not implemented yet: ${stepNamePattern.exec(step)?.[0] ?? 'one of your own steps'}`;
 }
 
-function numberTest(group: string, number: number): { id: string; name: string } {
+function anonymizeTitle(group: string, number: number): { id: string; name: string } {
   return { id: `${group} > test ${number}`, name: `test ${number}` };
 }
 
-/** A broken engine's message can quote the suite; what is wrong with the learner's own file cannot. */
-function problemView({ problem }: ResultRecord): ResultRecord['problem'] {
+/** An engine error's message can quote the suite. Problems with the learner's own file can't. */
+function redactProblem({ problem }: ResultRecord): ResultRecord['problem'] {
   return problem?.kind === 'engine' ? { ...problem, message: 'the grader failed' } : problem;
 }

@@ -1,8 +1,8 @@
-/** True when the group has tests and all of them passed. */
-export function groupPassed(
+/** Returns whether the group has tests and all of them passed. */
+export function isGroupPassed(
   tests: readonly { group: string; status: string }[],
   group: string,
 ): boolean {
-  const own = tests.filter((test) => test.group === group);
-  return own.length > 0 && own.every(({ status }) => status === 'passed');
+  const groupTests = tests.filter((test) => test.group === group);
+  return groupTests.length > 0 && groupTests.every(({ status }) => status === 'passed');
 }

@@ -1,56 +1,61 @@
 import type { ResultRecord } from './record.ts';
 
-/** A part of the language that older versions of Node lack, and that `boundary/realm/polyfills/` cannot give them. */
+/**
+ * A JavaScript feature that older Node versions lack and `boundary/realm/polyfills/` can't provide.
+ */
 interface Feature {
   readonly name: string;
-  /** The first even version of Node that has it. */
+  /** The first even-numbered Node version that has it. */
   readonly since: number;
-  /** Finds its use in a file's code, or in an error. */
-  readonly use: RegExp;
+  /** Detects its use in source code or in an error message. */
+  readonly pattern: RegExp;
 }
 
 const features: readonly Feature[] = [
-  { name: 'JSON.rawJSON', since: 22, use: /\bJSON\.(rawJSON|isRawJSON)\(/ },
+  { name: 'JSON.rawJSON', since: 22, pattern: /\bJSON\.(rawJSON|isRawJSON)\(/ },
   {
     name: 'the transfer method of ArrayBuffer',
     since: 22,
-    use: /([bB]uffer(\(\w*\))?\.transfer|\.transferToFixedLength)\(/,
+    pattern: /([bB]uffer(\(\w*\))?\.transfer|\.transferToFixedLength)\(/,
   },
   {
     name: 'an inline regular expression flag such as (?i:...)',
     since: 24,
-    use: /(?<!\\)\(\?([ims]+(-[ims]*)?|-[ims]+):/,
+    pattern: /(?<!\\)\(\?([ims]+(-[ims]*)?|-[ims]+):/,
   },
   {
     name: 'a duplicate group name in a regular expression',
     since: 24,
-    use: /\(\?<(\w+)>[^/"'`]{0,200}\|[^/"'`]{0,200}\(\?<\1>|\|.{0,400}Duplicate capture group name/,
+    pattern:
+      /\(\?<(\w+)>[^/"'`]{0,200}\|[^/"'`]{0,200}\(\?<\1>|\|.{0,400}Duplicate capture group name/,
   },
-  { name: 'DisposableStack', since: 24, use: /\bnew (Async)?DisposableStack\b/ },
-  { name: 'SuppressedError', since: 24, use: /\bSuppressedError is not defined/ },
+  { name: 'DisposableStack', since: 24, pattern: /\bnew (Async)?DisposableStack\b/ },
+  { name: 'SuppressedError', since: 24, pattern: /\bSuppressedError is not defined/ },
   {
     name: 'a 16-bit float API such as Float16Array',
     since: 24,
-    use: /\bFloat16Array[.(]|\bMath\.f16round\(|\.[gs]etFloat16\(/,
+    pattern: /\bFloat16Array[.(]|\bMath\.f16round\(|\.[gs]etFloat16\(/,
   },
-  { name: 'Atomics.pause', since: 24, use: /\bAtomics\.pause\(/ },
-  { name: 'Intl.DurationFormat', since: 24, use: /\bIntl\.DurationFormat\b/ },
+  { name: 'Atomics.pause', since: 24, pattern: /\bAtomics\.pause\(/ },
+  { name: 'Intl.DurationFormat', since: 24, pattern: /\bIntl\.DurationFormat\b/ },
   {
     name: 'a newer Intl.Locale method such as getWeekInfo',
     since: 24,
-    use: /\.get(Calendars|Collations|HourCycles|NumberingSystems|TextInfo|TimeZones|WeekInfo) is not a function/,
+    pattern:
+      /\.get(Calendars|Collations|HourCycles|NumberingSystems|TextInfo|TimeZones|WeekInfo) is not a function/,
   },
   {
     name: 'a Base64 or hex method of Uint8Array',
     since: 26,
-    use: /\bUint8Array\.from(Base64|Hex)\(|\.(to|setFrom)(Base64|Hex) is not a function/,
+    pattern: /\bUint8Array\.from(Base64|Hex)\(|\.(to|setFrom)(Base64|Hex) is not a function/,
   },
-  { name: 'Temporal', since: 26, use: /\bTemporal\.[A-Z]\w+[.(]|\.toTemporalInstant\(/ },
+  { name: 'Temporal', since: 26, pattern: /\bTemporal\.[A-Z]\w+[.(]|\.toTemporalInstant\(/ },
 ];
 
 /**
- * A file that fails, and uses what this Node lacks, can be right on a newer one. Its record then says so, and gives no verdict.
- * `code` is the JavaScript of the learner's files.
+ * Marks a failed record as not gradable if the file uses a feature that this Node version lacks,
+ * because it may be correct on a newer one. `code` is the compiled JavaScript of the learner's
+ * files.
  */
 export function blameOldNode(
   record: ResultRecord,
@@ -60,12 +65,12 @@ export function blameOldNode(
   if (record.status !== 'failed' && record.status !== 'timed-out') return record;
   const errors = record.tests.flatMap(({ message, received }) => [message, received ?? '']);
   const texts = [...code, record.problem?.message ?? '', ...errors];
-  const lacking = features.findLast(
-    ({ since, use }) =>
-      Number.parseInt(version, 10) < since && texts.some((text) => use.test(text)),
+  const missingFeature = features.findLast(
+    ({ since, pattern }) =>
+      Number.parseInt(version, 10) < since && texts.some((text) => pattern.test(text)),
   );
-  if (!lacking) return record;
-  const { name, since } = lacking;
+  if (!missingFeature) return record;
+  const { name, since } = missingFeature;
   const message = `The file uses ${name}, which requires Node ${since}, but it was graded on Node ${version}. Avoid that feature, or grade with a newer version of Node: nvm install ${since}`;
   return {
     ...record,

@@ -1,95 +1,104 @@
 import { isDeepStrictEqual } from 'node:util';
-import { findOdd } from './find-odd.ts';
-import { keyText, printKnown, printScalar } from './print-value.ts';
+import { findDistinctItems } from './find-odd.ts';
+import { formatKey, printScalar, printSpecialObject } from './print-value.ts';
 import { type Field, isFields, openApiObject } from './short-form/api-object.ts';
 import { type Form, onOneLine, withLabel } from './short-form/form.ts';
 import { tellAlike } from './short-form/tell-alike.ts';
 
-/** What a reader looks for in a value: names of fields, and values as they are printed. It is kept where a value is shortened. */
-export type Points = ReadonlySet<string>;
+/**
+ * The field names and printed values that matter to the reader. They are kept when a value is
+ * shortened.
+ */
+export type Highlights = ReadonlySet<string>;
 
-const noPoints: Points = new Set();
-/** How deep a value is shown, from the most to the least; in the first try everything is. */
-const tries = [Number.POSITIVE_INFINITY, 12, 5, 4, 3, 2, 1];
-/** Longer texts are cut where not everything is shown. */
-const longText = 60;
-/** A long text in base64, and the characters that are told of it. */
-const encoded = /^(?=.{0,40}[A-Z])[\w.+=-]{80,}$/;
-const ofEncoded = 16;
-/** A longer path of fields is not made longer, so that a line can break behind it. */
-const longPath = 20;
-/** So many times more is read than is shown: what is alike is told once. */
-const readAhead = 4;
+const noHighlights: Highlights = new Set();
+/** The depth limits to try, from most to least detailed. The first attempt shows everything. */
+const depthLimits = [Number.POSITIVE_INFINITY, 12, 5, 4, 3, 2, 1];
+/** Longer strings are truncated, except in the first attempt. */
+const maxStringChars = 60;
+/** Matches a long Base64 string. */
+const encodedPattern = /^(?=.{0,40}[A-Z])[\w.+=-]{80,}$/;
+/** How much of such a string is shown. */
+const encodedPrefixChars = 16;
+/** A collapsed field path stops growing at this length, so that the line can break after it. */
+const maxPathChars = 20;
+/** Read this many times more than will be shown, because similar items get merged. */
+const readAheadFactor = 4;
 
-/** What is known of a value besides itself. */
-interface Setting {
-  readonly points: Points;
-  /** The parameter that holds it. */
+interface AbbreviateOptions {
+  readonly highlights: Highlights;
+  /** The name of the parameter that holds the value. */
   readonly holder?: string;
-  /** Fields of API objects that are left out, unless they are points. */
+  /** API object fields to omit, unless they are highlighted. */
   readonly noise?: ReadonlySet<string>;
-  /** API objects that the reader has seen, by their titles. One that comes again unchanged is only named. */
-  readonly known?: ReadonlyMap<string, unknown>;
-  /** Of a key or a token, which nobody can read, only the beginning is told. */
-  readonly cutsEncoded?: boolean;
-  /** Is told of each API object in the value. */
-  readonly meet?: (title: string, object: object) => void;
+  /**
+   * API objects that were already printed, by title. One that reappears unchanged is shown by its
+   * title alone.
+   */
+  readonly seenObjects?: ReadonlyMap<string, unknown>;
+  /** Show only the start of a key or token, which nobody can read anyway. */
+  readonly truncateEncoded?: boolean;
+  /** Called for each API object in the value. */
+  readonly onApiObject?: (title: string, object: object) => void;
 }
 
-/** A value on one line of at most so many characters. What is too much is left out, in lists what is like the rest. */
-export function printBriefly(value: unknown, most = 120, points = noPoints): string {
-  return onOneLine(sketch(value, most, { points }));
+/**
+ * Prints a value on one line of at most `maxChars`. To make it fit, details are omitted, such as
+ * array items that resemble the others.
+ */
+export function printBriefly(value: unknown, maxChars = 120, highlights = noHighlights): string {
+  return onOneLine(abbreviate(value, maxChars, { highlights }));
 }
 
-/** The same, still to be broken into lines. */
-export function sketch(value: unknown, most: number, setting: Setting): Form {
+/** Like `printBriefly`, but returns a document that can still be broken into lines. */
+export function abbreviate(value: unknown, maxChars: number, options: AbbreviateOptions): Form {
   const texts: string[] = [];
-  for (const depth of tries) {
-    const attempt = new Sketch(depth, most * readAhead, setting);
-    const form = attempt.print(value, 0, setting.holder);
-    texts.push(onOneLine(form));
-    if (texts.at(-1)!.length > most || attempt.isFull) continue;
-    if (texts.length === 1 || /\w/.test(texts.at(-1)!)) return form;
+  for (const depth of depthLimits) {
+    const attempt = new Abbreviator(depth, maxChars * readAheadFactor, options);
+    const doc = attempt.print(value, 0, options.holder);
+    texts.push(onOneLine(doc));
+    if (texts.at(-1)!.length > maxChars || attempt.isFull) continue;
+    if (texts.length === 1 || /\w/.test(texts.at(-1)!)) return doc;
     break;
   }
-  // Brackets alone say nothing. Then the beginning is better.
-  const said = /\w/.test(texts.at(-1)!) ? texts.at(-1)! : texts[0]!;
-  return said.length <= most ? said : `${said.slice(0, most - 4)} ...`;
+  // Brackets alone tell the reader nothing, so prefer the start of the full text.
+  const best = /\w/.test(texts.at(-1)!) ? texts.at(-1)! : texts[0]!;
+  return best.length <= maxChars ? best : `${best.slice(0, maxChars - 4)} ...`;
 }
 
-class Sketch {
-  private readonly points: Points;
-  /** How many API objects are open round what is printed. */
-  private apiObjects = 0;
+class Abbreviator {
+  private readonly highlights: Highlights;
+  /** The number of API objects that enclose the current value. */
+  private apiObjectDepth = 0;
 
   constructor(
     private readonly depth: number,
-    /** Looks at how much was printed: however large a value is, little of it is read. */
-    private room: number,
-    private readonly setting: Setting,
+    /** The remaining character budget. It bounds how much of a huge value is read. */
+    private charsLeft: number,
+    private readonly options: AbbreviateOptions,
   ) {
-    this.points = setting.points;
+    this.highlights = options.highlights;
   }
 
   get isFull(): boolean {
-    return this.room < 0;
+    return this.charsLeft < 0;
   }
 
   print(value: unknown, depth: number, holder = ''): Form {
     if (this.isFull) return '...';
-    if (typeof value === 'string') return this.text(value, depth);
-    if (typeof value !== 'object' || value === null) return this.take(printScalar(value));
-    const known = printKnown(value);
-    if (known !== null) return this.take(known);
-    this.room -= 2;
-    if (Array.isArray(value)) return this.list(value, depth, holder, ['[', ']']);
-    if (value instanceof Set) return this.list([...value], depth, holder, ['Set { ', ' }']);
-    if (value instanceof Map) return this.map(value, depth);
-    return this.object(value, depth, holder);
+    if (typeof value === 'string') return this.printString(value, depth);
+    if (typeof value !== 'object' || value === null) return this.consume(printScalar(value));
+    const special = printSpecialObject(value);
+    if (special !== null) return this.consume(special);
+    this.charsLeft -= 2;
+    if (Array.isArray(value)) return this.printList(value, depth, holder, ['[', ']']);
+    if (value instanceof Set) return this.printList([...value], depth, holder, ['Set { ', ' }']);
+    if (value instanceof Map) return this.printMap(value, depth);
+    return this.printObject(value, depth, holder);
   }
 
-  private take(text: string): string {
-    this.room -= text.length + 2;
+  private consume(text: string): string {
+    this.charsLeft -= text.length + 2;
     return text;
   }
 
@@ -97,47 +106,50 @@ class Sketch {
     return this.depth === Number.POSITIVE_INFINITY;
   }
 
-  /** A long text that holds an object is told as one: that is shorter, and can be shortened. */
-  private text(text: string, depth: number): Form {
-    const object = text.length > longText && readJson(text);
+  /**
+   * Prints a string. A long JSON string is printed as the object it encodes, which is shorter and
+   * can be abbreviated.
+   */
+  private printString(text: string, depth: number): Form {
+    const object = text.length > maxStringChars && tryParseJson(text);
     if (object) return { open: 'JSON.stringify(', parts: [this.print(object, depth)], close: ')' };
-    if (this.setting.cutsEncoded && encoded.test(text))
-      return this.take(`${JSON.stringify(text.slice(0, ofEncoded))} ...`);
-    if (text.length > longText && !this.showsAll)
-      return this.take(`${JSON.stringify(text.slice(0, longText))} ...`);
-    const shown = text.slice(0, Math.max(this.room, 20));
-    if (shown.length < text.length) this.room = -1;
-    return this.take(JSON.stringify(shown));
+    if (this.options.truncateEncoded && encodedPattern.test(text))
+      return this.consume(`${JSON.stringify(text.slice(0, encodedPrefixChars))} ...`);
+    if (text.length > maxStringChars && !this.showsAll)
+      return this.consume(`${JSON.stringify(text.slice(0, maxStringChars))} ...`);
+    const shown = text.slice(0, Math.max(this.charsLeft, 20));
+    if (shown.length < text.length) this.charsLeft = -1;
+    return this.consume(JSON.stringify(shown));
   }
 
-  private list(
+  private printList(
     items: readonly unknown[],
     depth: number,
     holder: string,
     [open, close]: readonly [string, string],
   ): Form {
     if (items.length > 0 && depth >= this.depth)
-      return `${open}${countItems(items.length)}${close}`;
-    const odd = this.showsAll || items.length < 4 ? null : findOdd(items);
+      return `${open}${formatItemCount(items.length)}${close}`;
+    const distinct = this.showsAll || items.length < 4 ? null : findDistinctItems(items);
     const shown: Form[] = [];
-    let left = 0;
-    const tellLeft = () => {
-      if (left > 0) shown.push(`... ${left} more ...`);
-      left = 0;
+    let omitted = 0;
+    const flushOmitted = () => {
+      if (omitted > 0) shown.push(`... ${omitted} more ...`);
+      omitted = 0;
     };
     for (const [i, item] of items.entries()) {
       if (this.isFull) break;
-      if (odd && !odd.has(i) && !this.holdsPoint(item)) left += 1;
+      if (distinct && !distinct.has(i) && !this.containsHighlight(item)) omitted += 1;
       else {
-        tellLeft();
+        flushOmitted();
         shown.push(this.print(item, depth + 1, holder));
       }
     }
-    tellLeft();
+    flushOmitted();
     return { open, parts: tellAlike(shown), close, isList: true };
   }
 
-  private map(value: ReadonlyMap<unknown, unknown>, depth: number): Form {
+  private printMap(value: ReadonlyMap<unknown, unknown>, depth: number): Form {
     const parts: Form[] = [];
     for (const [key, item] of value) {
       if (this.isFull) break;
@@ -147,58 +159,66 @@ class Sketch {
     return { open: 'Map { ', parts, close: ' }', isList: true };
   }
 
-  private object(value: object, depth: number, holder: string): Form {
+  private printObject(value: object, depth: number, holder: string): Form {
     const opened = openApiObject(value, holder);
     if (!opened)
-      return { open: '{ ', parts: this.fields(Object.entries(value), depth), close: ' }' };
-    const name = this.take(opened.title);
-    if (isDeepStrictEqual(this.setting.known?.get(name), value)) return name;
-    this.setting.meet?.(name, value);
-    const isTold = ([key]: Field) => !this.setting.noise?.has(key) || this.points.has(key);
-    this.apiObjects += 1;
-    const parts = this.fields(opened.fields.filter(isTold), depth);
-    this.apiObjects -= 1;
+      return { open: '{ ', parts: this.printFields(Object.entries(value), depth), close: ' }' };
+    const name = this.consume(opened.title);
+    if (isDeepStrictEqual(this.options.seenObjects?.get(name), value)) return name;
+    this.options.onApiObject?.(name, value);
+    const isShown = ([key]: Field) => !this.options.noise?.has(key) || this.highlights.has(key);
+    this.apiObjectDepth += 1;
+    const parts = this.printFields(opened.fields.filter(isShown), depth);
+    this.apiObjectDepth -= 1;
     return { open: `${name} (`, parts, close: ')', name };
   }
 
-  private fields(fields: readonly Field[], depth: number): Form[] {
+  private printFields(fields: readonly Field[], depth: number): Form[] {
     const isDeep = depth >= this.depth;
     const shown: Form[] = [];
     for (const [key, item] of fields) {
       if (this.isFull) break;
-      if (isDeep && !this.points.has(key) && !this.holdsPoint(item)) continue;
-      shown.push(this.field(keyText(key), [key, item], depth));
+      if (isDeep && !this.highlights.has(key) && !this.containsHighlight(item)) continue;
+      shown.push(this.printField(formatKey(key), [key, item], depth));
     }
     return shown.length < fields.length ? [...shown, '...'] : shown;
   }
 
-  /** In an API object, what only leads to one field is told as code reads it: `resources.requests.cpu: "1"`. */
-  private field(path: string, [key, item]: Field, depth: number): Form {
-    const [only, other] = this.apiObjects > 0 && isFields(item) ? Object.entries(item) : [];
-    const leadsOn = only && !other && keyText(only[0]) === only[0] && path.length < longPath;
-    if (leadsOn && !path.startsWith('"')) return this.field(`${path}.${only[0]}`, only, depth);
-    const form = this.print(item, depth + 1, key);
-    // A part of the suite that has the name of its field reads as in code: `{ pods, nodes }`.
-    if (typeof item === 'object' && item !== null && form === path) return form;
-    return withLabel(`${this.take(path)}: `, form);
+  /**
+   * Prints a field. Inside an API object, a chain of single fields collapses into a path:
+   * `resources.requests.cpu: "1"`.
+   */
+  private printField(path: string, [key, item]: Field, depth: number): Form {
+    const [only, other] = this.apiObjectDepth > 0 && isFields(item) ? Object.entries(item) : [];
+    const canCollapse =
+      only && !other && formatKey(only[0]) === only[0] && path.length < maxPathChars;
+    if (canCollapse && !path.startsWith('"'))
+      return this.printField(`${path}.${only[0]}`, only, depth);
+    const doc = this.print(item, depth + 1, key);
+    // A suite object that is named like its field uses shorthand syntax: `{ pods, nodes }`.
+    if (typeof item === 'object' && item !== null && doc === path) return doc;
+    return withLabel(`${this.consume(path)}: `, doc);
   }
 
-  /** Is there something in it that the reader looks for? Of a very large value only the beginning is searched. */
-  private holdsPoint(value: unknown, parts = { left: 2000 }): boolean {
-    if (this.points.size === 0 || --parts.left < 0) return false;
+  /**
+   * Returns whether the value contains a highlight. Only the start of a very large value is
+   * searched.
+   */
+  private containsHighlight(value: unknown, budget = { left: 2000 }): boolean {
+    if (this.highlights.size === 0 || --budget.left < 0) return false;
     if (typeof value !== 'object' || value === null)
-      return typeof value !== 'boolean' && this.points.has(JSON.stringify(value) ?? '');
+      return typeof value !== 'boolean' && this.highlights.has(JSON.stringify(value) ?? '');
     return Object.entries(value).some(
-      ([key, item]) => this.points.has(key) || this.holdsPoint(item, parts),
+      ([key, item]) => this.highlights.has(key) || this.containsHighlight(item, budget),
     );
   }
 }
 
-function countItems(count: number): string {
+function formatItemCount(count: number): string {
   return count === 1 ? '1 item' : `${count} items`;
 }
 
-function readJson(text: string): object | null {
+function tryParseJson(text: string): object | null {
   if (!/^[[{]/.test(text)) return null;
   try {
     return JSON.parse(text) as object;

@@ -3,7 +3,7 @@ import { Opaque } from '../boundary/decode.ts';
 import { printBriefly } from './print-briefly.ts';
 import { printValue } from './print-value.ts';
 
-describe('a value is printed as a person would write it', () => {
+describe('printValue', () => {
   it.each<[unknown, string]>([
     ['a "b"', '"a \\"b\\""'],
     [-0, '-0'],
@@ -23,52 +23,52 @@ describe('a value is printed as a person would write it', () => {
     [function named() {}, 'function named'],
     [new Opaque('a symbol'), 'a symbol'],
     [expect.any(Number), 'Any<Number>'],
-  ])('%s', (value, printed) => {
+  ])('prints %s', (value, printed) => {
     expect(printValue(value)).toBe(printed);
   });
 
-  it('a promise says what is wrong with it', () => {
+  it('explains what is wrong with a promise', () => {
     expect(printValue(new Opaque('a Promise'))).toContain("don't use async or await");
   });
 
-  it('what only looks like a matcher is shown as the data that it is', () => {
+  it('prints a fake matcher as plain data', () => {
     const fake = { asymmetricMatch: new Opaque('a function'), $$typeof: 1 };
     expect(printValue(fake)).toBe('{ asymmetricMatch: a function, $$typeof: 1 }');
   });
 
-  it('breaks long lines with a width', () => {
-    expect(printValue({ key: 'a'.repeat(10), list: [1, 2] }, { width: 20 })).toBe(
+  it('wraps lines that exceed the width', () => {
+    expect(printValue({ printKey: 'a'.repeat(10), printList: [1, 2] }, { width: 20 })).toBe(
       '{\n  key: "aaaaaaaaaa",\n  list: [1, 2],\n}',
     );
   });
 });
 
 describe('a large value', () => {
-  it('is cut, and looked at no further than it is shown', () => {
-    let looked = 0;
+  it('is truncated without being read further than needed', () => {
+    let readCount = 0;
     const many = {
       *[Symbol.iterator]() {
-        for (;;) yield looked++;
+        for (;;) yield readCount++;
       },
     };
     const endless = Object.setPrototypeOf(new Set(), { __proto__: Set.prototype, ...many });
     expect(printValue(endless, { limit: 100 })).toMatch(/^Set \{ 0, 1, 2.*\.\.\./);
-    expect(looked).toBeLessThan(60);
+    expect(readCount).toBeLessThan(60);
   });
 
-  it('that is one long text says how long', () => {
+  it('reports the length of a truncated string', () => {
     const printed = printValue(['x'.repeat(1_000_000), 2], { limit: 100 });
     expect(printed).toContain('xxx"... (1000000 characters)');
     expect(printed.length).toBeLessThan(150);
   });
 
-  it('that nests deeply ends in dots', () => {
+  it('ends in an ellipsis if it is deeply nested', () => {
     let deep: unknown = 1;
     for (let i = 0; i < 50; i++) deep = { deep };
     expect(printValue(deep)).toContain('deep: ... }');
   });
 
-  it('stands on one short line in a list of calls', () => {
+  it('fits on one short line with printBriefly', () => {
     const printed = printBriefly(Array.from({ length: 1000 }, (_, i) => ({ i })));
     expect(printed.length).toBeLessThanOrEqual(120);
     expect(printed).toBe('[{ i: 0 }, ... 999 more ...]');

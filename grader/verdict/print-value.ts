@@ -2,96 +2,101 @@ import { Opaque } from '../boundary/decode.ts';
 import { getRemoteHandle } from '../boundary/remote.ts';
 
 const simpleKey = /^[A-Za-z_$][\w$]*$/;
-const deepest = 12;
-/** Room for the brackets and notes that end a value which was cut. */
-const slack = 40;
+const maxDepth = 12;
+/** Extra characters for the brackets and notes that close a truncated value. */
+const slackChars = 40;
 
-/** How a value is printed. */
 export interface PrintOptions {
-  /** Lines longer than this are broken; by default everything stands on one line. */
+  /** Longer lines are wrapped. By default, everything is on one line. */
   readonly width?: number;
-  /** About so many characters, then it is cut. */
+  /** The approximate number of characters after which the output is truncated. */
   readonly limit?: number;
-  /** The value that it is compared with: keys come in its order, and what is undefined in one and missing in the other is left out. */
-  readonly beside?: unknown;
+  /**
+   * The value that this one is compared with. Keys follow its order, and a key that is undefined in
+   * one and missing in the other is omitted.
+   */
+  readonly comparedWith?: unknown;
 }
 
-/** A value as a person would write it in TypeScript. Never takes longer than its limit needs, however large the value. */
+/**
+ * Prints a value as it would be written in TypeScript. The time it takes is bounded by `limit`,
+ * however large the value is.
+ */
 export function printValue(
   value: unknown,
-  { width = Number.POSITIVE_INFINITY, limit = 4000, beside }: PrintOptions = {},
+  { width = Number.POSITIVE_INFINITY, limit = 4000, comparedWith }: PrintOptions = {},
 ): string {
-  const printed = new Printer(width, limit).print(value, 0, 0, beside);
-  const most = limit + slack;
-  return printed.length <= most ? printed : `${printed.slice(0, most)}... (cut)`;
+  const printed = new Printer(width, limit).print(value, 0, 0, comparedWith);
+  const maxChars = limit + slackChars;
+  return printed.length <= maxChars ? printed : `${printed.slice(0, maxChars)}... (cut)`;
 }
 
-/** A key as it is written in code. */
-export function keyText(key: string): string {
+/** Formats a property key, quoting it if necessary. */
+export function formatKey(key: string): string {
   return simpleKey.test(key) && key.length < 100 ? key : JSON.stringify(key.slice(0, 200));
 }
 
 class Printer {
   constructor(
     private readonly width: number,
-    private room: number,
+    private charsLeft: number,
   ) {}
 
-  print(value: unknown, indent: number, depth: number, beside?: unknown): string {
+  print(value: unknown, indent: number, depth: number, comparedWith?: unknown): string {
     if (typeof value === 'object' && value !== null)
-      return depth > deepest ? '...' : this.printObject(value, indent, depth + 1, beside);
-    const printed = typeof value === 'string' ? this.printText(value) : printScalar(value);
-    this.room -= printed.length;
+      return depth > maxDepth ? '...' : this.printObject(value, indent, depth + 1, comparedWith);
+    const printed = typeof value === 'string' ? this.printString(value) : printScalar(value);
+    this.charsLeft -= printed.length;
     return printed;
   }
 
-  private printText(text: string): string {
-    const shown = Math.max(this.room, 20);
+  private printString(text: string): string {
+    const shown = Math.max(this.charsLeft, 20);
     if (text.length <= shown) return JSON.stringify(text);
     return `${JSON.stringify(text.slice(0, shown))}... (${text.length} characters)`;
   }
 
-  private printObject(value: object, indent: number, depth: number, beside: unknown): string {
-    const known = printKnown(value);
-    if (known !== null) {
-      this.room -= known.length;
-      return known;
+  private printObject(value: object, indent: number, depth: number, comparedWith: unknown): string {
+    const special = printSpecialObject(value);
+    if (special !== null) {
+      this.charsLeft -= special.length;
+      return special;
     }
     const inner = (item: unknown, other?: unknown) => this.print(item, indent + 2, depth, other);
     if (Array.isArray(value)) {
-      const others: readonly unknown[] = Array.isArray(beside) ? beside : [];
+      const others: readonly unknown[] = Array.isArray(comparedWith) ? comparedWith : [];
       const item = ([i, each]: [number, unknown]) => inner(each, others[i]);
-      return this.bracket('', '[]', value.entries(), item, indent);
+      return this.printBracketed('', '[]', value.entries(), item, indent);
     }
     if (value instanceof Set)
-      return this.bracket('Set ', '{}', value, (item) => inner(item), indent);
+      return this.printBracketed('Set ', '{}', value, (item) => inner(item), indent);
     if (value instanceof Map) {
       const entry = ([key, item]: [unknown, unknown]) => `${inner(key)} => ${inner(item)}`;
-      return this.bracket('Map ', '{}', value, entry, indent);
+      return this.printBracketed('Map ', '{}', value, entry, indent);
     }
-    const fields = isFields(beside) ? beside : {};
+    const fields = isRecord(comparedWith) ? comparedWith : {};
     const property = ([key, item]: [string, unknown]) =>
-      `${this.key(key)}: ${inner(item, fields[key])}`;
-    const isAligned = isFields(beside) && printMatcher(beside) === null;
-    const entries = isAligned ? entriesBeside(value, beside) : Object.entries(value);
-    return this.bracket('', '{}', entries, property, indent);
+      `${this.printKey(key)}: ${inner(item, fields[key])}`;
+    const isAligned = isRecord(comparedWith) && printMatcher(comparedWith) === null;
+    const entries = isAligned ? alignEntries(value, comparedWith) : Object.entries(value);
+    return this.printBracketed('', '{}', entries, property, indent);
   }
 
-  private key(key: string): string {
-    const printed = simpleKey.test(key) && key.length < 100 ? key : this.printText(key);
-    this.room -= printed.length;
+  private printKey(key: string): string {
+    const printed = simpleKey.test(key) && key.length < 100 ? key : this.printString(key);
+    this.charsLeft -= printed.length;
     return printed;
   }
 
-  /** Items between two brackets, on one line if they fit; those for which there is no room are left out. */
-  private bracket<T>(
+  /** Prints items between brackets, on one line if they fit. Items beyond the limit are omitted. */
+  private printBracketed<T>(
     name: string,
     [open, close]: string,
     values: Iterable<T>,
     print: (value: T) => string,
     indent: number,
   ): string {
-    const items = this.items(values, print);
+    const items = this.printItems(values, print);
     if (items.length === 0) return `${name}${open}${close}`;
     const pad = open === '{' ? ' ' : '';
     const line = `${name}${open}${pad}${items.join(', ')}${pad}${close}`;
@@ -101,12 +106,12 @@ class Printer {
     return `${name}${open}\n${lines}\n${' '.repeat(indent)}${close}`;
   }
 
-  private items<T>(values: Iterable<T>, print: (value: T) => string): string[] {
+  private printItems<T>(values: Iterable<T>, print: (value: T) => string): string[] {
     const items: string[] = [];
     for (const value of values) {
-      if (this.room <= 0) return [...items, '...'];
+      if (this.charsLeft <= 0) return [...items, '...'];
       items.push(print(value));
-      this.room -= 2;
+      this.charsLeft -= 2;
     }
     return items;
   }
@@ -114,21 +119,23 @@ class Printer {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Whether a value is an object, and no list. */
-export function isFields(value: unknown): value is Fields {
+/** Returns whether a value is an object other than an array. */
+export function isRecord(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The fields of a value in the order of the other one's, without those that neither of them has. */
-function entriesBeside(value: object, beside: Fields): [string, unknown][] {
-  const own = value as Fields;
-  const first = Object.keys(beside).filter((key) => Object.hasOwn(own, key));
-  return [...new Set([...first, ...Object.keys(own)])]
-    .filter((key) => own[key] !== undefined || beside[key] !== undefined)
-    .map((key) => [key, own[key]]);
+/**
+ * Returns a value's entries in the key order of `other`, omitting those that are undefined in both.
+ */
+function alignEntries(value: object, other: Fields): [string, unknown][] {
+  const record = value as Fields;
+  const first = Object.keys(other).filter((key) => Object.hasOwn(record, key));
+  return [...new Set([...first, ...Object.keys(record)])]
+    .filter((key) => record[key] !== undefined || other[key] !== undefined)
+    .map((key) => [key, record[key]]);
 }
 
-/** A value without parts. */
+/** Prints a primitive or a function. */
 export function printScalar(value: unknown): string {
   switch (typeof value) {
     case 'bigint':
@@ -142,10 +149,13 @@ export function printScalar(value: unknown): string {
   }
 }
 
-/** Objects that are not shown by their parts; null for all others. */
-export function printKnown(value: object): string | null {
-  const standsFor = getRemoteHandle(value)?.label;
-  if (standsFor !== undefined) return standsFor;
+/**
+ * Prints an object that isn't shown field by field, such as an Error or a Date. Returns null for
+ * other objects.
+ */
+export function printSpecialObject(value: object): string | null {
+  const label = getRemoteHandle(value)?.label;
+  if (label !== undefined) return label;
   if (value instanceof Opaque)
     return value.what === 'a Promise' ? "a Promise (don't use async or await here)" : value.what;
   if (value instanceof Error) return `${value.name}: ${value.message}`;
@@ -157,7 +167,10 @@ export function printKnown(value: object): string | null {
   return printMatcher(value);
 }
 
-/** vitest's asymmetric matchers, such as expect.any(Number); never something of the learner's that only looks like one. */
+/**
+ * Prints one of vitest's asymmetric matchers, such as expect.any(Number). Returns null for anything
+ * else, including a learner's lookalike.
+ */
 function printMatcher(value: object): string | null {
   if (!('asymmetricMatch' in value) || typeof value.asymmetricMatch !== 'function') return null;
   const described = (value as { toAsymmetricMatcher?: () => string }).toAsymmetricMatcher?.();

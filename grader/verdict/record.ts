@@ -1,48 +1,59 @@
 import * as v from 'valibot';
 import { resolveGroups } from '../../exercises/index.ts';
 
-const place = v.object({ file: v.string(), line: v.number(), column: v.number() });
+const locationSchema = v.object({ file: v.string(), line: v.number(), column: v.number() });
 
 const testStatus = v.picklist(['passed', 'failed', 'timed-out', 'not-run']);
 
 const differenceSchema = v.object({
-  /** The way to it in both values, as code: `[2].metadata.name`; empty for the values themselves. */
+  /** The path within both values, such as `[2].metadata.name`. Empty for the values themselves. */
   at: v.string(),
   expected: v.nullable(v.string()),
   received: v.nullable(v.string()),
 });
 
 const testSchema = v.object({
-  /** `<group> > <describe> > <test name>`, unique in the suite. */
+  /** `<group> > <describe> > <test name>`, unique within the suite. */
   id: v.string(),
-  /** Title of the top-level describe. */
+  /** The title of the top-level describe. */
   group: v.string(),
-  /** What should happen, a sentence. */
+  /** A sentence that states the expected behavior. */
   name: v.string(),
   status: testStatus,
-  /** What the test did to the learner's code, one text a call, most of one line, in call order; the last ones if there were many. */
+  /**
+   * The test's calls to the learner's code, in order. One string per call, usually a single line.
+   * Only the last ones are kept if there were many.
+   */
   did: v.array(v.string()),
-  /** What should have come, as text; null when the failure is not about a value. */
+  /** The expected value, printed. Null if the failure isn't about a value. */
   expected: v.nullable(v.string()),
-  /** What came instead, or what was thrown, as text. */
+  /** The actual value or the thrown error, printed. */
   received: v.nullable(v.string()),
-  /** Where the two differ, the first few places; not there when the values as a whole say it. Null: nothing is, or must be, there. */
+  /**
+   * The first few differences between the two. Absent if the whole values already make it clear. A
+   * null side means that the field is missing, or should be.
+   */
   differences: v.exactOptional(v.array(differenceSchema)),
-  /** The remark: what happened instead, in the domain's words. Empty for a passed test. */
+  /** What went wrong, in domain terms. Empty for a passed test. */
   message: v.string(),
-  /** Where in the learner's file an error arose; null when only a value was wrong. */
-  at: v.nullable(place),
-  /** Lines of that file whose calls led there, the nearest first; only where the place itself may be innocent. */
+  /** Where in the learner's file the error was thrown. Null if only a value was wrong. */
+  at: v.nullable(locationSchema),
+  /**
+   * The lines of that file whose calls led there, nearest first. Only set if the bug may well be in
+   * a caller.
+   */
   calledFrom: v.exactOptional(v.array(v.number())),
-  /** What the learner wrote there: the line, and the others of a call that begins in it. */
+  /**
+   * The learner's source at that location: the line, plus the rest of any call that starts on it.
+   */
   code: v.exactOptional(v.string()),
-  /** What the learner's code printed during this test, capped. */
+  /** What the learner's code printed during this test, truncated. */
   output: v.string(),
-  /** Seed, to see a randomised failure again; null when nothing was random. */
+  /** The seed that reproduces a random failure. Null if nothing was random. */
   seed: v.nullable(v.number()),
-  /** How a failed test went, one sentence or call a step; only where a trace was asked for. */
+  /** A failed test's steps, one sentence or call each. Only set if a trace was requested. */
   trace: v.exactOptional(v.array(v.string())),
-  /** What a passed test has seen that could be better; it costs no point. */
+  /** A passed test's tip for improving the code. It costs no points. */
   advice: v.exactOptional(v.string()),
 });
 
@@ -52,55 +63,73 @@ const recordSchema = v.object({
   submission: v.object({ file: v.string(), hash: v.string() }),
   suite: v.object({ hash: v.string() }),
   course: v.object({ version: v.string() }),
-  /** Where the learner's code ran. In a `browser`, it ran beside the suite, and could forge the verdict. */
+  /**
+   * Where the learner's code ran. In a `browser` it runs alongside the suite and could forge the
+   * verdict.
+   */
   sandbox: v.picklist(['bubblewrap', 'user', 'process', 'browser']),
   seed: v.number(),
   status: v.picklist(['passed', 'failed', 'timed-out', 'error', 'not-gradable']),
-  /** What stopped the whole grading: the syntax error, the crash, our own trouble. Null when tests ran. */
+  /**
+   * What stopped the whole grading, such as a syntax error, a crash or a grader failure. Null if
+   * the tests ran.
+   */
   problem: v.nullable(
     v.object({
       kind: v.string(),
       message: v.string(),
-      at: v.nullable(place),
-      /** What the learner wrote there. */
+      at: v.nullable(locationSchema),
+      /** The learner's source at that location. */
       code: v.exactOptional(v.string()),
-      /** What the learner's code had printed by then, capped; only where it printed something. */
+      /** What the learner's code had printed by then, truncated. Absent if it printed nothing. */
       output: v.exactOptional(v.string()),
     }),
   ),
-  /** Errors of the type checker, shown beside the verdict; they never decide it. Null: not checked. */
+  /**
+   * Type errors. They are shown with the verdict but never affect it. Null if types weren't
+   * checked.
+   */
   typeErrors: v.nullable(
     v.array(
       v.object({
-        at: place,
+        at: locationSchema,
         message: v.string(),
-        /** Name of the function or method that it stands in. */
+        /** The name of the enclosing function or method. */
         within: v.exactOptional(v.string()),
       }),
     ),
   ),
   points: v.number(),
   maxPoints: v.number(),
-  /** What each group of tests earned, in suite order. Older records do not say it; `listGroupPoints` knows what they mean. */
+  /**
+   * The points that each test group earned, in suite order. Older records lack this, and
+   * `listGroupPoints` reconstructs it.
+   */
   groups: v.exactOptional(
     v.array(v.object({ group: v.string(), earned: v.number(), worth: v.number() })),
   ),
   durationMs: v.number(),
-  /** Boxes that ended or crashed while this was graded: by the learner's doing, or killed from outside. */
+  /**
+   * The number of sandboxes that exited or crashed during grading, whether the learner's code
+   * caused it or they were killed from outside.
+   */
   boxesEnded: v.optional(v.number(), 0),
   tests: v.array(testSchema),
 });
 
-/** A place in the learner's file; line and column count from 1. */
-export type Place = v.InferOutput<typeof place>;
-/** A place where what came is not what was expected. */
+/** A location in the learner's file. Lines and columns start at 1. */
+export type SourceLocation = v.InferOutput<typeof locationSchema>;
+/** One difference between the expected and the received value. */
 export type Difference = v.InferOutput<typeof differenceSchema>;
-/** One test of a grading, in suite order. */
+/** The result of one test. */
 export type TestResult = v.InferOutput<typeof testSchema>;
-/** The one truth about one grading, `course/result/v1`: screens, reports and gradebooks are views of it. */
+/**
+ * The stored result of one grading, `course/result/v1`. Screens, reports and gradebooks are all
+ * derived from it.
+ */
 export type ResultRecord = v.InferOutput<typeof recordSchema>;
 
-/** Checks a value that claims to be a result record, for example one read from disk. Throws ValiError. */
+/** Validates a result record, for example one read from disk. Throws ValiError. */
 export function parseResultRecord(value: unknown): ResultRecord {
   return withCurrentGroups(v.parse(recordSchema, value));
 }

@@ -5,17 +5,20 @@ import { printBriefly } from './print-briefly.ts';
 import { printValue } from './print-value.ts';
 import { type Answer, tellUnusable } from './tell-unusable.ts';
 
-/** What is said about a failed test. */
-export interface Remark {
+/** The learner-facing explanation of a failed test. */
+export interface Explanation {
   readonly expected: string | null;
   readonly received: string | null;
-  /** Where the two differ; not there when they are not compared part by part. */
+  /** Where the two values differ. Absent if they weren't compared field by field. */
   readonly differences?: readonly ToldDifference[];
   readonly message: string;
   readonly timedOut: boolean;
 }
 
-/** A property that does not hold: the smallest input found that breaks it, and the failure that it caused. */
+/**
+ * A failed fast-check property, with the smallest counterexample found and the error that it
+ * caused.
+ */
 export class PropertyFailure extends Error {
   override readonly name = 'PropertyFailure';
   constructor(
@@ -26,15 +29,15 @@ export class PropertyFailure extends Error {
     super("a property doesn't hold");
   }
 
-  /** The input in its own words, if it has some: by the method with which fast-check lets a value say how it reads. */
-  get story(): string | null {
+  /** The counterexample's custom description, if it defines fast-check's `toStringMethod`. */
+  get description(): string | null {
     const { counterexample: input } = this;
     if (typeof input !== 'object' || input === null || !(toStringMethod in input)) return null;
     return (input as { [toStringMethod]: () => string })[toStringMethod]();
   }
 }
 
-/** fast-check's own symbol; it is loaded only for suites that use it. */
+/** Declared here because fast-check is only loaded for suites that use it. */
 const toStringMethod: unique symbol = Symbol.for('fast-check/toStringMethod');
 
 interface Assertion extends Error {
@@ -42,115 +45,131 @@ interface Assertion extends Error {
   readonly actual?: unknown;
 }
 
-const none = { expected: null, received: null, timedOut: false };
-const shown = { width: 72, limit: 3000 };
+const noValues = { expected: null, received: null, timedOut: false };
+const printOptions = { width: 72, limit: 3000 };
 
-/** What is known of a failure besides its error. */
-export interface Circumstances {
-  /** The error came out of the learner's code. */
+/** What is known about a failure apart from its error. */
+export interface FailureContext {
+  /** True if the error came out of the learner's code. */
   readonly fromLearner: boolean;
-  /** What threw it instead, a part of the suite's that the learner's code had called. */
+  /** The suite object that actually threw it, if the learner's code called one. */
   readonly thrower?: string | undefined;
-  /** What the learner's code gave last. */
-  readonly answer?: Answer | undefined;
-  /** The compiled text of the suite. */
+  /** The last value that the learner's code returned. */
+  readonly lastResult?: Answer | undefined;
+  /** The suite's compiled code. */
   readonly suite?: string;
-  /** The learner's code gave a promise in this test. */
+  /** True if the learner's code returned a promise during this test. */
   readonly sawPromise: boolean;
 }
 
-/** Turns what made a test fail into a remark. */
-export function remarkOn(error: unknown, circumstances: Circumstances): Remark {
-  const { fromLearner, sawPromise } = circumstances;
-  const remark = remarkOnAnything(error, circumstances);
-  if (!sawPromise || fromLearner) return remark;
+/** Turns the error that failed a test into an explanation for the learner. */
+export function explainError(error: unknown, context: FailureContext): Explanation {
+  const { fromLearner, sawPromise } = context;
+  const explanation = explainSafely(error, context);
+  if (!sawPromise || fromLearner) return explanation;
   return {
-    ...remark,
-    message: remark.message ? `${asynchronous}\n${remark.message}` : asynchronous,
+    ...explanation,
+    message: explanation.message ? `${promiseWarning}\n${explanation.message}` : promiseWarning,
   };
 }
 
-const asynchronous =
+const promiseWarning =
   "Your code returned a Promise. Everything in this exercise is synchronous, so don't use async or await.";
 
-/** A value that cannot even be shown fails its test like any other, not the whole grading. */
-function remarkOnAnything(error: unknown, circumstances: Circumstances): Remark {
+/** A value that can't even be printed fails only its own test, not the whole grading. */
+function explainSafely(error: unknown, context: FailureContext): Explanation {
   try {
-    return remarkOnError(error, circumstances);
+    return explainByType(error, context);
   } catch {
-    return { ...none, message: "Your code returned a wrong value that can't be displayed." };
+    return { ...noValues, message: "Your code returned a wrong value that can't be displayed." };
   }
 }
 
-function remarkOnError(error: unknown, circumstances: Circumstances): Remark {
-  if (error instanceof PropertyFailure) return onProperty(error, circumstances);
+function explainByType(error: unknown, context: FailureContext): Explanation {
+  if (error instanceof PropertyFailure) return explainPropertyFailure(error, context);
   if (error instanceof SandboxLostError)
-    return { ...none, message: formatAsSentence(error), timedOut: error.reason === 'timed-out' };
+    return {
+      ...noValues,
+      message: formatAsSentence(error),
+      timedOut: error.reason === 'timed-out',
+    };
   if (!(error instanceof Error))
-    return { ...none, message: `the test threw ${printValue(error, shown)}` };
-  if (circumstances.fromLearner) return onThrown(error, circumstances.thrower);
-  if (isAssertion(error)) return onAssertion(error);
+    return { ...noValues, message: `the test threw ${printValue(error, printOptions)}` };
+  if (context.fromLearner) return explainLearnerError(error, context.thrower);
+  if (isAssertion(error)) return explainAssertion(error);
   return {
-    ...none,
-    received: circumstances.answer?.value ?? `${error.name}: ${error.message}`,
-    message: tellUnusable(error, circumstances.answer, circumstances.suite ?? ''),
+    ...noValues,
+    received: context.lastResult?.value ?? `${error.name}: ${error.message}`,
+    message: tellUnusable(error, context.lastResult, context.suite ?? ''),
   };
 }
 
-function onThrown(error: Error, thrower: string | undefined): Remark {
-  if (isMissingMemberError(error)) return { ...none, message: formatAsSentence(error) };
+function explainLearnerError(error: Error, thrower: string | undefined): Explanation {
+  if (isMissingMemberError(error)) return { ...noValues, message: formatAsSentence(error) };
   const received = `${error.name}: ${error.message}`;
-  const who = thrower === undefined ? 'Your code' : `Your code called ${thrower}, which`;
-  const message = sentence(`${who} threw ${received}`);
-  // No crash gives a plain Error, so somebody wrote it.
-  const isMeant = error.name === 'Error' && thrower === undefined;
-  return { ...none, received, message: isMeant ? `${message} ${namedErrors}` : message };
+  const subject = thrower === undefined ? 'Your code' : `Your code called ${thrower}, which`;
+  const message = toSentence(`${subject} threw ${received}`);
+  // Runtime crashes never throw a plain Error, so the learner threw this one on purpose.
+  const isDeliberate = error.name === 'Error' && thrower === undefined;
+  return {
+    ...noValues,
+    received,
+    message: isDeliberate ? `${message} ${errorClassHint}` : message,
+  };
 }
 
-const namedErrors = 'If the brief asks for an error here, throw the class that it specifies.';
+const errorClassHint = 'If the brief asks for an error here, throw the class that it specifies.';
 
-/** chai's own errors, and those of matchers that vitest adds to them. */
+/** Recognizes chai's errors and those of the matchers that vitest adds. */
 function isAssertion(error: Error): error is Assertion {
   return error.name === 'AssertionError' || '__vitest_error_context__' in error;
 }
 
-function withoutColors(text: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: vitest's own matchers color their words
+function stripColors(text: string): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: vitest's matchers color their messages
   return text.replace(/\u001b\[\d+m/g, '');
 }
 
-function onProperty(failure: PropertyFailure, circumstances: Circumstances): Remark {
-  const remark = remarkOnError(failure.cause, circumstances);
+function explainPropertyFailure(failure: PropertyFailure, context: FailureContext): Explanation {
+  const explanation = explainByType(failure.cause, context);
   const smallest =
-    failure.story === null ? `: ${printBriefly(failure.counterexample)}` : ' is below.';
-  const found = `Found with random input. The smallest failing input${smallest}`;
-  return { ...remark, message: remark.message ? `${remark.message}\n${found}` : found };
+    failure.description === null ? `: ${printBriefly(failure.counterexample)}` : ' is below.';
+  const randomInputNote = `Found with random input. The smallest failing input${smallest}`;
+  return {
+    ...explanation,
+    message: explanation.message ? `${explanation.message}\n${randomInputNote}` : randomInputNote,
+  };
 }
 
-function onAssertion(error: Assertion): Remark {
-  const { message, operator } = splitMessage(withoutColors(error.message));
+function explainAssertion(error: Assertion): Explanation {
+  const { message, operator } = splitMessage(stripColors(error.message));
   if (/\bto (not )?throw\b|^expected error /.test(operator))
-    return onThrow(error, operator, message);
-  const told = { ...none, message: message || sentence(operator) };
-  if (!('expected' in error && 'actual' in error)) return told;
+    return explainThrowAssertion(error, operator, message);
+  const base = { ...noValues, message: message || toSentence(operator) };
+  if (!('expected' in error && 'actual' in error)) return base;
   if (error.expected === undefined && !/ undefined\b/.test(operator))
-    return { ...told, received: printValue(error.actual, shown) };
-  const compared = { ...told, message: message || comparisonText(operator) };
-  if (!/ (not to|to not) /.test(operator)) return { ...compared, ...compareBoth(error, operator) };
-  const expected = `anything but ${printValue(error.expected, shown)}`;
-  return { ...compared, expected, received: printValue(error.actual, shown) };
+    return { ...base, received: printValue(error.actual, printOptions) };
+  const compared = { ...base, message: message || describeComparison(operator) };
+  if (!/ (not to|to not) /.test(operator))
+    return { ...compared, ...describeBothValues(error, operator) };
+  const expected = `anything but ${printValue(error.expected, printOptions)}`;
+  return { ...compared, expected, received: printValue(error.actual, printOptions) };
 }
 
-/** Both values, and where they differ if they should be equal. */
-function compareBoth({ expected, actual }: Assertion, operator: string): Partial<Remark> {
-  const isPart = /\bto match object /.test(operator);
-  const differences = otherComparison.test(operator)
+/** Prints both values, and their differences if they should be equal. */
+function describeBothValues(
+  { expected, actual }: Assertion,
+  operator: string,
+): Partial<Explanation> {
+  const isPartial = /\bto match object /.test(operator);
+  const differences = nonEqualityPattern.test(operator)
     ? []
-    : tellDifferences(expected, actual, isPart);
-  // Side by side, a field that is undefined in one value and missing in the other is left out. Here it is the difference.
+    : tellDifferences(expected, actual, isPartial);
+  // Aligned printing omits a field that is undefined in one value and missing in the other. Skip it
+  // if that is the difference.
   const isUnsetField = differences.some((each) => [each.expected, each.received].every(isUnset));
-  const print = (value: unknown, beside: unknown) =>
-    printValue(value, isUnsetField ? shown : { ...shown, beside });
+  const print = (value: unknown, comparedWith: unknown) =>
+    printValue(value, isUnsetField ? printOptions : { ...printOptions, comparedWith });
   return {
     expected: print(expected, actual),
     received: print(actual, expected),
@@ -162,45 +181,48 @@ function isUnset(printed: string | null): boolean {
   return printed === null || printed === 'undefined';
 }
 
-/** Two values that should be equal speak for themselves; of other comparisons the matcher's own sentence is given. */
-function comparisonText(operator: string): string {
-  return otherComparison.test(operator) ? sentence(operator) : '';
+/**
+ * Returns the matcher's own sentence, except for equality checks, where the two values speak for
+ * themselves.
+ */
+function describeComparison(operator: string): string {
+  return nonEqualityPattern.test(operator) ? toSentence(operator) : '';
 }
 
-const otherComparison =
+const nonEqualityPattern =
   /\bto (not )?(be (greater|less|close|defined|truthy|falsy|nullish|NaN|type of|an instance)|include|contain|match \/|have a length|deep equally contain|deeply contain)/;
 
-function onThrow(error: Assertion, operator: string, message: string): Remark {
+function explainThrowAssertion(error: Assertion, operator: string, message: string): Explanation {
   const negated = /\bto not throw\b|\bnot to throw\b/.test(operator);
   const threw =
     error.actual instanceof Error ? `${error.actual.name}: ${error.actual.message}` : error.actual;
-  const nothing = threw === undefined || threw === null || typeof threw === 'function';
+  const nothingThrown = threw === undefined || threw === null || typeof threw === 'function';
   return {
-    expected: negated ? 'no error' : thrownText(error.expected),
-    received: nothing ? 'no error was thrown' : thrownText(threw),
+    expected: negated ? 'no error' : describeThrown(error.expected),
+    received: nothingThrown ? 'no error was thrown' : describeThrown(threw),
     message,
     timedOut: false,
   };
 }
 
-function thrownText(value: unknown): string {
+function describeThrown(value: unknown): string {
   if (value instanceof RegExp) return `an error whose message matches ${value}`;
   if (value === undefined || value === null) return 'an error';
   if (typeof value === 'function') return `an instance of ${value.name}`;
-  return typeof value === 'string' ? `an error: ${value}` : printValue(value, shown);
+  return typeof value === 'string' ? `an error: ${value}` : printValue(value, printOptions);
 }
 
-/** The suite's own words stand before chai's: `no new revision: expected 3 to be 2`. */
+/** Splits the suite's custom message from chai's: `no new revision: expected 3 to be 2`. */
 function splitMessage(text: string): { message: string; operator: string } {
   const at = text.search(/(^|: )expected /);
   if (at < 0) return { message: text, operator: '' };
   return {
-    message: at === 0 ? '' : sentence(text.slice(0, at)),
+    message: at === 0 ? '' : toSentence(text.slice(0, at)),
     operator: text.slice(at).replace(/^: /, ''),
   };
 }
 
-function sentence(text: string): string {
+function toSentence(text: string): string {
   const trimmed = text.trim();
   return trimmed && !/[.!?:]$/.test(trimmed) ? `${trimmed}.` : trimmed;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../exercises/catalog.ts';
 import type { RawProblem, RawTest } from '../engine/thread/raw-run.ts';
-import { defaultSeed, recordOf } from './result.ts';
+import { createResultRecord, defaultSeed } from './result.ts';
 
 const facts = {
   exercise: { id: 'etcd/store', points: { Put: 60, Get: 40 } } as unknown as Exercise,
@@ -31,7 +31,10 @@ function test(
 
 const all = [test('Put > a'), test('Put > b'), test('Get > c')];
 const makeRecord = (tests: RawTest[], problem: RawProblem | null = null) =>
-  recordOf(facts, { run: { tests, problem, boxesEnded: 0, sandboxesLost: 0 }, submission });
+  createResultRecord(facts, {
+    run: { tests, problem, boxesEnded: 0, sandboxesLost: 0 },
+    submission,
+  });
 
 describe('the verdict', () => {
   it('is a pass with all points when every test of the list passed', () => {
@@ -93,9 +96,9 @@ describe('the verdict', () => {
   });
 
   it('is an error when our engine broke, a failure when the file cannot be read', () => {
-    expect(recordOf(facts, { broke: 'oops', submission }).status).toBe('error');
+    expect(createResultRecord(facts, { broke: 'oops', submission }).status).toBe('error');
     const problem = { kind: 'missing', message: 'not there', at: null };
-    expect(recordOf(facts, { problem })).toMatchObject({ status: 'failed', problem });
+    expect(createResultRecord(facts, { problem })).toMatchObject({ status: 'failed', problem });
   });
 });
 

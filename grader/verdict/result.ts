@@ -4,16 +4,16 @@ import { makeVisible } from '../../text/index.ts';
 import { courseVersion } from '../course-version.ts';
 import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
 import { blameOldNode } from './newer-node.ts';
-import type { Difference, Place, ResultRecord, TestResult } from './record.ts';
+import type { Difference, ResultRecord, SourceLocation, TestResult } from './record.ts';
 import { earnPoints } from './rules/group-points.ts';
 
-/** What is known of a grading before it runs. */
-export interface GradingFacts {
+/** The inputs of a grading that go into its record, whatever the outcome. */
+export interface GradingInfo {
   readonly exercise: Exercise;
   readonly file: string;
   readonly suite: {
     readonly hash: string;
-    /** The ids that a verdict needs, each once. */
+    /** The ids of the tests that must each run once for a verdict. */
     readonly tests: readonly string[];
   };
   readonly seed: number;
@@ -21,28 +21,31 @@ export interface GradingFacts {
   readonly durationMs: number;
 }
 
-/** How it ended: tests ran, our engine broke, or the file could not even be read. */
+/** How a grading ended: the tests ran, the engine failed, or the file couldn't even be read. */
 export type GradingOutcome =
-  | { readonly run: RawRun; readonly submission: PlacedSubmission }
-  | { readonly broke: string; readonly submission: PlacedSubmission }
+  | { readonly run: RawRun; readonly submission: LocatableSubmission }
+  | { readonly broke: string; readonly submission: LocatableSubmission }
   | {
       readonly problem: {
         readonly kind: string;
         readonly message: string;
-        readonly at: Place | null;
+        readonly at: SourceLocation | null;
       };
     };
 
-interface PlacedSubmission {
+interface LocatableSubmission {
   listCallers?(stack: string | null): number[];
   readonly hash: string;
-  locate(stack: string | null): Place | null;
-  quote(place: Place): string;
+  locate(stack: string | null): SourceLocation | null;
+  quote(location: SourceLocation): string;
   listCode(): readonly string[];
 }
 
-/** Characters that a record keeps of one text. */
-const cap = {
+/**
+ * The most characters that a record stores for each kind of text. `steps` is the number of trace
+ * steps.
+ */
+const limits = {
   line: 400,
   code: 600,
   call: 2000,
@@ -57,24 +60,25 @@ export function defaultSeed(suiteHash: string): number {
   return Number.parseInt(suiteHash.slice(0, 8), 16) & 0x7fffffff;
 }
 
-/** Makes the result record. */
-export function recordOf(facts: GradingFacts, outcome: GradingOutcome): ResultRecord {
-  if ('problem' in outcome) return { ...baseOf(facts, ''), problem: problemOf(outcome.problem) };
-  const base = baseOf(facts, outcome.submission.hash);
-  if ('broke' in outcome) return turnIntoError(base, outcome.broke);
+/** Builds the result record of a grading. */
+export function createResultRecord(info: GradingInfo, outcome: GradingOutcome): ResultRecord {
+  if ('problem' in outcome)
+    return { ...createBaseRecord(info, ''), problem: sanitizeProblem(outcome.problem) };
+  const base = createBaseRecord(info, outcome.submission.hash);
+  if ('broke' in outcome) return toErrorRecord(base, outcome.broke);
   const { run, submission } = outcome;
-  const unlike = findDifference(run.tests, facts.suite.tests);
-  if (unlike) return turnIntoError(base, unlike);
-  const tests = resolveGroups(facts.exercise.id, run.tests).map((test) =>
-    testOf(test, submission, facts.seed),
+  const mismatch = findTestListMismatch(run.tests, info.suite.tests);
+  if (mismatch) return toErrorRecord(base, mismatch);
+  const tests = resolveGroups(info.exercise.id, run.tests).map((test) =>
+    toTestResult(test, submission, info.seed),
   );
-  const status = statusOf(tests, run.problem);
+  const status = getStatus(tests, run.problem);
   const at = submission.locate(run.problem?.stack ?? null);
-  const groups = earnPoints(facts.exercise.points, isOurs(status) ? [] : tests);
+  const groups = earnPoints(info.exercise.points, isGraderFailureStatus(status) ? [] : tests);
   const record = {
     ...base,
     status,
-    problem: run.problem && problemOf({ ...run.problem, at, ...quoteAt(at, submission) }),
+    problem: run.problem && sanitizeProblem({ ...run.problem, at, ...quoteAt(at, submission) }),
     tests,
     boxesEnded: run.boxesEnded,
     points: groups.reduce((sum, { earned }) => sum + earned, 0),
@@ -83,109 +87,128 @@ export function recordOf(facts: GradingFacts, outcome: GradingOutcome): ResultRe
   return blameOldNode(record, submission.listCode());
 }
 
-/** The fields that do not depend on how it ended; as they stand, a failure. */
-function baseOf(facts: GradingFacts, hash: string): ResultRecord {
+/** Returns the fields that don't depend on the outcome, defaulting to a failed record. */
+function createBaseRecord(info: GradingInfo, hash: string): ResultRecord {
   return {
     format: 'course/result/v1',
-    exercise: facts.exercise.id,
-    submission: { file: makeVisible(facts.file, cap.line), hash },
-    suite: { hash: facts.suite.hash },
+    exercise: info.exercise.id,
+    submission: { file: makeVisible(info.file, limits.line), hash },
+    suite: { hash: info.suite.hash },
     course: { version: courseVersion },
-    sandbox: facts.strength,
-    seed: facts.seed,
+    sandbox: info.strength,
+    seed: info.seed,
     status: 'failed',
     problem: null,
     typeErrors: null,
     points: 0,
-    maxPoints: Object.values(facts.exercise.points).reduce((sum, points) => sum + points, 0),
-    groups: earnPoints(facts.exercise.points, []),
-    durationMs: Math.round(facts.durationMs),
+    maxPoints: Object.values(info.exercise.points).reduce((sum, points) => sum + points, 0),
+    groups: earnPoints(info.exercise.points, []),
+    durationMs: Math.round(info.durationMs),
     boxesEnded: 0,
     tests: [],
   };
 }
 
-function turnIntoError(base: ResultRecord, message: string): ResultRecord {
-  return { ...base, status: 'error', problem: problemOf({ kind: 'engine', message, at: null }) };
-}
-
-function problemOf({ kind, message, at, code, output }: NonNullable<ResultRecord['problem']>) {
+function toErrorRecord(base: ResultRecord, message: string): ResultRecord {
   return {
-    kind,
-    message: makeVisible(message, cap.message),
-    at: at && placeOf(at),
-    ...(code && { code }),
-    ...(output && { output: makeVisible(output, cap.output) }),
+    ...base,
+    status: 'error',
+    problem: sanitizeProblem({ kind: 'engine', message, at: null }),
   };
 }
 
-function placeOf(place: Place): Place {
-  return { ...place, file: makeVisible(place.file, cap.line) };
+function sanitizeProblem({
+  kind,
+  message,
+  at,
+  code,
+  output,
+}: NonNullable<ResultRecord['problem']>) {
+  return {
+    kind,
+    message: makeVisible(message, limits.message),
+    at: at && sanitizeLocation(at),
+    ...(code && { code }),
+    ...(output && { output: makeVisible(output, limits.output) }),
+  };
 }
 
-function testOf(test: RawTest, submission: PlacedSubmission, seed: number): TestResult {
+function sanitizeLocation(location: SourceLocation): SourceLocation {
+  return { ...location, file: makeVisible(location.file, limits.line) };
+}
+
+function toTestResult(test: RawTest, submission: LocatableSubmission, seed: number): TestResult {
   const at = submission.locate(test.stack);
   return {
     id: test.id,
     group: test.group,
     name: test.name,
     status: test.status,
-    did: test.did.map((line) => makeVisible(line, cap.call)),
-    expected: test.expected && makeVisible(test.expected, cap.value),
-    received: test.received && makeVisible(test.received, cap.value),
-    ...(test.differences && { differences: test.differences.map(differenceOf) }),
-    message: makeVisible(test.message, cap.message),
-    at: at && placeOf(at),
+    did: test.did.map((line) => makeVisible(line, limits.call)),
+    expected: test.expected && makeVisible(test.expected, limits.value),
+    received: test.received && makeVisible(test.received, limits.value),
+    ...(test.differences && { differences: test.differences.map(sanitizeDifference) }),
+    message: makeVisible(test.message, limits.message),
+    at: at && sanitizeLocation(at),
     ...quoteAt(at, submission),
     ...findCallers(test, submission),
-    output: makeVisible(test.output, cap.output),
+    output: makeVisible(test.output, limits.output),
     seed: test.random ? seed : null,
-    ...(test.trace && { trace: traceOf(test.trace) }),
-    ...(test.advice && { advice: makeVisible(test.advice, cap.message) }),
+    ...(test.trace && { trace: sanitizeTrace(test.trace) }),
+    ...(test.advice && { advice: makeVisible(test.advice, limits.message) }),
   };
 }
 
-/** Time runs out, and an object of the suite's throws, in whatever helper is running: the mistake is often in a caller. */
-function findCallers(test: RawTest, submission: PlacedSubmission): { calledFrom?: number[] } {
+/**
+ * Lists the callers for a timeout or an error from a suite object. Those hit whichever helper
+ * happens to be running, and the bug is often in a caller.
+ */
+function findCallers(test: RawTest, submission: LocatableSubmission): { calledFrom?: number[] } {
   if (test.status !== 'timed-out' && !test.message.includes(', which threw ')) return {};
   const calledFrom = submission.listCallers?.(test.stack) ?? [];
   return calledFrom.length > 0 ? { calledFrom } : {};
 }
 
-/** The learner's own line, without which a place says little. */
-function quoteAt(at: Place | null, submission: PlacedSubmission): { code?: string } {
+/** Quotes the learner's source, because a location alone says little. */
+function quoteAt(at: SourceLocation | null, submission: LocatableSubmission): { code?: string } {
   const code = at && submission.quote(at);
-  return code ? { code: makeVisible(code, cap.code) } : {};
+  return code ? { code: makeVisible(code, limits.code) } : {};
 }
 
-function differenceOf({ at, expected, received }: Difference): Difference {
+function sanitizeDifference({ at, expected, received }: Difference): Difference {
   return {
-    at: makeVisible(at, cap.line),
-    expected: expected && makeVisible(expected, cap.line),
-    received: received && makeVisible(received, cap.line),
+    at: makeVisible(at, limits.line),
+    expected: expected && makeVisible(expected, limits.line),
+    received: received && makeVisible(received, limits.line),
   };
 }
 
-/** The end is where it went wrong: of a long trace that is kept. */
-function traceOf(steps: readonly string[]): string[] {
-  const left = steps.length - cap.steps;
-  const kept = steps.slice(-cap.steps).map((step) => makeVisible(step, cap.value));
-  return left > 0 ? [`... ${left} earlier steps ...`, ...kept] : kept;
+/** Keeps the end of a long trace, because that is where things went wrong. */
+function sanitizeTrace(steps: readonly string[]): string[] {
+  const omitted = steps.length - limits.steps;
+  const kept = steps.slice(-limits.steps).map((step) => makeVisible(step, limits.value));
+  return omitted > 0 ? [`... ${omitted} earlier steps ...`, ...kept] : kept;
 }
 
-/** What is wrong with the list of tests that ran: a verdict needs every test of the suite, each once, and nothing else. */
-function findDifference(tests: readonly RawTest[], expected: readonly string[]): string | null {
+/**
+ * Returns what is wrong with the tests that ran, or null. A verdict needs every test in the suite
+ * exactly once, and no others.
+ */
+function findTestListMismatch(
+  tests: readonly RawTest[],
+  expected: readonly string[],
+): string | null {
   const ids = tests.map(({ id }) => id);
   if (ids.length === 0) return 'the suite has no tests';
-  const doubled = ids.find((id, i) => ids.indexOf(id) !== i);
-  if (doubled) return `the suite defines the test "${doubled}" twice`;
+  const duplicate = ids.find((id, i) => ids.indexOf(id) !== i);
+  if (duplicate) return `the suite defines the test "${duplicate}" twice`;
   const missing = expected.find((id) => !ids.includes(id));
   if (missing) return `the test "${missing}" didn't run`;
   const unexpected = ids.find((id) => !expected.includes(id));
   return unexpected ? `the test "${unexpected}" ran but isn't in the suite` : null;
 }
 
-function statusOf(
+function getStatus(
   tests: readonly TestResult[],
   problem: RawProblem | null,
 ): ResultRecord['status'] {
@@ -196,7 +219,7 @@ function statusOf(
   return !problem && tests.every(({ status }) => status === 'passed') ? 'passed' : 'failed';
 }
 
-/** True for a status that says nothing of the learner's work. */
-function isOurs(status: ResultRecord['status']): boolean {
+/** Returns true for a status that says nothing about the learner's work. */
+function isGraderFailureStatus(status: ResultRecord['status']): boolean {
   return status === 'error' || status === 'not-gradable';
 }

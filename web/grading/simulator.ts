@@ -44,10 +44,10 @@ export class Simulator implements Pick<InThread, keyof InThread> {
   }
 
   /** Makes everything ready. Throws PartMissing. */
-  static async open({ home, catalog, own }: SimulationRequest): Promise<Simulator> {
+  static async open({ owner, catalog, own }: SimulationRequest): Promise<Simulator> {
     FreshWorker.prepare();
-    const code = await fetchBuilt<SimulationCode>(`simulations/${home.id}.json`);
-    const exercises = listPartExercises(home, code.uses, catalog);
+    const code = await fetchBuilt<SimulationCode>(`simulations/${owner.id}.json`);
+    const exercises = listPartExercises(owner, code.uses, catalog);
     const parts = exercises.map(({ id }) => id);
     return new Simulator(code, await placeParts(code, exercises, own), parts);
   }
@@ -62,7 +62,7 @@ export class Simulator implements Pick<InThread, keyof InThread> {
     });
   }
 
-  send(inputs: readonly SimulationInput[]): Promise<SimulationFrame[]> {
+  give(inputs: readonly SimulationInput[]): Promise<SimulationFrame[]> {
     return this.inTurn(async () =>
       this.last?.over === null ? this.waitForMoments({ inputs }) : [],
     );

@@ -4,18 +4,18 @@ import {
   loadTrusted,
   printBriefly,
   Session,
-  Stage,
+  SimulationRunner,
 } from '../../grader/browser.ts';
 import { makeDirectKeeper } from './direct-box.ts';
 import { LearnerTime } from './learner-time.ts';
 import type { PartOrder, Result } from './protocol.ts';
 import { asNodeStack } from './stack.ts';
 
-const stage = new Stage(makePart);
+const stage = new SimulationRunner(makePart);
 
 /** Begins a run of a simulation, or goes on with it. */
 export function play(order: PlayCommand<PartOrder>): Result {
-  const notice = stage.obey(order);
+  const notice = stage.execute(order);
   if (notice.say === 'broke' || !notice.stack) return notice;
   return { ...notice, stack: { ...notice.stack, text: asNodeStack(notice.stack.text) } };
 }

@@ -18,7 +18,7 @@ export function simulatorPort(
     open: async (id, exercises) => {
       try {
         return await openSimulation({
-          home: id === story.id ? story : desk.exercise(id),
+          owner: id === story.id ? story : desk.exercise(id),
           catalog: desk.course.catalog,
           ...(exercises.length > 0 && { own: { root: desk.path, exercises } }),
         });

@@ -31,7 +31,7 @@ export async function playStory(
   chapters = Number.POSITIVE_INFINITY,
 ): Promise<PlayedStory> {
   const player = await openSimulation({
-    home: storyOf(courseRoot),
+    owner: storyOf(courseRoot),
     catalog,
     ...(root !== null && own.length > 0 && { own: { root, exercises: own } }),
   });
@@ -39,7 +39,7 @@ export async function playStory(
     const { title, about } = player;
     const moments = await player.begin(seed, stepsAtOnce);
     while (moments.at(-1)!.over === null && countChapters(moments) <= chapters)
-      moments.push(...(await player.send(stepsAtOnce)));
+      moments.push(...(await player.give(stepsAtOnce)));
     return { title, about, moments };
   } finally {
     await player.close();

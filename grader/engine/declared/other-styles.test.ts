@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
 import { nightly, splitCases } from '../../../test/support/nightly.ts';
 import { courseRoot } from '../../course-root.ts';
-import { Stage, steps } from '../../simulation/testing/stage.ts';
+import { SimulationHarness, steps } from '../../simulation/testing/stage.ts';
 import { Grader } from '../grader.ts';
 import { readReferenceSource } from '../testing/exercises.ts';
 import { runPlainVitest } from '../testing/plain-vitest.ts';
@@ -67,7 +67,7 @@ it('a file gets its original object back from a suite', async () => {
 });
 
 describe('a simulation', nightly, () => {
-  const stage = new Stage();
+  const stage = new SimulationHarness();
   for (const exercise of exercises.filter(({ simulation }) => simulation))
     it(`behaves the same if ${exercise.id} returns class instances`, async () => {
       const play = async (learnerFiles: Record<string, string>) =>

@@ -1,4 +1,4 @@
-import type { Place } from '../../verdict/record.ts';
+import type { SourceLocation } from '../../verdict/record.ts';
 
 /**
  * Thrown when a learner's file can't be graded: it's missing, too large or not valid TypeScript.
@@ -8,7 +8,7 @@ export class SubmissionProblem extends Error {
   constructor(
     readonly kind: 'missing' | 'unreadable' | 'syntax',
     message: string,
-    readonly at: Place | null = null,
+    readonly at: SourceLocation | null = null,
   ) {
     super(message);
   }

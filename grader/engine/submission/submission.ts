@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url';
 import type { ModuleResponse } from '../../boundary/protocol.ts';
 import { hashText } from '../../bundle/hash.ts';
 import { listModulePaths } from '../../module-paths.ts';
-import type { Place } from '../../verdict/record.ts';
+import type { SourceLocation } from '../../verdict/record.ts';
 import { formatCodeFrame } from './code-frame.ts';
 import {
   type LearnerCode,
@@ -80,7 +80,7 @@ export class Submission {
    * Maps a stack trace from the sandbox to its first location in the learner's source files,
    * preferring lines that the learner wrote over provided ones.
    */
-  locate(stack: string | null): Place | null {
+  locate(stack: string | null): SourceLocation | null {
     const locations = this.listLocations(stack);
     return locations.find((location) => !this.isProvidedLine(location)) ?? locations[0] ?? null;
   }
@@ -100,7 +100,7 @@ export class Submission {
     return [...new Set(callers.map(({ line }) => line))].slice(0, 3);
   }
 
-  private listLocations(stack: string | null): Place[] {
+  private listLocations(stack: string | null): SourceLocation[] {
     const rootUrl = `${pathToFileURL(this.root).href}/`;
     const lines = (stack ?? '').slice(0, maxStackChars).split('\n');
     return lines.flatMap((line) => {
@@ -111,7 +111,7 @@ export class Submission {
     });
   }
 
-  private isProvidedLine({ file, line }: Place): boolean {
+  private isProvidedLine({ file, line }: SourceLocation): boolean {
     const text = this.modules.get(file)?.text.split('\n')[line - 1] ?? '';
     return this.options.providedLines?.has(text.trim()) ?? false;
   }
@@ -127,7 +127,7 @@ export class Submission {
   }
 
   /** Returns the source of the whole call that starts at a location returned by `locate`. */
-  quote({ file, line, column }: Place): string {
+  quote({ file, line, column }: SourceLocation): string {
     return quoteCall(this.modules.get(file)?.text ?? '', line, column);
   }
 

@@ -1,4 +1,4 @@
-import { PropertyFailure, remarkOn } from '../../verdict/remark.ts';
+import { explainError, PropertyFailure } from '../../verdict/remark.ts';
 import { takeAttached, takeSeedAsked } from '../tools/suite-tools.ts';
 import { getFailureFocus } from './failure-focus.ts';
 import type { RawTest } from './raw-run.ts';
@@ -37,10 +37,10 @@ export function describeFailure(
   const stack = session.stackOf(cause) ?? null;
   const attached = takeAttached();
   const fromLearner = stack !== null;
-  const remark = remarkOn(error, {
+  const remark = explainError(error, {
     fromLearner,
     thrower: fromLearner ? session.log.findThrower(cause as Error) : undefined,
-    answer: session.log.readLastResult(),
+    lastResult: session.log.readLastResult(),
     suite: suite.code,
     sawPromise: session.sawPromise,
   });
@@ -82,5 +82,5 @@ function readAttachment(
  * instead of the calls.
  */
 function getCounterexampleText(error: unknown): string | null {
-  return error instanceof PropertyFailure ? error.story : null;
+  return error instanceof PropertyFailure ? error.description : null;
 }

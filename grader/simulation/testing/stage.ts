@@ -9,20 +9,19 @@ import { Simulator } from '../simulator.ts';
 
 const catalog = readCatalog(courseRoot);
 
-/** The exercise with this id. */
-export function exercise(id: string): Exercise {
+export function getExercise(id: string): Exercise {
   return catalog.find((each) => each.id === id)!;
 }
 
-/** The text of an exercise's reference. */
-export function reference(id: string): string {
-  return readFileSync(join(exercise(id).answerKey, 'reference.ts'), 'utf8');
+/** Returns the source of an exercise's reference solution. */
+export function readReference(id: string): string {
+  return readFileSync(join(getExercise(id).answerKey, 'reference.ts'), 'utf8');
 }
 
-/** Where simulations are played for tests: one at a time, each in a folder of its own. */
-export class Stage {
+/** Opens simulations for tests, one at a time, with a temporary workspace for each test. */
+export class SimulationHarness {
   private root = '';
-  private played: Simulator | undefined;
+  private current: Simulator | undefined;
 
   constructor() {
     beforeEach(() => {
@@ -34,71 +33,77 @@ export class Stage {
     });
   }
 
-  /** The simulation that was opened last. */
+  /** The most recently opened simulator. */
   get simulator(): Simulator {
-    return this.played!;
+    return this.current!;
   }
 
-  /** Opens a simulation, an exercise’s or another one, and closes the one before; what is in `own` is played with as the learner's. */
+  /**
+   * Opens a simulation and closes the previous one. `learnerFiles` maps exercise ids to the source
+   * to use as the learner's file.
+   */
   async open(
-    played: string | SimulationOwner,
-    own: Readonly<Record<string, string>> = {},
+    simulation: string | SimulationOwner,
+    learnerFiles: Readonly<Record<string, string>> = {},
   ): Promise<Simulator> {
     await this.clear();
-    for (const [part, code] of Object.entries(own)) {
+    for (const [part, code] of Object.entries(learnerFiles)) {
       const path = join(this.root, `${part}.ts`);
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(path, code);
     }
-    const exercises = Object.keys(own);
-    const home = typeof played === 'string' ? exercise(played) : played;
-    const order = { home, catalog, own: { root: this.root, exercises } };
-    this.played = await Simulator.open(order);
-    return this.played;
+    const exercises = Object.keys(learnerFiles);
+    const owner = typeof simulation === 'string' ? getExercise(simulation) : simulation;
+    const request = { owner, catalog, own: { root: this.root, exercises } };
+    this.current = await Simulator.open(request);
+    return this.current;
   }
 
   private async clear(): Promise<void> {
-    await this.played?.close();
-    this.played = undefined;
+    await this.current?.close();
+    this.current = undefined;
   }
 }
 
-/** So many steps. */
+/** Returns `count` step inputs. */
 export function steps(count: number): SimulationInput[] {
   return Array.from({ length: count }, () => ({ do: 'step' }));
 }
 
-/** All sentences of these moments. */
-export function sentencesOf(moments: readonly SimulationFrame[]): string[] {
-  return moments.flatMap(({ sentences }) => sentences);
+/** Returns the narration of all the frames. */
+export function getSentences(frames: readonly SimulationFrame[]): string[] {
+  return frames.flatMap(({ sentences }) => sentences);
 }
 
-/** Expects that sentences like these were told in this order. */
-export function expectInOrder(told: readonly string[], ...wanted: readonly RegExp[]): void {
-  const order = wanted.map((each) => told.findIndex((sentence) => each.test(sentence)));
-  expect(order).toEqual(order.toSorted((a, b) => a - b));
-  expect(order[0]).toBeGreaterThan(0);
+/** Asserts that the narration has sentences matching the patterns, in this order. */
+export function expectInOrder(narration: readonly string[], ...patterns: readonly RegExp[]): void {
+  const positions = patterns.map((each) => narration.findIndex((sentence) => each.test(sentence)));
+  expect(positions).toEqual(positions.toSorted((a, b) => a - b));
+  expect(positions[0]).toBeGreaterThan(0);
 }
 
-/** Plays a story: steps until something is said, a choice, steps again. Gives all that was said. */
+/**
+ * Plays a script and returns the narration. A string picks that choice, and a pattern steps until a
+ * sentence matches it.
+ */
 export async function play(
-  played: Simulator,
+  simulator: Simulator,
   seed: number,
-  ...parts: (RegExp | string)[]
+  ...script: (RegExp | string)[]
 ): Promise<string[]> {
-  const told = sentencesOf(await played.begin(seed));
-  for (const part of parts)
-    if (typeof part === 'string')
-      told.push(...sentencesOf(await played.send([{ do: 'choose', id: part }])));
-    else told.push(...(await playUntil(played, part)));
-  return told;
+  const narration = getSentences(await simulator.begin(seed));
+  for (const action of script)
+    if (typeof action === 'string')
+      narration.push(...getSentences(await simulator.give([{ do: 'choose', id: action }])));
+    else narration.push(...(await playUntil(simulator, action)));
+  return narration;
 }
 
-async function playUntil(played: Simulator, wanted: RegExp): Promise<string[]> {
-  const told: string[] = [];
+async function playUntil(simulator: Simulator, pattern: RegExp): Promise<string[]> {
+  const narration: string[] = [];
   for (let step = 0; step < 150; step++) {
-    told.push(...sentencesOf(await played.send(steps(1))));
-    if (told.some((sentence) => wanted.test(sentence))) return told;
+    narration.push(...getSentences(await simulator.give(steps(1))));
+    if (narration.some((sentence) => pattern.test(sentence))) return narration;
   }
-  throw new Error(`it was never said that ${wanted}:\n${told.join('\n')}`);
+  throw new Error(`no sentence matched ${pattern}:\n${narration.join('\n')}`);
 }

@@ -1,4 +1,4 @@
-import { printKnown } from '../print-value.ts';
+import { printSpecialObject } from '../print-value.ts';
 import { compareLists } from './compare-lists.ts';
 import { compareTexts } from './compare-texts.ts';
 import { type Compare, type Difference, fieldAt, missing } from './difference.ts';
@@ -57,7 +57,7 @@ function partsOf(value: object): ReadonlyMap<string, unknown> | readonly unknown
     return new Map(
       [...value].map(([key, item]) => [typeof key === 'string' ? key : String(key), item]),
     );
-  return printKnown(value) ?? new Map(Object.entries(value));
+  return printSpecialObject(value) ?? new Map(Object.entries(value));
 }
 
 function* compareFields(

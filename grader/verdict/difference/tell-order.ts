@@ -1,4 +1,4 @@
-import { isFields, printValue } from '../print-value.ts';
+import { isRecord, printValue } from '../print-value.ts';
 import { type Difference, fieldAt } from './difference.ts';
 
 /** Longer lists are told by one field of each item. */
@@ -36,7 +36,7 @@ type Path = readonly string[];
 function findTellingField(items: readonly unknown[]): Path | undefined {
   const kinds = countKinds(items.map((item) => printValue(item)));
   let tried = 0;
-  for (const path of fieldsOf(items.find(isFields))) {
+  for (const path of fieldsOf(items.find(isRecord))) {
     if (countKinds(items.map((item) => readField(item, path))) === kinds) return path;
     tried += 1;
     if (tried === mostFields) break;
@@ -50,11 +50,11 @@ function countKinds(values: readonly unknown[]): number {
 
 /** The ways to all values without parts. */
 function* fieldsOf(value: unknown, path: Path = []): Iterable<Path> {
-  if (isFields(value))
+  if (isRecord(value))
     for (const [key, part] of Object.entries(value)) yield* fieldsOf(part, [...path, key]);
   else if (path.length > 0 && !Array.isArray(value)) yield path;
 }
 
 function readField(item: unknown, path: Path): unknown {
-  return path.reduce((part, key) => (isFields(part) ? part[key] : undefined), item);
+  return path.reduce((part, key) => (isRecord(part) ? part[key] : undefined), item);
 }

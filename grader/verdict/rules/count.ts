@@ -1,5 +1,5 @@
 import type { ExerciseMetadata } from '../../../exercises/index.ts';
-import { groupPassed } from '../group-passed.ts';
+import { isGroupPassed } from '../group-passed.ts';
 import { earnPoints, type GroupPoints, listGroupPoints } from './group-points.ts';
 import { stepsOf } from './steps.ts';
 
@@ -53,7 +53,7 @@ export function countGroups(
   const isStopped = count === 'exercises' && Boolean(record?.problem);
   const lacking = groups
     .filter(({ group, worth }) => (given.get(group) ?? -1) < worth)
-    .filter(({ group }) => isStopped || !groupPassed(record?.tests ?? [], group))
+    .filter(({ group }) => isStopped || !isGroupPassed(record?.tests ?? [], group))
     .map(({ group }) => group);
   return groups.map(({ group, earned, worth }) => {
     const isHeld = lacking.some((other) => countTogether(count, exercise, group, other));

@@ -1,5 +1,5 @@
 import type { DecodedCall, LayoutOptions } from '../../boundary/format-logged-call.ts';
-import { sketch } from '../print-briefly.ts';
+import { abbreviate } from '../print-briefly.ts';
 import { findNoise } from './find-noise.ts';
 import { breakIntoLines, callWidth, type Form, onOneLine, withLabel } from './form.ts';
 import type { Glossary } from './glossary.ts';
@@ -16,20 +16,20 @@ export function layOutCall(
   const { prefix, label, args, ending, answer, note } = call;
   const names = prefix === '' ? glossary.parametersOf(label) : undefined;
   const setting = {
-    points: highlights,
-    cutsEncoded: true,
+    highlights,
+    truncateEncoded: true,
     noise: findNoise([args, answer], glossary.unnamed),
   };
-  const ofArguments = prefix === '' ? { meet: learnInto(seenObjects) } : { known: seenObjects };
+  const ofArguments = prefix === '' ? { onApiObject: learnInto(seenObjects) } : { seenObjects };
   const given = args?.map((value, i) =>
-    sketch(value, maxChars, { ...setting, ...ofArguments, holder: names?.[i] ?? '' }),
+    abbreviate(value, maxChars, { ...setting, ...ofArguments, holder: names?.[i] ?? '' }),
   );
   const [head, below] = splitArguments(label, given, names);
   const indent = prefix.search(/\S|$/);
   const heading = breakIntoLines(withLabel(prefix.trimStart(), head), indent);
   const lines = below.flatMap((form) => breakIntoLines(form, indent + 2));
   const last = heading.pop()!;
-  const result = answer && sketch(answer.value, maxChars, { ...setting, known: seenObjects });
+  const result = answer && abbreviate(answer.value, maxChars, { ...setting, seenObjects });
   const end = result ? ` -> ${onOneLine(result)}` : ending;
   if (!result || (last + end).length <= callWidth)
     return [...heading, last + end + note, ...lines].join('\n');

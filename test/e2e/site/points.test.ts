@@ -105,7 +105,7 @@ for (const [kind, options, ids] of [
     async function playInBoth(id: string, files: Files): Promise<SimulationFrame[]> {
       const exercises = catalog.filter(({ file }) => file in files).map((each) => each.id);
       const own = { root: writeWorkspace(files), exercises };
-      const installed = await openSimulation({ home: find(id) ?? story, catalog, own });
+      const installed = await openSimulation({ owner: find(id) ?? story, catalog, own });
       const moments = await installed.begin(1, steps).finally(() => installed.close());
       expect(await play(id, files)).toEqual(JSON.parse(JSON.stringify(moments)));
       return moments;

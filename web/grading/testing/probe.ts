@@ -24,9 +24,9 @@ export function grade(id: string, files: Files, timeLimitMs?: number) {
 export async function play(id: string, files: Files, inputs: readonly SimulationInput[]) {
   const exercises = catalog.filter(({ file }) => file in files).map((each) => each.id);
   const own = { root: writeWorkspace(files), exercises };
-  const simulator = await openSimulation({ home: find(id) ?? storyOf(courseRoot), catalog, own });
+  const simulator = await openSimulation({ owner: find(id) ?? storyOf(courseRoot), catalog, own });
   try {
-    return [...(await simulator.begin(1)), ...(await simulator.send(inputs))];
+    return [...(await simulator.begin(1)), ...(await simulator.give(inputs))];
   } finally {
     await simulator.close();
   }

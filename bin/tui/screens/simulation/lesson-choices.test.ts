@@ -20,7 +20,7 @@ const asked: readonly [simulation: string, ...labels: string[]][] = [
 it.each(asked)(
   '%s: what a lesson asks for is seen at once in a small terminal',
   async (id, ...labels) => {
-    const player = await openSimulation({ home: findExercise(catalog, id), catalog });
+    const player = await openSimulation({ owner: findExercise(catalog, id), catalog });
     const moments = await player.begin(
       1,
       Array.from({ length: 5 }, () => ({ do: 'step' }) as const),
