@@ -46,7 +46,7 @@ export { loadReferenceCode } from './simulation/reference-code.ts';
 export type { SandboxFiles } from './simulation/shared-sandbox.ts';
 export { SimulationClosedError, SimulationInternalError } from './simulation/simulation-errors.ts';
 export { createFailureFrame, withLocation } from './simulation/simulation-frame.ts';
+export { SimulationRunner } from './simulation/simulation-runner.ts';
 export { type SimulationRequest, Simulator } from './simulation/simulator.ts';
-export { SimulationRunner } from './simulation/stage.ts';
 export { printBriefly } from './verdict/print-briefly.ts';
 export { printValue } from './verdict/print-value.ts';

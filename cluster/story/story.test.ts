@@ -11,7 +11,7 @@ import {
   getSentences,
   SimulationHarness,
   steps,
-} from '../../grader/simulation/testing/stage.ts';
+} from '../../grader/simulation/testing/simulation-harness.ts';
 import { nightly } from '../../test/support/nightly.ts';
 import { storyOf } from './story-home.ts';
 

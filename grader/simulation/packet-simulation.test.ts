@@ -7,7 +7,7 @@ import {
   readReference,
   SimulationHarness,
   steps,
-} from './testing/stage.ts';
+} from './testing/simulation-harness.ts';
 
 const harness = new SimulationHarness();
 const packets = 'proxy/service-proxy';

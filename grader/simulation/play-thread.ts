@@ -4,7 +4,7 @@ import { parentPort } from 'node:worker_threads';
 import { getKernelThreadId } from '../engine/thread/kernel-thread-id.ts';
 import { loadPart } from './part.ts';
 import type { PartSpec, PlayCommand } from './play-protocol.ts';
-import { SimulationRunner } from './stage.ts';
+import { SimulationRunner } from './simulation-runner.ts';
 
 const port = parentPort!;
 const threadId = getKernelThreadId();

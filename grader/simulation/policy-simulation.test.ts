@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { play, SimulationHarness } from './testing/stage.ts';
+import { play, SimulationHarness } from './testing/simulation-harness.ts';
 
 const harness = new SimulationHarness();
 

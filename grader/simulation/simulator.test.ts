@@ -8,7 +8,7 @@ import { MissingPartError } from './missing-part-error.ts';
 import { SimulationClosedError } from './simulation-errors.ts';
 import type { SimulationFrame, SimulationInput } from './simulation-frame.ts';
 import { Simulator } from './simulator.ts';
-import { steps } from './testing/stage.ts';
+import { steps } from './testing/simulation-harness.ts';
 
 const catalog = readCatalog(courseRoot);
 const store = catalog.find(({ id }) => id === 'etcd/mvcc-store')!;

@@ -8,7 +8,7 @@ import {
   readReference,
   SimulationHarness,
   steps,
-} from './testing/stage.ts';
+} from './testing/simulation-harness.ts';
 
 const harness = new SimulationHarness();
 const warmUp = 'start/warm-up';

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { findDistinctItems } from './find-odd.ts';
+import { findDistinctItems } from './find-distinct-items.ts';
 import { formatKey, printScalar, printSpecialObject } from './print-value.ts';
 import { type Field, isFields, openApiObject } from './short-form/api-object.ts';
 import { type Form, onOneLine, withLabel } from './short-form/form.ts';

@@ -26,7 +26,7 @@ export const players = {
     'classroom/store/testing/store-tests.ts',
   ],
   course: ['bin/testing/course-here.ts', 'bin/testing/course-process.ts'],
-  recording: ['grader/simulation/testing/stage.ts'],
+  recording: ['grader/simulation/testing/simulation-harness.ts'],
 };
 
 /** Each leaves something behind in its process (in a module that was loaded meanwhile, in V8, in `expect`), or signals what others left. */

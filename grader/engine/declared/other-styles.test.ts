@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
 import { nightly, splitCases } from '../../../test/support/nightly.ts';
 import { courseRoot } from '../../course-root.ts';
-import { SimulationHarness, steps } from '../../simulation/testing/stage.ts';
+import { SimulationHarness, steps } from '../../simulation/testing/simulation-harness.ts';
 import { Grader } from '../grader.ts';
 import { readReferenceSource } from '../testing/exercises.ts';
 import { runPlainVitest } from '../testing/plain-vitest.ts';

@@ -1,4 +1,4 @@
-import { explainError, PropertyFailure } from '../../verdict/remark.ts';
+import { explainError, PropertyFailure } from '../../verdict/explain-error.ts';
 import { takeAttached, takeSeedAsked } from '../tools/suite-tools.ts';
 import { getFailureFocus } from './failure-focus.ts';
 import type { RawTest } from './raw-run.ts';

@@ -3,7 +3,7 @@ import {
   SandboxLostError,
   SandboxUnavailableError,
 } from '../../boundary/loss-errors.ts';
-import { PropertyFailure } from '../../verdict/remark.ts';
+import { PropertyFailure } from '../../verdict/explain-error.ts';
 import type { RawProblem } from './raw-run.ts';
 
 /**

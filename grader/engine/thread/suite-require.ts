@@ -1,7 +1,7 @@
 import * as kit from 'course/kit';
 import type fastCheck from 'fast-check';
 import type { Require } from '../../bundle/run-code.ts';
-import { PropertyFailure } from '../../verdict/remark.ts';
+import { PropertyFailure } from '../../verdict/explain-error.ts';
 import * as suiteTools from '../tools/suite-tools.ts';
 import { createSuiteExpect } from './expect/suite-expect.ts';
 import type { SuiteCode } from './protocol.ts';

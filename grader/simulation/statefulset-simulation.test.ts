@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { SimulationInput } from './simulation-frame.ts';
-import { getSentences, readReference, SimulationHarness, steps } from './testing/stage.ts';
+import {
+  getSentences,
+  readReference,
+  SimulationHarness,
+  steps,
+} from './testing/simulation-harness.ts';
 
 const harness = new SimulationHarness();
 const id = 'controllers/statefulset';

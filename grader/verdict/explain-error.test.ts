@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SandboxLostError } from '../boundary/loss-errors.ts';
 import { missingExportError, missingFunctionError } from '../boundary/missing-member.ts';
-import { explainError, PropertyFailure } from './remark.ts';
+import { explainError, PropertyFailure } from './explain-error.ts';
 
 const fromTest = { fromLearner: false, sawPromise: false };
 const fromLearnerCode = { fromLearner: true, sawPromise: false };
