@@ -8,14 +8,14 @@ import { commentLine, type GivenComment } from './adjustments/comment-line.ts';
 import { commentOverall, type GivenOverallComment } from './adjustments/comment-overall.ts';
 import { type Excusal, excuseLearner, listExcused } from './adjustments/excuse-learner.ts';
 import { extendLearner, type GivenExtension, tellDeadline } from './adjustments/extend-learner.ts';
-import { findRow } from './adjustments/find-named.ts';
+import { findLearnerRow } from './adjustments/find-named.ts';
 import { type HistoryEntry, readHistory } from './adjustments/history.ts';
-import { type GivenPoints, setPoints } from './adjustments/set-points.ts';
+import { type SetPointsOptions, setPoints } from './adjustments/set-points.ts';
 import type { Answers } from './assignment/answers.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { checkSuites } from './assignment/check-suites.ts';
 import { ClassInputError } from './assignment/class-input-error.ts';
-import { isAnother } from './assignment/is-another.ts';
+import { isDifferentAssignment } from './assignment/is-another.ts';
 import type { RosterLearner } from './assignment/roster-learner.ts';
 import type { ClassPages } from './class-pages.ts';
 import type { GroupMeaning } from './discovery/arrival.ts';
@@ -145,7 +145,7 @@ export class CourseClass extends OpenedClass {
 
   /** Whether the class has another assignment than this one, whose grades `enroll` would replace. */
   hasAnother(assignment: Assignment): boolean {
-    return this.known !== null && isAnother(this.known, assignment);
+    return this.known !== null && isDifferentAssignment(this.known, assignment);
   }
 
   /** Grades what is not graded yet, and again what could not be for our own trouble. */
@@ -185,7 +185,7 @@ export class CourseClass extends OpenedClass {
   }
 
   /** Sets points by hand, or takes that back; gives the learner's id. Throws ClassInputError for unknown names and for more points than there are. */
-  override(given: GivenPoints): Promise<string> {
+  override(given: SetPointsOptions): Promise<string> {
     return setPoints(this, given);
   }
 
@@ -197,7 +197,7 @@ export class CourseClass extends OpenedClass {
   /** Gives a learner more time, or takes that back; gives their id and deadline. Throws ClassInputError. */
   async extend(given: GivenExtension): Promise<{ id: string; deadline: string | null }> {
     const id = await extendLearner(this, given);
-    return { id, deadline: tellDeadline(await findRow(this, id), this.rules()) };
+    return { id, deadline: tellDeadline(await findLearnerRow(this, id), this.rules()) };
   }
 
   /** Says which attempt of a learner counts; gives their id. Throws ClassInputError for one that is not there. */
@@ -212,7 +212,7 @@ export class CourseClass extends OpenedClass {
 
   /** Who changed grades by hand, and when; of one learner or of all. Throws ClassInputError for an unknown name. */
   async history(learner?: string): Promise<HistoryEntry[]> {
-    return readHistory(this, learner && (await findRow(this, learner)).learner.id);
+    return readHistory(this, learner && (await findLearnerRow(this, learner)).learner.id);
   }
 
   /** Comments a line of a learner's file; gives that line. Throws ClassInputError where there is none. */

@@ -45,8 +45,8 @@ export async function readAssignment(
   file: { readonly text: string; readonly path: string } | null,
   catalog: readonly Exercise[],
 ): Promise<Assignment> {
-  const { parseAssignment, wholeCourse } = await import('./assignment/assignment.ts');
-  return file ? parseAssignment(file.text, file.path, catalog) : wholeCourse(catalog);
+  const { parseAssignment, createDefaultAssignment } = await import('./assignment/assignment.ts');
+  return file ? parseAssignment(file.text, file.path, catalog) : createDefaultAssignment(catalog);
 }
 
 /** An assignment.json as learners can have it. Throws ClassInputError. */

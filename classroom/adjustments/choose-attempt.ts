@@ -1,7 +1,7 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { numberOf } from '../gradebook/attempts.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { findRow } from './find-named.ts';
+import { findLearnerRow } from './find-named.ts';
 
 /** The attempt of a learner that counts; null leaves it to the assignment again. */
 export interface ChosenAttempt {
@@ -15,7 +15,7 @@ export interface ChosenAttempt {
 /** Chooses an attempt by hand; gives the learner's id. Throws ClassInputError for one that the learner did not make. */
 export async function chooseAttempt(course: OpenedClass, given: ChosenAttempt): Promise<string> {
   const { attempt, reason } = given;
-  const learner = (await findRow(course, given.learner)).learner.id;
+  const learner = (await findLearnerRow(course, given.learner)).learner.id;
   const made = await listAttempts(course, learner);
   if (attempt !== null && !made.includes(attempt))
     throw new ClassInputError(

@@ -1,7 +1,7 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { linesOf } from './find-line.ts';
-import { findCell } from './find-named.ts';
+import { findLearnerCell } from './find-named.ts';
 
 /** A comment on a line of the file that counts; `text` null takes it back. */
 export interface GivenComment {
@@ -17,7 +17,7 @@ export interface GivenComment {
 /** Keeps a teacher's comment; gives the line that it stands beside. Throws ClassInputError where there is no such line. */
 export async function commentLine(course: OpenedClass, given: GivenComment): Promise<string> {
   const { learner, exercise, line } = given;
-  const { cell, id } = await findCell(course, learner, exercise);
+  const { cell, id } = await findLearnerCell(course, learner, exercise);
   const { job } = cell;
   if (job === null)
     throw new ClassInputError(

@@ -1,5 +1,5 @@
 import type { OpenedClass } from '../opened-class.ts';
-import { findRow } from './find-named.ts';
+import { findLearnerRow } from './find-named.ts';
 
 /** A comment on all that a learner handed in; `text` null takes it back. */
 export interface GivenOverallComment {
@@ -14,7 +14,7 @@ export async function commentOverall(
   course: OpenedClass,
   given: GivenOverallComment,
 ): Promise<string> {
-  const learner = (await findRow(course, given.learner)).learner.id;
+  const learner = (await findLearnerRow(course, given.learner)).learner.id;
   // In the form that a browser's field gives back, so that to look at it is no change.
   const text = given.text?.replace(/\r\n?/g, '\n').trim() || null;
   await course.store.book.byHand.commentOverall({ learner, text }, given.since);

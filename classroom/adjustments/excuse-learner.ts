@@ -2,7 +2,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { chooseLearner, type LearnerNames } from '../matching/choose-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { findRow } from './find-named.ts';
+import { findLearnerRow } from './find-named.ts';
 
 /** Whether a learner gets no grade. */
 export interface Excusal {
@@ -18,7 +18,7 @@ export async function excuseLearner(
   course: OpenedClass,
   { excused, reason, ...given }: Excusal,
 ): Promise<string> {
-  const learner = (await findRow(course, given.learner)).learner.id;
+  const learner = (await findLearnerRow(course, given.learner)).learner.id;
   await course.store.book.byHand.decide(
     { learner, about: 'excused', value: Number(excused), reason },
     given.since,

@@ -1,11 +1,11 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { dueFor, type Extension } from '../assignment/late.ts';
-import { readExtension } from '../assignment/roster-cells.ts';
+import { type Extension, getExtendedDueMs } from '../assignment/late.ts';
+import { parseExtensionCell } from '../assignment/roster-cells.ts';
 import { tellMoment } from '../assignment/tell-moment.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { findRow } from './find-named.ts';
+import { findLearnerRow } from './find-named.ts';
 
 /** More time for a learner. */
 export interface GivenExtension {
@@ -22,7 +22,7 @@ export async function extendLearner(
   course: OpenedClass,
   { text, reason, ...given }: GivenExtension,
 ): Promise<string> {
-  const learner = (await findRow(course, given.learner)).learner.id;
+  const learner = (await findLearnerRow(course, given.learner)).learner.id;
   const extension = text === null ? null : parseExtension(text.trim(), course.rules());
   await course.store.book.byHand.extend({ learner, extension, text, reason }, given.since);
   return learner;
@@ -30,7 +30,7 @@ export async function extendLearner(
 
 /** A learner's own deadline in words; null where the assignment has none. */
 export function tellDeadline({ learner }: GradebookRow, rules: GradingRules): string | null {
-  const dueMs = dueFor(rules.dueMs, learner.extension, rules.timeZone);
+  const dueMs = getExtendedDueMs(rules.dueMs, learner.extension, rules.timeZone);
   return dueMs === null ? null : tellMoment(dueMs, rules);
 }
 
@@ -41,7 +41,7 @@ function parseExtension(text: string, rules: GradingRules): Extension {
       'Set "due" in the assignment, and run `class grade` again.',
     );
   const extension = tryExtension(text, rules);
-  const dueMs = extension && dueFor(rules.dueMs, extension, rules.timeZone)!;
+  const dueMs = extension && getExtendedDueMs(rules.dueMs, extension, rules.timeZone)!;
   if (dueMs === null || Number.isNaN(new Date(dueMs).getTime()))
     throw new ClassInputError(
       `${JSON.stringify(text)} isn't a valid extension. Use a value like 48h, 2d, 2026-12-04 or 2026-12-04T18:00+01:00.`,
@@ -60,7 +60,7 @@ function tryExtension(text: string, { timeZone, clockZone }: GradingRules): Exte
   const [day] = /^\d{4}-\d{2}-\d{2}/.exec(text) ?? [];
   const whole = text === day ? `${text} 23:59:59` : text;
   try {
-    return readExtension(whole, '', timeZone ?? clockZone ?? null);
+    return parseExtensionCell(whole, '', timeZone ?? clockZone ?? null);
   } catch (error) {
     if (error instanceof ClassInputError) return null;
     throw error;

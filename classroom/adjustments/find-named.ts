@@ -6,40 +6,46 @@ import type { Question } from '../gradebook/questions.ts';
 import { chooseLearner } from '../matching/choose-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
 
-/** A learner's line by id, whole name, e-mail address or login. Throws ClassInputError unless just one fits. */
-export async function findRow(
+/**
+ * Finds a student's gradebook row by id, full name, email address or login. Throws ClassInputError
+ * unless exactly one matches.
+ */
+export async function findLearnerRow(
   course: OpenedClass,
   learner: string,
-  among?: readonly GradebookRow[],
+  candidates?: readonly GradebookRow[],
 ): Promise<GradebookRow> {
-  const rows = among ?? (await course.gradebook()).rows;
-  const known = readKnownNames(await course.store.book.fact('names'));
-  return chooseLearner(rows, (row) => ({ ...row.learner, ...known(row.learner) }), learner);
+  const rows = candidates ?? (await course.gradebook()).rows;
+  const getNames = readKnownNames(await course.store.book.fact('names'));
+  return chooseLearner(rows, (row) => ({ ...row.learner, ...getNames(row.learner) }), learner);
 }
 
 interface FoundCell {
   readonly cell: Cell;
   readonly row: GradebookRow;
   readonly id: string;
-  /** The open ones about this learner. */
+  /** The open questions about this student. */
   readonly questions: readonly Question[];
 }
 
-/** A learner's exercise. Throws ClassInputError for an unknown name. */
-export async function findCell(
+/**
+ * Finds a student's gradebook cell for an exercise. Throws ClassInputError for an unknown student
+ * or exercise.
+ */
+export async function findLearnerCell(
   course: OpenedClass,
   learner: string,
   exercise: string,
 ): Promise<FoundCell> {
-  const known = course.rules().exercises.map(({ id }) => id);
-  if (!known.includes(exercise))
+  const exerciseIds = course.rules().exercises.map(({ id }) => id);
+  if (!exerciseIds.includes(exercise))
     throw new ClassInputError(
       `The class has no exercise "${exercise}".`,
-      `Its exercises are: ${known.join(', ')}.`,
+      `Its exercises are: ${exerciseIds.join(', ')}.`,
     );
   const { rows, questions } = await course.gradebook();
-  const row = await findRow(course, learner, rows);
+  const row = await findLearnerRow(course, learner, rows);
   const { id } = row.learner;
-  const cell = row.cells.find((one) => one.exercise === exercise)!;
+  const cell = row.cells.find((candidate) => candidate.exercise === exercise)!;
   return { cell, row, id, questions: questions.filter(({ learners }) => learners.includes(id)) };
 }

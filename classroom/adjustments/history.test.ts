@@ -23,21 +23,21 @@ afterEach(() => {
   rmSync(out, { recursive: true });
 });
 
-const run = (...words: string[]) => courseHere(out, ['class', ...words, '--out', '.']);
+const run = (...args: string[]) => courseHere(out, ['class', ...args, '--out', '.']);
 
-it('tells who changed a grade and when, and a reason that was typed in parts only once', async () => {
+it('records the author and time of each change, and merges a reason that was saved while typing', async () => {
   const now = vi.spyOn(Date, 'now');
   const course = await CourseClass.open(out, readCatalog(courseRoot));
-  const give = (author: string, second: number, points: number | null, reason: string) => {
+  const overrideAs = (author: string, second: number, points: number | null, reason: string) => {
     vi.stubEnv('COURSE_MARKER', author);
     now.mockReturnValue(Date.UTC(2040, 0, 2, 3, 4, second));
     return course.override({ learner: 'dan', exercise, points, reason });
   };
-  await give('Kim', 0, 5, 'Go');
-  await give('Kim', 1, 5, 'Good');
-  await give('Lee', 2, 5, 'Fine');
-  await give('Lee', 3, 7, 'Fine');
-  await give('Kim', 60, null, '');
+  await overrideAs('Kim', 0, 5, 'Go');
+  await overrideAs('Kim', 1, 5, 'Good');
+  await overrideAs('Lee', 2, 5, 'Fine');
+  await overrideAs('Lee', 3, 7, 'Fine');
+  await overrideAs('Kim', 60, null, '');
   const entries = await course.history('DAN');
   await course.close();
   expect(entries.map(({ when, author, text }) => `${when} ${author} ${text}`)).toEqual([
@@ -48,14 +48,14 @@ it('tells who changed a grade and when, and a reason that was typed in parts onl
   ]);
 });
 
-it('lists the changes of an older version, which recorded no name', async () => {
+it("lists changes made by an older version, which didn't record the author", async () => {
   expect((await run('history')).out).toMatch(
     /^\d+ \w+ \d{4}, .* UTC {2}name not recorded\n.*set the points/,
   );
   expect((await run('history', 'nobody')).err).toContain('no student "nobody"');
 });
 
-it('shows a comment on the whole as text on the learner’s page, until it is taken back', async () => {
+it("shows an escaped overall comment on the student's page until it's removed", async () => {
   const readPage = () => readFileSync(join(out, 'feedback/ada.html'), 'utf8');
   expect((await run('comment', 'ada', 'Good <b>work')).code).toBe(0);
   expect(readPage()).toContain('Good &lt;b&gt;work');

@@ -4,23 +4,29 @@ import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Decision, ExtensionByHand, Override } from '../store/by-hand.ts';
 
-/** A change of a grade by hand, in words for the teacher. */
+/** A manual grade change, formatted for the teacher. */
 export interface HistoryEntry {
   readonly learner: string;
-  /** Null where it concerns the learner as a whole. */
+  /** Null if the change applies to the whole assignment. */
   readonly exercise: string | null;
-  /** As `4 Dec 2026, 14:05 CET`, in the class's time zone. */
+  /** Formatted like `4 Dec 2026, 14:05 CET`, in the class's time zone. */
   readonly when: string;
   readonly author: string;
   readonly text: string;
 }
 
-/** The page keeps a reason while it is typed: what follows within this time, and changes only the reason, is the same change. */
-const typingMs = 60_000;
+/**
+ * The marking page saves a reason while it's being typed. Edits within this window that only change
+ * the reason count as one change.
+ */
+const typingWindowMs = 60_000;
 
 type Change = Override | Decision | ExtensionByHand;
 
-/** Who changed which grade by hand, and when; oldest first. With `learner`, an id, only theirs. */
+/**
+ * Lists manual grade changes with their author and time, oldest first. Pass a student's id as
+ * `learner` to list only theirs.
+ */
 export async function readHistory(course: OpenedClass, learner?: string): Promise<HistoryEntry[]> {
   const { byHand } = course.store.book;
   const changes = [
@@ -30,53 +36,60 @@ export async function readHistory(course: OpenedClass, learner?: string): Promis
   ]
     .filter((change) => learner === undefined || change.learner === learner)
     .map((change) => scaleChange(change, course.rules()))
-    .sort((one, other) => one.atMs - other.atMs);
-  const before = new Map<string, Change>();
+    .sort((a, b) => a.atMs - b.atMs);
+  const previousByTarget = new Map<string, Change>();
   return changes
-    .filter((change, index) => !isContinued(change, changes[index + 1]))
+    .filter((change, index) => !isSuperseded(change, changes[index + 1]))
     .map((change) => {
-      const was = before.get(nameTarget(change));
-      before.set(nameTarget(change), change);
-      const what =
-        'exercise' in change ? tellOverride(change, was as Override) : tellDecision(change);
+      const previous = previousByTarget.get(getTargetKey(change));
+      previousByTarget.set(getTargetKey(change), change);
+      const description =
+        'exercise' in change
+          ? describeOverride(change, previous as Override)
+          : describeDecision(change);
       return {
         learner: change.learner,
         exercise: 'exercise' in change ? change.exercise : null,
         when: tellMoment(change.atMs, course.rules()),
         author: change.author ?? 'name not recorded',
-        text: change.reason ? `${what}: ${change.reason}` : what,
+        text: change.reason ? `${description}: ${change.reason}` : description,
       };
     });
 }
 
-/** Points for a group are told as the pages show them. */
+/** Converts the points of a test group to the assignment's scale, which is what the pages show. */
 function scaleChange(change: Change, { exercises }: GradingRules): Change {
   if (!('exercise' in change) || !change.group || change.points === null) return change;
   const column = exercises.find(({ id }) => id === change.exercise);
   return column ? { ...change, points: scalePoints(change.points, column.points) } : change;
 }
 
-function nameTarget(change: Change): string {
+function getTargetKey(change: Change): string {
   const part =
     'exercise' in change ? [change.exercise, change.group] : ['about' in change && change.about];
   return JSON.stringify([change.learner, ...part]);
 }
 
-function isContinued(change: Change, next: Change | undefined): boolean {
-  const rest = (one: Change) => JSON.stringify({ ...one, reason: '', atMs: 0 });
-  if (!next || next.atMs - change.atMs > typingMs) return false;
-  return rest(change) === rest(next);
+/** Returns whether `next` is just a later draft of the same change. */
+function isSuperseded(change: Change, next: Change | undefined): boolean {
+  const comparable = (entry: Change) => JSON.stringify({ ...entry, reason: '', atMs: 0 });
+  if (!next || next.atMs - change.atMs > typingWindowMs) return false;
+  return comparable(change) === comparable(next);
 }
 
-function tellOverride({ group, points, beforeLateness }: Override, was?: Override): string {
-  const what = group ? `the points for "${group}"` : 'the points';
-  const from = was?.points ?? null;
-  if (points === null) return `removed the override of ${what}${from === null ? '' : ` (${from})`}`;
-  const final = group || beforeLateness ? '' : ', with no late penalty';
-  return `set ${what} ${from === null || from === points ? '' : `from ${from} `}to ${points}${final}`;
+function describeOverride(
+  { group, points, beforeLateness }: Override,
+  previous?: Override,
+): string {
+  const target = group ? `the points for "${group}"` : 'the points';
+  const from = previous?.points ?? null;
+  if (points === null)
+    return `removed the override of ${target}${from === null ? '' : ` (${from})`}`;
+  const penaltyNote = group || beforeLateness ? '' : ', with no late penalty';
+  return `set ${target} ${from === null || from === points ? '' : `from ${from} `}to ${points}${penaltyNote}`;
 }
 
-function tellDecision(change: Decision | ExtensionByHand): string {
+function describeDecision(change: Decision | ExtensionByHand): string {
   if ('extension' in change) {
     if (change.extension === null) return 'removed the extension';
     return `granted an extension ${'untilMs' in change.extension ? 'until' : 'of'} ${change.text}`;

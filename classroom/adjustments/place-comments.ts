@@ -1,23 +1,26 @@
 import type { LineComment } from '../store/by-hand.ts';
 import { findLine, linesOf } from './find-line.ts';
 
-/** A comment beside the code as it is now. */
+/** A line comment, positioned in the current version of the file. */
 export interface PlacedComment {
   readonly line: number;
   readonly text: string;
-  /** The line with a few around it. */
+  /** The commented line and its surrounding context. */
   readonly code: readonly { readonly line: number; readonly text: string }[];
 }
 
-const linesAround = 2;
+const contextLines = 2;
 
-/** The comments of a file, and the texts of those whose line is gone. */
+/** A file's comments. `lost` has the text of those whose line no longer exists. */
 export interface PlacedComments {
   readonly placed: readonly PlacedComment[];
   readonly lost: readonly string[];
 }
 
-/** Finds the lines of a teacher's comments in a file. `readJob` gives the file beside which a comment was written. */
+/**
+ * Maps a teacher's line comments to the current version of a file. `readJob` returns the version
+ * that a comment was written on.
+ */
 export function placeComments(
   comments: readonly LineComment[],
   file: string,
@@ -26,24 +29,24 @@ export function placeComments(
   const placed = new Map<number, string | null>();
   const lost = new Map<string, string | null>();
   for (const { job, line, text } of comments) {
-    const at = findLine(readJob(job), file, line);
-    // The last one on a line counts.
-    if (at === null) lost.set(`${job} ${line}`, text);
-    else placed.set(at, text);
+    const currentLine = findLine(readJob(job), file, line);
+    // The last comment on a line wins.
+    if (currentLine === null) lost.set(`${job} ${line}`, text);
+    else placed.set(currentLine, text);
   }
   const lines = linesOf(file);
-  const shown = [...placed].flatMap(([line, text]) =>
-    text === null ? [] : [{ line, text, code: excerpt(lines, line) }],
+  const visible = [...placed].flatMap(([line, text]) =>
+    text === null ? [] : [{ line, text, code: getExcerpt(lines, line) }],
   );
   return {
-    placed: shown.sort((one, other) => one.line - other.line),
+    placed: visible.sort((a, b) => a.line - b.line),
     lost: [...lost.values()].filter((text) => text !== null),
   };
 }
 
-function excerpt(lines: readonly string[], line: number): PlacedComment['code'] {
-  const from = Math.max(0, line - 1 - linesAround);
+function getExcerpt(lines: readonly string[], line: number): PlacedComment['code'] {
+  const from = Math.max(0, line - 1 - contextLines);
   return lines
-    .slice(from, line + linesAround)
+    .slice(from, line + contextLines)
     .map((text, index) => ({ line: from + index + 1, text }));
 }

@@ -3,40 +3,52 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import { roundPoints, scalePoints, unscalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { findCell } from './find-named.ts';
+import { findLearnerCell } from './find-named.ts';
 
-/** Points that a teacher gives by hand. */
-export interface GivenPoints {
+/** A teacher's request to set points manually. */
+export interface SetPointsOptions {
   readonly learner: string;
   readonly exercise: string;
-  /** A group of the exercise's tests: its points are the exercise's own, of 100 in all. Absent: the whole. */
+  /**
+   * The test group to override, or the whole exercise if omitted. By default, group points are on
+   * the exercise's internal 100-point scale.
+   */
   readonly group?: string | undefined;
-  /** Null takes back what was given. */
+  /** Null removes the override. */
   readonly points: number | null;
-  /** The points are those that pages show, also for a group, or a percentage of full points. */
+  /**
+   * `assignment` uses the scale shown on the pages, even for a group. `percent` is a percentage of
+   * the maximum.
+   */
   readonly unit?: 'assignment' | 'percent' | undefined;
   readonly reason: string;
-  /** More than full points are meant. */
+  /** Allows more than the maximum points. */
   readonly bonus?: boolean | undefined;
-  /** False: nothing is taken off these points for lateness. Only for the whole exercise. */
+  /** Set to false to waive the late penalty on these points. Only valid for a whole exercise. */
   readonly latePenalty?: boolean | undefined;
-  /** See ByHand. */
+  /**
+   * The number of adjustments that the caller has seen. The write fails if there have been more
+   * since.
+   */
   readonly since?: number;
 }
 
-/** Sets points by hand; they stay when the work is graded again. Gives the learner's id. Throws ClassInputError. */
-export async function setPoints(course: OpenedClass, given: GivenPoints): Promise<string> {
-  const { exercise, reason, latePenalty = true } = given;
-  const { cell, id } = await findCell(course, given.learner, exercise);
-  const group = given.group === undefined ? null : findGroup(course, exercise, given.group);
-  const most = group === null ? cell.of : course.exercise(exercise).points[group]!;
-  const points = convertPoints(given, cell, group, most);
-  const what = group === null ? exercise : `"${group}" of ${exercise}`;
-  const [unit, full] = given.unit === 'percent' ? ['%', '100%'] : ['points', most];
-  if (points !== null && points > most && !given.bonus)
+/**
+ * Overrides a student's points and returns the student's id. The override survives a regrade.
+ * Throws ClassInputError.
+ */
+export async function setPoints(course: OpenedClass, options: SetPointsOptions): Promise<string> {
+  const { exercise, reason, latePenalty = true } = options;
+  const { cell, id } = await findLearnerCell(course, options.learner, exercise);
+  const group = options.group === undefined ? null : findGroup(course, exercise, options.group);
+  const maxPoints = group === null ? cell.of : course.exercise(exercise).points[group]!;
+  const points = convertPoints(options, cell, group, maxPoints);
+  const target = group === null ? exercise : `"${group}" of ${exercise}`;
+  const [unit, maxLabel] = options.unit === 'percent' ? ['%', '100%'] : ['points', maxPoints];
+  if (points !== null && points > maxPoints && !options.bonus)
     throw new ClassInputError(
-      `${given.points} ${unit} is more than ${what} is worth: ${most}.`,
-      `Use a number up to ${full}, or add --bonus to award more than full points.`,
+      `${options.points} ${unit} is more than ${target} is worth: ${maxPoints}.`,
+      `Use a number up to ${maxLabel}, or add --bonus to award more than full points.`,
     );
   if (group !== null && !latePenalty)
     throw new ClassInputError(
@@ -45,38 +57,41 @@ export async function setPoints(course: OpenedClass, given: GivenPoints): Promis
     );
   await course.store.book.byHand.override(
     { learner: id, exercise, group, points, reason, beforeLateness: latePenalty },
-    given.since,
+    options.since,
   );
   return id;
 }
 
 function convertPoints(
-  { points, unit }: GivenPoints,
+  { points, unit }: SetPointsOptions,
   cell: Cell,
   group: string | null,
-  most: number,
+  maxPoints: number,
 ): number | null {
   if (points === null || unit === undefined) return points;
-  if (unit === 'percent') return points === 100 ? most : roundPoints((points * most) / 100);
+  if (unit === 'percent')
+    return points === 100 ? maxPoints : roundPoints((points * maxPoints) / 100);
   if (group === null) return points;
-  // Who changes only the reason sends the rounded points again.
-  const kept = cell.groups.find((given) => given.group === group)?.points;
-  if (kept !== undefined && scalePoints(kept, cell.of) === points) return kept;
-  return unscalePoints(points, cell.of, most);
+  // Editing only the reason resends the rounded points, so keep the exact stored value.
+  const stored = cell.groups.find((override) => override.group === group)?.points;
+  if (stored !== undefined && scalePoints(stored, cell.of) === points) return stored;
+  return unscalePoints(points, cell.of, maxPoints);
 }
 
 function findGroup(course: OpenedClass, exercise: string, name: string): string {
   const { points, steps } = course.exercise(exercise);
-  const fold = (text: string) => text.trim().toLowerCase();
-  const wanted = fold(resolveGroup(exercise, name));
-  const found = Object.keys(points).find((group) => fold(group) === wanted);
-  if (found !== undefined) return found;
-  // A step of the stub is often one group under another name.
-  const step = Object.entries(steps ?? {}).find(([title]) => fold(title) === fold(name))?.[1];
+  const normalize = (text: string) => text.trim().toLowerCase();
+  const wanted = normalize(resolveGroup(exercise, name));
+  const match = Object.keys(points).find((group) => normalize(group) === wanted);
+  if (match !== undefined) return match;
+  // A step in the stub often maps to a single group with a different name.
+  const step = Object.entries(steps ?? {}).find(
+    ([title]) => normalize(title) === normalize(name),
+  )?.[1];
   if (step?.length === 1) return step[0]!;
-  const known = Object.entries(points).map(([group, worth]) => `"${group}" (${worth})`);
+  const groupLabels = Object.entries(points).map(([group, worth]) => `"${group}" (${worth})`);
   throw new ClassInputError(
     `${exercise} has no test group "${name}".`,
-    `Its groups are: ${known.join(', ')}.`,
+    `Its groups are: ${groupLabels.join(', ')}.`,
   );
 }

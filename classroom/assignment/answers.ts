@@ -3,92 +3,124 @@ import { quoteWord } from '../../platform/index.ts';
 import { makeVisible } from '../../text/index.ts';
 import { ClassInputError } from './class-input-error.ts';
 
-/** What a teacher can answer, each with what it then means: `{ ignore: 'it changes no grade' }`. */
+/**
+ * The valid answers to a question, each with a description of its effect:
+ * `{ ignore: 'it changes no grade' }`.
+ */
 export type Choices<Meaning extends string = string> = Readonly<Record<Meaning, string>>;
 
-/** Answers by subject, as a class stores them. A subject can have one general answer, and others that list values. */
-export type GivenAnswers = Readonly<Record<string, string | readonly string[]>>;
+/**
+ * Answers by subject, in their stored form. A subject can have one general answer, plus answers for
+ * specific values.
+ */
+export type StoredAnswers = Readonly<Record<string, string | readonly string[]>>;
 
-/** An answer for some values only: `excused:withdrawn,assistant`. */
-const withValues = /^([a-z]+):(.*)$/s;
+/** Matches an answer that only applies to specific values: `excused:withdrawn,assistant`. */
+const valueListPattern = /^([a-z]+):(.*)$/s;
 const maxQuotedLength = 60;
 
 /**
- * What a teacher has said of input that the course does not understand by itself, by subject: a column of the roster, a kind of
- * file, the letters of a time zone. One answer holds for the whole class.
+ * The teacher's `--answer` options, which explain input that the tool can't interpret on its own.
+ * Each answer has a subject, such as a roster column, a file type or a time zone abbreviation, and
+ * applies to the whole class.
  */
 export class Answers {
-  readonly #asked = new Map<string, string>();
-  /** The answers that have matched one of the values they list. */
+  readonly #queried = new Map<string, string>();
+  /** The value-specific answers that have matched at least one value. */
   readonly #matched = new Set<string>();
 
-  constructor(readonly given: GivenAnswers = {}) {}
+  constructor(readonly bySubject: StoredAnswers = {}) {}
 
-  /** Undefined while there is no answer. Throws ClassInputError for one that is not among the choices. */
-  to<Meaning extends string>(subject: string, choices: Choices<Meaning>): Meaning | undefined {
-    const answer = this.textFor(subject) ?? ('ignore' in choices ? this.#forAll() : undefined);
-    return answer === undefined ? undefined : requireChoice(subject, answer, choices);
+  /**
+   * Returns the answer for a subject, or undefined if there is none. Throws ClassInputError if it
+   * isn't one of `choices`.
+   */
+  getChoice<Meaning extends string>(
+    subject: string,
+    choices: Choices<Meaning>,
+  ): Meaning | undefined {
+    const answer = this.getText(subject) ?? ('ignore' in choices ? this.#getWildcard() : undefined);
+    return answer === undefined ? undefined : validateChoice(subject, answer, choices);
   }
 
-  /** The subject's general answer, in free words such as a time zone. */
-  textFor(subject: string): string | undefined {
-    return this.#all(subject).findLast((answer) => !withValues.test(answer));
+  /** Returns the subject's general answer as free text, such as a time zone. */
+  getText(subject: string): string | undefined {
+    return this.#getAll(subject).findLast((answer) => !valueListPattern.test(answer));
   }
 
   has(subject: string): boolean {
-    return this.#all(subject).length > 0;
+    return this.#getAll(subject).length > 0;
   }
 
-  /** The answers that could apply to one value, the most specific first. Throws ClassInputError for one that isn't a choice. */
-  forValue<Meaning extends string>(
+  /**
+   * Lists the answers that could apply to a value, most specific first. Throws ClassInputError if
+   * one isn't in `choices`.
+   */
+  listForValue<Meaning extends string>(
     subject: string,
     value: string,
     choices?: Choices<Meaning>,
   ): { meaning: Meaning; isListed: boolean }[] {
-    const listed = this.#all(subject).flatMap((answer) => {
-      const [, meaning, values] = withValues.exec(answer) ?? [];
+    const listed = this.#getAll(subject).flatMap((answer) => {
+      const [, meaning, values] = valueListPattern.exec(answer) ?? [];
       const keys = meaning ? [value, abbreviate(value)] : [];
-      if (!keys.some((key) => foldList(values!).includes(foldList(key)))) return [];
-      this.#matched.add(`${fold(subject)}=${answer}`);
+      if (!keys.some((key) => normalizeList(values!).includes(normalizeList(key)))) return [];
+      this.#matched.add(`${normalize(subject)}=${answer}`);
       return meaning!;
     });
-    const general = [this.textFor(subject), this.#forAll()].filter((one) => one !== undefined);
-    return [...listed.reverse(), ...general].map((answer, at) => ({
-      meaning: choices ? requireChoice(subject, answer, choices) : (answer as Meaning),
-      isListed: at < listed.length,
+    const general = [this.getText(subject), this.#getWildcard()].filter(
+      (answer) => answer !== undefined,
+    );
+    return [...listed.reverse(), ...general].map((answer, index) => ({
+      meaning: choices ? validateChoice(subject, answer, choices) : (answer as Meaning),
+      isListed: index < listed.length,
     }));
   }
 
-  /** The answer that gives these values this meaning without undoing an earlier answer. */
+  /**
+   * Builds an answer that assigns `meaning` to these values without overwriting an earlier answer.
+   */
   suggest(subject: string, meaning: string, values: readonly string[]): string {
-    const earlier = this.#all(subject);
-    const wouldReplace = meaning === 'ignore' ? earlier.length > 0 : this.textFor(subject);
-    // Only some values of a status mean that a learner gets no grade.
+    const earlier = this.#getAll(subject);
+    const wouldReplace = meaning === 'ignore' ? earlier.length > 0 : this.getText(subject);
+    // `excused` always lists its values, because only some values of a status mean that a student
+    // gets no grade.
     if (meaning !== 'excused' && !wouldReplace) return meaning;
-    const same = earlier.find((answer) => meaning === 'excused' && answer.startsWith('excused:'));
-    return `${same ? `${same},` : `${meaning}:`}${[...new Set(values.map(abbreviate))].join()}`;
+    const excusedAnswer = earlier.find(
+      (answer) => meaning === 'excused' && answer.startsWith('excused:'),
+    );
+    return `${excusedAnswer ? `${excusedAnswer},` : `${meaning}:`}${[...new Set(values.map(abbreviate))].join()}`;
   }
 
-  /** Whether the input had this subject. An answer for another one has no effect. */
-  wasAskedFor(subject: string): boolean {
-    return this.#asked.has(fold(subject));
+  /**
+   * Returns whether anything has looked up this subject. Answers for other subjects have no effect.
+   */
+  wasQueried(subject: string): boolean {
+    return this.#queried.has(normalize(subject));
   }
 
-  #all(subject: string): string[] {
-    const key = Object.keys(this.given).findLast((one) => fold(one) === fold(subject));
-    this.#asked.set(fold(subject), subject);
-    return key === undefined ? [] : [this.given[key]!].flat();
+  #getAll(subject: string): string[] {
+    const key = Object.keys(this.bySubject).findLast(
+      (candidate) => normalize(candidate) === normalize(subject),
+    );
+    this.#queried.set(normalize(subject), subject);
+    return key === undefined ? [] : [this.bySubject[key]!].flat();
   }
 
-  /** `*=ignore` is for scripts, where nobody can answer. */
-  #forAll(): 'ignore' | undefined {
-    return this.given['*'] === 'ignore' ? 'ignore' : undefined;
+  /** `*=ignore` is meant for scripts, which can't answer questions. */
+  #getWildcard(): 'ignore' | undefined {
+    return this.bySubject['*'] === 'ignore' ? 'ignore' : undefined;
   }
 
-  /** These answers without some, and with newer ones. Throws ClassInputError for one to forget that is not there. */
-  change(newer: GivenAnswers, forgotten: readonly string[]): Answers {
-    const subjects = Object.keys(this.given);
-    const unknown = forgotten.find((subject) => !subjects.map(fold).includes(fold(subject)));
+  /**
+   * Returns a copy with `newer` merged in and the `forgotten` subjects removed. Throws
+   * ClassInputError if a forgotten subject has no answer.
+   */
+  withChanges(newer: StoredAnswers, forgotten: readonly string[]): Answers {
+    const subjects = Object.keys(this.bySubject);
+    const unknown = forgotten.find(
+      (subject) => !subjects.map(normalize).includes(normalize(subject)),
+    );
     if (unknown !== undefined)
       throw new ClassInputError(
         `There is no saved answer for "${unknown}".`,
@@ -96,32 +128,36 @@ export class Answers {
           ? `There are saved answers for ${quoteAll(subjects)}.`
           : 'Remove --forget.',
       );
-    const without = (gone: readonly string[]) =>
-      subjects.filter((subject) => !gone.map(fold).includes(fold(subject)));
-    const pick = (some: string[]) => Object.fromEntries(some.map((one) => [one, this.given[one]!]));
-    const kept = new Answers(pick(without(forgotten)));
+    const without = (removed: readonly string[]) =>
+      subjects.filter((subject) => !removed.map(normalize).includes(normalize(subject)));
+    const pick = (keys: string[]) =>
+      Object.fromEntries(keys.map((subject) => [subject, this.bySubject[subject]!]));
+    const remaining = new Answers(pick(without(forgotten)));
     const changed = Object.entries(newer).map(([subject, answers]) => {
-      const all = [answers].flat().reduce(addAnswer, kept.#all(subject));
-      return [subject, all.length === 1 ? all[0] : all];
+      const merged = [answers].flat().reduce(addAnswer, remaining.#getAll(subject));
+      return [subject, merged.length === 1 ? merged[0] : merged];
     });
     const unchanged = pick(without([...forgotten, ...Object.keys(newer)]));
     return new Answers({ ...unchanged, ...Object.fromEntries(changed) });
   }
 
-  /** Each answer as the teacher typed it. */
+  /** Lists every answer as the teacher typed it. */
   list(): [subject: string, answer: string][] {
-    return Object.entries(this.given).flatMap(([subject, answers]) =>
+    return Object.entries(this.bySubject).flatMap(([subject, answers]) =>
       [answers].flat().map((answer): [string, string] => [subject, answer]),
     );
   }
 
-  /** Once all input is read: throws ClassInputError for an answer that has no effect, unless it was given `before`. */
-  refuseUnasked(before: Answers): void {
+  /**
+   * Throws ClassInputError if an answer had no effect, unless it's also in `previous`. Call this
+   * after all input has been read.
+   */
+  rejectUnused(previous: Answers): void {
     for (const [subject, answer] of this.list()) {
-      if (subject === '*' || before.#all(subject).includes(answer)) continue;
-      if (!this.wasAskedFor(subject)) throw this.#unknownSubject(subject);
-      const [, , values] = withValues.exec(answer) ?? [];
-      if (values !== undefined && !this.#matched.has(`${fold(subject)}=${answer}`))
+      if (subject === '*' || previous.#getAll(subject).includes(answer)) continue;
+      if (!this.wasQueried(subject)) throw this.#unknownSubjectError(subject);
+      const [, , values] = valueListPattern.exec(answer) ?? [];
+      if (values !== undefined && !this.#matched.has(`${normalize(subject)}=${answer}`))
         throw new ClassInputError(
           `No student has "${values}" in "${subject}".`,
           'Copy the values from the question, and separate them with commas.',
@@ -129,26 +165,34 @@ export class Answers {
     }
   }
 
-  #unknownSubject(subject: string): ClassInputError {
-    const away = (other: string) => distance(fold(other), fold(subject));
-    const asked = [...this.#asked.values()].sort((one, other) => away(one) - away(other));
+  #unknownSubjectError(subject: string): ClassInputError {
+    const distanceTo = (other: string) => distance(normalize(other), normalize(subject));
+    const queried = [...this.#queried.values()].sort(
+      (a, other) => distanceTo(a) - distanceTo(other),
+    );
     return new ClassInputError(
       `The answer for "${subject}" has no effect, because there is no question about it.`,
-      asked.length > 0
-        ? `Spell the subject as it appears in the question. Closest matches: ${quoteAll(asked.slice(0, 3))}.`
+      queried.length > 0
+        ? `Spell the subject as it appears in the question. Closest matches: ${quoteAll(queried.slice(0, 3))}.`
         : 'Remove this --answer.',
     );
   }
 }
 
-/** Lists of values add up, except that there is only one of those who are excused. Plain `ignore` replaces every answer. */
+/**
+ * Merges in an answer. Value lists accumulate, except that a new `excused` list replaces the old
+ * one. A plain `ignore` replaces everything.
+ */
 function addAnswer(earlier: string[], answer: string): string[] {
-  const slot = (text: string) =>
-    text.startsWith('excused:') ? 'excused' : withValues.test(text) ? text : 'general';
-  return [...earlier.filter((one) => answer !== 'ignore' && slot(one) !== slot(answer)), answer];
+  const getSlot = (text: string) =>
+    text.startsWith('excused:') ? 'excused' : valueListPattern.test(text) ? text : 'general';
+  return [
+    ...earlier.filter((existing) => answer !== 'ignore' && getSlot(existing) !== getSlot(answer)),
+    answer,
+  ];
 }
 
-function requireChoice<Meaning extends string>(
+function validateChoice<Meaning extends string>(
   subject: string,
   answer: string,
   choices: Choices<Meaning>,
@@ -156,24 +200,29 @@ function requireChoice<Meaning extends string>(
   if (Object.hasOwn(choices, answer)) return answer as Meaning;
   throw new ClassInputError(
     `"${answer}" isn't a valid answer for "${subject}".`,
-    tellHowToAnswer(subject, choices),
+    formatAnswerInstructions(subject, choices),
   );
 }
 
-/** A value as questions quote it and answers list it: one short line, without the `=` that ends a subject. */
+/**
+ * Shortens a value to one line for use in questions and answers. Removes `=`, which separates an
+ * answer from its subject.
+ */
 export function abbreviate(value: string): string {
   const line = makeVisible(value.replace(/[\s=]+/g, ' ').trim());
-  const letters = [...line];
-  return letters.length > maxQuotedLength ? `${letters.slice(0, maxQuotedLength).join('')}…` : line;
+  const characters = [...line];
+  return characters.length > maxQuotedLength
+    ? `${characters.slice(0, maxQuotedLength).join('')}…`
+    : line;
 }
 
-/** A value can contain commas, so a list is searched rather than split. */
-function foldList(values: string): string {
-  return `,${fold(values).replace(/ ?, ?/g, ',')},`;
+/** Normalizes a list for substring search. It can't be split, because values may contain commas. */
+function normalizeList(values: string): string {
+  return `,${normalize(values).replace(/ ?, ?/g, ',')},`;
 }
 
-/** The remedy of a question: what to add to the command, a line for each choice. */
-export function tellHowToAnswer(subject: string, choices: Choices): string {
+/** Formats the instructions for answering a question, with one `--answer` line per choice. */
+export function formatAnswerInstructions(subject: string, choices: Choices): string {
   const lines = Object.entries(choices).map(
     ([meaning, effect]) =>
       `  --answer ${quoteWord(makeVisible(`${subject}=${meaning}`))}  ${effect}`,
@@ -188,6 +237,6 @@ function quoteAll(subjects: readonly string[]): string {
   return subjects.map((subject) => `"${subject}"`).join(', ');
 }
 
-function fold(subject: string): string {
+function normalize(subject: string): string {
   return makeVisible(subject).normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
 }

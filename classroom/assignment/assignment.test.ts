@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../exercises/catalog.ts';
 import { parseAssignment } from './assignment.ts';
 import { ClassInputError } from './class-input-error.ts';
-import { dueFor, lateness } from './late.ts';
+import { computeLateness, getExtendedDueMs } from './late.ts';
 import { parseRoster } from './roster.ts';
 
 const catalog = ['etcd/watch', 'etcd/lease'].map(
@@ -14,8 +14,8 @@ const catalog = ['etcd/watch', 'etcd/lease'].map(
 const parse = (value: unknown, path = 'a.json') =>
   parseAssignment(typeof value === 'string' ? value : JSON.stringify(value), path, catalog);
 
-describe('an assignment', () => {
-  it('counts all exercises with their own points unless it says otherwise', () => {
+describe('parseAssignment', () => {
+  it('defaults to every exercise with its default points', () => {
     const { exercises, dueMs, feedback } = parse({});
     expect(exercises.map(({ exercise, points }) => [exercise.id, points])).toEqual([
       ['etcd/watch', 100],
@@ -24,18 +24,18 @@ describe('an assignment', () => {
     expect({ dueMs, feedback }).toEqual({ dueMs: null, feedback: 'class' });
   });
 
-  it('a list of exercises counts with their own points, and nothing else is a list', () => {
+  it('uses default points for a list of exercises, and rejects an invalid list', () => {
     const { exercises } = parse({ exercises: ['etcd/lease'] });
     expect(exercises).toMatchObject([{ exercise: { id: 'etcd/lease' } }]);
-    const own = Object.values(exercises[0]!.exercise.points).reduce((a, b) => a + b, 0);
-    expect(exercises[0]!.points).toBe(own);
+    const defaultPoints = Object.values(exercises[0]!.exercise.points).reduce((a, b) => a + b, 0);
+    expect(exercises[0]!.points).toBe(defaultPoints);
     expect(() => parse({ exercises: ['etcd/leash'] })).toThrow('there is no exercise "etcd/leash"');
     expect(() => parse({ exercises: 7 })).toThrow(
       expect.objectContaining({ fix: expect.stringContaining('"etcd/mvcc-store": 10') }),
     );
   });
 
-  it('names exercises with the points of the class, and when it is due', () => {
+  it('parses custom points and the deadline', () => {
     const { exercises, dueMs } = parse({
       exercises: { 'etcd/lease': 10 },
       due: '2026-11-30T23:59:00+01:00',
@@ -44,7 +44,7 @@ describe('an assignment', () => {
     expect(dueMs).toBe(Date.parse('2026-11-30T22:59:00Z'));
   });
 
-  it('may name a time zone for its times, and begin with a byte-order mark', () => {
+  it('accepts a time zone and a leading byte-order mark', () => {
     const text = '\uFEFF{"due": "2026-11-30T23:59", "timeZone": "Europe/Berlin"}';
     expect(parse(text)).toMatchObject({
       dueMs: Date.parse('2026-11-30T22:59:00Z'),
@@ -52,7 +52,7 @@ describe('an assignment', () => {
     });
   });
 
-  it("takes the school's own answer keys where there are some", () => {
+  it('uses custom answer keys where they exist', () => {
     const dir = mkdtempSync(join(tmpdir(), 'answer-keys-'));
     mkdirSync(join(dir, 'keys/etcd/watch'), { recursive: true });
     writeFileSync(join(dir, 'keys/etcd/watch/suite.test.ts'), '');
@@ -65,37 +65,37 @@ describe('an assignment', () => {
   });
 
   it.each([
-    ['not JSON', '{', /a\.json: invalid JSON/],
+    ['invalid JSON', '{', /a\.json: invalid JSON/],
     ['an unknown exercise', { exercises: { 'etcd/wtach': 1 } }, /no exercise "etcd\/wtach"/],
     ['a misspelled field', { exercices: {} }, /exercices/],
-    ['a due time without a zone', { due: '2026-11-30 23:59' }, /due is "2026-11-30 23:59"/],
-    ['a time zone that is none', { timeZone: 'Berlin' }, /timeZone is "Berlin"/],
+    ['a deadline without a time zone', { due: '2026-11-30 23:59' }, /due is "2026-11-30 23:59"/],
+    ['an unknown time zone', { timeZone: 'Berlin' }, /timeZone is "Berlin"/],
     [
-      'a late rule without a due time',
+      'a late policy without a deadline',
       { late: { percentPerDay: 10 } },
       /late is set, but due is not/,
     ],
-    ['answer keys that are not there', { answerKeys: 'nowhere' }, /answerKeys points to .*nowhere/],
+    ['a missing answer key directory', { answerKeys: 'nowhere' }, /answerKeys points to .*nowhere/],
     [
-      'too many percent',
+      'a percentage over 100',
       { due: '2026-11-30T23:59Z', late: { percentPerDay: 200 } },
       /percentPerDay is 200/,
     ],
-  ])('%s is refused', (_, value, message) => {
+  ])('rejects %s', (_, value, message) => {
     expect(() => parse(value)).toThrow(ClassInputError);
     expect(() => parse(value)).toThrow(message);
   });
 });
 
-describe('a roster', () => {
-  it('needs ids alone', () => {
+describe('parseRoster', () => {
+  it('requires only an id column', () => {
     expect(parseRoster('ID\nada\nbob\n', 'r.csv')).toMatchObject([
       { id: 'ada', name: 'ada', email: '', group: '', extension: null, entry: 'ada' },
       { id: 'bob' },
     ]);
   });
 
-  it('knows names, groups, extensions, and where the work lies; spreadsheets use ; and a BOM', () => {
+  it('parses all standard columns from a file with semicolons and a BOM', () => {
     const text =
       '\uFEFFid;name;email;group;extension;submitted;entry\n1;Ada L.;a@x.org;g1;48h;2026-11-30T10:00Z;lovelace_1\n';
     expect(parseRoster(text, 'r.csv')).toEqual([
@@ -114,7 +114,7 @@ describe('a roster', () => {
     ]);
   });
 
-  it("is a school system's own gradebook too, with all names by which it knows a learner", () => {
+  it("accepts an LMS gradebook and collects all of a student's logins", () => {
     const canvas = [
       'Student,ID,SIS User ID,SIS Login ID,Section,Week 1 (98)',
       ',,,,,Manual Posting',
@@ -137,8 +137,8 @@ describe('a roster', () => {
     ]);
   });
 
-  it("reads the times of Moodle's grading worksheet", () => {
-    const times = (header: string, ...cells: string[]) => {
+  it('reads submission times and extensions from a Moodle grading worksheet', () => {
+    const parseTimes = (header: string, ...cells: string[]) => {
       const text = [header, cells.map((cell) => `"${cell}"`).join(',')].join('\n');
       const [learner] = parseRoster(text, 'r.csv', null, undefined, 'Europe/Berlin');
       return [learner!.submittedMs, learner!.extension];
@@ -147,22 +147,23 @@ describe('a roster', () => {
       'Identifier,Full name,Email address,Status,Grade,Last modified (submission),Last modified (grade)';
     const german =
       'ID,Vollständiger Name,E-Mail-Adresse,Status,Bewertung,Zuletzt geändert (Abgabe),Zuletzt geändert (Bewertung)';
-    const who = ['Participant 4711', 'Ann Lee', 'a@x.org'];
+    const identity = ['Participant 4711', 'Ann Lee', 'a@x.org'];
     const late = 'Submitted for grading - 1 day 8 hours late';
     const until = 'Extension granted until: Wednesday, 2 December 2026, 8:00 AM';
-    const [moment, day] = [Date.parse('2026-12-01T07:00:00Z'), 24 * 3_600_000];
-    expect(times(english, ...who, late, '', 'Tuesday, 1 December 2026, 8:00 AM', '-')).toEqual([
-      moment,
+    const [submittedMs, day] = [Date.parse('2026-12-01T07:00:00Z'), 24 * 3_600_000];
+    expect(
+      parseTimes(english, ...identity, late, '', 'Tuesday, 1 December 2026, 8:00 AM', '-'),
+    ).toEqual([submittedMs, null]);
+    expect(
+      parseTimes(german, ...identity, '', '', 'Dienstag, 1. Dezember 2026, 08:00', '-')[0],
+    ).toBe(submittedMs);
+    expect(parseTimes(english, ...identity, `${late} - ${until}`, '', '-', '-')).toEqual([
       null,
-    ]);
-    expect(times(german, ...who, '', '', 'Dienstag, 1. Dezember 2026, 08:00', '-')[0]).toBe(moment);
-    expect(times(english, ...who, `${late} - ${until}`, '', '-', '-')).toEqual([
-      null,
-      { untilMs: moment + day },
+      { untilMs: submittedMs + day },
     ]);
   });
 
-  it("has neither Brightspace's signs in it nor the sum below", () => {
+  it("strips Brightspace's # markers and skips a totals row", () => {
     const header = 'OrgDefinedId,Username,Last Name,First Name,Email,End-of-Line Indicator';
     const text = `${header}\n#00123,#alee,Lee,Ann,a@x.org,#\nSumme: 1,,,,20.00,\n`;
     expect(parseRoster(text, 'r.csv')).toEqual([
@@ -175,7 +176,7 @@ describe('a roster', () => {
     expect(parseRoster('id,name\nsum,Ann Sum\n', 'r.csv')).toHaveLength(1);
   });
 
-  it("takes spreadsheets' dates where it is clear what they mean", () => {
+  it("accepts spreadsheet dates unless they're ambiguous", () => {
     const read = (text: string) =>
       parseRoster(`id;submitted\nada;${text}\n`, 'r.csv', 'Europe/Berlin')[0]!.submittedMs;
     expect(read('01.12.2026 08:00')).toBe(Date.parse('2026-12-01T07:00:00Z'));
@@ -189,53 +190,57 @@ describe('a roster', () => {
     ['Student ID,First name,Last name\n123.0,Ann,Lee\n', '123'],
     ['Name;Vorname;E-Mail\nLee;Ann;a@x.org\n', 'a@x.org'],
     ['ID number,Full name,Email address\n,Ann Lee,a@x.org\n', 'a@x.org'],
-  ])('may have its columns in other words: %j', (text, id) => {
+  ])('recognizes alternative column names: %j', (text, id) => {
     expect(parseRoster(text, 'r.csv')).toMatchObject([{ id, name: 'Ann Lee' }]);
   });
 
   it.each([
     ['a misspelled column', 'id,extention\nada,72h\n', /"extention".* Did you mean "extension"/],
-    ['a shortened id', 'id;name\n1,20E+05;Ada\n', /line 2: the id "1,20E\+05".*digits are lost/],
-    ['an unclear excuse', 'id,excused\nada,perhaps\n', /line 2: excused is "perhaps"/],
-    ['a zone that can be two', 'id,submitted\nada,2026-12-01 08:00 CST\n', /-06:00 or \+08:00/],
-    ['no students', 'id,name\n', /no students/],
-    ['no id column', 'name\nada\n', /no "id" column, only name/],
+    [
+      'an id that a spreadsheet rounded',
+      'id;name\n1,20E+05;Ada\n',
+      /line 2: the id "1,20E\+05".*digits are lost/,
+    ],
+    ['an invalid excused value', 'id,excused\nada,perhaps\n', /line 2: excused is "perhaps"/],
+    ['an ambiguous time zone', 'id,submitted\nada,2026-12-01 08:00 CST\n', /-06:00 or \+08:00/],
+    ['a roster without students', 'id,name\n', /no students/],
+    ['a roster without an id column', 'name\nada\n', /no "id" column, only name/],
     ['an empty id', 'id,name\n,ada\n', /line 2: the id is empty/],
-    ['an id twice', 'id\nada\nbob\nada\n', /line 4: the id "ada" already appears on line 2/],
-    ['an extension in words', 'id,extension\nada,two days\n', /line 2: extension is "two days"/],
-    ['broken quotes', 'id,name\n1,"ada\n', /isn't valid CSV/],
-  ])('%s is refused', (_, text, message) => {
+    ['a duplicate id', 'id\nada\nbob\nada\n', /line 4: the id "ada" already appears on line 2/],
+    ['a spelled-out extension', 'id,extension\nada,two days\n', /line 2: extension is "two days"/],
+    ['an unclosed quote', 'id,name\n1,"ada\n', /isn't valid CSV/],
+  ])('rejects %s', (_, text, message) => {
     expect(() => parseRoster(text, 'r.csv')).toThrow(ClassInputError);
     expect(() => parseRoster(text, 'r.csv')).toThrow(message);
   });
 });
 
-describe('lateness', () => {
+describe('the late penalty', () => {
   const hour = 3_600_000;
   const rule = { percentPerDay: 10, graceMinutes: 15, atMostPercent: 50, closesAfterDays: 7 };
 
   it.each([
-    ['in time', -1, 0],
-    ['within the grace', 0.25, 0],
+    ['on time', -1, 0],
+    ['within the grace period', 0.25, 0],
     ['an hour late', 1, 10],
     ['a day late', 24, 10],
     ['a day and a minute late', 24 + 1 / 60, 20],
-    ['so late that the most is taken off', 24 * 6, 50],
+    ['late enough to reach the cap', 24 * 6, 50],
     ['on the closing day', 24 * 7, 50],
     ['after the closing day', 24 * 7 + 1, 100],
-  ])('%s', (_, hours, percentOff) => {
-    expect(lateness(1e12 + hours * hour, 1e12, rule).percentOff).toBe(percentOff);
+  ])('is correct for work submitted %s', (_, hours, percentOff) => {
+    expect(computeLateness(1e12 + hours * hour, 1e12, rule).percentOff).toBe(percentOff);
   });
 
-  it('costs nothing without a rule or a due time', () => {
-    expect(lateness(2e12, 1e12, null)).toEqual({ lateMs: 1e12, percentOff: 0 });
-    expect(lateness(2e12, null, rule)).toEqual({ lateMs: 0, percentOff: 0 });
+  it('is zero without a late policy or a deadline', () => {
+    expect(computeLateness(2e12, 1e12, null)).toEqual({ lateMs: 1e12, percentOff: 0 });
+    expect(computeLateness(2e12, null, rule)).toEqual({ lateMs: 0, percentOff: 0 });
   });
 
-  it("is counted from the learner's own due time", () => {
-    expect(dueFor(1e12, { hours: 48 })).toBe(1e12 + 48 * hour);
-    expect(dueFor(1e12, { untilMs: 3e12 })).toBe(3e12);
-    expect(dueFor(1e12, { untilMs: 1 }), 'an extension never shortens').toBe(1e12);
-    expect(dueFor(null, { hours: 48 })).toBeNull();
+  it("is measured from the student's extended deadline", () => {
+    expect(getExtendedDueMs(1e12, { hours: 48 })).toBe(1e12 + 48 * hour);
+    expect(getExtendedDueMs(1e12, { untilMs: 3e12 })).toBe(3e12);
+    expect(getExtendedDueMs(1e12, { untilMs: 1 }), 'an extension never shortens').toBe(1e12);
+    expect(getExtendedDueMs(null, { hours: 48 })).toBeNull();
   });
 });

@@ -3,80 +3,100 @@ import { dirname, join, resolve } from 'node:path';
 import * as v from 'valibot';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { type Count, counts } from '../../grader/index.ts';
-import { askMeant, readCheckedJson } from './checked-json.ts';
+import { formatDidYouMean, parseValidatedJson } from './checked-json.ts';
 import { ClassInputError } from './class-input-error.ts';
 import { isTimeZone, zoneOfDue } from './time-zone.ts';
 import { parseWhen } from './when.ts';
 
-/** The title of an assignment that names none. */
-export const untitled = 'course';
+/** The title of an assignment that doesn't set one. */
+export const defaultTitle = 'course';
 
-const share = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
-const amount = v.pipe(v.number(), v.minValue(0));
+const percentageSchema = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
+const nonNegativeSchema = v.pipe(v.number(), v.minValue(0));
 
 const lateSchema = v.strictObject({
-  /** Percent of the points that each day begun after the due time costs. */
-  percentPerDay: share,
-  /** This much later still counts as in time. */
-  graceMinutes: v.optional(amount, 0),
+  /** The percentage deducted for each day, or part of a day, after the deadline. */
+  percentPerDay: percentageSchema,
+  /** Submissions up to this many minutes late count as on time. */
+  graceMinutes: v.optional(nonNegativeSchema, 0),
   /** The deduction never exceeds this percentage. */
-  atMostPercent: v.optional(share, 100),
-  /** After so many days nothing is given any more; absent: never closed. */
-  closesAfterDays: v.optional(amount),
+  atMostPercent: v.optional(percentageSchema, 100),
+  /**
+   * Submissions more than this many days late earn no points. If omitted, the assignment never
+   * closes.
+   */
+  closesAfterDays: v.optional(nonNegativeSchema),
 });
 
 const AssignmentSchema = v.strictObject({
-  /** Name of the column in gradebooks. */
-  title: v.optional(v.pipe(v.string(), v.minLength(1)), untitled),
-  /** Exercises that count, each with its points, or a list of those that count with their own; absent: all of the course. */
+  /** The column name in gradebooks. */
+  title: v.optional(v.pipe(v.string(), v.minLength(1)), defaultTitle),
+  /**
+   * The graded exercises, as a map from id to points or as a list of ids with default points.
+   * Defaults to the whole course.
+   */
   exercises: v.optional(
     v.union(
-      [v.array(v.string()), v.record(v.string(), amount)],
+      [v.array(v.string()), v.record(v.string(), nonNegativeSchema)],
       'use a list of exercises, or an object with points: {"etcd/mvcc-store": 10}',
     ),
   ),
-  /** Lessons and goals that belong to it. Learners see them, and they are never graded. */
+  /** The assignment's lessons and goals. Students see them, but they're never graded. */
   lessons: v.optional(v.array(v.string())),
   goals: v.optional(v.array(v.string())),
-  /** When it is due: `2026-11-30T23:59:00+01:00`, or without the offset where `timeZone` is set. */
+  /**
+   * The deadline, such as `2026-11-30T23:59:00+01:00`. The offset is optional if `timeZone` is set.
+   */
   due: v.optional(v.string()),
-  /** Where the class is: times without an offset are read there, and a day is one of its calendar. */
+  /** The class's time zone, used for times without an offset and for counting calendar days. */
   timeZone: v.optional(v.string()),
   late: v.optional(lateSchema),
-  /** What learners read: `class` leaves out the suite's values, `practice` shows all. */
+  /**
+   * How much feedback students get: `class` hides the suite's test values, and `practice` shows
+   * everything.
+   */
   feedback: v.optional(v.picklist(['class', 'practice']), 'class'),
-  /** Which attempt counts where a learner has several; `best` by points after lateness, for each exercise. */
+  /**
+   * Which attempt counts if a student has several. `best` is chosen per exercise, after the late
+   * penalty.
+   */
   attempts: v.optional(v.picklist(['last', 'best']), 'last'),
-  /** What earns points: each test, each whole step, or each passed exercise. */
+  /** The unit that earns points: each test, each completed step, or each passed exercise. */
   count: v.optional(v.picklist(counts), 'tests'),
-  /** How much it counts in a term, beside the other assignments. */
-  weight: v.optional(amount, 1),
-  /** Ids, names or e-mail addresses of learners who get no grade for it. */
+  /** The assignment's weight in the term total. */
+  weight: v.optional(nonNegativeSchema, 1),
+  /** The ids, names or email addresses of students who get no grade for this assignment. */
   excused: v.optional(v.array(v.string()), []),
-  /** Folder with answer keys of the school's own, laid out as grader/answer-keys; those that it lacks are the course's. */
+  /**
+   * A directory of custom answer keys, laid out like grader/answer-keys. Exercises that it doesn't
+   * cover use the built-in keys.
+   */
   answerKeys: v.optional(v.string()),
 });
 
 export type LateRule = v.InferOutput<typeof lateSchema>;
 
-/** An exercise as it counts in a class. */
-export interface CountingExercise {
+/** An exercise that is graded in an assignment. */
+export interface AssignedExercise {
   readonly exercise: Exercise;
-  /** Full points in the gradebook. */
+  /** The maximum points in the gradebook. */
   readonly points: number;
 }
 
-/** What a class works on and how it counts. */
+/** A parsed assignment.json: the exercises that a class works on, and how they're graded. */
 export interface Assignment {
   readonly title: string;
-  readonly exercises: readonly CountingExercise[];
+  readonly exercises: readonly AssignedExercise[];
   readonly lessons?: readonly string[];
   readonly goals?: readonly string[];
-  /** ms since 1970; null: no due time. */
+  /** The deadline in epoch ms, or null if there is none. */
   readonly dueMs: number | null;
-  /** Such as `Europe/Berlin`; null: none was named, and a day has 24 hours. */
+  /** A zone such as `Europe/Berlin`. If null, every day has 24 hours. */
   readonly timeZone: string | null;
-  /** Where times are read that name no zone: `timeZone`, or else as `due` lets us guess. Null: on this computer. */
+  /**
+   * The zone for timestamps that don't specify one: `timeZone`, or else a guess based on `due`.
+   * Null means this machine's zone.
+   */
   readonly clockZone?: string | null;
   readonly late: LateRule | null;
   readonly feedback: 'class' | 'practice';
@@ -86,12 +106,15 @@ export interface Assignment {
   readonly excused: readonly string[];
 }
 
-/** All exercises with their own points, never late: a class without an assignment.json. */
-export function wholeCourse(catalog: readonly Exercise[]): Assignment {
-  const exercises = catalog.map(withOwnPoints);
+/**
+ * Creates the assignment used without an assignment.json: every exercise with its default points,
+ * and no deadline.
+ */
+export function createDefaultAssignment(catalog: readonly Exercise[]): Assignment {
+  const exercises = catalog.map(withDefaultPoints);
   const rules = { dueMs: null, timeZone: null, late: null } as const;
   return {
-    title: untitled,
+    title: defaultTitle,
     exercises,
     feedback: 'class',
     attempts: 'last',
@@ -102,36 +125,40 @@ export function wholeCourse(catalog: readonly Exercise[]): Assignment {
   };
 }
 
-/** Reads an assignment.json. Throws ClassInputError that names field, value and fix. */
+/**
+ * Parses an assignment.json. Throws a ClassInputError that names the field, its value and the fix.
+ */
 export function parseAssignment(
   text: string,
   path: string,
   catalog: readonly Exercise[],
 ): Assignment {
-  const given = readCheckedJson(AssignmentSchema, text, path);
-  const keys = given.answerKeys && answerKeysFolder(given.answerKeys, path);
-  const exercises = listCounting(given.exercises, catalog, path);
-  if (given.late && !given.due)
+  const config = parseValidatedJson(AssignmentSchema, text, path);
+  const answerKeysDir = config.answerKeys && resolveAnswerKeysDir(config.answerKeys, path);
+  const exercises = resolveExercises(config.exercises, catalog, path);
+  if (config.late && !config.due)
     throw new ClassInputError(`${path}: late is set, but due is not.`, 'Set due, or remove late.');
-  const timeZone = readTimeZone(given.timeZone, path);
+  const timeZone = parseTimeZone(config.timeZone, path);
   return {
-    title: given.title,
-    exercises: exercises.map((counting) => withKeys(counting, keys || undefined)),
-    lessons: given.lessons,
-    goals: given.goals,
-    dueMs: given.due === undefined ? null : parseWhen(given.due, `${path}: due`, timeZone),
+    title: config.title,
+    exercises: exercises.map((assigned) =>
+      withCustomAnswerKey(assigned, answerKeysDir || undefined),
+    ),
+    lessons: config.lessons,
+    goals: config.goals,
+    dueMs: config.due === undefined ? null : parseWhen(config.due, `${path}: due`, timeZone),
     timeZone,
-    clockZone: timeZone ?? zoneOfDue(given.due ?? ''),
-    late: given.late ?? null,
-    feedback: given.feedback,
-    attempts: given.attempts,
-    count: given.count,
-    weight: given.weight,
-    excused: given.excused,
+    clockZone: timeZone ?? zoneOfDue(config.due ?? ''),
+    late: config.late ?? null,
+    feedback: config.feedback,
+    attempts: config.attempts,
+    count: config.count,
+    weight: config.weight,
+    excused: config.excused,
   };
 }
 
-function readTimeZone(name: string | undefined, path: string): string | null {
+function parseTimeZone(name: string | undefined, path: string): string | null {
   if (name === undefined) return null;
   if (isTimeZone(name)) return name;
   throw new ClassInputError(
@@ -140,35 +167,39 @@ function readTimeZone(name: string | undefined, path: string): string | null {
   );
 }
 
-/** What counts for how much: by points of the class, by the exercises' own, or the whole course. */
-function listCounting(
-  named: readonly string[] | Readonly<Record<string, number>> | undefined,
+/**
+ * Resolves the `exercises` field, which is a map of points, a list of ids, or undefined for the
+ * whole course.
+ */
+function resolveExercises(
+  configured: readonly string[] | Readonly<Record<string, number>> | undefined,
   catalog: readonly Exercise[],
   path: string,
-): readonly CountingExercise[] {
-  if (named === undefined) return catalog.map(withOwnPoints);
-  if (isList(named)) return named.map((id) => withOwnPoints(findExercise(id, catalog, path)));
-  return Object.entries(named).map(([id, points]) => ({
+): readonly AssignedExercise[] {
+  if (configured === undefined) return catalog.map(withDefaultPoints);
+  if (isList(configured))
+    return configured.map((id) => withDefaultPoints(findExercise(id, catalog, path)));
+  return Object.entries(configured).map(([id, points]) => ({
     exercise: findExercise(id, catalog, path),
     points,
   }));
 }
 
-function isList(named: object): named is readonly string[] {
-  return Array.isArray(named);
+function isList(configured: object): configured is readonly string[] {
+  return Array.isArray(configured);
 }
 
 function findExercise(id: string, catalog: readonly Exercise[], path: string): Exercise {
-  const found = catalog.find((exercise) => exercise.id === id);
-  if (found) return found;
+  const match = catalog.find((exercise) => exercise.id === id);
+  if (match) return match;
   const ids = catalog.map((exercise) => exercise.id);
   throw new ClassInputError(
     `${path}: there is no exercise "${id}".`,
-    `${askMeant(id, ids)}Run "npx course list" to see all exercises.`,
+    `${formatDidYouMean(id, ids)}Run "npx course list" to see all exercises.`,
   );
 }
 
-function answerKeysFolder(folder: string, path: string): string {
+function resolveAnswerKeysDir(folder: string, path: string): string {
   const dir = resolve(dirname(path), folder);
   if (existsSync(dir)) return dir;
   throw new ClassInputError(
@@ -177,15 +208,21 @@ function answerKeysFolder(folder: string, path: string): string {
   );
 }
 
-/** The school's own suite for an exercise where it has one. */
-function withKeys(counting: CountingExercise, keys: string | undefined): CountingExercise {
-  const { exercise } = counting;
-  if (keys === undefined || !existsSync(join(keys, exercise.id, secretFiles.suite)))
-    return counting;
-  return { ...counting, exercise: { ...exercise, answerKey: join(keys, exercise.id) } };
+/** Switches to the custom answer key for an exercise, if there is one. */
+function withCustomAnswerKey(
+  assigned: AssignedExercise,
+  answerKeysDir: string | undefined,
+): AssignedExercise {
+  const { exercise } = assigned;
+  if (
+    answerKeysDir === undefined ||
+    !existsSync(join(answerKeysDir, exercise.id, secretFiles.suite))
+  )
+    return assigned;
+  return { ...assigned, exercise: { ...exercise, answerKey: join(answerKeysDir, exercise.id) } };
 }
 
-function withOwnPoints(exercise: Exercise): CountingExercise {
+function withDefaultPoints(exercise: Exercise): AssignedExercise {
   return {
     exercise,
     points: Object.values(exercise.points).reduce((sum, points) => sum + points, 0),

@@ -4,7 +4,7 @@ import { loadSuiteCode } from '../../grader/hosting.ts';
 import type { Assignment } from './assignment.ts';
 import { ClassInputError } from './class-input-error.ts';
 
-/** Makes the suites of an assignment ready. Throws ClassInputError for one of the school's own that does not even load. */
+/** Preloads an assignment's suites. Throws ClassInputError if a custom suite fails to load. */
 export async function checkSuites(
   { exercises }: Assignment,
   catalog: readonly Exercise[],
@@ -13,28 +13,30 @@ export async function checkSuites(
     try {
       await loadSuiteCode(exercise.id, exercise.answerKey);
     } catch (error) {
-      const ownKey = catalog.find(({ id }) => id === exercise.id)?.answerKey;
-      // A suite of the course that does not load is our bug.
-      if (ownKey === exercise.answerKey) throw error;
+      const builtInKey = catalog.find(({ id }) => id === exercise.id)?.answerKey;
+      // A built-in suite that fails to load is our bug, not the teacher's.
+      if (builtInKey === exercise.answerKey) throw error;
       throw new ClassInputError(
-        `Your custom suite for ${exercise.id} failed to load: ${reasonOf(error as Error)}`,
+        `Your custom suite for ${exercise.id} failed to load: ${describeLoadError(error as Error)}`,
         `Fix ${join(exercise.answerKey, secretFiles.suite)}, then run the same command again. Nothing was graded.`,
       );
     }
 }
 
-/** esbuild gives a place for each mistake, the engine a sentence. */
-function reasonOf(error: Error & { errors?: readonly BuildMistake[] }): string {
-  const [mistake] = error.errors ?? [];
-  if (!mistake)
+/**
+ * Formats a load error. esbuild errors have a location, while engine errors only have a message.
+ */
+function describeLoadError(error: Error & { errors?: readonly BuildError[] }): string {
+  const [buildError] = error.errors ?? [];
+  if (!buildError)
     return error.message
       .split('\n')[0]!
       .replace(/^(?:Error: )?(?:the suite failed to load: )?/, '');
-  const { text, location } = mistake;
+  const { text, location } = buildError;
   return location ? `line ${location.line}: ${text}` : text;
 }
 
-interface BuildMistake {
+interface BuildError {
   readonly text: string;
   readonly location: { readonly line: number } | null;
 }

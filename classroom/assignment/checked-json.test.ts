@@ -5,7 +5,7 @@ import type { ClassInputError } from './class-input-error.ts';
 
 const catalog = [{ id: 'etcd/watch', points: { A: 100 } }] as unknown as Exercise[];
 
-function refusalOf(text: string): string {
+function getErrorText(text: string): string {
   try {
     parseAssignment(text, 'a.json', catalog);
     return '';
@@ -44,6 +44,6 @@ it.each([
   ['{\n"title": “A”,\n"due": "x"\n}', 'on or just before line 2: "title": “A”,'],
   ['{\n"title": "A"\n"due": "x"\n}', 'on or just before line 3: "due": "x"'],
   ['', 'The file is empty.'],
-])('the mistake in %j is told with its value and what to do', (text, told) => {
-  expect(refusalOf(text)).toContain(told);
+])('reports the invalid value and the fix for %j', (text, expected) => {
+  expect(getErrorText(text)).toContain(expected);
 });

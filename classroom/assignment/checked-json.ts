@@ -4,38 +4,46 @@ import { ClassInputError } from './class-input-error.ts';
 
 type Issue = v.BaseIssue<unknown>;
 
-/** What is read here of a schema of any kind. */
-interface Shape {
+/** The parts of a Valibot schema that are needed to describe it in an error message. */
+interface SchemaNode {
   readonly type: string;
-  readonly wrapped?: Shape;
-  readonly entries?: Readonly<Record<string, Shape>>;
-  readonly item?: Shape;
-  readonly value?: Shape;
+  readonly wrapped?: SchemaNode;
+  readonly entries?: Readonly<Record<string, SchemaNode>>;
+  readonly item?: SchemaNode;
+  readonly value?: SchemaNode;
   readonly options?: readonly unknown[];
   readonly pipe?: readonly { readonly type: string; readonly requirement?: unknown }[];
 }
 
-/** Reads a JSON file that a teacher wrote. Throws ClassInputError with the field, its value, and what can be written there. */
-export function readCheckedJson<S extends v.GenericSchema>(
+/**
+ * Parses and validates a JSON file written by a teacher. Throws a ClassInputError that names the
+ * field, its value and the valid values.
+ */
+export function parseValidatedJson<S extends v.GenericSchema>(
   schema: S,
   text: string,
   path: string,
 ): v.InferOutput<S> {
-  // Windows' Notepad puts a byte-order mark first, which JSON does not know.
+  // Windows Notepad adds a byte-order mark, which isn't valid JSON.
   const result = v.safeParse(schema, parseJson(text.replace(/^\uFEFF/, ''), path));
   if (result.success) return result.output;
-  // A misspelled field also makes the right one missing.
+  // Report a misspelled field first, because it also causes a "missing field" issue.
   const issue = result.issues.find(isUnknownField) ?? result.issues[0];
-  const [problem, fix] = explain(schema as Shape, issue, []);
+  const [problem, fix] = describeIssue(schema as SchemaNode, issue, []);
   throw new ClassInputError(`${path}: ${problem}.`, fix);
 }
 
-/** A question for the known name that a misspelled one is near to; empty where there is none. */
-export function askMeant(name: string, known: readonly string[]): string {
+/**
+ * Returns a "Did you mean" hint for a misspelled name, or an empty string if no known name is
+ * close.
+ */
+export function formatDidYouMean(name: string, known: readonly string[]): string {
   if (known.length === 0) return '';
-  const near = known.find((one) => one.endsWith(`/${name}`)) ?? closest(name, known);
-  const isNear = near.includes(name) || distance(name, near) <= Math.max(2, near.length / 4);
-  return isNear ? `Did you mean "${near}"? ` : '';
+  const suggestion =
+    known.find((candidate) => candidate.endsWith(`/${name}`)) ?? closest(name, known);
+  const isClose =
+    suggestion.includes(name) || distance(name, suggestion) <= Math.max(2, suggestion.length / 4);
+  return isClose ? `Did you mean "${suggestion}"? ` : '';
 }
 
 function parseJson(text: string, path: string): unknown {
@@ -43,7 +51,7 @@ function parseJson(text: string, path: string): unknown {
     return JSON.parse(text);
   } catch {
     const lines = text
-      .slice(0, findMistake(text) + 1)
+      .slice(0, findErrorOffset(text) + 1)
       .trimEnd()
       .split('\n');
     const line = text.split('\n')[lines.length - 1]!.trim().slice(0, 100);
@@ -54,18 +62,21 @@ function parseJson(text: string, path: string): unknown {
   }
 }
 
-/** Node names the place of only some mistakes. So this finds the longest beginning that has none, but for its early end. */
-function findMistake(text: string): number {
+/**
+ * Finds the offset of a syntax error, because Node only reports it for some errors. Does a binary
+ * search for the longest prefix that is valid apart from being incomplete.
+ */
+function findErrorOffset(text: string): number {
   let [good, bad] = [0, text.length + 1];
   while (bad - good > 1) {
     const middle = Math.floor((good + bad) / 2);
-    if (beginsJson(text.slice(0, middle))) good = middle;
+    if (isJsonPrefix(text.slice(0, middle))) good = middle;
     else bad = middle;
   }
   return good;
 }
 
-function beginsJson(text: string): boolean {
+function isJsonPrefix(text: string): boolean {
   try {
     JSON.parse(text);
     return true;
@@ -74,35 +85,44 @@ function beginsJson(text: string): boolean {
   }
 }
 
-function explain(root: Shape, issue: Issue, above: readonly string[]): [string, fix: string] {
-  const keys = [...above, ...(issue.path ?? []).map(({ key }) => String(key))];
-  // Of several forms, the one that the teacher began has its mistake further inside.
+function describeIssue(
+  root: SchemaNode,
+  issue: Issue,
+  parentKeys: readonly string[],
+): [string, fix: string] {
+  const keys = [...parentKeys, ...(issue.path ?? []).map(({ key }) => String(key))];
+  // For a union, the variant that the teacher meant is the one with a nested issue.
   const inner = issue.issues?.find(({ path }) => path);
-  if (inner) return explain(root, inner, keys);
-  const holder = issue.path?.at(-1)?.input;
-  // The validator takes a list for an object with the fields 0, 1 and so on.
-  if (Array.isArray(holder) && shapeAt(root, keys.slice(0, -1))?.entries)
-    return tellValue(root, keys.slice(0, -1), holder);
-  const field = nameField(keys);
+  if (inner) return describeIssue(root, inner, keys);
+  const parent = issue.path?.at(-1)?.input;
+  // Valibot treats an array as an object with the keys 0, 1 and so on.
+  if (Array.isArray(parent) && getSchemaAt(root, keys.slice(0, -1))?.entries)
+    return describeInvalidValue(root, keys.slice(0, -1), parent);
+  const field = formatFieldPath(keys);
   if (isUnknownField(issue)) {
-    const known = Object.keys(shapeAt(root, keys.slice(0, -1))?.entries ?? {});
-    const fix = `${askMeant(keys.at(-1)!, known)}Valid fields: ${known.join(', ')}.`;
+    const known = Object.keys(getSchemaAt(root, keys.slice(0, -1))?.entries ?? {});
+    const fix = `${formatDidYouMean(keys.at(-1)!, known)}Valid fields: ${known.join(', ')}.`;
     return [`${field} is not a known field`, fix];
   }
   if (issue.input === undefined)
-    return [`${field} is missing`, `Set it to ${describe(shapeAt(root, keys))}.`];
-  return tellValue(root, keys, issue.input, hasOwnWords(issue) ? issue.message : undefined);
+    return [`${field} is missing`, `Set it to ${describeSchema(getSchemaAt(root, keys))}.`];
+  return describeInvalidValue(
+    root,
+    keys,
+    issue.input,
+    hasCustomMessage(issue) ? issue.message : undefined,
+  );
 }
 
-function tellValue(
-  root: Shape,
+function describeInvalidValue(
+  root: SchemaNode,
   keys: readonly string[],
   value: unknown,
-  fix = `use ${describe(shapeAt(root, keys))}`,
+  fix = `use ${describeSchema(getSchemaAt(root, keys))}`,
 ): [string, fix: string] {
-  const shown = JSON.stringify(value).replace(/(?<=^.{60}).+/, '…');
+  const formatted = JSON.stringify(value).replace(/(?<=^.{60}).+/, '…');
   return [
-    `${nameField(keys)} is ${shown}`,
+    `${formatFieldPath(keys)} is ${formatted}`,
     `${fix[0]!.toUpperCase()}${fix.slice(1).replace(/\.?$/, '.')}`,
   ];
 }
@@ -111,49 +131,52 @@ function isUnknownField({ expected }: Issue): boolean {
   return expected === 'never';
 }
 
-/** The validator's own messages all begin alike. */
-function hasOwnWords({ message }: Issue): boolean {
+/** Detects a custom message. Valibot's default messages all start with "Invalid". */
+function hasCustomMessage({ message }: Issue): boolean {
   return !message.startsWith('Invalid ');
 }
 
-/** `late.percentPerDay`, `entry 2 of excused` */
-function nameField(keys: readonly string[]): string {
+/** Formats a field path, such as `late.percentPerDay` or `entry 2 of excused`. */
+function formatFieldPath(keys: readonly string[]): string {
   const last = keys.at(-1);
   if (last === undefined) return 'the whole file';
   return /^\d+$/.test(last)
-    ? `entry ${Number(last) + 1} of ${nameField(keys.slice(0, -1))}`
+    ? `entry ${Number(last) + 1} of ${formatFieldPath(keys.slice(0, -1))}`
     : keys.join('.');
 }
 
-function shapeAt(shape: Shape | undefined, keys: readonly string[]): Shape | undefined {
-  if (shape?.wrapped) return shapeAt(shape.wrapped, keys);
+function getSchemaAt(
+  node: SchemaNode | undefined,
+  keys: readonly string[],
+): SchemaNode | undefined {
+  if (node?.wrapped) return getSchemaAt(node.wrapped, keys);
   const [key, ...rest] = keys;
-  if (shape === undefined || key === undefined) return shape;
-  if (shape.type !== 'union')
-    return shapeAt(shape.entries?.[key] ?? shape.item ?? shape.value, rest);
-  const forms = shape.options as readonly Shape[];
-  return shapeAt(
-    forms.find(({ item }) => Boolean(item) === /^\d+$/.test(key)),
+  if (node === undefined || key === undefined) return node;
+  if (node.type !== 'union')
+    return getSchemaAt(node.entries?.[key] ?? node.item ?? node.value, rest);
+  const variants = node.options as readonly SchemaNode[];
+  return getSchemaAt(
+    variants.find(({ item }) => Boolean(item) === /^\d+$/.test(key)),
     keys,
   );
 }
 
-/** What a schema takes, in words. */
-function describe(shape: Shape | undefined): string {
-  const limit = (type: string) => shape?.pipe?.find((step) => step.type === type)?.requirement;
-  if (shape?.type === 'number')
+/** Describes the values that a schema accepts. */
+function describeSchema(node: SchemaNode | undefined): string {
+  const limit = (type: string) => node?.pipe?.find((step) => step.type === type)?.requirement;
+  if (node?.type === 'number')
     return `a number${describeRange(limit('min_value'), limit('max_value'))}, without quotes`;
-  if (shape?.type === 'string')
+  if (node?.type === 'string')
     return `a ${limit('min_length') ? 'non-empty ' : ''}string in double quotes`;
-  if (shape?.type === 'boolean') return 'true or false, without quotes';
-  if (shape?.type === 'picklist') return shape.options!.map((one) => `"${one}"`).join(' or ');
-  if (shape?.item) return `a list in [ ] where each entry is ${describe(shape.item)}`;
-  if (shape?.entries)
-    return `an object in { } with these fields: ${Object.keys(shape.entries).join(', ')}`;
+  if (node?.type === 'boolean') return 'true or false, without quotes';
+  if (node?.type === 'picklist') return node.options!.map((option) => `"${option}"`).join(' or ');
+  if (node?.item) return `a list in [ ] where each entry is ${describeSchema(node.item)}`;
+  if (node?.entries)
+    return `an object in { } with these fields: ${Object.keys(node.entries).join(', ')}`;
   return 'a value as described in docs/teaching.md';
 }
 
-function describeRange(least: unknown, most: unknown): string {
-  if (least === undefined) return most === undefined ? '' : ` of at most ${most}`;
-  return most === undefined ? ` of ${least} or more` : ` from ${least} to ${most}`;
+function describeRange(min: unknown, max: unknown): string {
+  if (min === undefined) return max === undefined ? '' : ` of at most ${max}`;
+  return max === undefined ? ` of ${min} or more` : ` from ${min} to ${max}`;
 }

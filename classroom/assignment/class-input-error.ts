@@ -1,4 +1,7 @@
-/** A file that the teacher gave is wrong: what is wrong with which value, and what to do. */
+/**
+ * An error in the teacher's input. `message` says which value is wrong and why, and `fix` says what
+ * to do about it.
+ */
 export class ClassInputError extends Error {
   override readonly name = 'ClassInputError';
   constructor(

@@ -2,23 +2,23 @@ import { expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from './assignment.ts';
-import { isAnother } from './is-another.ts';
+import { isDifferentAssignment } from './is-another.ts';
 
 const catalog = readCatalog(courseRoot);
 const first = { title: 'Week 1', exercises: ['etcd/watch'], due: '2026-11-01T12:00:00Z' };
 const due = '2026-11-08T12:00:00Z';
 const both = ['etcd/watch', 'etcd/mvcc-store'];
 
-function compare(before: object, change: object): boolean {
-  const read = (given: object) => parseAssignment(JSON.stringify(given), 'a.json', catalog);
-  const old = read(before);
+function isDifferentAfter(before: object, change: object): boolean {
+  const parse = (config: object) => parseAssignment(JSON.stringify(config), 'a.json', catalog);
+  const old = parse(before);
   const exercises = old.exercises.map(({ exercise, points }) => ({ ...exercise, points }));
-  return isAnother({ ...old, exercises }, read({ ...before, ...change }));
+  return isDifferentAssignment({ ...old, exercises }, parse({ ...before, ...change }));
 }
 
 it.each([{}, { title: 'Week 01: etcd' }, { count: 'steps' }, { due, exercises: both }])(
-  'with %j it is a corrected assignment',
-  (change) => expect(compare(first, change)).toBe(false),
+  'treats the change %j as a correction',
+  (change) => expect(isDifferentAfter(first, change)).toBe(false),
 );
 
 it.each([
@@ -27,10 +27,12 @@ it.each([
   { title: 'Resit', due },
   { title: 'More', exercises: both },
   { title: undefined, exercises: undefined },
-])('with %j it is another one', (change) => expect(compare(first, change)).toBe(true));
+])('treats the change %j as a different assignment', (change) =>
+  expect(isDifferentAfter(first, change)).toBe(true),
+);
 
-it('without titles, exercises and deadline must both change', () => {
+it('treats an untitled assignment as different only if both its exercises and its deadline change', () => {
   const untitled = { ...first, title: undefined };
-  expect(compare(untitled, { exercises: both })).toBe(false);
-  expect(compare(untitled, { exercises: both, due })).toBe(true);
+  expect(isDifferentAfter(untitled, { exercises: both })).toBe(false);
+  expect(isDifferentAfter(untitled, { exercises: both, due })).toBe(true);
 });

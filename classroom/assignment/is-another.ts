@@ -1,21 +1,23 @@
 import type { GradingRules } from '../gradebook/grading-rules.ts';
-import { type Assignment, untitled } from './assignment.ts';
+import { type Assignment, defaultTitle } from './assignment.ts';
 
 /**
- * Whether an assignment is another one than the one that a class has, and not a corrected version of it. A title that stays says
- * that it is the same, unless no exercise stays. A new title alone is a correction, unless its numbers change.
+ * Returns whether `current` is a different assignment rather than a correction of the previous one.
+ * An unchanged title means the same assignment, unless every exercise changed. A new title alone is
+ * a correction, unless the numbers in it changed.
  */
-export function isAnother(before: GradingRules, now: Assignment): boolean {
-  const ids = now.exercises.map(({ exercise }) => exercise.id);
-  const kept = before.exercises.filter(({ id }) => ids.includes(id)).length;
-  const hasOtherExercises = kept < Math.max(ids.length, before.exercises.length);
-  const hasOtherDue = before.dueMs !== now.dueMs;
-  if (kept === 0 && before.exercises.length > 0) return true;
-  if (before.title === now.title) return now.title === untitled && hasOtherExercises && hasOtherDue;
-  return hasOtherExercises || hasOtherDue || hasOtherNumbers(before.title, now.title);
+export function isDifferentAssignment(previous: GradingRules, current: Assignment): boolean {
+  const ids = current.exercises.map(({ exercise }) => exercise.id);
+  const sharedCount = previous.exercises.filter(({ id }) => ids.includes(id)).length;
+  const exercisesDiffer = sharedCount < Math.max(ids.length, previous.exercises.length);
+  const deadlineDiffers = previous.dueMs !== current.dueMs;
+  if (sharedCount === 0 && previous.exercises.length > 0) return true;
+  if (previous.title === current.title)
+    return current.title === defaultTitle && exercisesDiffer && deadlineDiffers;
+  return exercisesDiffer || deadlineDiffers || haveDifferentNumbers(previous.title, current.title);
 }
 
-function hasOtherNumbers(...titles: readonly string[]): boolean {
-  const [one, other] = titles.map((title) => title.match(/\d+/g)?.map(Number).join());
-  return one !== undefined && other !== undefined && one !== other;
+function haveDifferentNumbers(...titles: readonly string[]): boolean {
+  const [first, second] = titles.map((title) => title.match(/\d+/g)?.map(Number).join());
+  return first !== undefined && second !== undefined && first !== second;
 }

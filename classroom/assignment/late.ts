@@ -1,26 +1,29 @@
 import type { LateRule } from './assignment.ts';
 import { addDays } from './time-zone.ts';
 
-/** A day is one of the calendar: it can have 23 or 25 hours. */
+/** A student's deadline extension. `days` are calendar days, which can have 23 or 25 hours. */
 export type Extension =
   | { readonly hours: number }
   | { readonly days: number }
   | { readonly untilMs: number };
 
-const minute = 60_000;
-const hour = 60 * minute;
-const day = 24 * hour;
+const minuteMs = 60_000;
+const hourMs = 60 * minuteMs;
+const dayMs = 24 * hourMs;
 
-/** How late a submission is and what that costs. */
+/** How late a submission is, and the resulting penalty. */
 export interface Lateness {
-  /** Time after the learner's own due time, ms; 0 when in time, the grace counted as in time. */
+  /** The time past the student's own deadline. 0 if on time or within the grace period. */
   readonly lateMs: number;
-  /** Percent of the points that are taken off, 0 to 100. */
+  /** The percentage deducted, from 0 to 100. */
   readonly percentOff: number;
 }
 
-/** The learner's own due time; null when there is none. A day more is one of the calendar where the time zone is known. */
-export function dueFor(
+/**
+ * Returns a student's deadline after their extension, or null if there is no deadline. Uses
+ * calendar days if the time zone is known.
+ */
+export function getExtendedDueMs(
   dueMs: number | null,
   extension: Extension | null,
   timeZone: string | null = null,
@@ -28,11 +31,14 @@ export function dueFor(
   if (dueMs === null || extension === null) return dueMs;
   if ('untilMs' in extension) return Math.max(dueMs, extension.untilMs);
   if ('days' in extension) return addDays(dueMs, extension.days, timeZone);
-  return dueMs + extension.hours * hour;
+  return dueMs + extension.hours * hourMs;
 }
 
-/** Applies the late rule: each day begun after due time and grace costs; after the closing day all is lost. */
-export function lateness(
+/**
+ * Applies the late policy. Past the grace period, each day or partial day after the deadline is
+ * penalized. After the closing day, the penalty is 100%.
+ */
+export function computeLateness(
   submittedMs: number,
   dueMs: number | null,
   rule: LateRule | null,
@@ -41,17 +47,17 @@ export function lateness(
   if (dueMs === null || submittedMs <= dueMs) return { lateMs: 0, percentOff: 0 };
   const lateMs = submittedMs - dueMs;
   if (rule === null) return { lateMs, percentOff: 0 };
-  if (lateMs <= rule.graceMinutes * minute) return { lateMs: 0, percentOff: 0 };
+  if (lateMs <= rule.graceMinutes * minuteMs) return { lateMs: 0, percentOff: 0 };
   const { closesAfterDays, atMostPercent, percentPerDay } = rule;
   if (closesAfterDays !== undefined && submittedMs > addDays(dueMs, closesAfterDays, timeZone))
     return { lateMs, percentOff: 100 };
-  const days = countDaysBegun(submittedMs, dueMs, timeZone);
+  const days = countDaysLate(submittedMs, dueMs, timeZone);
   return { lateMs, percentOff: Math.min(atMostPercent, days * percentPerDay) };
 }
 
-function countDaysBegun(submittedMs: number, dueMs: number, timeZone: string | null): number {
-  // A day of the calendar can have 23 or 25 hours: one less than by hours, and on from there.
-  let days = Math.max(1, Math.ceil((submittedMs - dueMs) / day) - 1);
+function countDaysLate(submittedMs: number, dueMs: number, timeZone: string | null): number {
+  // A calendar day can have 23 or 25 hours, so start one below the 24-hour estimate and count up.
+  let days = Math.max(1, Math.ceil((submittedMs - dueMs) / dayMs) - 1);
   while (submittedMs > addDays(dueMs, days, timeZone)) days += 1;
   return days;
 }

@@ -1,6 +1,6 @@
 import { foldLetters } from '../matching/fold.ts';
 
-/** Languages in which school systems write dates with the month's name. */
+/** The languages in which learning platforms spell out month names. */
 const languages = [
   'en',
   'de',
@@ -33,18 +33,24 @@ const languages = [
   'id',
 ];
 
-let known: ReadonlyMap<string, number> | undefined;
+let monthsByName: ReadonlyMap<string, number> | undefined;
 
-/** The month, from 1, that a word names in some language, also shortened; undefined where it names none or two. */
-export function monthOf(word: string): number | undefined {
-  known ??= collectNames();
-  return known.get(foldWord(word)) || undefined;
+/**
+ * Returns the month (1 to 12) for a full or abbreviated name in any of those languages, or
+ * undefined if it's unknown or ambiguous.
+ */
+export function parseMonthName(word: string): number | undefined {
+  monthsByName ??= buildMonthMap();
+  return monthsByName.get(normalizeWord(word)) || undefined;
 }
 
-/** In Croatian, `listopad` is October; in Czech and Polish, it is November. Such a word is kept as 0. */
-function collectNames(): Map<string, number> {
+/**
+ * Maps month names to numbers, and ambiguous names to 0. For example, `listopad` is October in
+ * Croatian but November in Czech and Polish.
+ */
+function buildMonthMap(): Map<string, number> {
   const names = new Map<string, number>();
-  // Many languages write the name otherwise beside a day.
+  // Many languages inflect the month name when it appears with a day.
   for (const language of languages)
     for (const style of ['long', 'short'] as const)
       for (const day of [undefined, 'numeric'] as const) {
@@ -52,7 +58,7 @@ function collectNames(): Map<string, number> {
         for (let month = 1; month <= 12; month += 1) {
           const parts = format.formatToParts(Date.UTC(2026, month - 1, 15));
           const text = parts.find(({ type }) => type === 'month')!.value;
-          const name = foldWord(text.split(/[\s’]/).at(-1)!);
+          const name = normalizeWord(text.split(/[\s’]/).at(-1)!);
           if (/\d/.test(name)) continue;
           names.set(name, (names.get(name) ?? month) === month ? month : 0);
         }
@@ -60,6 +66,6 @@ function collectNames(): Map<string, number> {
   return names;
 }
 
-function foldWord(word: string): string {
+function normalizeWord(word: string): string {
   return foldLetters(word).replace(/\.$/, '');
 }

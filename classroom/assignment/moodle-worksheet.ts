@@ -1,73 +1,89 @@
 import { findColumn } from '../tables/column-kinds.ts';
 import type { Table } from '../tables/table.ts';
 import type { Extension } from './late.ts';
-import { isNothing } from './roster-cells.ts';
+import { isBlankValue } from './roster-cells.ts';
 import { momentOf, ownZone } from './time-zone.ts';
 import { mentions } from './vocabulary.ts';
 import { parseWallClock } from './written-date.ts';
 
-/** What Moodle's grading worksheet tells of a learner's time. */
+/** A student's submission time and extension, as read from a Moodle grading worksheet. */
 export interface WorksheetRow {
   readonly submittedMs: number | null;
   readonly extension: Extension | null;
-  /** Whether the cell at a place was read, or is Moodle's own and changes no grade. */
-  readonly isSettled: (at: number) => boolean;
-  /** Whether an override has taken away the due date at a place. */
-  readonly lacksDeadline: (at: number) => boolean;
+  /**
+   * Returns whether the cell in a column was parsed, or is a Moodle field that can't affect a
+   * grade.
+   */
+  readonly isHandled: (column: number) => boolean;
+  /** Returns whether the cell in a column is a due date that a Moodle override removed. */
+  readonly lacksDeadline: (column: number) => boolean;
 }
 
-/** The string `duedate` of mod_assign. In other languages, the course asks. */
-const dueDate = /^(?:due date|fälligkeitsdatum|fecha de entrega)$/i;
+/**
+ * Moodle's `duedate` string from mod_assign. In other languages, the teacher is asked about the
+ * column.
+ */
+const dueDateHeader = /^(?:due date|fälligkeitsdatum|fecha de entrega)$/i;
 
 /**
- * Reads the times in the rows of Moodle's grading worksheet, in any language: "Last modified (submission)", and in the status
- * "Extension granted until: ..." (col_status and col_timesubmitted in mod/assign/gradingtable.php). Once an override exists, each
- * row also has a "Due date". The times are those of the teacher's account, and name no zone.
+ * Creates a parser for the rows of a Moodle grading worksheet in any language. It reads "Last
+ * modified (submission)" and the "Extension granted until: ..." part of the status. If the
+ * assignment has an override, each row also has a "Due date". Times are in the zone of the
+ * teacher's account, which the file doesn't name.
+ * Upstream: col_status and col_timesubmitted in mod/assign/gradingtable.php.
  */
-export function worksheetReader(
+export function createWorksheetParser(
   { header, rows }: Pick<Table, 'header' | 'rows'>,
   timeZone: string | null,
   dueMs: number | null,
 ): (cells: readonly string[]) => WorksheetRow {
-  const [grade, graded] = [findColumn(header, 'grade'), findColumn(header, 'graded')];
-  if (graded < 0)
+  const [gradeColumn, gradedColumn] = [findColumn(header, 'grade'), findColumn(header, 'graded')];
+  if (gradedColumn < 0)
     return () => ({
       submittedMs: null,
       extension: null,
-      isSettled: () => false,
+      isHandled: () => false,
       lacksDeadline: () => false,
     });
-  const before = (name: string) => name.slice(0, name.search(/[(（]/));
-  const submitted = header.findIndex(
-    (name, index) => index !== graded && before(name) === before(header[graded]!),
+  const getPrefix = (name: string) => name.slice(0, name.search(/[(（]/));
+  const submittedColumn = header.findIndex(
+    (name, index) => index !== gradedColumn && getPrefix(name) === getPrefix(header[gradedColumn]!),
   );
-  // One date for all is no override. If it is not the assignment's, the course asks.
-  const due = header.findIndex(
-    (name, at) => dueDate.test(name) && rows.some(({ cells }) => cells[at] !== rows[0]!.cells[at]),
+  // A due date that everyone shares isn't an override. If it differs from the assignment's, the
+  // teacher is asked.
+  const dueColumn = header.findIndex(
+    (name, column) =>
+      dueDateHeader.test(name) &&
+      rows.some(({ cells }) => cells[column] !== rows[0]!.cells[column]),
   );
-  const read = (text = ''): number | null => {
+  const parseTime = (text = ''): number | null => {
     const wallMs = parseWallClock(text);
     return wallMs === null ? null : momentOf(wallMs, timeZone ?? ownZone());
   };
   return (cells) => {
     // Moodle joins the parts of a status with dashes.
-    const status = cells.findIndex(
-      (cell, at) => at < grade && / - |: |：/.test(cell) && read(cell),
+    const statusColumn = cells.findIndex(
+      (cell, column) => column < gradeColumn && / - |: |：/.test(cell) && parseTime(cell),
     );
-    const ownMs = read(cells[due]);
-    // Moodle shows no seconds.
-    const isOwn = ownMs !== null && Math.abs(ownMs - (dueMs ?? 0)) >= 60_000;
-    const untilMs = read(cells[status]) ?? (isOwn ? ownMs : null);
-    const isSettled = (at: number) => {
-      if (at === submitted || at === due) return isNothing(cells[at]!) || read(cells[at]) !== null;
-      if (at > graded || mentions(header[at]!, 'extension', 'deadline', 'excused')) return false;
-      return at >= grade || at === status || !/\d{4}.*\d:\d\d/.test(cells[at]!);
+    const rowDueMs = parseTime(cells[dueColumn]);
+    // Moodle doesn't show seconds.
+    const hasOverride = rowDueMs !== null && Math.abs(rowDueMs - (dueMs ?? 0)) >= 60_000;
+    const untilMs = parseTime(cells[statusColumn]) ?? (hasOverride ? rowDueMs : null);
+    const isHandled = (column: number) => {
+      if (column === submittedColumn || column === dueColumn)
+        return isBlankValue(cells[column]!) || parseTime(cells[column]) !== null;
+      if (column > gradedColumn || mentions(header[column]!, 'extension', 'deadline', 'excused'))
+        return false;
+      return (
+        column >= gradeColumn || column === statusColumn || !/\d{4}.*\d:\d\d/.test(cells[column]!)
+      );
     };
     return {
-      submittedMs: read(cells[submitted]),
+      submittedMs: parseTime(cells[submittedColumn]),
       extension: untilMs === null ? null : { untilMs },
-      isSettled,
-      lacksDeadline: (at) => at === due && untilMs === null && isNothing(cells[at]!),
+      isHandled,
+      lacksDeadline: (column) =>
+        column === dueColumn && untilMs === null && isBlankValue(cells[column]!),
     };
   };
 }

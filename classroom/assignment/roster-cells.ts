@@ -3,8 +3,11 @@ import { findDuration } from './duration.ts';
 import type { Extension } from './late.ts';
 import { parseWhen } from './when.ts';
 
-/** An id as it was before a spreadsheet changed it. Throws ClassInputError where digits are lost. */
-export function readId(text: string, where: string): string {
+/**
+ * Parses an id, undoing the changes that spreadsheets make to it. Throws ClassInputError if digits
+ * were lost.
+ */
+export function parseId(text: string, where: string): string {
   if (/^\d(?:[.,]\d+)?e\+?\d+$/i.test(text))
     throw new ClassInputError(
       `${where}: the id "${text}" is a number that a spreadsheet has rounded, so its last digits are lost.`,
@@ -12,7 +15,7 @@ export function readId(text: string, where: string): string {
     );
   return (
     text
-      // Brightspace writes "#" before ids, so that spreadsheets leave them alone.
+      // Brightspace prefixes ids with "#" so that spreadsheets leave them alone.
       .replace(/^#(?=[\p{L}\p{N}])/u, '')
       .replace(/^="(.*)"$/, '$1')
       .replace(/^'(?=[\d=+@-])/, '')
@@ -20,91 +23,112 @@ export function readId(text: string, where: string): string {
   );
 }
 
-/** The string `hiddenuser` of mod_assign in Moodle's language packs. */
-const participant =
+/** Moodle's `hiddenuser` string from mod_assign, in each language pack. */
+const participantPattern =
   /^(?:participant|teilnehmer\/?in|participante|partecipante|deelnemer|deltagare|partaidea|dalyvis|katılımcı|συμμετέχων|участник|учасник|参加者|参与人|참가자) ?(\d+)$/i;
 
-const sums =
+const totalsPattern =
   /^(?:sum|sums|total|totals|count|average|median|summe|gesamt|insgesamt|anzahl|somme|nombre|suma|totale|somma|totaal|aantal|antal|soma|итого|всего|合計|总计)\s*[:=]?\s*\d*$/i;
 
-/** Whether a row only counts those above it. */
-export function isSum(cells: readonly string[]): boolean {
+/** Returns whether a row is a total or a count of the rows above it. */
+export function isTotalsRow(cells: readonly string[]): boolean {
   const filled = cells.filter(Boolean);
-  return sums.test(filled[0] ?? '') && filled.slice(1).every((cell) => /^[\d.,]+$/.test(cell));
-}
-
-/** Whether a cell is a caption rather than an id or a name: "Signature:", "Printed on 22 Dec 2026", "共 30 人". */
-export function isCaption(text: string): boolean {
-  const words = text.split(' ').length;
-  const isDated = words > 2 && /\d/.test(text) && /\p{L}/u.test(text);
-  const isSentence = words > 3 && /(?: \p{Ll}+|\p{L}{3}[.!?])$/u.test(text);
-  return isDated || isSentence || /[:：。]|^共.*人$/.test(text);
-}
-
-const labels =
-  /^(?:(?:due )?date|due|(?:max(?:imum|\.)? |total )?(?:points|score|marks)|out of|weight|category|(?:class )?(?:average|mean|median)|datum|(?:max\. )?punkte|durchschnitt|mittelwert|moyenne|barème|fecha|puntos|promedio|日期|满分|平均分)\s*:?$/i;
-
-/** Whether a row tells of the gradebook's columns, as "Date" and "Points" do. `personal` are its cells for ids and names. */
-export function isAboutColumns(cells: readonly string[], personal: readonly string[]): boolean {
-  const [label = '', ...values] = cells.filter(Boolean);
-  // A learner can be called Date, but then has an id too.
   return (
-    labels.test(label) && values.length > 0 && personal.every((cell) => !cell || cell === label)
+    totalsPattern.test(filled[0] ?? '') && filled.slice(1).every((cell) => /^[\d.,]+$/.test(cell))
   );
 }
 
-/** Moodle's worksheets call a learner `Participant 4711`; its folders of submissions have the number alone. */
-export function readIdentifier(text: string): string {
-  return readParticipant(text) ?? text;
+/**
+ * Returns whether a cell is a caption rather than an id or a name: "Signature:", "Printed on 22 Dec
+ * 2026", "共 30 人".
+ */
+export function isCaption(text: string): boolean {
+  const wordCount = text.split(' ').length;
+  const isDated = wordCount > 2 && /\d/.test(text) && /\p{L}/u.test(text);
+  const isSentence = wordCount > 3 && /(?: \p{Ll}+|\p{L}{3}[.!?])$/u.test(text);
+  return isDated || isSentence || /[:：。]|^共.*人$/.test(text);
 }
 
-/** The number in `Participant 4711`; undefined where Moodle did not write the text. */
-export function readParticipant(text: string): string | undefined {
-  return participant.exec(text)?.[1];
+const metadataLabelPattern =
+  /^(?:(?:due )?date|due|(?:max(?:imum|\.)? |total )?(?:points|score|marks)|out of|weight|category|(?:class )?(?:average|mean|median)|datum|(?:max\. )?punkte|durchschnitt|mittelwert|moyenne|barème|fecha|puntos|promedio|日期|满分|平均分)\s*:?$/i;
+
+/**
+ * Returns whether a row describes the gradebook's columns, like a "Date" or "Points" row.
+ * `personal` has the row's id and name cells.
+ */
+export function isColumnMetadataRow(
+  cells: readonly string[],
+  personal: readonly string[],
+): boolean {
+  const [label = '', ...values] = cells.filter(Boolean);
+  // A student could be named Date, but would also have an id.
+  return (
+    metadataLabelPattern.test(label) &&
+    values.length > 0 &&
+    personal.every((cell) => !cell || cell === label)
+  );
 }
 
-/** `48h`, `2 days`, or a moment; null for an empty cell. */
-export function readExtension(
+/**
+ * Strips the prefix from a Moodle worksheet's `Participant 4711`, because submission directories
+ * use only the number.
+ */
+export function stripParticipantPrefix(text: string): string {
+  return parseParticipantNumber(text) ?? text;
+}
+
+/**
+ * Returns the number in `Participant 4711`, or undefined if the text isn't a Moodle participant
+ * label.
+ */
+export function parseParticipantNumber(text: string): string | undefined {
+  return participantPattern.exec(text)?.[1];
+}
+
+/** Parses `48h`, `2 days` or a date and time. Returns null for a blank cell. */
+export function parseExtensionCell(
   text: string,
   where: string,
   timeZone: string | null,
 ): Extension | null {
-  if (isNothing(text)) return null;
+  if (isBlankValue(text)) return null;
   const duration = findDuration(text);
-  if (duration?.isWhole) return duration.length;
+  if (duration?.isEntireText) return duration.length;
   return { untilMs: parseWhen(text, `${where}: extension`, timeZone) };
 }
 
-/** Whether a cell is empty or says so: `-`, `n/a`, `no`, `0`. */
-export function isNothing(text: string): boolean {
+/** Returns whether a cell is empty or has a placeholder such as `-`, `n/a`, `no` or `0`. */
+export function isBlankValue(text: string): boolean {
   return (
-    no.test(text) ||
+    noPattern.test(text) ||
     /^(?:[-–—_./?]+|0[0.,:]*|#?n\/?a|none|null|nan|keine?|нет|无|否|なし|없음)$/i.test(text)
   );
 }
 
-/** Whether a cell says that a learner is in no group. One letter can be a group's name. */
+/**
+ * Returns whether a cell means "no group". A single letter doesn't, because it may be a group name.
+ */
 export function isNoGroup(text: string): boolean {
   return (
-    (isNothing(text) && !/^\p{sc=Latin}$/u.test(text)) ||
+    (isBlankValue(text) && !/^\p{sc=Latin}$/u.test(text)) ||
     /^[([]?(?:(?:no|not|keine?|ohne|sans|aucune?|sin|sem|nessun|geen|ingen|без|нет)\b\D*(?:gr[ou]+p|groep|team|[eé]quip|assigned)\D*|none|unassigned|ungrouped|individual|alone|solo|tb[ad]|einzeln?|allein|未分组)[)\]]?$/i.test(
       text,
     )
   );
 }
 
-const yes = /^(?:x|y|yes|true|1|ja|j|oui|o|si|sí|s|sim|wahr|vrai|verdadero|vero|✓|✔)$/i;
-const no = /^(?:|n|no|false|0|nein|non|não|nee|nej|falsch|faux|falso|-|–)$/i;
+const yesPattern = /^(?:x|y|yes|true|1|ja|j|oui|o|si|sí|s|sim|wahr|vrai|verdadero|vero|✓|✔)$/i;
+const noPattern = /^(?:|n|no|false|0|nein|non|não|nee|nej|falsch|faux|falso|-|–)$/i;
 
-/** Whether a cell says yes: `x`, `true`, `ja`. */
+/** Returns whether a cell means yes: `x`, `true`, `ja`. */
 export function isYes(text: string): boolean {
-  return yes.test(text);
+  return yesPattern.test(text);
 }
 
-/** Whether a learner is excused. Throws ClassInputError for a word that is neither yes nor no. */
-export function readExcused(text: string, where: string): boolean {
+/** Parses an "excused" cell. Throws ClassInputError if it means neither yes nor no. */
+export function parseExcusedCell(text: string, where: string): boolean {
   if (isYes(text) || /^ex(?:cused)?$/i.test(text)) return true;
-  if (no.test(text)) return false;
+  if (noPattern.test(text)) return false;
   throw new ClassInputError(
     `${where}: excused is ${JSON.stringify(text)}, which is neither yes nor no.`,
     'Enter yes, or leave the cell empty.',

@@ -1,47 +1,64 @@
 import type { Account } from './account.ts';
 import type { Extension } from './late.ts';
 
-/** One learner as the roster knows them. */
+/** A student, as listed in the roster. */
 export interface RosterLearner {
   readonly id: string;
   readonly name: string;
   readonly email: string;
-  /** Learners with the same group hand in together; empty: alone. */
+  /** Students in the same group submit together. Empty for a student who works alone. */
   readonly group: string;
-  /** What says that the group is a team: the name of its column, or the teacher's answer about a column. */
+  /**
+   * How we know that the group is a team: from its column header, or from the teacher's answer
+   * about a column.
+   */
   readonly team?: 'by-header' | 'by-answer';
-  /** Later due time: so many hours more, or a moment of their own (ms). Null: none. */
   readonly extension: Extension | null;
-  /** When they handed in, ms, where the school's own system knows better than the files; null: as the files say. */
+  /**
+   * The submission time according to the roster, which overrides the files' times. Null if the
+   * roster has none.
+   */
   readonly submittedMs: number | null;
-  /** Name of their entry in the class's folder; by default their id. */
+  /** The name of the student's file or folder in the submissions directory. Defaults to the id. */
   readonly entry: string;
-  /** True when this assignment does not count for them. */
+  /** True if the student gets no grade for this assignment. */
   readonly excused?: boolean;
-  /** Where `submittedMs`, `extension` and `excused` come from, in words, if not from the roster's column of that name. */
+  /**
+   * Describes where `submittedMs`, `extension` and `excused` came from, if not from the roster
+   * column of that name.
+   */
   readonly sources?: Readonly<Partial<Record<'submittedMs' | 'extension' | 'excused', string>>>;
-  /** The lab or course in which they are, where a school has several. */
+  /** The student's lab or course section, if there are several. */
   readonly section?: string;
-  /** All names by which school systems know them, the id first: login, number, e-mail address, GitHub name. */
+  /**
+   * Every identifier that the school's systems use for the student, id first: login, student
+   * number, email address, GitHub username.
+   */
   readonly logins?: readonly string[];
-  /** What platforms call them, where the roster says which one does. */
+  /** The student's ids on specific platforms, where the roster identifies the platform. */
   readonly accounts?: readonly Account[];
-  /** Their cells that were not used and are not known to be harmless, by column. */
-  readonly unread?: Readonly<Record<string, string>>;
-  readonly asides?: readonly Aside[];
+  /** The cells that no parser used and that might affect a grade, by column. */
+  readonly unparsedCells?: Readonly<Record<string, string>>;
+  readonly rosterNotes?: readonly RosterNote[];
 }
 
-/** Something about a learner in the roster's file that isn't the value of a cell. */
-export interface Aside {
+/**
+ * Information about a student that is in the roster file but isn't a cell value, such as a cell
+ * comment.
+ */
+export interface RosterNote {
   readonly kind: 'text' | 'comment' | 'struck-row' | 'struck-through' | 'uncalculated';
-  /** The header of the cell, where that says what the cell would mean. */
+  /** The cell's column header, if that's needed to interpret the note. */
   readonly column?: string;
   readonly text: string;
-  /** The text names other learners too. */
+  /** True if the text also names other students. */
   readonly isShared?: boolean;
 }
 
-/** Applies `change` to a learner, and records `source` for each time, extension or excuse in it. */
+/**
+ * Applies `change` to a student, and records `source` for any submission time, extension or excuse
+ * that it sets.
+ */
 export function withSource(
   learner: RosterLearner,
   source: string,

@@ -16,9 +16,9 @@ function cellXml(cell: Cell, place: string): string {
 }
 
 function sheetXml(rows: Rows, merged: readonly string[]): string {
-  const lines = rows.map((row, at) => {
-    const cells = row.map((cell, column) => cellXml(cell, `${'ABCDE'[column]}${at + 1}`));
-    return `<row r="${at + 1}">${cells.join('')}</row>`;
+  const lines = rows.map((row, index) => {
+    const cells = row.map((cell, column) => cellXml(cell, `${'ABCDE'[column]}${index + 1}`));
+    return `<row r="${index + 1}">${cells.join('')}</row>`;
   });
   const ranges = merged.map((range) => `<mergeCell ref="${range}"/>`).join('');
   return `<worksheet><sheetData>${lines.join('')}</sheetData><mergeCells>${ranges}</mergeCells></worksheet>`;
@@ -33,15 +33,19 @@ function workbook(
   const names = Object.keys(sheets);
   const link = (id: string, type: string) =>
     `<Relationship Id="${id}" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/${type}" Target="${id}.xml"/>`;
-  const listed = names.map((name, at) => `<sheet name="${name}" r:id="s${at}"/>`);
-  const links = [...names.map((_, at) => link(`s${at}`, 'worksheet')), link('styles', 'styles')];
+  const listed = names.map((name, index) => `<sheet name="${name}" r:id="s${index}"/>`);
+  const links = [
+    ...names.map((_, index) => link(`s${index}`, 'worksheet')),
+    link('styles', 'styles'),
+  ];
   add('workbook.xml', `<workbook><sheets>${listed.join('')}</sheets></workbook>`);
   add('_rels/workbook.xml.rels', `<Relationships>${links.join('')}</Relationships>`);
   add(
     'styles.xml',
     '<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="22"/></cellXfs></styleSheet>',
   );
-  for (const [at, name] of names.entries()) add(`s${at}.xml`, sheetXml(sheets[name]!, merged));
+  for (const [index, name] of names.entries())
+    add(`s${index}.xml`, sheetXml(sheets[name]!, merged));
   zip.end();
   return buffer(zip.outputStream);
 }
@@ -128,7 +132,10 @@ describe('a workbook', () => {
         ],
       }),
     );
-    expect(learners.map(({ unread }) => unread)).toEqual([undefined, { 'More: Days': '2' }]);
+    expect(learners.map(({ unparsedCells }) => unparsedCells)).toEqual([
+      undefined,
+      { 'More: Days': '2' },
+    ]);
   });
 
   it('that is cut off is refused', async () => {

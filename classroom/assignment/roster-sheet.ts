@@ -3,50 +3,56 @@ import { unwrapMarkdown } from '../tables/markdown.ts';
 import { readTable } from '../tables/table.ts';
 import { readSheets, type Sheet } from '../tables/workbook.ts';
 import { ClassInputError } from './class-input-error.ts';
-import type { Asides } from './roster-asides.ts';
+import type { RosterExtras } from './roster-asides.ts';
 
-/** A roster as the teacher named it: a text file, or a workbook and perhaps one of its sheets. */
+/** A roster file: either a text file, or a workbook with an optional sheet name. */
 export interface RosterFile {
   readonly bytes: Uint8Array;
   readonly path: string;
   readonly sheet?: string;
 }
 
-/** The table of a roster's file, and what stands beside it. Throws ClassInputError. */
-export async function findRosterSheet(file: RosterFile): Promise<Sheet & Asides> {
+/**
+ * Returns the roster table in a file, along with the surrounding text and the other sheets. Throws
+ * ClassInputError.
+ */
+export async function findRosterSheet(file: RosterFile): Promise<Sheet & RosterExtras> {
   const sheets = await readSheets(file.bytes, file.path);
   const chosen = chooseSheet(sheets, file);
   const { table, prose } = unwrapMarkdown(chosen.text);
-  return { ...chosen, text: table, prose, sheets: sheets.filter((one) => one !== chosen) };
+  return { ...chosen, text: table, prose, sheets: sheets.filter((sheet) => sheet !== chosen) };
 }
 
-/** The sheet that was named, or else the only one that lists learners. Throws ClassInputError rather than guess. */
+/**
+ * Returns the requested sheet, or else the only one that lists students. Throws ClassInputError
+ * rather than guess.
+ */
 function chooseSheet(sheets: readonly Sheet[], { path, sheet }: RosterFile): Sheet {
-  if (sheet !== undefined) return findNamed(sheets, sheet, path);
+  if (sheet !== undefined) return findSheetByName(sheets, sheet, path);
   if (sheets.length === 1) return sheets[0]!;
-  const all = sheets.filter(listsLearners);
-  const lists = all.every(({ isHidden }) => isHidden)
-    ? all
-    : all.filter(({ isHidden }) => !isHidden);
-  if (lists.length === 1) return lists[0]!;
-  if (lists.length === 0)
+  const withLearners = sheets.filter(listsLearners);
+  const candidates = withLearners.every(({ isHidden }) => isHidden)
+    ? withLearners
+    : withLearners.filter(({ isHidden }) => !isHidden);
+  if (candidates.length === 1) return candidates[0]!;
+  if (candidates.length === 0)
     throw new ClassInputError(
-      `${path} has no sheet that lists students under an "id" column. Its sheets are ${nameAll(sheets)}.`,
+      `${path} has no sheet that lists students under an "id" column. Its sheets are ${formatSheetNames(sheets)}.`,
       'Use "id" as the header of the column that identifies students.',
     );
   throw new ClassInputError(
-    `${path} has students on several sheets: ${nameAll(lists)}.`,
-    `Choose one with --sheet "${lists[0]!.name}", or copy all students into one sheet.`,
+    `${path} has students on several sheets: ${formatSheetNames(candidates)}.`,
+    `Choose one with --sheet "${candidates[0]!.name}", or copy all students into one sheet.`,
   );
 }
 
-function findNamed(sheets: readonly Sheet[], name: string, path: string): Sheet {
-  const found = sheets.find((sheet) => sheet.name.trim() === name.trim());
-  if (found) return found;
+function findSheetByName(sheets: readonly Sheet[], name: string, path: string): Sheet {
+  const match = sheets.find((sheet) => sheet.name.trim() === name.trim());
+  if (match) return match;
   throw new ClassInputError(
     `${path} has no sheet "${name}".`,
     sheets[0]?.name
-      ? `Choose one of ${nameAll(sheets)}.`
+      ? `Choose one of ${formatSheetNames(sheets)}.`
       : 'This is a text file, so remove --sheet.',
   );
 }
@@ -57,6 +63,6 @@ function listsLearners({ text, path }: Sheet): boolean {
   return rows.length > 0 && identities.some((kind) => findColumn(header, kind) >= 0);
 }
 
-function nameAll(sheets: readonly Sheet[]): string {
+function formatSheetNames(sheets: readonly Sheet[]): string {
   return sheets.map(({ name }) => `"${name}"`).join(', ');
 }

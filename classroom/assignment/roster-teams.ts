@@ -5,9 +5,9 @@ import type { RosterLearner } from './roster-learner.ts';
 
 /** Forms the teams that the answers `team` and `partner` describe. This can't wait, because teams decide who gets which work. */
 export function formTeams(learners: readonly RosterLearner[], answers: Answers): RosterLearner[] {
-  const cells = ({ unread = {} }: RosterLearner, meaning: string) =>
-    Object.entries(unread).flatMap(([column, text]) =>
-      answers.forValue(column, text)[0]?.meaning === meaning && !isNoGroup(text) ? text : [],
+  const cells = ({ unparsedCells = {} }: RosterLearner, meaning: string) =>
+    Object.entries(unparsedCells).flatMap(([column, text]) =>
+      answers.listForValue(column, text)[0]?.meaning === meaning && !isNoGroup(text) ? text : [],
     );
   const search = new NameSearch(learners.map((person) => ({ person })));
   const partners = new Map(learners.map(({ id }) => [id, [id]]));

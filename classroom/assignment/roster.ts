@@ -5,21 +5,21 @@ import type { TableRow } from '../tables/table.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
 import { Answers } from './answers.ts';
 import { ClassInputError } from './class-input-error.ts';
-import { type WorksheetRow, worksheetReader } from './moodle-worksheet.ts';
-import { type Asides, addAsides } from './roster-asides.ts';
+import { createWorksheetParser, type WorksheetRow } from './moodle-worksheet.ts';
+import { attachRosterExtras, type RosterExtras } from './roster-asides.ts';
 import {
-  isAboutColumns,
+  isBlankValue,
   isCaption,
-  isNothing,
-  isSum,
-  readExcused,
-  readExtension,
-  readId,
-  readIdentifier,
+  isColumnMetadataRow,
+  isTotalsRow,
+  parseExcusedCell,
+  parseExtensionCell,
+  parseId,
+  stripParticipantPrefix,
 } from './roster-cells.ts';
-import { isPersonal, type RosterTable, readRosterTable } from './roster-header.ts';
+import { isIdOrNameColumn, type RosterTable, readRosterTable } from './roster-header.ts';
 import type { RosterLearner } from './roster-learner.ts';
-import { groupReader, nameColumns, RosterRow } from './roster-row.ts';
+import { classifyColumns, createGroupParser, RosterRow } from './roster-row.ts';
 import { formTeams } from './roster-teams.ts';
 import { parseWhen } from './when.ts';
 
@@ -37,7 +37,7 @@ const columns = [
 ];
 
 /** What else a roster is read with. */
-interface RosterSetting extends Asides {
+interface RosterSetting extends RosterExtras {
   readonly answers?: Answers;
   readonly dueMs?: number | null;
 }
@@ -65,12 +65,12 @@ export function parseRoster(
     throw new ClassInputError(`${path} has a header but no students.`, 'Export it again.');
   const scores = title === undefined ? [] : scoreColumns(table.header, title);
   const seen = new Map<string, number>();
-  const readWorksheet = worksheetReader({ ...table, rows }, clockZone, dueMs);
-  const header = nameColumns(table.header, rows, answers);
-  const groupOf = groupReader(header, rows);
+  const readWorksheet = createWorksheetParser({ ...table, rows }, clockZone, dueMs);
+  const header = classifyColumns(table.header, rows, answers);
+  const groupOf = createGroupParser(header, rows);
   const learners = rows.map(({ line, cells }) => {
     const where = `${path}, line ${line}`;
-    const id = readIdentifier(readId(cells[identity]!, where));
+    const id = stripParticipantPrefix(parseId(cells[identity]!, where));
     if (id === '')
       throw new ClassInputError(
         `${where}: the id is empty in the row "${cells.filter(Boolean).join(', ')}".`,
@@ -88,18 +88,22 @@ export function parseRoster(
     return { ...describeLearner(id, row, { excused, timeZone, moodle }), ...groupOf(cells) };
   });
   const around = { ...asides, prose: [...table.above, ...captions, ...prose] };
-  return formTeams(addAsides(learners, { header: table.header, rows }, around, answers), answers);
+  return formTeams(
+    attachRosterExtras(learners, { header: table.header, rows }, around, answers),
+    answers,
+  );
 }
 
 /** Separates the learners from the rows that gradebooks and printed lists add: remarks, sums, repeated headers and captions. */
 function listLearnerRows({ header, rows }: RosterTable): { rows: TableRow[]; captions: string[] } {
-  const personalCells = ({ cells }: TableRow) => cells.filter((_, at) => isPersonal(header[at]!));
+  const personalCells = ({ cells }: TableRow) =>
+    cells.filter((_, index) => isIdOrNameColumn(header[index]!));
   const kept = rows.filter(
     (row) =>
       !isCanvasRemark(row.cells) &&
       !isTestStudent(personalCells(row), header) &&
-      !isAboutColumns(row.cells, personalCells(row)) &&
-      !row.cells.every((cell, at) => cell === header[at]) &&
+      !isColumnMetadataRow(row.cells, personalCells(row)) &&
+      !row.cells.every((cell, index) => cell === header[index]) &&
       !row.cells.every((cell) => /^[-–—]*$/.test(cell)),
   );
   const isData = ({ cells }: TableRow) => {
@@ -107,11 +111,11 @@ function listLearnerRows({ header, rows }: RosterTable): { rows: TableRow[]; cap
     return kind === 'extension' || kind === 'submitted' || kind === 'excused' || kind === 'entry';
   };
   const isLearner = (row: TableRow) =>
-    personalCells(row).some((cell) => cell !== '' && !isCaption(cell)) && !isSum(row.cells);
+    personalCells(row).some((cell) => cell !== '' && !isCaption(cell)) && !isTotalsRow(row.cells);
   const last = kept.findLastIndex((row) => isLearner(row) || isData(row));
   const isHeading = (row: TableRow) =>
-    !row.cells.slice(1).some(Boolean) && !isPersonal(header[0]!) && !isData(row);
-  const captions = kept.filter((row, at) => (last >= 0 && at > last) || isHeading(row));
+    !row.cells.slice(1).some(Boolean) && !isIdOrNameColumn(header[0]!) && !isData(row);
+  const captions = kept.filter((row, index) => (last >= 0 && index > last) || isHeading(row));
   return {
     rows: kept.filter((row) => !captions.includes(row)),
     captions: captions.map(({ cells }) => cells.filter(Boolean).join(', ')),
@@ -119,13 +123,16 @@ function listLearnerRows({ header, rows }: RosterTable): { rows: TableRow[]; cap
 }
 
 /** Without ids or headers, every later message would be misleading. */
-function refuseUncalculatedIds({ header, rows, path }: RosterTable, { annotations }: Asides): void {
+function refuseUncalculatedIds(
+  { header, rows, path }: RosterTable,
+  { annotations }: RosterExtras,
+): void {
   const hasIdentity = identities.some((kind) => findColumn(header, kind) >= 0);
   const formula = annotations?.find(
     ({ kind, column, line }) =>
       kind === 'uncalculated' &&
       (!hasIdentity ||
-        isPersonal(header[column] ?? '') ||
+        isIdOrNameColumn(header[column] ?? '') ||
         (header[column] === '' && line < (rows[0]?.line ?? 0))),
   );
   if (!formula) return;
@@ -148,36 +155,36 @@ function describeLearner(
   { excused, timeZone, moodle }: RowFacts,
 ): Omit<RosterLearner, 'group'> {
   const { where } = row;
-  const unread = row.unread(moodle);
-  const submitted = row.one('submitted');
-  const accounts = row.accounts();
-  const logins = identities.flatMap((kind) => row.all(kind).map((text) => readId(text, where)));
+  const unread = row.listUnparsedCells(moodle);
+  const submitted = row.get('submitted');
+  const accounts = row.getAccounts();
+  const logins = identities.flatMap((kind) => row.getAll(kind).map((text) => parseId(text, where)));
   return {
     id,
     name: nameOf(row).replace(/\s+/g, ' ') || id,
-    email: row.one('email'),
-    extension: readExtension(row.one('extension'), where, timeZone) ?? moodle.extension,
-    submittedMs: isNothing(submitted)
+    email: row.get('email'),
+    extension: parseExtensionCell(row.get('extension'), where, timeZone) ?? moodle.extension,
+    submittedMs: isBlankValue(submitted)
       ? moodle.submittedMs
       : parseWhen(submitted, `${where}: submitted`, timeZone),
     ...((moodle.submittedMs ?? moodle.extension) !== null && {
       sources: {
-        ...(isNothing(submitted) && { submittedMs: "Moodle's grading worksheet" }),
-        ...(isNothing(row.one('extension')) && { extension: "Moodle's grading worksheet" }),
+        ...(isBlankValue(submitted) && { submittedMs: "Moodle's grading worksheet" }),
+        ...(isBlankValue(row.get('extension')) && { extension: "Moodle's grading worksheet" }),
       },
     }),
-    entry: row.one('entry') || id,
-    excused: excused || readExcused(row.one('excused'), where),
-    section: row.one('section'),
-    logins: [...new Set([id, ...logins.map(readIdentifier)])],
+    entry: row.get('entry') || id,
+    excused: excused || parseExcusedCell(row.get('excused'), where),
+    section: row.get('section'),
+    logins: [...new Set([id, ...logins.map(stripParticipantPrefix)])],
     ...(accounts.length > 0 && { accounts }),
-    ...(unread.length > 0 && { unread: Object.fromEntries(unread) }),
+    ...(unread.length > 0 && { unparsedCells: Object.fromEntries(unread) }),
   };
 }
 
 /** One column with the whole name, or several: beside a first name, a column "Name" has the last name. */
 function nameOf(row: RosterRow): string {
-  const [whole, first, last] = [row.one('name'), row.one('firstName'), row.all('lastName')];
+  const [whole, first, last] = [row.get('name'), row.get('firstName'), row.getAll('lastName')];
   if (whole && (last.length > 0 || whole.includes(first))) return whole;
   return [first, ...last, whole].filter(Boolean).join(' ');
 }

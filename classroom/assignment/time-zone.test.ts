@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dueFor, lateness } from './late.ts';
+import { computeLateness, getExtendedDueMs } from './late.ts';
 import { addDays, isTimeZone } from './time-zone.ts';
 import { parseWhen } from './when.ts';
 
@@ -28,8 +28,8 @@ describe('a day more', () => {
 
   it('ends at the same time of the clock, also when the clocks change', () => {
     expect(iso(due)).toBe('2026-10-24T21:59');
-    expect(iso(dueFor(due, { days: 1 }, zone)!)).toBe('2026-10-25T22:59');
-    expect(iso(dueFor(due, { hours: 24 }, zone)!), '24 hours are 24 hours').toBe(
+    expect(iso(getExtendedDueMs(due, { days: 1 }, zone)!)).toBe('2026-10-25T22:59');
+    expect(iso(getExtendedDueMs(due, { hours: 24 }, zone)!), '24 hours are 24 hours').toBe(
       '2026-10-25T21:59',
     );
     expect(iso(addDays(due, 1, null)), 'without a time zone').toBe('2026-10-25T21:59');
@@ -39,7 +39,7 @@ describe('a day more', () => {
   it('costs as one day begun', () => {
     const rule = { percentPerDay: 10, graceMinutes: 0, atMostPercent: 100, closesAfterDays: 2 };
     const off = (text: string) =>
-      lateness(parseWhen(text, 'submitted', zone), due, rule, zone).percentOff;
+      computeLateness(parseWhen(text, 'submitted', zone), due, rule, zone).percentOff;
     expect(off('2026-10-24T23:59')).toBe(0);
     expect(off('2026-10-25T23:59'), '25 hours later').toBe(10);
     expect(off('2026-10-26T00:00')).toBe(20);

@@ -1,4 +1,4 @@
-import { findUnit } from './duration.ts';
+import { findDurationUnit } from './duration.ts';
 
 /** Removes accents, so that `verspatet` matches `verspätet`. */
 function withoutAccents(text: string): string {
@@ -109,7 +109,7 @@ export function isHarmlessField(label: string, value = ''): boolean {
   if (isFileType || mentions(label, 'platformColumn')) return true;
   const isAboutTime =
     mentions(label, 'extension', 'deadline', 'allowance', 'submitted', 'late') ||
-    findUnit(label) === 'days';
+    findDurationUnit(label) === 'days';
   const isAboutPeople = mentions(label, 'excused', 'noGrade', 'status', 'team', 'group');
   return mentions(label, 'harmless') && !isAboutTime && !isAboutPeople;
 }

@@ -1,4 +1,4 @@
-import { monthOf } from './month-names.ts';
+import { parseMonthName } from './month-names.ts';
 
 /** A date as it was written, before a time zone is applied. */
 export interface WrittenDate {
@@ -84,7 +84,7 @@ function findNamedDay(text: string, patterns: readonly RegExp[], nearMs = 0): Fo
     const { day, month, year } = match.groups!;
     const years = year ? [Number(year)] : [nearYear - 1, nearYear, nearYear + 1];
     const [nearest] = years
-      .flatMap((one) => toDay(one, Number(month) || (monthOf(month!) ?? 0), Number(day)))
+      .flatMap((one) => toDay(one, Number(month) || (parseMonthName(month!) ?? 0), Number(day)))
       .sort((a, b) => Math.abs(a - nearMs) - Math.abs(b - nearMs));
     if (nearest !== undefined) return { days: [nearest], match };
   }

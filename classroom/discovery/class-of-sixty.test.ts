@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { wholeCourse } from '../assignment/assignment.ts';
+import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import { findEntries } from '../intake/find-entries.ts';
@@ -110,7 +110,7 @@ describe.each(Object.keys(shapes) as DownloadShape[])('a class of 60 from %s', (
     const [trees, catalog] = [join(root, 'trees'), readCatalog(courseRoot)];
     const arrivals = await readArrivals(
       { dir, roster: rosterOf(header!), trees, catalog },
-      wholeCourse(catalog),
+      createDefaultAssignment(catalog),
     );
     expect(people.map((_, i) => listFound(arrivals, i, trees))).toEqual(
       people.map(({ files }, i) => listPlanted(files, i)),

@@ -1,5 +1,5 @@
 import { quoteWord } from '../../platform/index.ts';
-import { tellHowToAnswer } from '../assignment/answers.ts';
+import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { nameSome } from '../pages/name-some.ts';
@@ -104,7 +104,7 @@ function askForAttempt(learner: Arrival, exercises: readonly string[]): Question
       exercises: open,
       text: `Which attempt of ${nameLearner(learner)} counts? They differ in ${nameSome(open)}, and the course cannot tell which is the newest: ${choices}.`,
       remedy: areNumbered(attempts)
-        ? `${tellHowToAnswer(numbers.subject, numbers.choices)}\nOr choose for one student with \`class attempt STUDENT NUMBER --out FOLDER\`.`
+        ? `${formatAnswerInstructions(numbers.subject, numbers.choices)}\nOr choose for one student with \`class attempt STUDENT NUMBER --out FOLDER\`.`
         : `Choose one with \`class attempt ${quoteWord(person.id)} NUMBER --out FOLDER\`, or in \`class mark\`.`,
     },
   ];

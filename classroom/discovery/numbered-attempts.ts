@@ -22,7 +22,7 @@ export function orderAttempts(attempts: readonly ReadAttempt[], answers: Answers
 }
 
 function findOrder(attempts: readonly ReadAttempt[], answers: Answers): readonly ReadAttempt[] {
-  const isAnswered = areNumbered(attempts) && answers.to(numbers.subject, numbers.choices);
+  const isAnswered = areNumbered(attempts) && answers.getChoice(numbers.subject, numbers.choices);
   if (attempts.every(({ time }) => time?.source === 'platform'))
     if (new Set(attempts.map(({ time }) => time!.ms)).size === attempts.length)
       return attempts.toSorted((a, b) => a.time!.ms - b.time!.ms);

@@ -1,5 +1,5 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import { dueFor, lateness } from '../assignment/late.ts';
+import { computeLateness, getExtendedDueMs } from '../assignment/late.ts';
 import type { UnsureTimes } from '../gradebook/gradebook.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
@@ -107,5 +107,7 @@ export function costsPoints(
   { extension }: Arrival['person'],
   { dueMs, late, timeZone }: Assignment,
 ): boolean {
-  return lateness(ms, dueFor(dueMs, extension, timeZone), late, timeZone).percentOff > 0;
+  return (
+    computeLateness(ms, getExtendedDueMs(dueMs, extension, timeZone), late, timeZone).percentOff > 0
+  );
 }

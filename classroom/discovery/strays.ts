@@ -21,7 +21,7 @@ export function isTeachers(name: string, hasRoster: boolean): boolean {
 
 /** Whether the teacher has said that an entry, or a kind of file, holds no work. */
 export function isIgnored(subject: string, answers: Answers): boolean {
-  return answers.textFor(subject) === 'ignore';
+  return answers.getText(subject) === 'ignore';
 }
 
 /** The files of an attempt that is only a text without code, such as a receipt; else null. */

@@ -1,6 +1,6 @@
 import { basename, dirname, relative } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
-import { type Answers, tellHowToAnswer } from '../assignment/answers.ts';
+import { type Answers, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Question } from '../gradebook/questions.ts';
 import type { Label } from '../intake/downloads/label.ts';
 import { listNames } from '../intake/entry.ts';
@@ -63,7 +63,8 @@ export function shareTeamFolders(
   { answers, groups }: { readonly answers: Answers; readonly groups: GroupMeaning | undefined },
 ): Seat[] {
   const folders = listFolders(seats, top, fingerprint);
-  const answer = folders.length > 0 ? (answers.to(teamFolderSubject, choices) ?? groups) : 'ignore';
+  const answer =
+    folders.length > 0 ? (answers.getChoice(teamFolderSubject, choices) ?? groups) : 'ignore';
   const changed = new Map<Seat, Seat[]>();
   for (const folder of folders) {
     const meaning = answer ?? inferMeaning(folder, folders);
@@ -152,7 +153,7 @@ export function askForTeamFolders(
       learners: held.map(({ person }) => person.id),
       exercises,
       text: `Are these folders teams that share one grade? ${nameSome(evidence)}.`,
-      remedy: tellHowToAnswer(teamFolderSubject, choices),
+      remedy: formatAnswerInstructions(teamFolderSubject, choices),
     },
   ];
 }

@@ -1,5 +1,5 @@
 import { formatJunitXml, type JunitSection } from '../../grader/index.ts';
-import { findRow } from '../adjustments/find-named.ts';
+import { findLearnerRow } from '../adjustments/find-named.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { isOpen } from '../gradebook/questions.ts';
@@ -146,7 +146,7 @@ async function chooseRows(
   { rows }: Gradebook,
   { learner }: ExportOptions,
 ): Promise<readonly GradebookRow[]> {
-  return learner === undefined ? rows : [await findRow(course, learner, rows)];
+  return learner === undefined ? rows : [await findLearnerRow(course, learner, rows)];
 }
 
 async function oneRow(

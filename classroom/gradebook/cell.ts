@@ -1,5 +1,5 @@
 import type { Count, ResultRecord } from '../../grader/index.ts';
-import { dueFor, type Lateness, lateness } from '../assignment/late.ts';
+import { computeLateness, getExtendedDueMs, type Lateness } from '../assignment/late.ts';
 import type { Override } from '../store/by-hand.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';
 import { type Attempt, chooseAttempt, numberOf } from './attempts.ts';
@@ -146,11 +146,11 @@ export function latenessOf(
   { dueMs, late, timeZone = null }: Pick<GradingRules, 'dueMs' | 'late' | 'timeZone'>,
 ): Lateness {
   const submittedMs = work.submittedMs ?? learner.submittedMs;
-  const due = dueFor(dueMs, learner.extension, timeZone);
-  if (submittedMs !== null) return lateness(submittedMs, due, late, timeZone);
+  const due = getExtendedDueMs(dueMs, learner.extension, timeZone);
+  if (submittedMs !== null) return computeLateness(submittedMs, due, late, timeZone);
   if (work.late !== true || learner.extension !== null || due === null) return noLateness;
   // The school's system says that it was late, not how much: it costs the least that lateness can, and no time is made up.
-  const { percentOff } = lateness(due + leastLate(late), due, late, timeZone);
+  const { percentOff } = computeLateness(due + leastLate(late), due, late, timeZone);
   return { lateMs: 0, percentOff };
 }
 

@@ -1,6 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
 import { countNoun, listNames } from '../../text/words.ts';
-import { dueFor } from '../assignment/late.ts';
+import { getExtendedDueMs } from '../assignment/late.ts';
 import { tellMoment } from '../assignment/tell-moment.ts';
 import { type Cell, isDecided, takesPenalty } from './cell.ts';
 import type { SubmissionTime } from './evidence.ts';
@@ -55,7 +55,7 @@ export function formatSubmissionTime({ ms, detail }: SubmissionTime, rules: Grad
 
 /** A learner's own deadline, and the source of their extension. */
 export function formatDeadline(row: GradebookRow, rules: GradingRules): string {
-  const dueMs = dueFor(rules.dueMs, row.learner.extension, rules.timeZone);
+  const dueMs = getExtendedDueMs(rules.dueMs, row.learner.extension, rules.timeZone);
   if (dueMs === null) return 'none';
   const moment = tellMoment(dueMs, rules);
   if (dueMs === rules.dueMs) return moment;

@@ -7,7 +7,7 @@ import { listAttempts } from '../adjustments/choose-attempt.ts';
 import { CommentedFiles } from '../adjustments/commented-files.ts';
 import { tellDeadline } from '../adjustments/extend-learner.ts';
 import { linesOf } from '../adjustments/find-line.ts';
-import { findCell } from '../adjustments/find-named.ts';
+import { findLearnerCell } from '../adjustments/find-named.ts';
 import { type HistoryEntry, readHistory } from '../adjustments/history.ts';
 import { readKnownNames } from '../export/lms-table/known-names.ts';
 import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
@@ -168,7 +168,7 @@ export async function viewWork(
   exercise: string,
 ): Promise<WorkView> {
   const version = await course.store.book.byHand.count();
-  const { row, cell, questions } = await findCell(course, learner, exercise);
+  const { row, cell, questions } = await findLearnerCell(course, learner, exercise);
   const comments = await (await CommentedFiles.read(course)).place(row.learner.id, cell);
   const whole = cell.job === null ? null : await course.store.book.recordOf(cell.job);
   const part = { exercise: course.exercise(exercise), cell, record: whole };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { tellHowToAnswer } from '../assignment/answers.ts';
+import { formatAnswerInstructions } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { CourseClass } from '../class.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
@@ -78,7 +78,10 @@ it('"Nothing" is not said while something is open', async () => {
 });
 
 it('each choice of a remedy has its own line', () => {
-  const remedy = tellHowToAnswer('<Days>', { extension: 'more time', ignore: 'no effect' });
+  const remedy = formatAnswerInstructions('<Days>', {
+    extension: 'more time',
+    ignore: 'no effect',
+  });
   const lines = questionItem({ text: 'What is it?', remedy }).text.match(
     /<p class="choice">.*?<\/p>/g,
   );

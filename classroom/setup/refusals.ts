@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import { wholeCourse } from '../assignment/assignment.ts';
+import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { GroupMeaning } from '../discovery/arrival.ts';
@@ -64,7 +64,7 @@ export function requireOldFiles(
 }
 
 function isWholeCourse(rules: GradingRules, catalog: readonly Exercise[]): boolean {
-  const whole = wholeCourse(catalog);
+  const whole = createDefaultAssignment(catalog);
   const fields = ['title', 'dueMs', 'feedback', 'attempts', 'count', 'weight'] as const;
   const ids = new Set(rules.exercises.map(({ id }) => id));
   const own = new Map(whole.exercises.map(({ exercise, points }) => [exercise.id, points]));

@@ -33,7 +33,7 @@ async function enroll(request: Partial<RunRequest>) {
     { out: at('out'), ...request },
     catalog,
     async (file, _, answers) => {
-      status = answers.to('Status', { ignore: '', excused: '' });
+      status = answers.getChoice('Status', { ignore: '', excused: '' });
       return parseRoster(file.bytes, file.path);
     },
   );

@@ -2,10 +2,14 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
-import { Answers, type GivenAnswers } from '../assignment/answers.ts';
-import { type Assignment, parseAssignment, wholeCourse } from '../assignment/assignment.ts';
+import { Answers, type StoredAnswers } from '../assignment/answers.ts';
+import {
+  type Assignment,
+  createDefaultAssignment,
+  parseAssignment,
+} from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { isAnother } from '../assignment/is-another.ts';
+import { isDifferentAssignment } from '../assignment/is-another.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { RosterFile } from '../assignment/roster-sheet.ts';
 import type { CourseClass } from '../class.ts';
@@ -45,7 +49,7 @@ export interface RunRequest extends StoreOptions {
   readonly sheet?: string;
   readonly assignment?: string;
   readonly groups?: GroupMeaning;
-  readonly answer?: GivenAnswers;
+  readonly answer?: StoredAnswers;
   /** Subjects of answers. */
   readonly forget?: readonly string[];
   readonly replace?: boolean;
@@ -95,7 +99,7 @@ export class Run {
     this.#before = recalled?.setUp ?? undefined;
     this.#rosterFile = chooseRoster(request, this.#before);
     const { answer = {}, forget = [] } = request;
-    this.#answers = new Answers(this.#before?.answers).change(answer, forget);
+    this.#answers = new Answers(this.#before?.answers).withChanges(answer, forget);
   }
 
   /** What it works with, in a line. */
@@ -204,13 +208,13 @@ export class Run {
     const kept = this.#before?.assignment;
     const beside = readBeside([this.#submissions.dir, this.#submissions.path]);
     const isNewWeek = () =>
-      this.#isElsewhere() && isAnother(this.recalled!.rules, this.#parse(beside));
+      this.#isElsewhere() && isDifferentAssignment(this.recalled!.rules, this.#parse(beside));
     if (beside && (!kept?.isNamed || isNewWeek())) return { ...beside, isNamed: false };
     return kept ? { ...readKept(kept, 'assignment'), isNamed: kept.isNamed } : undefined;
   }
 
   #parse(file: UsedFile | undefined): Assignment {
-    if (!file) return wholeCourse(this.catalog);
+    if (!file) return createDefaultAssignment(this.catalog);
     return parseAssignment(decodeFile(file.bytes, file.path), file.path, this.catalog);
   }
 
@@ -221,8 +225,8 @@ export class Run {
   }
 
   #checkOptions<T extends Findings>(findings: T): T {
-    this.#answers.refuseUnasked(new Answers(this.#before?.answers));
-    const hasFolders = this.#answers.wasAskedFor(teamFolderSubject);
+    this.#answers.rejectUnused(new Answers(this.#before?.answers));
+    const hasFolders = this.#answers.wasQueried(teamFolderSubject);
     const notes = hasFolders ? [] : checkGroups(this.request.groups, this.#roster, findings);
     return { ...findings, notes: [...findings.notes, ...notes] };
   }
@@ -235,7 +239,7 @@ export class Run {
   #canLoseWork(): boolean {
     const { request, recalled } = this;
     if (!recalled || request.replace || request.preview) return false;
-    if (isAnother(recalled.rules, this.assignment)) return false;
+    if (isDifferentAssignment(recalled.rules, this.assignment)) return false;
     const isRemembered = !request.assignment && this.#assignmentFile?.isNamed === true;
     const isNewDownload = this.#submissions.download?.hash !== this.#before?.download?.hash;
     return isNewDownload || (this.#isElsewhere() && isRemembered);
@@ -255,7 +259,7 @@ export class Run {
       download: this.#submissions.download,
       roster: roster ? { ...keepFile(roster), sheet: roster.sheet } : null,
       assignment: assignment ? { ...keepFile(assignment), isNamed: assignment.isNamed } : null,
-      answers: this.#answers.given,
+      answers: this.#answers.bySubject,
     };
   }
 }

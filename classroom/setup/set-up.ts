@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import type { GivenAnswers } from '../assignment/answers.ts';
+import type { StoredAnswers } from '../assignment/answers.ts';
 import type { GroupMeaning } from '../discovery/arrival.ts';
 import { type Extensions, listExtensions } from '../gradebook/extensions.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
@@ -23,7 +23,7 @@ export interface SetUp {
   readonly roster: (KeptFile & { readonly sheet?: string | undefined }) | null;
   /** Null: the whole course. `isNamed`: by the teacher; otherwise it lay beside the submissions. */
   readonly assignment: (KeptFile & { readonly isNamed: boolean }) | null;
-  readonly answers: GivenAnswers;
+  readonly answers: StoredAnswers;
 }
 
 /** What a graded class knows for its next run. */

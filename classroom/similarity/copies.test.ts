@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { wholeCourse } from '../assignment/assignment.ts';
+import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { writeFiles } from '../testing/made-archives.ts';
@@ -53,7 +53,7 @@ beforeAll(async () => {
   const rows = Object.keys(files).map((id) => `${id},${id.startsWith('team') ? 't' : ''},<b>${id}`);
   const roster = parseRoster(['id,team,name', ...rows].join('\n'), 'r.csv');
   course = await CourseClass.begin(join(dir, 'out'), catalog);
-  await course.enroll(join(dir, 'in'), wholeCourse([exercise]), roster);
+  await course.enroll(join(dir, 'in'), createDefaultAssignment([exercise]), roster);
 });
 
 afterAll(async () => {

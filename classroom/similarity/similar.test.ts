@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
 import { fixtureRoot } from '../../grader/engine/testing/exercises.ts';
-import { wholeCourse } from '../assignment/assignment.ts';
+import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
@@ -48,7 +48,7 @@ beforeAll(async () => {
     'r.csv',
   );
   course = await CourseClass.begin(join(dir, 'out'), catalog);
-  await course.enroll(join(dir, 'in'), wholeCourse(catalog), roster);
+  await course.enroll(join(dir, 'in'), createDefaultAssignment(catalog), roster);
 });
 
 afterAll(async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { tellHowToAnswer } from '../assignment/answers.ts';
+import { formatAnswerInstructions } from '../assignment/answers.ts';
 import { readKnownNames } from '../export/lms-table/known-names.ts';
 import { type MadeLearner, madeGrades } from '../export/lms-table/testing/made-grades.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
@@ -168,7 +168,7 @@ describe('exports', () => {
 
 it("the page shows a week's questions with each choice", () => {
   const made = week(1, [{ id: 'ada', percent: 100 }]);
-  const remedy = tellHowToAnswer('Days', { ignore: 'no effect' });
+  const remedy = formatAnswerInstructions('Days', { ignore: 'no effect' });
   const questions = [
     { about: 'owner' as const, learners: [], exercises: [], text: 'Which?', remedy },
   ];

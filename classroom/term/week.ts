@@ -1,7 +1,7 @@
 import { realpathSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
-import { untitled } from '../assignment/assignment.ts';
+import { defaultTitle } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { CourseClass } from '../class.ts';
 import { type KnownNames, readKnownNames } from '../export/lms-table/known-names.ts';
@@ -60,7 +60,7 @@ async function readWeek(
     const grades = await course.gradebook();
     const { title, weight = 1 } = grades.rules;
     const namesOf = readKnownNames(await course.store.book.fact('names'));
-    return { folder, title: title === untitled ? folder : title, weight, grades, namesOf };
+    return { folder, title: title === defaultTitle ? folder : title, weight, grades, namesOf };
   } finally {
     await course.close();
   }

@@ -1,5 +1,5 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import { findUnit } from '../assignment/duration.ts';
+import { findDurationUnit } from '../assignment/duration.ts';
 import type { Arrival, Arrivals } from '../discovery/arrival.ts';
 import { orderAttempts } from '../discovery/numbered-attempts.ts';
 import { NameSearch } from '../matching/name-search.ts';
@@ -20,8 +20,8 @@ export function applyAnswers(
   const byId = new Map(read.learners.map((learner) => [learner.person.id, learner]));
   const unread = collectValues(read, search, assignment).map((value) => {
     const learner = byId.get(value.learner)!;
-    const given = answers.forValue(value.subject, value.text, meanings);
-    const implied = answers.textFor(value.subject) ? [] : impliedAnswer(value, learner);
+    const given = answers.listForValue(value.subject, value.text, meanings);
+    const implied = answers.getText(value.subject) ? [] : impliedAnswer(value, learner);
     for (const { meaning, isListed } of [...implied, ...given]) {
       const results =
         meaning === 'excused' && isListed
@@ -45,7 +45,7 @@ function impliedAnswer(
   { origin, label, aside }: UnreadValue,
   { person }: Arrival,
 ): { meaning: Meaning; isListed?: boolean }[] {
-  if (origin !== 'roster' || aside || person.extension || !findUnit(label)) return [];
+  if (origin !== 'roster' || aside || person.extension || !findDurationUnit(label)) return [];
   const words = label.split(/[^\p{L}\d]+/u).filter((word) => !/^(?:in|en|of|)$/i.test(word));
   const isPlain = words.length === 2 && words.some((word) => kindOfColumn(word) === 'extension');
   return isPlain ? [{ meaning: 'extension' }] : [];

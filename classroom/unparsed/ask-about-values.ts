@@ -79,7 +79,7 @@ function listFindings(arrivals: Arrivals, assignment: Assignment): Finding[] {
   return [...groupBy(unread, ({ subject }) => subject)].flatMap(([subject, values]) => {
     const column = describeColumn(values, learners);
     // Once the teacher has said that a column holds times, its odd values are as suspicious as under such a header.
-    const answer = answers.textFor(subject) ?? '';
+    const answer = answers.getText(subject) ?? '';
     const hint = /^(?:days|hours|until)$/.test(answer) ? 'extension' : answer;
     const addition = hint === 'extension' || hint === 'submitted' ? ` ${hint}` : '';
     return values.flatMap((original) => {

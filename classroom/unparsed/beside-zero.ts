@@ -27,7 +27,7 @@ export function askBesideZeros(arrivals: Arrivals, exercises: readonly string[])
       ...(learner.attempts.length === 0 ? strays : []),
     ];
     return files.flatMap(({ name, subject }): Doubt[] => {
-      if (answers.to(subject, noWork) || zeros.get(learner)!.length === 0) return [];
+      if (answers.getChoice(subject, noWork) || zeros.get(learner)!.length === 0) return [];
       return [
         {
           subject,

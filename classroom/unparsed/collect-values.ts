@@ -2,9 +2,9 @@ import { basename } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import { dueFor } from '../assignment/late.ts';
-import { isNothing } from '../assignment/roster-cells.ts';
-import type { Aside } from '../assignment/roster-learner.ts';
+import { getExtendedDueMs } from '../assignment/late.ts';
+import { isBlankValue } from '../assignment/roster-cells.ts';
+import type { RosterNote } from '../assignment/roster-learner.ts';
 import { isHarmlessField, mentions } from '../assignment/vocabulary.ts';
 import { type Arrival, type Arrivals, hasWork, type ReadAttempt } from '../discovery/arrival.ts';
 import { keyOfAttempt } from '../discovery/name-learner.ts';
@@ -20,7 +20,7 @@ import { parseContent, type UnreadValue } from './unread-value.ts';
 /** The subject of times in the names of entries, folders and files. */
 const fileNames = 'names of files';
 
-const asideSubjects: Record<Aside['kind'], string> = {
+const asideSubjects: Record<RosterNote['kind'], string> = {
   text: 'text beside the table',
   comment: 'cell comments',
   'struck-row': 'struck-through rows',
@@ -61,8 +61,8 @@ function readRoster(learners: readonly Arrival[], { search, assignment }: Contex
     const content = parseContent(label, text, assignment);
     return { subject, source: subject, origin: 'roster', label, text, learner, ...content };
   };
-  const cells = learners.flatMap(({ person: { id, unread = {} } }) =>
-    Object.entries(unread).map(([column, text]) => ({
+  const cells = learners.flatMap(({ person: { id, unparsedCells = {} } }) =>
+    Object.entries(unparsedCells).map(([column, text]) => ({
       ...create(id, column, column, text),
       // A number below 100 is more often a score than a partner's id.
       named: search.inCell(text, mentions(column, 'group', 'team')).filter((one) => one !== id),
@@ -70,7 +70,7 @@ function readRoster(learners: readonly Arrival[], { search, assignment }: Contex
   );
   const alike = groupBy(cells, ({ subject, text }) => `${subject}\n${text}`);
   const asides = learners.flatMap(({ person }) =>
-    (person.asides ?? []).map(({ kind, column = '', text, isShared }) => ({
+    (person.rosterNotes ?? []).map(({ kind, column = '', text, isShared }) => ({
       ...create(person.id, asideSubjects[kind], column, text),
       aside: kind,
       isShared,
@@ -190,7 +190,7 @@ function readField(
 function isRecognized(value: UnreadValue, label: string): boolean {
   const { text, isNearDeadline, duration, late } = value;
   if (mentions(label, 'chosenAttempt')) return true;
-  if (isNothing(text)) return false;
+  if (isBlankValue(text)) return false;
   return (
     isNearDeadline ||
     duration !== null ||
@@ -223,7 +223,7 @@ function findAttempt({ attempts }: Arrival, texts: readonly string[]): string | 
 /** A log has several times for one attempt. The latest counts, so a learner gains nothing by adding one. */
 function keepLatest(values: readonly UnreadValue[]): UnreadValue[] {
   const size = ({ date, duration }: UnreadValue) =>
-    date ? date.days[0]! + (date.timeMs ?? 0) : dueFor(0, duration?.length ?? null)!;
+    date ? date.days[0]! + (date.timeMs ?? 0) : getExtendedDueMs(0, duration?.length ?? null)!;
   const kind = (one: UnreadValue) => (one.isNearDeadline ? 'time' : one.duration ? '' : one.text);
   const key = (one: UnreadValue) => [one.subject, one.learner, one.attempt, kind(one)].join('\n');
   const sorted = values.toSorted((a, b) => size(a) - size(b));

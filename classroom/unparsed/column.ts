@@ -1,5 +1,5 @@
 import { groupBy } from '../../platform/index.ts';
-import { isNoGroup, isNothing } from '../assignment/roster-cells.ts';
+import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
 import type { Arrival } from '../discovery/arrival.ts';
 import { thresholds } from './thresholds.ts';
 import type { UnreadValue } from './unread-value.ts';
@@ -32,7 +32,7 @@ export function describeColumn(
   const working = new Set(learners.flatMap((one) => (one.attempts.length ? one.person.id : [])));
   const count = (some: readonly UnreadValue[]) => new Set(some.map(({ learner }) => learner)).size;
   const withWork = (some: readonly UnreadValue[]) => some.filter((one) => working.has(one.learner));
-  const filled = values.filter(({ text }) => !isNothing(text));
+  const filled = values.filter(({ text }) => !isBlankValue(text));
   const shared = [...groupBy(values, ({ text }) => text).values()].filter(
     (same) => same.length > 1,
   );

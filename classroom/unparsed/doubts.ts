@@ -1,6 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
 import { makeVisible } from '../../text/index.ts';
-import { type Choices, tellHowToAnswer } from '../assignment/answers.ts';
+import { type Choices, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Arrival } from '../discovery/arrival.ts';
 import { nameLearner } from '../discovery/name-learner.ts';
@@ -28,7 +28,7 @@ export function askOnce(doubts: readonly Doubt[]): Question[] {
   return [...groupBy(open, ({ subject }) => subject)].map(([subject, own]) => {
     const found = own.map(({ learner, evidence }) => `${nameLearner(learner)} has ${evidence}`);
     const { ignore, ...choices } = Object.assign({}, ...own.map((doubt) => doubt.choices));
-    const remedy = tellHowToAnswer(subject, { ...choices, ...(ignore && { ignore }) });
+    const remedy = formatAnswerInstructions(subject, { ...choices, ...(ignore && { ignore }) });
     const held = new Map<string, string[]>();
     for (const {
       learner: { person },

@@ -1,6 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
 import { makeVisible } from '../../text/index.ts';
-import { isNothing } from '../assignment/roster-cells.ts';
+import { isBlankValue } from '../assignment/roster-cells.ts';
 import type { Arrivals } from '../discovery/arrival.ts';
 import { missesAll } from '../discovery/find-file.ts';
 import { listMissing } from '../discovery/tell-attempt.ts';
@@ -20,7 +20,7 @@ export function listUnused(
   const covered = unread.filter(({ isSettled, subject }) => isSettled || isAsked(subject));
   const settled = new Set(covered.map(({ source }) => source));
   const columns = unread
-    .filter(({ origin, text }) => origin === 'roster' && !isNothing(text))
+    .filter(({ origin, text }) => origin === 'roster' && !isBlankValue(text))
     .map(({ subject }) => subject);
   const countKinds = (files: Iterable<readonly [name: string, kind: string]>) => {
     const unused = [...new Map(files)].filter(

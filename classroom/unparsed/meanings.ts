@@ -1,7 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import { findDuration, findUnit, type Unit } from '../assignment/duration.ts';
-import { dueFor, type Extension } from '../assignment/late.ts';
-import { isNothing, isYes } from '../assignment/roster-cells.ts';
+import { type DurationUnit, findDuration, findDurationUnit } from '../assignment/duration.ts';
+import { type Extension, getExtendedDueMs } from '../assignment/late.ts';
+import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import { type RosterLearner, withSource } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import type { Arrival, ReadAttempt } from '../discovery/arrival.ts';
@@ -38,8 +38,8 @@ export function interpret(
   assignment: Assignment,
 ): Arrival[] {
   const { text, label, named = [], peers = [] } = value;
-  const durationIn = (unit?: Unit) =>
-    value.date ? [] : (findDuration(text, unit ?? findUnit(label))?.length ?? []);
+  const durationIn = (unit?: DurationUnit) =>
+    value.date ? [] : (findDuration(text, unit ?? findDurationUnit(label))?.length ?? []);
   const deadlines = () =>
     listTimes(value, [endOfDayMs], assignment).map((untilMs) => ({ untilMs }));
   const extend = (...extensions: (Extension | Extension[])[]) =>
@@ -51,21 +51,21 @@ export function interpret(
         withTime(learner, value, ms),
       );
     case 'late': {
-      const [length] = [durationIn(findUnit(label) ?? 'days')].flat();
-      const ms = length && dueFor(assignment.dueMs, length, assignment.timeZone);
-      if (ms && !isNothing(text)) return withTime(learner, value, ms);
+      const [length] = [durationIn(findDurationUnit(label) ?? 'days')].flat();
+      const ms = length && getExtendedDueMs(assignment.dueMs, length, assignment.timeZone);
+      if (ms && !isBlankValue(text)) return withTime(learner, value, ms);
       const late = value.late ?? (isYes(text) || undefined);
       return late === undefined
         ? []
         : [withAttempt(learner, value, { late, markedBy: describeSource(value) })];
     }
     case 'extension':
-      return extend(deadlines(), isNothing(text) ? [] : durationIn());
+      return extend(deadlines(), isBlankValue(text) ? [] : durationIn());
     case 'until':
       return extend(deadlines());
     case 'days':
     case 'hours':
-      return isNothing(text) ? [] : extend(durationIn(meaning));
+      return isBlankValue(text) ? [] : extend(durationIn(meaning));
     // Teams are formed while the roster is read, before any work is matched.
     case 'partner':
       return named.length > 0 || learner.person.team === 'by-answer' ? [learner] : [];
@@ -105,7 +105,7 @@ function isExcuse(
   { origin, label, text, subject, source }: UnreadValue,
   learner: Arrival,
 ): boolean {
-  if (isNothing(text)) return false;
+  if (isBlankValue(text)) return false;
   if (origin === 'roster' || mentions(label, 'excused')) return true;
   return mentions(text, 'excused', 'noGrade') || (subject === source && !learner.attempts.length);
 }
@@ -136,7 +136,8 @@ function withExtension(
     'untilMs' in extension && Math.abs(extension.untilMs - (dueMs ?? 0)) < thresholds.sameTimeMs;
   const isShorter =
     person.extension &&
-    dueFor(dueMs, extension, timeZone)! <= dueFor(dueMs, person.extension, timeZone)!;
+    getExtendedDueMs(dueMs, extension, timeZone)! <=
+      getExtendedDueMs(dueMs, person.extension, timeZone)!;
   return isDeadline || isShorter ? learner : withPerson(learner, value, { extension });
 }
 

@@ -112,7 +112,9 @@ function listTeams({ name, text }: SideFile): (readonly string[])[][] {
 /** Gives partners the work of the other, where the teacher has said so. Who is named by two hand-ins gets neither. */
 export function sharePartnersWork(arrivals: Arrivals): Arrivals {
   const { learners, partners, answers } = arrivals;
-  const agreed = partners.filter(({ subject }) => answers.to(subject, choices) === 'partner');
+  const agreed = partners.filter(
+    ({ subject }) => answers.getChoice(subject, choices) === 'partner',
+  );
   const share = (learner: Arrival): Arrival => {
     const [only, ...more] = agreed.filter((one) => one.learner === learner.person.id);
     if (!only || more.length > 0) return learner;
@@ -128,7 +130,7 @@ export function askForPartners(arrivals: Arrivals, exercises: readonly string[])
   const { learners, partners, answers } = arrivals;
   const find = (id: string) => learners.find(({ person }) => person.id === id)!;
   const doubts = partners.flatMap(({ subject, learner, of, text }): Doubt[] => {
-    const answer = answers.to(subject, choices);
+    const answer = answers.getChoice(subject, choices);
     if (answer === 'ignore' || find(learner).attempts.length > 0) return [];
     return [
       {

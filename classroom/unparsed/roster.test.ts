@@ -46,7 +46,7 @@ async function grade(text: string, given = {}, changed = {}, annotations: CellAn
   const assignment = parseAssignment(JSON.stringify({ ...rules, ...changed }), 'a.json', catalog);
   const { dueMs, timeZone } = assignment;
   const sheet = await findRosterSheet({ bytes: Buffer.from(text), path: 'r.csv' });
-  const answers = new Answers().change(given, []);
+  const answers = new Answers().withChanges(given, []);
   const roster = parseRoster(sheet.text, 'r.csv', timeZone, 'Week 1', timeZone, {
     answers,
     dueMs,
@@ -56,7 +56,7 @@ async function grade(text: string, given = {}, changed = {}, annotations: CellAn
   const input = { dir, roster, answers, catalog, timeZone, trees: join(root, 'trees') };
   const arrivals = settleTimes(await readArrivals(input, assignment), assignment);
   const { questions, notes } = listFindings(arrivals, assignment);
-  answers.refuseUnasked(new Answers());
+  answers.rejectUnused(new Answers());
   const totals = arrivals.learners.map((learner) => {
     const { person } = learner;
     if (questions.some(({ learners }) => learners.includes(person.id))) return '?';

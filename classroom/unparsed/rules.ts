@@ -1,7 +1,7 @@
 // Decides which unread values raise a question. docs/questions.md describes these rules in the same order.
 
 import type { Assignment } from '../assignment/assignment.ts';
-import { isNoGroup, isNothing } from '../assignment/roster-cells.ts';
+import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import { type Arrival, hasWork } from '../discovery/arrival.ts';
 import { notesFile } from './collect-values.ts';
@@ -70,7 +70,7 @@ function meaningsByShape({ value, learner, column, assignment }: Candidate): Mea
       column.isSparse || !('hours' in duration.length && duration.length.hours < 24);
     return select({
       extension: isNotable,
-      late: isNotable && duration.isWhole && !(isNumber && origin === 'roster'),
+      late: isNotable && duration.isEntireText && !(isNumber && origin === 'roster'),
     });
   }
   // A digit in the header, as in "HW1", marks a score.
@@ -102,7 +102,7 @@ function explainsAbsence({ value, column }: Candidate): boolean {
   if (saysExcused(value) || mentions(text, 'noGrade')) return true;
   if (mentions(`${label} ${text}`, 'noWork') || mentions(text, 'team', 'hasWork')) return false;
   if (!value.isShared && (column.valuesWithWork.has(text) || column.isConstant)) return false;
-  if (isNothing(text) && isNothing(column.usual ?? '')) return false;
+  if (isBlankValue(text) && isBlankValue(column.usual ?? '')) return false;
   if (origin === 'roster' && mentions(label, 'status')) return true;
   if (origin === 'roster' && !aside && (isOtherTopic(label) || saysExtension(value))) return false;
   const hasNorm = column.isSparse || (origin === 'roster' && column.usual !== undefined);
@@ -152,7 +152,7 @@ export function findConcern(candidate: Candidate): Concern | undefined {
   }
   if (mentions(label, 'chosenAttempt')) return isLastAttempt(text, learner) ? undefined : 'attempt';
   if (origin !== 'note' && mentions(text, 'void')) return 'work';
-  if (isNothing(text)) return undefined;
+  if (isBlankValue(text)) return undefined;
   if (isLate(learner, assignment)) return isRemark(candidate) ? 'remark' : undefined;
   return isUnparsedTime(candidate) ? 'time' : undefined;
 }
@@ -190,7 +190,7 @@ function saysExtension({ label, text, origin }: UnreadValue): boolean {
 }
 
 function saysExcused({ label, text }: UnreadValue): boolean {
-  return !isNothing(text) && (mentions(label, 'excused') || mentions(text, 'excused'));
+  return !isBlankValue(text) && (mentions(label, 'excused') || mentions(text, 'excused'));
 }
 
 function isOtherTopic(label: string): boolean {

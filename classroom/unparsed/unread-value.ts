@@ -1,7 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import { type FoundDuration, findDuration, findUnit } from '../assignment/duration.ts';
-import { isNothing, isYes } from '../assignment/roster-cells.ts';
-import type { Aside } from '../assignment/roster-learner.ts';
+import { type FoundDuration, findDuration, findDurationUnit } from '../assignment/duration.ts';
+import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
+import type { RosterNote } from '../assignment/roster-learner.ts';
 import { mentions, readLateMark } from '../assignment/vocabulary.ts';
 import { findDate, type WrittenDate } from '../assignment/written-date.ts';
 import { thresholds } from './thresholds.ts';
@@ -23,7 +23,7 @@ export interface UnreadValue extends Content {
   readonly learner: string;
   /** `keyOfAttempt` of the attempt that it's about; by default the last one. */
   readonly attempt?: string | undefined;
-  readonly aside?: Aside['kind'];
+  readonly aside?: RosterNote['kind'];
   /** The text is about several learners, so no answer can tell which part is whose. */
   readonly isShared?: boolean;
   /** In a roster column: the other learners that the cell names, and those who have the same value. */
@@ -49,7 +49,7 @@ const dayMs = 86_400_000;
 const maxParsedLength = 300;
 
 export function parseContent(label: string, value: string, { dueMs }: Assignment): Content {
-  const text = isNothing(value) ? '' : value.slice(0, maxParsedLength);
+  const text = isBlankValue(value) ? '' : value.slice(0, maxParsedLength);
   const found = /\d/.test(text) && dueMs !== null ? findDate(text, dueMs) : null;
   const nearDays = found?.days.filter(
     (ms) =>
@@ -62,7 +62,7 @@ export function parseContent(label: string, value: string, { dueMs }: Assignment
   return {
     date: isNearDeadline ? { ...found!, days: nearDays! } : found,
     isNearDeadline,
-    duration: isNearDeadline ? null : findDuration(text, findUnit(label)),
+    duration: isNearDeadline ? null : findDuration(text, findDurationUnit(label)),
     isNumber: /^\+?\d{1,7}(?:[.,]\d+)?$|^\d+:\d\d$/.test(text),
     late: readLateMark(text) ?? ((isYes(text) && mentions(label, 'late')) || undefined),
     isSentence: words.length > thresholds.maxPhraseWords,

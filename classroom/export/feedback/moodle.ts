@@ -1,5 +1,5 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { readParticipant } from '../../assignment/roster-cells.ts';
+import { parseParticipantNumber } from '../../assignment/roster-cells.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { foldName } from '../../matching/fold.ts';
 import { feedbackPage } from '../../pages/feedback-page.ts';
@@ -64,7 +64,7 @@ function overlap(one: Mailbox, other: Mailbox): boolean {
 /** A user's id is no participant's number, so only a cell such as `Participant 4711` counts. */
 function readWorksheet(rows: readonly GradebookRow[], file: FilledFile): Mailbox[] {
   const table = readTable(file.bytes, file.path, countColumnNames);
-  const numbers = table.rows.map(({ cells }) => cells.map(readParticipant).find(Boolean));
+  const numbers = table.rows.map(({ cells }) => cells.map(parseParticipantNumber).find(Boolean));
   if (!numbers.some(Boolean))
     throw new ClassInputError(
       `${file.path} is not an offline grading worksheet: it has no cell such as "Participant 4711".`,

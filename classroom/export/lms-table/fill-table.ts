@@ -1,7 +1,7 @@
 import { addTo } from '../../../platform/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { isAboutColumns, isSum } from '../../assignment/roster-cells.ts';
+import { isColumnMetadataRow, isTotalsRow } from '../../assignment/roster-cells.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import { roundPoints } from '../../gradebook/points.ts';
 import { nameSome } from '../../pages/name-some.ts';
@@ -181,7 +181,11 @@ function numberIn({ table, column, describe }: Target, place: number): number {
 function isRemark({ table, found }: Target, place: number): boolean {
   const { cells } = table.rows[place]!;
   const personal = found.columns.map((column) => cells[column]!);
-  return findScaleLabel(cells) !== undefined || isSum(cells) || isAboutColumns(cells, personal);
+  return (
+    findScaleLabel(cells) !== undefined ||
+    isTotalsRow(cells) ||
+    isColumnMetadataRow(cells, personal)
+  );
 }
 
 /** `source` ends the sentence that tells the scale. Throws ClassInputError where the table says two things, or an unclear one. */

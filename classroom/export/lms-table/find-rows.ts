@@ -1,6 +1,6 @@
 import { addTo } from '../../../platform/index.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { readId, readIdentifier } from '../../assignment/roster-cells.ts';
+import { parseId, stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import type { RosterLearner } from '../../assignment/roster-learner.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { foldId } from '../../matching/fold.ts';
@@ -121,7 +121,7 @@ function listIds(index: RosterIndex, { header, rows, path }: Table, grades: numb
     const find = (part: string) => {
       // A small number is a score or counts the rows.
       if (!isTold && /^\d(?:[.,]\d+)?e\+?\d+$|^(?:\d\d?|100)(?:[.,]0)?$/i.test(part)) return [];
-      return findId(index, readIdentifier(readId(part, `${path}, column "${name}"`)));
+      return findId(index, stripParticipantPrefix(parseId(part, `${path}, column "${name}"`)));
     };
     const texts = rows.map(({ cells }) => cells[column]!);
     const people = texts.map((text) => findInParts(text, find));

@@ -1,5 +1,5 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { readIdentifier } from '../../assignment/roster-cells.ts';
+import { stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { canBeOnePerson } from '../../matching/shared-name.ts';
 import { nameSome } from '../../pages/name-some.ts';
@@ -77,7 +77,7 @@ function matchIds(class_: readonly NamedRow[], table: Table, places: readonly nu
     .flatMap((name, column) => (identities.includes(kindOfColumn(name)!) ? [column] : []))
     .map((column) => {
       const found = places.map((place) => {
-        const meant = find(readIdentifier(cellOf(place, column)));
+        const meant = find(stripParticipantPrefix(cellOf(place, column)));
         return meant.length === 1 ? meant[0]!.row : null;
       });
       return { column, found, hits: found.filter(Boolean).length };

@@ -1,5 +1,5 @@
 import type { Account } from '../../assignment/account.ts';
-import { readParticipant } from '../../assignment/roster-cells.ts';
+import { parseParticipantNumber } from '../../assignment/roster-cells.ts';
 import type { ClassEntry } from '../entry.ts';
 import type { Label } from './label.ts';
 
@@ -17,7 +17,7 @@ export function labelMoodle(entries: readonly ClassEntry[]): (Label | null)[] {
     if (person === undefined) return null;
     const accounts: Account[] = number === undefined ? [] : [{ platform: 'Moodle', name: number }];
     // Where grading is anonymous, everybody is called "Participant".
-    const isHidden = readParticipant(`${person} ${number}`) !== undefined;
+    const isHidden = parseParticipantNumber(`${person} ${number}`) !== undefined;
     return {
       entry,
       owners: [{ ids: [], name: isHidden ? '' : person, accounts }],

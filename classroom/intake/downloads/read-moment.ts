@@ -63,7 +63,7 @@ function listLikely(wallMs: number, letters: string, timeZone: string | null): s
 }
 
 function readAnswer(subject: string, { answers }: ZoneClues): string | undefined {
-  const answer = answers?.textFor(subject);
+  const answer = answers?.getText(subject);
   if (answer === undefined || offsetOf(answer) !== null || isTimeZone(answer)) return answer;
   throw new ClassInputError(
     `"${answer}" isn't a known time zone.`,
