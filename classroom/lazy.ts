@@ -54,7 +54,7 @@ export async function copyForLearners(
   { text, path }: { readonly text: string; readonly path: string },
   catalog: readonly Exercise[],
 ): Promise<string> {
-  const { copyForLearners: copy } = await import('./assignment/learners-copy.ts');
+  const { copyForLearners: copy } = await import('./assignment/copy-for-learners.ts');
   return copy(text, path, catalog);
 }
 

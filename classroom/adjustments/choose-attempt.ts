@@ -1,7 +1,7 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { numberOf } from '../gradebook/attempts.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { findLearnerRow } from './find-named.ts';
+import { findLearnerRow } from './find-learner-row.ts';
 
 /** The attempt of a learner that counts; null leaves it to the assignment again. */
 export interface ChosenAttempt {

@@ -1,7 +1,7 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { OpenedClass } from '../opened-class.ts';
+import { findLearnerCell } from './find-learner-row.ts';
 import { linesOf } from './find-line.ts';
-import { findLearnerCell } from './find-named.ts';
 
 /** A comment on a line of the file that counts; `text` null takes it back. */
 export interface GivenComment {

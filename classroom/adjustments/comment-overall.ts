@@ -1,5 +1,5 @@
 import type { OpenedClass } from '../opened-class.ts';
-import { findLearnerRow } from './find-named.ts';
+import { findLearnerRow } from './find-learner-row.ts';
 
 /** A comment on all that a learner handed in; `text` null takes it back. */
 export interface GivenOverallComment {

@@ -2,7 +2,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { chooseLearner, type LearnerNames } from '../matching/choose-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { findLearnerRow } from './find-named.ts';
+import { findLearnerRow } from './find-learner-row.ts';
 
 /** Whether a learner gets no grade. */
 export interface Excusal {

@@ -1,11 +1,11 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { type Extension, getExtendedDueMs } from '../assignment/late.ts';
+import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
 import { parseExtensionCell } from '../assignment/roster-cells.ts';
 import { tellMoment } from '../assignment/tell-moment.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { findLearnerRow } from './find-named.ts';
+import { findLearnerRow } from './find-learner-row.ts';
 
 /** More time for a learner. */
 export interface GivenExtension {

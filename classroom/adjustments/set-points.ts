@@ -3,7 +3,7 @@ import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import { roundPoints, scalePoints, unscalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { findLearnerCell } from './find-named.ts';
+import { findLearnerCell } from './find-learner-row.ts';
 
 /** A teacher's request to set points manually. */
 export interface SetPointsOptions {

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../exercises/catalog.ts';
 import { parseAssignment } from './assignment.ts';
 import { ClassInputError } from './class-input-error.ts';
-import { computeLateness, getExtendedDueMs } from './late.ts';
+import { computeLateness, getExtendedDueMs } from './late-policy.ts';
 import { parseRoster } from './roster.ts';
 
 const catalog = ['etcd/watch', 'etcd/lease'].map(

@@ -3,8 +3,8 @@ import { dirname, join, resolve } from 'node:path';
 import * as v from 'valibot';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { type Count, counts } from '../../grader/index.ts';
-import { formatDidYouMean, parseValidatedJson } from './checked-json.ts';
 import { ClassInputError } from './class-input-error.ts';
+import { formatDidYouMean, parseValidatedJson } from './parse-validated-json.ts';
 import { isTimeZone, zoneOfDue } from './time-zone.ts';
 import { parseWhen } from './when.ts';
 

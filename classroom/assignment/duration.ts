@@ -1,5 +1,5 @@
 import { foldLetters } from '../matching/fold.ts';
-import type { Extension } from './late.ts';
+import type { Extension } from './late-policy.ts';
 
 /** Each unit's names (lowercase, without accents) and its length in hours. */
 const units = {

@@ -1,6 +1,6 @@
 import { findColumn } from '../tables/column-kinds.ts';
 import type { Table } from '../tables/table.ts';
-import type { Extension } from './late.ts';
+import type { Extension } from './late-policy.ts';
 import { isBlankValue } from './roster-cells.ts';
 import { momentOf, ownZone } from './time-zone.ts';
 import { mentions } from './vocabulary.ts';

@@ -1,6 +1,6 @@
 import { ClassInputError } from './class-input-error.ts';
 import { findDuration } from './duration.ts';
-import type { Extension } from './late.ts';
+import type { Extension } from './late-policy.ts';
 import { parseWhen } from './when.ts';
 
 /**

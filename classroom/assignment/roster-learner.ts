@@ -1,5 +1,5 @@
 import type { Account } from './account.ts';
-import type { Extension } from './late.ts';
+import type { Extension } from './late-policy.ts';
 
 /** A student, as listed in the roster. */
 export interface RosterLearner {

@@ -3,7 +3,7 @@ import { unwrapMarkdown } from '../tables/markdown.ts';
 import { readTable } from '../tables/table.ts';
 import { readSheets, type Sheet } from '../tables/workbook.ts';
 import { ClassInputError } from './class-input-error.ts';
-import type { RosterExtras } from './roster-asides.ts';
+import type { RosterExtras } from './roster-extras.ts';
 
 /** A roster file: either a text file, or a workbook with an optional sheet name. */
 export interface RosterFile {

@@ -6,7 +6,6 @@ import { calculateAdvice } from '../tables/workbook.ts';
 import { Answers } from './answers.ts';
 import { ClassInputError } from './class-input-error.ts';
 import { createWorksheetParser, type WorksheetRow } from './moodle-worksheet.ts';
-import { attachRosterExtras, type RosterExtras } from './roster-asides.ts';
 import {
   isBlankValue,
   isCaption,
@@ -17,6 +16,7 @@ import {
   parseId,
   stripParticipantPrefix,
 } from './roster-cells.ts';
+import { attachRosterExtras, type RosterExtras } from './roster-extras.ts';
 import { isIdOrNameColumn, type RosterTable, readRosterTable } from './roster-header.ts';
 import type { RosterLearner } from './roster-learner.ts';
 import { classifyColumns, createGroupParser, RosterRow } from './roster-row.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { computeLateness, getExtendedDueMs } from './late.ts';
+import { computeLateness, getExtendedDueMs } from './late-policy.ts';
 import { addDays, isTimeZone } from './time-zone.ts';
 import { parseWhen } from './when.ts';
 

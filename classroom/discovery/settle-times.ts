@@ -1,5 +1,5 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import { computeLateness, getExtendedDueMs } from '../assignment/late.ts';
+import { computeLateness, getExtendedDueMs } from '../assignment/late-policy.ts';
 import type { UnsureTimes } from '../gradebook/gradebook.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';

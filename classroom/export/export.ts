@@ -1,5 +1,5 @@
 import { formatJunitXml, type JunitSection } from '../../grader/index.ts';
-import { findLearnerRow } from '../adjustments/find-named.ts';
+import { findLearnerRow } from '../adjustments/find-learner-row.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { isOpen } from '../gradebook/questions.ts';

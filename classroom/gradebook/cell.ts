@@ -1,5 +1,5 @@
 import type { Count, ResultRecord } from '../../grader/index.ts';
-import { computeLateness, getExtendedDueMs, type Lateness } from '../assignment/late.ts';
+import { computeLateness, getExtendedDueMs, type Lateness } from '../assignment/late-policy.ts';
 import type { Override } from '../store/by-hand.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';
 import { type Attempt, chooseAttempt, numberOf } from './attempts.ts';

@@ -1,4 +1,4 @@
-import type { Extension } from '../assignment/late.ts';
+import type { Extension } from '../assignment/late-policy.ts';
 import type { Arrivals } from '../discovery/arrival.ts';
 import type { ExtensionByHand } from '../store/by-hand.ts';
 

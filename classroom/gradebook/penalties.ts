@@ -1,6 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
 import { countNoun, listNames } from '../../text/words.ts';
-import { getExtendedDueMs } from '../assignment/late.ts';
+import { getExtendedDueMs } from '../assignment/late-policy.ts';
 import { tellMoment } from '../assignment/tell-moment.ts';
 import { type Cell, isDecided, takesPenalty } from './cell.ts';
 import type { SubmissionTime } from './evidence.ts';

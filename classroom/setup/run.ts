@@ -9,7 +9,7 @@ import {
   parseAssignment,
 } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { isDifferentAssignment } from '../assignment/is-another.ts';
+import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { RosterFile } from '../assignment/roster-sheet.ts';
 import type { CourseClass } from '../class.ts';

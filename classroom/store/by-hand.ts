@@ -1,5 +1,5 @@
 import { resolveGroup } from '../../exercises/index.ts';
-import type { Extension } from '../assignment/late.ts';
+import type { Extension } from '../assignment/late-policy.ts';
 import { nameAuthor } from './author.ts';
 import type { Database, Row } from './database.ts';
 

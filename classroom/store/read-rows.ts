@@ -1,6 +1,6 @@
 import type { Countable } from '../../grader/index.ts';
 import { type ResultRecord, withCurrentGroups } from '../../grader/index.ts';
-import type { Extension } from '../assignment/late.ts';
+import type { Extension } from '../assignment/late-policy.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { Row } from './database.ts';
 

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import { getExtendedDueMs } from '../assignment/late.ts';
+import { getExtendedDueMs } from '../assignment/late-policy.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
 import type { RosterNote } from '../assignment/roster-learner.ts';
 import { isHarmlessField, mentions } from '../assignment/vocabulary.ts';

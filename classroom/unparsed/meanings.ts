@@ -1,6 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { type DurationUnit, findDuration, findDurationUnit } from '../assignment/duration.ts';
-import { type Extension, getExtendedDueMs } from '../assignment/late.ts';
+import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
 import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import { type RosterLearner, withSource } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from './assignment.ts';
-import { isDifferentAssignment } from './is-another.ts';
+import { isDifferentAssignment } from './is-different-assignment.ts';
 
 const catalog = readCatalog(courseRoot);
 const first = { title: 'Week 1', exercises: ['etcd/watch'], due: '2026-11-01T12:00:00Z' };
