@@ -1,18 +1,18 @@
 import { describe, vi } from 'vitest';
 import { hooks } from './provided/default-admit-validate.ts';
-import { deletion } from './provided/delete.ts';
+import { testDelete } from './provided/delete.ts';
 import { list } from './provided/list.ts';
-import { newObjects } from './provided/new-object.ts';
-import { updatedObjects } from './provided/update.ts';
-import { quietAndLateWatches } from './provided/watch.ts';
+import { testNewObjects } from './provided/new-object.ts';
+import { testUpdatedObjects } from './provided/update.ts';
+import { testIdleAndExpiredWatches } from './provided/watch.ts';
 
 // Tests the code that the stub and the kit provide, including the behavior that the cluster relies
 // on.
 vi.mock('#exercise/apiserver/registry', () => import('./reference.ts'));
 
-describe('New objects', newObjects);
+describe('New objects', testNewObjects);
 describe('Defaulting, admission and validation', hooks);
-describe('Updated objects', updatedObjects);
-describe('Delete', deletion);
+describe('Updated objects', testUpdatedObjects);
+describe('Delete', testDelete);
 describe('List', list);
-describe('Idle and expired watches', quietAndLateWatches);
+describe('Idle and expired watches', testIdleAndExpiredWatches);

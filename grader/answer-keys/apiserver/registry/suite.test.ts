@@ -4,21 +4,21 @@ import { testCreateAndGet } from './groups/create-and-get.ts';
 import { testRaces } from './groups/races.ts';
 import { testRandomHistories } from './groups/random-histories.ts';
 import { status } from './groups/status.ts';
-import { keepNothing, update } from './groups/update.ts';
+import { testNoLeak, testUpdate } from './groups/update.ts';
 import { watch } from './groups/watch.ts';
-import { watchChanges } from './groups/watch-changes.ts';
-import { watchForLong } from './groups/watch-for-long.ts';
+import { testWatchEvents } from './groups/watch-changes.ts';
+import { testWatchLifecycle } from './groups/watch-for-long.ts';
 
 describe('Create and get', testCreateAndGet);
 describe('Update', () => {
-  update();
+  testUpdate();
   testRaces();
-  keepNothing();
+  testNoLeak();
 });
 describe('Status', status);
 describe('Watch', () => {
   watch();
-  watchChanges();
-  watchForLong();
+  testWatchEvents();
+  testWatchLifecycle();
   testRandomHistories();
 });

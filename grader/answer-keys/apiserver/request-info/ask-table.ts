@@ -4,35 +4,35 @@ import { attachCalls } from '#suite';
 
 type Lists = readonly APIResourceList[];
 
-/** Calls `findRow`. A failure tells the table in short. */
-export function askRow(lists: Lists, info: RequestInfo): APIResource | undefined {
+/** Calls the learner's `findRow` and attaches a summary of the discovery table to any failure. */
+export function callFindRow(lists: Lists, info: RequestInfo): APIResource | undefined {
   const { verb, apiGroup, apiVersion, resource, subresource } = info;
   const parts = JSON.stringify({ verb, apiGroup, apiVersion, resource, subresource });
-  return tellCall(`findRow(lists, ${parts})`, lists, () => findRow(lists, info));
+  return withCallSummary(`findRow(lists, ${parts})`, lists, () => findRow(lists, info));
 }
 
-/** Calls `findPath`. A failure tells the table in short. */
-export function askPath(
+/** Calls the learner's `findPath` and attaches a summary of the discovery table to any failure. */
+export function callFindPath(
   lists: Lists,
   word: string,
   namespace: string,
   name: string,
 ): string | undefined {
-  const words = [word, namespace, name].map((each) => JSON.stringify(each)).join(', ');
-  const ask = () => findPath(lists, word, namespace, name);
-  return tellCall(`findPath(lists, ${words})`, lists, ask);
+  const args = [word, namespace, name].map((each) => JSON.stringify(each)).join(', ');
+  const run = () => findPath(lists, word, namespace, name);
+  return withCallSummary(`findPath(lists, ${args})`, lists, run);
 }
 
-function tellCall<T>(call: string, lists: Lists, ask: () => T): T {
-  const table = ['  lists:', ...lists.map(tellList)].join('\n');
+function withCallSummary<T>(call: string, lists: Lists, run: () => T): T {
+  const table = ['  lists:', ...lists.map(formatResourceList)].join('\n');
   attachCalls(() => [`${call}\n${table}`]);
-  const answer = ask();
-  attachCalls(() => [`${call} -> ${JSON.stringify(answer)}\n${table}`]);
-  return answer;
+  const result = run();
+  attachCalls(() => [`${call} -> ${JSON.stringify(result)}\n${table}`]);
+  return result;
 }
 
-/** `v1: namespaces (Namespace, ns), pods/log (Pod)` */
-function tellList({ groupVersion, resources }: APIResourceList): string {
+/** Formats a resource list as `v1: namespaces (Namespace, ns), pods/log (Pod)`. */
+function formatResourceList({ groupVersion, resources }: APIResourceList): string {
   const rows = resources.map(
     ({ name, kind, shortNames = [] }) => `${name} (${[kind, ...shortNames].join(', ')})`,
   );

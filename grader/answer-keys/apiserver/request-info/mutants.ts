@@ -1,8 +1,8 @@
-// biome-ignore-all lint/suspicious/noTemplateCurlyInString: parts of the reference
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are fragments of the reference solution
 
 import type { Mutant } from '../../../author/mutant.ts';
 
-/** Mistakes that people make when they read requests, and when they look things up in the table. */
+/** Common mistakes in parsing requests and looking up resources in the discovery table. */
 export const mutants: Mutant[] = [
   {
     name: 'a-namespace-is-no-object',

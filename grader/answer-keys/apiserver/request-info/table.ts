@@ -1,38 +1,45 @@
 import type { APIResource, APIResourceList } from 'course/kit';
 
-/** A row of the table that an apiserver shows. */
-export function makeRow(name: string, kind: string, more: Partial<APIResource> = {}): APIResource {
+/** Builds an APIResource, which is one row of the apiserver's discovery table. */
+export function createRow(
+  name: string,
+  kind: string,
+  overrides: Partial<APIResource> = {},
+): APIResource {
   const singularName = name.includes('/') ? '' : kind.toLowerCase();
-  return { name, singularName, kind, namespaced: true, verbs: ['get'], ...more };
+  return { name, singularName, kind, namespaced: true, verbs: ['get'], ...overrides };
 }
 
-/** A small apiserver: Pods and their metrics, Deployments, nodes, and things that somebody has defined. */
+/**
+ * The discovery table of a small apiserver: core resources, Deployments, Pod metrics and a custom
+ * resource.
+ */
 export const lists: readonly APIResourceList[] = [
   {
     groupVersion: 'v1',
     resources: [
-      makeRow('namespaces', 'Namespace', { shortNames: ['ns'], namespaced: false }),
-      makeRow('nodes', 'Node', { shortNames: ['no'], namespaced: false }),
-      makeRow('nodes/status', 'Node', { namespaced: false }),
-      makeRow('pods/eviction', 'Eviction', { verbs: ['create'] }),
-      makeRow('pods/log', 'Pod'),
-      makeRow('pods', 'Pod', { shortNames: ['po'], verbs: ['get', 'list', 'watch'] }),
-      makeRow('secrets', 'Secret'),
+      createRow('namespaces', 'Namespace', { shortNames: ['ns'], namespaced: false }),
+      createRow('nodes', 'Node', { shortNames: ['no'], namespaced: false }),
+      createRow('nodes/status', 'Node', { namespaced: false }),
+      createRow('pods/eviction', 'Eviction', { verbs: ['create'] }),
+      createRow('pods/log', 'Pod'),
+      createRow('pods', 'Pod', { shortNames: ['po'], verbs: ['get', 'list', 'watch'] }),
+      createRow('secrets', 'Secret'),
     ],
   },
   {
     groupVersion: 'apps/v1',
     resources: [
-      makeRow('deployments', 'Deployment', { shortNames: ['deploy'] }),
-      makeRow('deployments/scale', 'Scale'),
+      createRow('deployments', 'Deployment', { shortNames: ['deploy'] }),
+      createRow('deployments/scale', 'Scale'),
     ],
   },
   {
     groupVersion: 'metrics.k8s.io/v1beta1',
-    resources: [makeRow('pods', 'PodMetrics', { singularName: '' })],
+    resources: [createRow('pods', 'PodMetrics', { singularName: '' })],
   },
   {
     groupVersion: 'v1.example/v1',
-    resources: [makeRow('pods', 'Pod', { shortNames: ['po', 'whale'] })],
+    resources: [createRow('pods', 'Pod', { shortNames: ['po', 'whale'] })],
   },
 ];

@@ -1,23 +1,23 @@
 import type { APIResourceList } from 'course/kit';
 
-// What Kubernetes' own test tables settle, retyped as data of this course (v1.32).
-// Left out: the verb `proxy` in the path, which no apiserver has served since v1.10, and groups behind a word (`sc.storage.k8s.io`).
+// Cases adapted from the Kubernetes test tables (v1.32). Omitted: the `proxy` verb in the path,
+// which no apiserver has served since v1.10, and group-qualified names (`sc.storage.k8s.io`).
 
 /** From staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo_test.go, TestGetAPIRequestInfo. */
 export interface ResourceCase {
   readonly request: string;
   readonly verb: string;
-  /** `apps/v1` */
+  /** For example, `apps/v1`. */
   readonly groupVersion: string;
   readonly namespace: string;
-  /** `pods/status` */
+  /** Includes any subresource, as in `pods/status`. */
   readonly resource: string;
   readonly name: string;
 }
 
 type Row = [request: string, verb: string, namespace: string, resource: string, name?: string];
 
-// biome-ignore format: a table, a case a line
+// biome-ignore format: one case per line
 const core: Row[] = [
   ['GET /api/v1/namespaces', 'list', '', 'namespaces'],
   ['GET /api/v1/namespaces/other', 'get', 'other', 'namespaces', 'other'],
@@ -44,21 +44,24 @@ const core: Row[] = [
   ['DELETE /api/v1/namespaces/other/pods', 'deletecollection', 'other', 'pods'],
 ];
 
-// biome-ignore format: a table, a case a line
+// biome-ignore format: one case per line
 const extensions: Row[] = [
   ['DELETE /apis/extensions/v1/namespaces/other/pods', 'deletecollection', 'other', 'pods'],
   ['POST /apis/extensions/v1/namespaces/other/pods', 'create', 'other', 'pods'],
   ['POST /apis/extensions/v1beta3/namespaces/other/pods', 'create', 'other', 'pods'],
 ];
 
-const describeCase = ([request, verb, namespace, resource, name = '']: Row): ResourceCase => {
+const toResourceCase = ([request, verb, namespace, resource, name = '']: Row): ResourceCase => {
   const [, groupVersion = ''] = /\/apis?\/(v1|extensions\/\w+)\//.exec(request) ?? [];
   return { request, verb, groupVersion, namespace, resource, name };
 };
 
-export const resourceCases: readonly ResourceCase[] = [...core, ...extensions].map(describeCase);
+export const resourceCases: readonly ResourceCase[] = [...core, ...extensions].map(toResourceCase);
 
-/** Whether a path is about a resource: the same file, errorCases and TestGetNonAPIRequestInfo. */
+/**
+ * Paths and whether they're resource requests, from errorCases and TestGetNonAPIRequestInfo in
+ * requestinfo_test.go.
+ */
 export const pathCases: readonly (readonly [path: string, isResource: boolean])[] = [
   ['/', false],
   ['/api/version/', false],
@@ -79,7 +82,7 @@ export const pathCases: readonly (readonly [path: string, isResource: boolean])[
   ['', false],
 ];
 
-/** Field selectors: the same file, TestFieldSelectorParsing. */
+/** Field selectors, from TestFieldSelectorParsing in requestinfo_test.go. */
 export const selectorCases: readonly (readonly [query: string, name: string, verb: string])[] = [
   ['', '', 'list'],
   ['?fieldSelector=metadata.name=name1', 'name1', 'list'],
@@ -90,14 +93,20 @@ export const selectorCases: readonly (readonly [query: string, name: string, ver
   ['?fieldSelector=metadata.name=name1,foo&watch=false', '', 'list'],
 ];
 
-/** What a word means: client-go/restmapper/shortcut_test.go, TestReplaceAliases and TestKindFor, and discovery_test.go, TestRESTMapper. */
+/**
+ * The path that a resource name or alias resolves to. From client-go/restmapper: TestReplaceAliases
+ * and TestKindFor in shortcut_test.go, and TestRESTMapper in discovery_test.go.
+ */
 export interface WordCase {
   readonly word: string;
   readonly path: string | undefined;
   readonly lists: readonly APIResourceList[];
 }
 
-/** `autoscaling/v1 horizontalpodautoscalers HorizontalPodAutoscaler hpa`: a list with one row. */
+/**
+ * Parses a list with one resource, such as `autoscaling/v1 horizontalpodautoscalers
+ * HorizontalPodAutoscaler hpa`.
+ */
 function list(text: string): APIResourceList {
   const [groupVersion = '', name = '', kind = '', ...shortNames] = text.split(' ');
   const row = { name, singularName: kind.toLowerCase(), kind, namespaced: true, verbs: ['get'] };

@@ -11,12 +11,21 @@ import {
   web,
   webKey,
 } from '../fixtures.ts';
-import { createAll, draws, etcd, hidden, others, registryOf, relabel, storedAt } from './set-up.ts';
+import {
+  concurrentWrite,
+  createAll,
+  createRegistry,
+  etcd,
+  rawEtcd,
+  relabel,
+  scriptedRandom,
+  storedAt,
+} from './set-up.ts';
 
 /** Tests creating and reading objects (rules 1 to 3). */
 export function testCreateAndGet(): void {
   it('stores a new object and returns its resourceVersion (rules 2 and 3)', () => {
-    const created = registryOf().create(web());
+    const created = createRegistry().create(web());
     expect(created).toEqual({
       apiVersion: 'apps/v1',
       kind: 'Deployment',
@@ -33,14 +42,14 @@ export function testCreateAndGet(): void {
   });
 
   it('gets the stored object, with the revision of its last write (rule 1)', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     const [created, second] = createAll(registry, web(), named('b'));
     expect(registry.get('default', 'web')).toEqual(created);
     expect(registry.get('default', 'b'), 'An object that was created later').toEqual(second);
   });
 
   it("throws 404 for an object that doesn't exist (rule 1)", () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     registry.create(web());
     const error = catchApiError(() => registry.get('other', 'web'), 'get in another namespace');
     expect([error.reason, error.message]).toEqual(['NotFound', 'deployments.apps "web" not found']);
@@ -52,7 +61,7 @@ export function testCreateAndGet(): void {
   });
 
   it('writes an object once, to its own key (rule 2)', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     registry.create(web());
     expect(storedAt(webKey)).toEqual({
       apiVersion: 'apps/v1',
@@ -70,16 +79,16 @@ export function testCreateAndGet(): void {
   });
 
   it('reads from etcd on every get, because other clients write there too (rule 1)', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     registry.create(web());
-    others(webKey, relabel('others'))();
+    concurrentWrite(webKey, relabel('others'))();
     expect(registry.get('default', 'web').metadata).toMatchObject({
       labels: { by: 'others' },
       resourceVersion: '3',
     });
     etcd.deleteRange(webKey);
-    others(webKey, () => web(1, { uid: 'u2' }))();
-    others(webKey, relabel('others'))();
+    concurrentWrite(webKey, () => web(1, { uid: 'u2' }))();
+    concurrentWrite(webKey, relabel('others'))();
     expect(registry.get('default', 'web').metadata, 'Another client recreated web').toMatchObject({
       uid: 'u2',
       resourceVersion: '6',
@@ -87,7 +96,7 @@ export function testCreateAndGet(): void {
   });
 
   it('keeps same-named objects in two namespaces separate (rules 1 and 2)', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     const created = createAll(
       registry,
       ...[named('web', {}, 'a'), named('web', {}, 'b'), web(1, { namespace: '' })],
@@ -97,7 +106,7 @@ export function testCreateAndGet(): void {
   });
 
   it('keeps objects with similar names separate (rules 1 and 2)', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     const names = [...objectNames, 'w'.repeat(252)];
     const created = createAll(registry, ...names.map((name) => named(name)));
     const found = callAll(
@@ -107,7 +116,7 @@ export function testCreateAndGet(): void {
   });
 
   it('uses the name in the key unchanged, including capitals and colons (rules 1 and 2)', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     const name = 'system:Web.v1';
     const created = registry.create(named(name));
     expect(storedAt(`/registry/deployments/default/${name}`)).toMatchObject({ metadata: { name } });
@@ -115,9 +124,9 @@ export function testCreateAndGet(): void {
   });
 
   it("doesn't report an etcd failure as 404 (rule 1)", () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     registry.create(web());
-    hidden.failNextRequest(new Error('etcdserver: request timed out'));
+    rawEtcd.failNextRequest(new Error('etcdserver: request timed out'));
     let isMissing = false;
     try {
       registry.get('default', 'web');
@@ -128,8 +137,8 @@ export function testCreateAndGet(): void {
   });
 
   it("doesn't report an etcd failure as AlreadyExists (rule 3)", () => {
-    const registry = registryOf();
-    hidden.failNextRequest(new Error('etcdserver: request timed out'));
+    const registry = createRegistry();
+    rawEtcd.failNextRequest(new Error('etcdserver: request timed out'));
     let isTaken = false;
     try {
       registry.create(web());
@@ -140,7 +149,7 @@ export function testCreateAndGet(): void {
   });
 
   it('omits the namespace from the keys of a cluster-scoped resource (rules 1 and 2)', () => {
-    const registry = registryOf(nodes);
+    const registry = createRegistry(nodes);
     createAll(registry, named('n1'), named('n2', undefined, 'dropped'));
     expect(registry.get('', 'n1').metadata).toEqual({
       name: 'n1',
@@ -154,7 +163,7 @@ export function testCreateAndGet(): void {
   });
 
   it('throws 409 for a second create with the same name, and keeps the first object (rules 2 and 3)', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     const first = registry.create(web(1));
     const error = catchApiError(() => registry.create(web(9)), 'A second create of web');
     expect([error.reason, error.message]).toEqual([
@@ -166,8 +175,8 @@ export function testCreateAndGet(): void {
   });
 
   it('never overwrites an object that another client created first (rule 2)', () => {
-    const registry = registryOf();
-    hidden.beforeNextTxn(() => etcd.put(webKey, '{"metadata":{"name":"web"},"mine":true}'));
+    const registry = createRegistry();
+    rawEtcd.beforeNextTxn(() => etcd.put(webKey, '{"metadata":{"name":"web"},"mine":true}'));
     expectApiError(
       () => registry.create(web()),
       'AlreadyExists',
@@ -178,8 +187,8 @@ export function testCreateAndGet(): void {
 
   it('sends one transaction per write, even if the key is free a moment later (rule 3)', () => {
     for (const metadata of [{}, { generateName: 'w-' }]) {
-      const registry = registryOf();
-      hidden.beforeNextTxn(
+      const registry = createRegistry();
+      rawEtcd.beforeNextTxn(
         () => etcd.put(webKey, '{"metadata":{"name":"web"}}'),
         () => etcd.deleteRange(webKey),
       );
@@ -191,15 +200,15 @@ export function testCreateAndGet(): void {
   });
 
   it("returns the create's own revision, not the next write's (rule 3)", () => {
-    const registry = registryOf();
-    hidden.afterNextResponse(others(webKey, relabel('others')));
+    const registry = createRegistry();
+    rawEtcd.afterNextResponse(concurrentWrite(webKey, relabel('others')));
     const { metadata } = registry.create(web());
     const message = 'Another client writes web, at revision 3, right after your transaction';
     expect([metadata.resourceVersion, metadata.labels], message).toEqual(['2', undefined]);
   });
 
   it('lets a create retry with a new generated name (rule 3)', () => {
-    const registry = registryOf(deployments, { random: draws(0, 0, 0, 1) });
+    const registry = createRegistry(deployments, { random: scriptedRandom(0, 0, 0, 1) });
     const generate = { metadata: { generateName: 'w-' } };
     const created = createAll(registry, generate, generate);
     expect(created.map(({ metadata }) => metadata.name)).toEqual(['w-bbbbb', 'w-cbbbb']);

@@ -2,12 +2,12 @@ import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { catchApiError, expectApiError, named, web, webKey } from '../fixtures.ts';
 import {
+  concurrentWrite,
   createAll,
+  createRegistry,
+  createRegistryWithWeb,
   etcd,
-  hidden,
-  holdWeb,
-  others,
-  registryOf,
+  rawEtcd,
   relabel,
   seed,
   storedAt,
@@ -23,8 +23,8 @@ export function testRaces(): void {
   });
 
   it('throws 409 if an update with a resourceVersion loses a race (rule 6)', () => {
-    const { registry, first } = holdWeb();
-    hidden.beforeNextTxn(others(webKey, relabel('others')));
+    const { registry, first } = createRegistryWithWeb();
+    rawEtcd.beforeNextTxn(concurrentWrite(webKey, relabel('others')));
     expectApiError(
       () => registry.update({ ...first, spec: { replicas: 2 } }),
       ...(['Conflict', 'web changed between the read and the write'] as const),
@@ -35,10 +35,10 @@ export function testRaces(): void {
   });
 
   it('retries an unconditional update on the new state if it loses a race (rule 6)', () => {
-    const { registry } = holdWeb();
-    hidden.beforeNextTxn(
-      others(webKey, (object) => ({ ...object, status: { ready: 1 } })),
-      others(webKey, (object) => ({ ...object, status: { ready: 2 } })),
+    const { registry } = createRegistryWithWeb();
+    rawEtcd.beforeNextTxn(
+      concurrentWrite(webKey, (object) => ({ ...object, status: { ready: 1 } })),
+      concurrentWrite(webKey, (object) => ({ ...object, status: { ready: 2 } })),
     );
     const updated = registry.update(web(2));
     expect(updated).toMatchObject({
@@ -50,12 +50,12 @@ export function testRaces(): void {
   });
 
   it('retries an update as many times as it loses a race (rule 6)', () => {
-    const { registry } = holdWeb();
+    const { registry } = createRegistryWithWeb();
     const countWrite = (object: Unstructured) => ({
       ...object,
       status: { writes: ((object.status as { writes: number })?.writes ?? 0) + 1 },
     });
-    hidden.beforeNextTxn(...Array.from({ length: 12 }, () => others(webKey, countWrite)));
+    rawEtcd.beforeNextTxn(...Array.from({ length: 12 }, () => concurrentWrite(webKey, countWrite)));
     const updated = registry.update(web(2));
     expect(updated, 'After 12 writes by another client').toMatchObject({
       spec: { replicas: 2 },
@@ -64,8 +64,10 @@ export function testRaces(): void {
   });
 
   it("doesn't lose a change made right after the read (rule 6)", () => {
-    const { registry } = holdWeb();
-    hidden.afterNextResponse(others(webKey, (object) => ({ ...object, status: { ready: 1 } })));
+    const { registry } = createRegistryWithWeb();
+    rawEtcd.afterNextResponse(
+      concurrentWrite(webKey, (object) => ({ ...object, status: { ready: 1 } })),
+    );
     expect(
       registry.update(web(2)),
       'Another client writes the status right after etcd responds to your first request',
@@ -73,8 +75,8 @@ export function testRaces(): void {
   });
 
   it('throws 409 for an update with a uid if the object is recreated during it (rule 6)', () => {
-    const { registry, first } = holdWeb();
-    hidden.beforeNextTxn(() => {
+    const { registry, first } = createRegistryWithWeb();
+    rawEtcd.beforeNextTxn(() => {
       etcd.deleteRange(webKey);
       seed(web());
     });
@@ -86,8 +88,8 @@ export function testRaces(): void {
   });
 
   it("applies an update without a uid to the new object if it's recreated during it (rule 6)", () => {
-    const { registry } = holdWeb();
-    hidden.beforeNextTxn(() => {
+    const { registry } = createRegistryWithWeb();
+    rawEtcd.beforeNextTxn(() => {
       etcd.deleteRange(webKey);
       seed(web());
     });
@@ -98,27 +100,27 @@ export function testRaces(): void {
   });
 
   it('skips the write if another client just made the same change (rules 5 and 6)', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     seed(web());
-    hidden.beforeNextTxn(others(webKey, relabel('both')));
+    rawEtcd.beforeNextTxn(concurrentWrite(webKey, relabel('both')));
     const { metadata } = registry.update(web(1, { labels: { by: 'both' } }));
     expect(metadata.resourceVersion, 'The version that the other client wrote').toBe('3');
   });
 
   it('throws 404 if another client deletes the object during an update (rule 6)', () => {
-    const { registry } = holdWeb();
-    hidden.beforeNextTxn(() => etcd.deleteRange(webKey));
+    const { registry } = createRegistryWithWeb();
+    rawEtcd.beforeNextTxn(() => etcd.deleteRange(webKey));
     expectApiError(() => registry.update(web(2)), 'NotFound', 'web was deleted in the meantime');
     expect(storedAt(webKey), "What's stored").toEqual({ nothing: `at ${webKey}` });
   });
 
   it('retries a delete that loses a race (rule 6)', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     createAll(registry, web(), named('b'), named('c'));
     const keyOf = (name: string) => `/registry/deployments/default/${name}`;
-    hidden.beforeNextTxn(others(webKey, relabel('others')));
+    rawEtcd.beforeNextTxn(concurrentWrite(webKey, relabel('others')));
     expect(registry.delete('default', 'web'), 'Without preconditions').toBeUndefined();
-    hidden.beforeNextTxn(others(keyOf('b'), relabel('others')));
+    rawEtcd.beforeNextTxn(concurrentWrite(keyOf('b'), relabel('others')));
     expectApiError(
       () => registry.delete('default', 'b', { preconditions: { resourceVersion: '3' } }),
       ...([
@@ -126,7 +128,7 @@ export function testRaces(): void {
         'b changed in the meantime, and the precondition has its old version',
       ] as const),
     );
-    hidden.beforeNextTxn(() => etcd.deleteRange(keyOf('c')));
+    rawEtcd.beforeNextTxn(() => etcd.deleteRange(keyOf('c')));
     expectApiError(
       () => registry.delete('default', 'c'),
       'NotFound',
@@ -135,18 +137,18 @@ export function testRaces(): void {
   });
 
   it('respects a finalizer that another client adds during a delete (rule 6)', () => {
-    const { registry } = holdWeb();
-    hidden.beforeNextTxn(others(webKey, addFinalizer));
+    const { registry } = createRegistryWithWeb();
+    rawEtcd.beforeNextTxn(concurrentWrite(webKey, addFinalizer));
     const marked = registry.delete('default', 'web');
     expect(marked?.metadata).toMatchObject({ finalizers: ['x/y'], resourceVersion: '4' });
     expect(registry.get('default', 'web')).toEqual(marked);
   });
 
   it('deletes the object when an update removes its last finalizer (rules 2 and 6)', () => {
-    const { registry } = holdWeb();
-    others(webKey, addFinalizer)();
+    const { registry } = createRegistryWithWeb();
+    concurrentWrite(webKey, addFinalizer)();
     registry.delete('default', 'web');
-    hidden.beforeNextTxn(others(webKey, relabel('others')));
+    rawEtcd.beforeNextTxn(concurrentWrite(webKey, relabel('others')));
     const last = registry.update({ ...web(), data: { last: 'words' } });
     expect(last, 'What would have been written').toMatchObject({ data: { last: 'words' } });
     expectApiError(
@@ -158,7 +160,7 @@ export function testRaces(): void {
   });
 
   it('loses no increments when two controllers update one counter', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     registry.create({ ...named('tally'), data: { count: 0 } });
     let conflicts = 0;
     const read = () => registry.get('default', 'tally');

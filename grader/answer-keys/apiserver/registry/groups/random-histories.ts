@@ -14,7 +14,7 @@ import {
   toBatchStep,
   toViewArgs,
 } from '../model.ts';
-import { over } from './set-up.ts';
+import { createRegistryOn } from './set-up.ts';
 
 /** Tests all the rules together by comparing random request histories with a model. */
 export function testRandomHistories(): void {
@@ -25,7 +25,7 @@ export function testRandomHistories(): void {
         ...pods,
         gracePeriodSeconds: (_pod: unknown, requested?: number) => requested ?? 0,
       };
-      const registry = over(store, strategy);
+      const registry = createRegistryOn(store, strategy);
       const steps = history.map((action) => toBatchStep(action, registry));
       const args = toViewArgs(view);
       const watchIndex = Math.min(view.after, history.length);

@@ -11,32 +11,38 @@ import { Registry } from '#exercise/apiserver/registry';
 import { callAll, runBeside, shown } from '#suite';
 import { deployments, matchesSelectors, TestEtcd, web } from '../fixtures.ts';
 
-/** What the graded registry is given, and the same etcd as the tests use it, which shows their calls. Anew with each registryOf. */
-export let hidden: TestEtcd;
+/**
+ * `rawEtcd` is the store that the learner's registry uses. `etcd` is the same store behind a proxy
+ * that shows the test's own calls in failure messages. `createRegistry` resets both.
+ */
+export let rawEtcd: TestEtcd;
 export let etcd: TestEtcd;
 export let clock = manualClock();
-/** How many uids were given. */
-let uids = 0;
-const newUid = () => `u${++uids}`;
+/** The number of UIDs issued so far. */
+let uidCount = 0;
+const newUid = () => `u${++uidCount}`;
 
-interface Setting {
+interface RegistryOverrides {
   readonly random?: Random;
 }
 
-/** A registry over an etcd of its own, at revision 1. */
-export function registryOf(
+/**
+ * Creates the learner's registry on a fresh etcd at revision 1, and resets the clock and the UID
+ * counter.
+ */
+export function createRegistry(
   strategy: ResourceStrategy = deployments,
-  { random }: Setting = {},
+  { random }: RegistryOverrides = {},
 ): Registry {
-  hidden = new TestEtcd();
+  rawEtcd = new TestEtcd();
   clock = manualClock();
-  uids = 0;
-  const registry = over(hidden, strategy, random);
-  etcd = shown(hidden, 'etcd', registry);
+  uidCount = 0;
+  const registry = createRegistryOn(rawEtcd, strategy, random);
+  etcd = shown(rawEtcd, 'etcd', registry);
   return registry;
 }
 
-export function over(store: TestEtcd, strategy: ResourceStrategy, random?: Random) {
+export function createRegistryOn(store: TestEtcd, strategy: ResourceStrategy, random?: Random) {
   return new Registry(strategy, {
     store,
     clock,
@@ -46,19 +52,25 @@ export function over(store: TestEtcd, strategy: ResourceStrategy, random?: Rando
   });
 }
 
-/** A registry for hundreds of objects. Its `matches` takes all and stands beside it, because each call of ours takes time. */
-export function makeQuickRegistry(store: TestEtcd): Registry {
+/**
+ * Creates a registry for tests with hundreds of objects. Its `matches` accepts everything and runs
+ * inside the sandbox, because each callback to the suite is a slow round trip.
+ */
+export function createFastRegistry(store: TestEtcd): Registry {
   const matches = runBeside(Registry, () => () => true);
   return new Registry(deployments, { store, clock, newUid, matches, random: seededRandom(1) });
 }
 
-/** Makes a call again and again in one crossing. */
+/** Creates several objects in one round trip to the sandbox. */
 export function createAll(registry: Registry, ...objects: Unstructured[]): Stored<Unstructured>[] {
   const calls = objects.map((object) => ({ on: registry, method: 'create', args: [object] }));
   return callAll(calls) as Stored<Unstructured>[];
 }
 
-/** Puts Deployments into etcd as a registry would, and gives them as it would: without a call of the graded code. */
+/**
+ * Stores Deployments in etcd and returns them just as a registry would, without calling the
+ * learner's code.
+ */
 export function seed(...objects: Unstructured[]): Stored<Unstructured>[] {
   return objects.map(({ metadata, ...object }) => {
     const stored = {
@@ -81,21 +93,24 @@ export function seed(...objects: Unstructured[]): Stored<Unstructured>[] {
   });
 }
 
-/** A registry whose etcd holds the Deployment web, at revision 2. */
-export function holdWeb(): { registry: Registry; first: Stored<Unstructured> } {
-  const registry = registryOf();
+/** Creates a registry whose etcd already has the Deployment `web`, at revision 2. */
+export function createRegistryWithWeb(): { registry: Registry; first: Stored<Unstructured> } {
+  const registry = createRegistry();
   const [first = web() as never] = seed(web(1, { labels: { a: '1' }, annotations: { b: '2' } }));
   return { registry, first };
 }
 
-/** What is stored at `key` now, read past the registry. */
+/** Reads the object at `key` directly from etcd. */
 export function storedAt(key: string): Unstructured {
   const [kv] = etcd.range(key).kvs;
   return kv ? JSON.parse(kv.value) : { nothing: `at ${key}` };
 }
 
-/** Somebody else changes what is stored at `key`. */
-export function others(key: string, change: (object: Unstructured) => Unstructured): () => void {
+/** Returns a callback that modifies the object at `key`, as another client would. */
+export function concurrentWrite(
+  key: string,
+  change: (object: Unstructured) => Unstructured,
+): () => void {
   return () => {
     etcd.put(key, JSON.stringify(change(storedAt(key))));
   };
@@ -106,17 +121,17 @@ export const relabel = (label: string) => (object: Unstructured) => ({
   metadata: { ...object.metadata, labels: { by: label } },
 });
 
-export const names = (list: { items: Unstructured[] }) =>
+export const itemNames = (list: { items: Unstructured[] }) =>
   list.items.map((each) => each.metadata?.name);
 
-export const wrong = (field: string) => ({
+export const invalidField = (field: string) => ({
   type: 'FieldValueInvalid' as const,
   field,
   badValue: -1,
   detail: 'must be positive',
 });
 
-export function shapeOf({ status }: ApiError) {
+export function summarizeError({ status }: ApiError) {
   const { kind, group, name, causes = [] } = status.details ?? {};
   return {
     code: status.code,
@@ -126,9 +141,12 @@ export function shapeOf({ status }: ApiError) {
   };
 }
 
-/** Chance for generated names: each number is drawn for one of them, the last one for all further names. */
-export function draws(...numbers: number[]): Random {
-  let drawn = 0;
-  const next = () => numbers[Math.min(drawn++, numbers.length - 1)] ?? 0;
+/**
+ * Creates a Random that returns these numbers in turn, one per generated name, and then repeats the
+ * last.
+ */
+export function scriptedRandom(...numbers: number[]): Random {
+  let index = 0;
+  const next = () => numbers[Math.min(index++, numbers.length - 1)] ?? 0;
   return { intn: next, next: () => next() / 27 ** 5 };
 }

@@ -3,13 +3,21 @@ import { beforeEach, expect, it } from 'vitest';
 import type { Registry } from '#exercise/apiserver/registry';
 import { callAll, copyBack } from '#suite';
 import { catchApiError, deployments, expectApiError, named, web, webKey } from '../fixtures.ts';
-import { etcd, hidden, others, registryOf, relabel, seed, wrong } from './set-up.ts';
+import {
+  concurrentWrite,
+  createRegistry,
+  etcd,
+  invalidField,
+  rawEtcd,
+  relabel,
+  seed,
+} from './set-up.ts';
 
-/** Rule 7. */
+/** Tests the status subresource (rule 7). */
 export function status(): void {
   let registry: Registry;
   beforeEach(() => {
-    registry = registryOf();
+    registry = createRegistry();
     seed(web(1, { labels: { a: '1' } }));
   });
 
@@ -52,10 +60,10 @@ export function status(): void {
   });
 
   it("keeps an object's pending deletion and its finalizers (rule 7)", () => {
-    const leaving = { deletionTimestamp: '2025-01-01T00:00:00Z', finalizers: ['x/y'] };
-    seed({ metadata: { name: 'old', ...leaving } });
+    const terminating = { deletionTimestamp: '2025-01-01T00:00:00Z', finalizers: ['x/y'] };
+    seed({ metadata: { name: 'old', ...terminating } });
     const updated = registry.updateStatus({ ...named('old'), status: { ready: 0 } });
-    expect(updated).toMatchObject({ metadata: leaving, status: { ready: 0 } });
+    expect(updated).toMatchObject({ metadata: terminating, status: { ready: 0 } });
   });
 
   it('replaces the old status completely (rule 7)', () => {
@@ -71,19 +79,25 @@ export function status(): void {
 
   it('throws 404 and 409 just as update does (rules 4 and 7)', () => {
     registry.update(web(2));
-    const status = (metadata: object) => () =>
+    const updateStatusWith = (metadata: object) => () =>
       registry.updateStatus({ ...web(2, metadata), status: { ready: 1 } });
-    expectApiError(status({ name: 'b' }), 'NotFound', 'Status of b');
-    expectApiError(status({ resourceVersion: '2' }), 'Conflict', 'Status with a stale version');
-    expectApiError(status({ uid: 'u9' }), 'Conflict', 'Status with a different uid');
-    expect(status({ resourceVersion: '3', uid: 'u1' })().metadata.resourceVersion).toBe('4');
+    expectApiError(updateStatusWith({ name: 'b' }), 'NotFound', 'Status of b');
+    expectApiError(
+      updateStatusWith({ resourceVersion: '2' }),
+      'Conflict',
+      'Status with a stale version',
+    );
+    expectApiError(updateStatusWith({ uid: 'u9' }), 'Conflict', 'Status with a different uid');
+    expect(updateStatusWith({ resourceVersion: '3', uid: 'u1' })().metadata.resourceVersion).toBe(
+      '4',
+    );
   });
 
   it('validates a status update like any other change (rule 7)', () => {
-    const registry = registryOf({
+    const registry = createRegistry({
       ...deployments,
       validate: ({ status, spec }, old) =>
-        old ? [{ ...wrong(JSON.stringify(status)), badValue: spec }] : [],
+        old ? [{ ...invalidField(JSON.stringify(status)), badValue: spec }] : [],
     });
     registry.create(web());
     const sent = { ...web(5), status: { ready: -1 } };
@@ -108,7 +122,7 @@ export function status(): void {
   });
 
   it('applies the status to the new state if it loses a race (rules 6 and 7)', () => {
-    hidden.beforeNextTxn(others(webKey, relabel('others')));
+    rawEtcd.beforeNextTxn(concurrentWrite(webKey, relabel('others')));
     expect(registry.updateStatus({ ...web(), status: { ready: 1 } })).toMatchObject({
       status: { ready: 1 },
       metadata: { labels: { by: 'others' } },

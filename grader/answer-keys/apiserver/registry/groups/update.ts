@@ -12,12 +12,19 @@ import {
   webKey,
 } from '../fixtures.ts';
 import { SingleKeyEtcd } from '../single-key-etcd.ts';
-import { createAll, etcd, holdWeb, over, registryOf, seed } from './set-up.ts';
+import {
+  createAll,
+  createRegistry,
+  createRegistryOn,
+  createRegistryWithWeb,
+  etcd,
+  seed,
+} from './set-up.ts';
 
-/** Rules 4 and 5: what an update and a delete refuse, and what they leave alone. */
-export function update(): void {
+/** Tests which updates and deletes are rejected, and which ones skip the write (rules 4 and 5). */
+export function testUpdate(): void {
   it('writes an update once, and returns it from get (rules 5 and 6)', () => {
-    const { registry } = holdWeb();
+    const { registry } = createRegistryWithWeb();
     const updated = registry.update(web(1, { labels: { c: '3' } }));
     expect(updated.metadata).toEqual({
       name: 'web',
@@ -33,14 +40,14 @@ export function update(): void {
   });
 
   it("throws 404 when updating an object that doesn't exist (rule 4)", () => {
-    const { registry } = holdWeb();
+    const { registry } = createRegistryWithWeb();
     expectApiError(() => registry.update(named('b')), 'NotFound', 'update of b');
     expectApiError(() => registry.update(web(2, { namespace: 'x' })), 'NotFound', 'web in x');
     expect(etcd.revision, "etcd's revision").toBe(2);
   });
 
   it('identifies the object by its namespace and name (rule 4)', () => {
-    const { registry, first } = holdWeb();
+    const { registry, first } = createRegistryWithWeb();
     seed(named('web', {}, 'x'), named('b'));
     registry.update({ ...web(7), metadata: { name: 'web', namespace: 'x' } });
     expect(registry.get('x', 'web').spec, 'web in x').toEqual({ replicas: 7 });
@@ -50,7 +57,7 @@ export function update(): void {
   });
 
   it('updates and deletes an object that has no namespace (rules 4 and 6)', () => {
-    const registry = registryOf(nodes);
+    const registry = createRegistry(nodes);
     registry.create(named('n1'));
     registry.update(named('n1', { zone: 'a' }));
     expect(registry.get('', 'n1').metadata.labels, "n1's labels").toEqual({ zone: 'a' });
@@ -59,7 +66,7 @@ export function update(): void {
   });
 
   it("uses the object's own resourceVersion, whatever else etcd has written (rules 4 to 6)", () => {
-    const { registry, first } = holdWeb();
+    const { registry, first } = createRegistryWithWeb();
     seed(named('b'));
     expect(registry.update(first), 'An update that changes nothing').toEqual(first);
     const { metadata } = registry.update({ ...first, spec: { replicas: 2 } });
@@ -67,7 +74,7 @@ export function update(): void {
   });
 
   it("throws 409 for a resourceVersion that's too new (rule 4)", () => {
-    const { registry } = holdWeb();
+    const { registry } = createRegistryWithWeb();
     seed(named('b'));
     expectApiError(
       () => registry.update(web(2, { resourceVersion: '3' })),
@@ -77,7 +84,7 @@ export function update(): void {
   });
 
   it('throws 409 Conflict for a stale resourceVersion and writes nothing (rule 4)', () => {
-    const { registry, first } = holdWeb();
+    const { registry, first } = createRegistryWithWeb();
     const second = registry.update({ ...first, spec: { replicas: 2 } });
     const error = catchApiError(
       () => registry.update({ ...first, spec: {} }),
@@ -91,14 +98,14 @@ export function update(): void {
   });
 
   it('checks no preconditions if an update has no resourceVersion or uid (rule 4)', () => {
-    const { registry, first } = holdWeb();
+    const { registry, first } = createRegistryWithWeb();
     registry.update({ ...first, spec: { replicas: 2 } });
     const updated = registry.update(web(3, { resourceVersion: '', uid: '' }));
     expect(updated).toMatchObject({ spec: { replicas: 3 }, metadata: { resourceVersion: '4' } });
   });
 
   it('throws 409 for a different uid, which means a different object with the same name (rule 4)', () => {
-    const { registry } = holdWeb();
+    const { registry } = createRegistryWithWeb();
     etcd.deleteRange(webKey);
     const [second] = seed(web());
     expectApiError(
@@ -110,12 +117,12 @@ export function update(): void {
   });
 
   it("throws 409 for a stale object even if it's unchanged or invalid (rule 4)", () => {
-    const { registry, first } = holdWeb();
+    const { registry, first } = createRegistryWithWeb();
     registry.update({ ...first, spec: { replicas: 2 } });
     const stale = { ...registry.get('default', 'web') };
     stale.metadata = { ...stale.metadata, resourceVersion: '2' };
     expectApiError(() => registry.update(stale), 'Conflict', 'Stale and unchanged');
-    const strict = registryOf({
+    const strict = createRegistry({
       ...deployments,
       validate: (_object, old) =>
         old ? [{ type: 'FieldValueForbidden', field: 'spec', detail: 'always' }] : [],
@@ -128,7 +135,7 @@ export function update(): void {
   });
 
   it('skips the write if an update changes nothing (rule 5)', () => {
-    const { registry, first } = holdWeb();
+    const { registry, first } = createRegistryWithWeb();
     registry.update(first);
     const why = "An update that changes nothing isn't written. etcd's revision";
     expect(etcd.revision, why).toBe(2);
@@ -137,31 +144,31 @@ export function update(): void {
       { spec: { replicas: 1 }, metadata: { ...first.metadata, finalizers: [] } },
     ];
     const calls = same.map((object) => ({ on: registry, method: 'update', args: [object] }));
-    for (const answer of callAll(calls))
-      expect(answer, 'An update that changes nothing returns the stored object').toEqual(first);
+    for (const result of callAll(calls))
+      expect(result, 'An update that changes nothing returns the stored object').toEqual(first);
     expect(etcd.revision, "etcd's revision").toBe(2);
   });
 
   it('writes a change to any part of the object (rule 5)', () => {
-    const { registry, first } = holdWeb();
+    const { registry, first } = createRegistryWithWeb();
     const { resourceVersion: _, ...metadata } = first.metadata;
     const owner = { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'u9' };
-    const parts = {
+    const changes = {
       labels: { a: '2' },
       annotations: { b: '3' },
       ownerReferences: [owner],
       finalizers: ['x/y'],
     };
-    // Each update keeps the changes before it, so only one part differs from what is stored.
-    const updates = Object.entries(parts).map(([part, value]) => {
-      Object.assign(metadata, { [part]: value });
+    // The updates are cumulative, so each one differs from the stored object in only one field.
+    const updates = Object.entries(changes).map(([field, value]) => {
+      Object.assign(metadata, { [field]: value });
       return { ...first, metadata: { ...metadata } };
     });
-    const answers = callAll(
+    const results = callAll(
       updates.map((object) => ({ on: registry, method: 'update', args: [object] })),
     ) as Stored<Unstructured>[];
-    const names = Object.keys(parts);
-    const versions = answers.map(({ metadata }, i) => [names[i], metadata.resourceVersion]);
+    const names = Object.keys(changes);
+    const versions = results.map(({ metadata }, i) => [names[i], metadata.resourceVersion]);
     expect(Object.fromEntries(versions), 'The version after changing each part').toEqual({
       labels: '3',
       annotations: '4',
@@ -171,7 +178,7 @@ export function update(): void {
   });
 
   it('writes a second delete only if it shortens the grace period (rules 5 and 6)', () => {
-    const registry = registryOf(pods);
+    const registry = createRegistry(pods);
     registry.create(named('p'));
     const remove = (options = {}) => registry.delete('default', 'p', options)?.metadata;
     const first = { deletionGracePeriodSeconds: 20, generation: 2, resourceVersion: '3' };
@@ -194,43 +201,44 @@ export function update(): void {
   });
 
   it("checks a delete's uid and resourceVersion preconditions (rule 4)", () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     const [created] = createAll(registry, web(), named('b'));
-    const given = (preconditions: object) => () =>
+    const deleteWith = (preconditions: object) => () =>
       registry.delete('default', 'web', { preconditions });
-    expectApiError(given({ uid: 'u2' }), 'Conflict', "Another object's uid");
-    expectApiError(given({ resourceVersion: '3' }), 'Conflict', 'A different resourceVersion');
+    expectApiError(deleteWith({ uid: 'u2' }), 'Conflict', "Another object's uid");
+    expectApiError(deleteWith({ resourceVersion: '3' }), 'Conflict', 'A different resourceVersion');
     expectApiError(
-      given({ uid: 'u1', resourceVersion: '1' }),
+      deleteWith({ uid: 'u1', resourceVersion: '1' }),
       'Conflict',
       'One of the two is wrong',
     );
     expectApiError(
-      given({ uid: 'u2', resourceVersion: '2' }),
+      deleteWith({ uid: 'u2', resourceVersion: '2' }),
       'Conflict',
       'The other one is wrong',
     );
     expect(registry.get('default', 'web')).toEqual(created);
-    expect(given({ uid: 'u1', resourceVersion: '2' })()).toBeUndefined();
+    expect(deleteWith({ uid: 'u1', resourceVersion: '2' })()).toBeUndefined();
   });
 }
 
-/** Rule 3: it works for months. */
-export function keepNothing(): void {
+/** Tests that the registry doesn't leak memory, since it runs for months (rule 3). */
+export function testNoLeak(): void {
   it('keeps no objects in the registry itself (rule 3)', () => {
     const times = 25;
     const calls = Array.from({ length: times }, (_, i) => `web-${i}`).flatMap((name) => [
       ['create', named(name)] as const,
       ['delete', 'default', name] as const,
     ]);
-    const left = countLeft(over(new SingleKeyEtcd(), deployments), calls, 1);
+    const retainedCount = countLeft(createRegistryOn(new SingleKeyEtcd(), deployments), calls, 1);
     attachCalls(() => [
       `for (let i = 0; i < ${times}; i++) {
   registry.create({ metadata: { name: 'web-' + i } });
   registry.delete('default', 'web-' + i);
 }`,
     ]);
-    const kept = left < times ? 'little' : `a map, a set or an array of ${left}`;
-    expect(kept, 'What the registry still holds').toBe('little');
+    const retained =
+      retainedCount < times ? 'little' : `a map, a set or an array of ${retainedCount}`;
+    expect(retained, 'What the registry still holds').toBe('little');
   });
 }

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { expectApiError, named, pods } from '../fixtures.ts';
-import { createAll, etcd, hidden, names, registryOf, seed } from './set-up.ts';
-import { brief } from './watch-events.ts';
+import { createAll, createRegistry, etcd, itemNames, rawEtcd, seed } from './set-up.ts';
+import { formatEvents } from './watch-events.ts';
 
-/** Rules 8 and 9: bookmarks, the end of a watch, and what all this is good for. */
-export function watchForLong(): void {
+/** Tests bookmarks, how a watch ends, and two end-to-end scenarios (rules 8 and 9). */
+export function testWatchLifecycle(): void {
   it('ends with ERROR 410 when watching from a compacted revision (rule 9)', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     seed(named('a'), named('b'), named('c'));
     etcd.compact(4);
     const watch = registry.watch('', { resourceVersion: '2' });
@@ -23,22 +23,22 @@ export function watchForLong(): void {
   });
 
   it('cancels the etcd watcher on stop (rule 8)', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     seed(named('a'));
     const watch = registry.watch();
     seed(named('b'));
     watch.stop();
     expect([watch.drain(), watch.ended()], 'drain() and ended()').toEqual([[], true]);
-    expect(hidden.cancelled, 'Cancellations in etcd after stop').toBe(1);
+    expect(rawEtcd.cancelled, 'Cancellations in etcd after stop').toBe(1);
     watch.stop();
     expect([watch.drain(), watch.ended()], 'After a second stop').toEqual([[], true]);
-    expect(hidden.cancelled, 'Cancellations in etcd after two stops').toBe(1);
+    expect(rawEtcd.cancelled, 'Cancellations in etcd after two stops').toBe(1);
   });
 
   it("sends bookmarks that show a quiet watch's progress (rule 8)", () => {
-    const registry = registryOf();
-    const asked = { resourceVersion: '1', allowWatchBookmarks: true };
-    const watch = registry.watch('', asked);
+    const registry = createRegistry();
+    const watchOptions = { resourceVersion: '1', allowWatchBookmarks: true };
+    const watch = registry.watch('', watchOptions);
     expect(watch.drain(), 'Nothing has happened').toEqual([]);
     etcd.put('/registry/pods/default/p', '{}');
     expect(watch.drain()).toEqual([
@@ -53,23 +53,23 @@ export function watchForLong(): void {
     ]);
     expect(watch.drain(), 'The same revision again').toEqual([]);
     seed(named('a'));
-    expect(brief(watch.drain()), 'An event also carries the revision').toEqual([
+    expect(formatEvents(watch.drain()), 'An event also carries the revision').toEqual([
       'ADDED a, resourceVersion 3',
     ]);
     expect(watch.drain(), 'Nothing has happened since').toEqual([]);
     etcd.put('/registry/pods/default/p', '{}');
-    expect(brief(watch.drain())).toEqual(['BOOKMARK, resourceVersion 4']);
+    expect(formatEvents(watch.drain())).toEqual(['BOOKMARK, resourceVersion 4']);
   });
 
   it('sends bookmarks on a watch that started with a list (rules 8 and 10)', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     const watch = registry.watch('', { allowWatchBookmarks: true });
     etcd.put('/registry/pods/default/p', '{}');
-    expect(brief(watch.drain())).toEqual(['BOOKMARK, resourceVersion 2']);
+    expect(formatEvents(watch.drain())).toEqual(['BOOKMARK, resourceVersion 2']);
   });
 
   it("sends no bookmarks unless they're requested (rule 8)", () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     const watches = [{}, { allowWatchBookmarks: false }].map((options) =>
       registry.watch('', { resourceVersion: '1', ...options }),
     );
@@ -78,7 +78,7 @@ export function watchForLong(): void {
   });
 
   it('supports an informer that lists, watches, falls behind and relists', () => {
-    const registry = registryOf();
+    const registry = createRegistry();
     createAll(registry, named('a'), named('b'));
     const { metadata } = registry.list();
     registry.create(named('c'));
@@ -88,15 +88,15 @@ export function watchForLong(): void {
     registry.delete('default', 'a');
     etcd.compact(7);
     expect(watch.drain()).toMatchObject([{ type: 'ERROR', object: { code: 410 } }]);
-    const again = registry.list();
-    expect(names(again)).toEqual(['b', 'c', 'd', 'e']);
-    const next = registry.watch('', { resourceVersion: again.metadata.resourceVersion });
+    const relisted = registry.list();
+    expect(itemNames(relisted)).toEqual(['b', 'c', 'd', 'e']);
+    const next = registry.watch('', { resourceVersion: relisted.metadata.resourceVersion });
     registry.delete('default', 'b');
     expect(next.drain()).toMatchObject([{ type: 'DELETED', object: { metadata: { name: 'b' } } }]);
   });
 
   it("frees a deleted Pod's name once its kubelet and a controller are done with it", () => {
-    const registry = registryOf(pods);
+    const registry = createRegistry(pods);
     registry.create({ metadata: { name: 'p', finalizers: ['batch/count'] } });
     const watch = registry.watch();
     registry.delete('default', 'p');

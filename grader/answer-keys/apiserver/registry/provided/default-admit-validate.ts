@@ -1,16 +1,16 @@
 import { apiResources, forbidden, type ResourceStrategy, type Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { catchApiError, deployments, named, pods, web } from '../fixtures.ts';
-import { etcd, registryOf, shapeOf, wrong } from '../groups/set-up.ts';
+import { createRegistry, etcd, invalidField, summarizeError } from '../groups/set-up.ts';
 
-/** What the hooks of a strategy do. */
+/** Tests a strategy's `default`, `admit` and `validate` hooks. */
 export function hooks(): void {
-  it('default, then admit, then validate; what admit gives is stored', () => {
+  it('runs default, admit and validate in order, and stores the admitted object', () => {
     const seen: string[] = [];
-    const registry = registryOf({
+    const registry = createRegistry({
       ...deployments,
-      default: (object) => trail(object, 'd'),
-      admit: (object) => trail(object, 'a'),
+      default: (object) => appendToTrail(object, 'd'),
+      admit: (object) => appendToTrail(object, 'a'),
       validate: (object) => {
         seen.push(trailOf(object));
         return [];
@@ -21,25 +21,25 @@ export function hooks(): void {
     expect(trailOf(registry.get('default', 'web')), 'What is stored').toBe('da');
   });
 
-  it('each hook may be missing', () => {
-    const hooks: Partial<ResourceStrategy>[] = [
-      { default: (object) => trail(object, 'd') },
-      { admit: (object) => trail(object, 'a') },
+  it('treats every hook as optional', () => {
+    const singleHooks: Partial<ResourceStrategy>[] = [
+      { default: (object) => appendToTrail(object, 'd') },
+      { admit: (object) => appendToTrail(object, 'a') },
       { validate: () => [] },
     ];
-    const trails = hooks.map((hook) =>
-      trailOf(registryOf({ ...deployments, ...hook }).create(web())),
+    const trails = singleHooks.map((hook) =>
+      trailOf(createRegistry({ ...deployments, ...hook }).create(web())),
     );
     expect(trails).toEqual(['d', 'a', '']);
   });
 
-  it('at create the hooks see name, namespace, uid and time, and no status', () => {
+  it('passes the hooks a new object with its name, namespace, uid and timestamp, but no status', () => {
     const seen: Unstructured[] = [];
-    const see = (object: Unstructured) => {
+    const record = (object: Unstructured) => {
       seen.push(object);
       return object;
     };
-    const registry = registryOf({ ...deployments, default: see, admit: see });
+    const registry = createRegistry({ ...deployments, default: record, admit: record });
     const { metadata } = registry.create({ metadata: { generateName: 'w-' }, status: { a: 1 } });
     const { name, namespace, uid, creationTimestamp } = metadata;
     for (const object of seen) {
@@ -49,21 +49,21 @@ export function hooks(): void {
     expect(seen.length, 'Calls of default and admit').toBeGreaterThanOrEqual(2);
   });
 
-  it('a status that a hook gives is stored', () => {
-    const registry = registryOf({
+  it('stores a status that a hook sets', () => {
+    const registry = createRegistry({
       ...pods,
       default: (object) => ({ ...object, status: { phase: 'Pending' } }),
     });
     expect(registry.create(named('p')).status).toEqual({ phase: 'Pending' });
   });
 
-  it('everything that is wrong is told at once, and nothing is stored', () => {
-    const registry = registryOf({
+  it('reports all validation errors at once and stores nothing', () => {
+    const registry = createRegistry({
       ...deployments,
-      validate: () => [wrong('spec.replicas'), wrong('spec.minReadySeconds')],
+      validate: () => [invalidField('spec.replicas'), invalidField('spec.minReadySeconds')],
     });
-    const error = catchApiError(() => registry.create(web(-1)), 'create of what is invalid');
-    expect(shapeOf(error)).toEqual({
+    const error = catchApiError(() => registry.create(web(-1)), 'create of an invalid object');
+    expect(summarizeError(error)).toEqual({
       code: 422,
       reason: 'Invalid',
       subject: 'Deployment apps web',
@@ -72,36 +72,42 @@ export function hooks(): void {
     expect(etcd.revision, 'Revision of etcd').toBe(1);
   });
 
-  it('a missing name is told with all the rest', () => {
-    const registry = registryOf({ ...deployments, validate: () => [wrong('spec.replicas')] });
+  it('reports a missing name along with the other validation errors', () => {
+    const registry = createRegistry({
+      ...deployments,
+      validate: () => [invalidField('spec.replicas')],
+    });
     const error = catchApiError(
       () => registry.create({ metadata: { name: '' } }),
       'create without name',
     );
-    expect(shapeOf(error)).toMatchObject({ code: 422, fields: ['metadata.name', 'spec.replicas'] });
+    expect(summarizeError(error)).toMatchObject({
+      code: 422,
+      fields: ['metadata.name', 'spec.replicas'],
+    });
     expect(error.message).toContain(
       'metadata.name: Required value: name or generateName is required',
     );
-    const bare = catchApiError(() => registryOf().create({}), 'create of {}');
-    expect(bare.message).toBe(
+    const errorForEmpty = catchApiError(() => createRegistry().create({}), 'create of {}');
+    expect(errorForEmpty.message).toBe(
       'Deployment.apps "" is invalid: metadata.name: Required value: name or generateName is required',
     );
   });
 
-  it('what a hook throws goes through as it is, and nothing is stored', () => {
-    const registry = registryOf({
+  it("propagates a hook's error unchanged and stores nothing", () => {
+    const registry = createRegistry({
       ...pods,
       admit: () => {
         throw forbidden(apiResources.pods, 'p', 'exceeded quota');
       },
     });
-    const error = catchApiError(() => registry.create(named('p')), 'create that admit refuses');
+    const error = catchApiError(() => registry.create(named('p')), 'create that admit rejects');
     expect([error.code, error.message]).toEqual([403, 'pods "p" is forbidden: exceeded quota']);
     expect(etcd.revision, 'Revision of etcd').toBe(1);
   });
 }
 
-const trail = (object: Unstructured, mark: string) => ({
+const appendToTrail = (object: Unstructured, mark: string) => ({
   ...object,
   spec: { ...(object.spec as object), trail: `${trailOf(object)}${mark}` },
 });

@@ -2,12 +2,12 @@ import { EtcdError } from 'course/kit';
 import { expect, it } from 'vitest';
 import type { Registry } from '#exercise/apiserver/registry';
 import { catchApiError, expectApiError, ignoreApiError, named, nodes, web } from '../fixtures.ts';
-import { createAll, etcd, hidden, names, registryOf, seed } from '../groups/set-up.ts';
+import { createAll, createRegistry, etcd, itemNames, rawEtcd, seed } from '../groups/set-up.ts';
 
-/** Selectors, pages and old states. */
+/** Tests listing with selectors, pagination and past revisions. */
 export function list(): void {
-  it('an empty list has a revision too', () => {
-    const registry = registryOf();
+  it('sets the resourceVersion of an empty list', () => {
+    const registry = createRegistry();
     etcd.put('/registry/pods/default/p', '{}');
     expect(registry.list()).toEqual({
       apiVersion: 'apps/v1',
@@ -17,8 +17,8 @@ export function list(): void {
     });
   });
 
-  it('objects come in the order of their keys, each with its own revision', () => {
-    const registry = registryOf();
+  it('returns objects in key order, each with its own resourceVersion', () => {
+    const registry = createRegistry();
     const [c, a, b] = seed(named('c'), named('a'), named('b', {}, 'x'));
     etcd.put('/registry/pods/default/p', '{}');
     const list = registry.list();
@@ -28,39 +28,39 @@ export function list(): void {
     );
   });
 
-  it('of one namespace, and not of those that begin the same', () => {
-    const registry = registryOf();
+  it('lists one namespace without those that share its prefix', () => {
+    const registry = createRegistry();
     seed(named('a', {}, 'x'), named('b', {}, 'x-y'), named('c', {}, 'w'));
     expect([
-      names(registry.list('x')),
-      names(registry.list('')),
-      names(registry.list('v')),
+      itemNames(registry.list('x')),
+      itemNames(registry.list('')),
+      itemNames(registry.list('v')),
     ]).toEqual([['a'], ['c', 'b', 'a'], []]);
-    const cluster = registryOf(nodes);
+    const cluster = createRegistry(nodes);
     createAll(cluster, named('n1'), named('n2'));
-    expect(names(cluster.list(''))).toEqual(['n1', 'n2']);
+    expect(itemNames(cluster.list(''))).toEqual(['n1', 'n2']);
   });
 
-  it('with selectors only what they mean', () => {
-    const registry = registryOf();
+  it('filters by label and field selectors', () => {
+    const registry = createRegistry();
     seed(named('a', { app: 'x' }), named('b', { app: 'y' }), web(3));
-    expect(names(registry.list('default', { labelSelector: 'app in (x,z)' }))).toEqual(['a']);
-    expect(names(registry.list('', { fieldSelector: 'spec.replicas=3' }))).toEqual(['web']);
+    expect(itemNames(registry.list('default', { labelSelector: 'app in (x,z)' }))).toEqual(['a']);
+    expect(itemNames(registry.list('', { fieldSelector: 'spec.replicas=3' }))).toEqual(['web']);
     const both = { labelSelector: 'app', fieldSelector: 'metadata.name!=a' };
-    expect(names(registry.list('', both))).toEqual(['b']);
-    expect(names(registry.list('', { labelSelector: '' })), 'An empty text').toEqual([
+    expect(itemNames(registry.list('', both))).toEqual(['b']);
+    expect(itemNames(registry.list('', { labelSelector: '' })), 'An empty selector').toEqual([
       'a',
       'b',
       'web',
     ]);
   });
 
-  it('Exact is the state at that very revision; else the latest is new enough', () => {
-    const registry = registryOf();
+  it('lists a past revision with Exact, and the latest revision otherwise', () => {
+    const registry = createRegistry();
     seed(named('a'), named('b'));
     registry.delete('default', 'a');
     const exact = registry.list('', { resourceVersion: '2', resourceVersionMatch: 'Exact' });
-    expect([names(exact), exact.metadata.resourceVersion]).toEqual([['a'], '2']);
+    expect([itemNames(exact), exact.metadata.resourceVersion]).toEqual([['a'], '2']);
     for (const options of [
       { resourceVersion: '0' },
       { resourceVersion: '2' },
@@ -71,59 +71,62 @@ export function list(): void {
       );
   });
 
-  /** The names of all pages, and their resourceVersions; between them somebody else acts. */
-  function pages(registry: Registry, namespace: string, options: object, between?: () => void) {
-    const found: unknown[] = [];
+  /**
+   * Lists every page and returns each one's names and resourceVersion. Calls `between` after each
+   * page except the last.
+   */
+  function listPages(registry: Registry, namespace: string, options: object, between?: () => void) {
+    const results: unknown[] = [];
     let next: string | undefined;
     for (let page = 0; page < 6; page++) {
       const list = registry.list(namespace, { ...options, ...(next && { continue: next }) });
-      found.push(`${names(list).join(' ')} at ${list.metadata.resourceVersion}`);
+      results.push(`${itemNames(list).join(' ')} at ${list.metadata.resourceVersion}`);
       next = list.metadata.continue;
-      if (!next) return found;
+      if (!next) return results;
       between?.();
     }
-    return [...found, 'and so on'];
+    return [...results, 'and so on'];
   }
 
-  it('a limit makes pages, all of the state of the first', () => {
-    const registry = registryOf();
+  it('serves every page from the revision of the first', () => {
+    const registry = createRegistry();
     seed(...['a', 'b', 'c', 'd', 'e'].map((name) => named(name)));
     let changes = 0;
     const between = () => {
       seed(named(`c${++changes}`));
       if (changes === 1) registry.delete('default', 'd');
     };
-    expect(pages(registry, 'default', { limit: 2 }, between)).toEqual([
+    expect(listPages(registry, 'default', { limit: 2 }, between)).toEqual([
       'a b at 6',
       'c d at 6',
       'e at 6',
     ]);
   });
 
-  it('a page that ends where the list ends says so', () => {
-    const registry = registryOf();
+  it('omits the continue token on the last page, even a full one', () => {
+    const registry = createRegistry();
     seed(named('a'), named('b'));
-    expect(pages(registry, '', { limit: 2 })).toEqual(['a b at 3']);
-    expect(pages(registry, '', { limit: 0 }), 'A limit of 0').toEqual(['a b at 3']);
-    expect(pages(registry, '', { limit: 9 })).toEqual(['a b at 3']);
+    expect(listPages(registry, '', { limit: 2 })).toEqual(['a b at 3']);
+    expect(listPages(registry, '', { limit: 0 }), 'A limit of 0').toEqual(['a b at 3']);
+    expect(listPages(registry, '', { limit: 9 })).toEqual(['a b at 3']);
   });
 
-  it('a limit counts what matches, and pages stay in their namespace', () => {
-    const registry = registryOf();
+  it('counts only matching objects toward the limit, and stays in the namespace', () => {
+    const registry = createRegistry();
     seed(
       ...[named('a', { x: '1' }), named('b'), named('c', { x: '1' }), named('d', { x: '1' })],
       ...[named('e'), named('z', { x: '1' }, 'later')],
     );
-    expect(pages(registry, 'default', { limit: 2, labelSelector: 'x' })).toEqual([
+    expect(listPages(registry, 'default', { limit: 2, labelSelector: 'x' })).toEqual([
       'a c at 7',
       'd at 7',
     ]);
   });
 
-  it('a name that begins like the last one of a page is not left out', () => {
-    const registry = registryOf();
+  it("doesn't skip a name that starts with the previous page's last name", () => {
+    const registry = createRegistry();
     seed(...['a', 'a-b', 'a.b', 'ab'].map((name) => named(name)));
-    expect(pages(registry, '', { limit: 1 })).toEqual([
+    expect(listPages(registry, '', { limit: 1 })).toEqual([
       'a at 5',
       'a-b at 5',
       'a.b at 5',
@@ -131,22 +134,22 @@ export function list(): void {
     ]);
   });
 
-  it('Exact can have pages as well', () => {
-    const registry = registryOf();
+  it('paginates a list with Exact', () => {
+    const registry = createRegistry();
     seed(named('a'), named('b'), named('c'));
     const options = { limit: 1, resourceVersion: '3', resourceVersionMatch: 'Exact' };
     const { metadata, items } = registry.list('', options as object);
     registry.delete('default', 'b');
     const rest = registry.list('', { limit: 1, continue: metadata.continue ?? '' });
-    expect([names({ items }), names(rest), rest.metadata]).toEqual([
+    expect([itemNames({ items }), itemNames(rest), rest.metadata]).toEqual([
       ['a'],
       ['b'],
       { resourceVersion: '3' },
     ]);
   });
 
-  it('a state that is compacted is 410 Expired', () => {
-    const registry = registryOf();
+  it('throws 410 Expired for a compacted revision', () => {
+    const registry = createRegistry();
     seed(named('a'), named('b'), named('c'));
     const first = registry.list('', { limit: 1 });
     registry.delete('default', 'c');
@@ -156,29 +159,29 @@ export function list(): void {
     const rest = { continue: first.metadata.continue ?? '' };
     expectApiError(list(rest), 'Expired', 'The next page of a list at revision 4');
     expectApiError(list(exact), 'Expired', 'Exact at revision 4');
-    expect(names(registry.list()), 'A new list').toEqual(['a', 'b']);
+    expect(itemNames(registry.list()), 'A new list').toEqual(['a', 'b']);
   });
 
-  it('any other error of etcd is no 410, and goes through as it is', () => {
-    const registry = registryOf();
-    hidden.failNextRequest(new EtcdError('FutureRev'));
+  it('propagates other etcd errors unchanged', () => {
+    const registry = createRegistry();
+    rawEtcd.failNextRequest(new EtcdError('FutureRev'));
     expect(() => registry.list()).toThrow(new EtcdError('FutureRev').message);
   });
 
-  it('a continue of another namespace shows nothing outside of this one', () => {
-    const registry = registryOf();
+  it("doesn't leak objects through another namespace's continue token", () => {
+    const registry = createRegistry();
     seed(named('a', {}, 'x'), named('b', {}, 'x'), named('c', {}, 'y'));
     const { metadata } = registry.list('x', { limit: 1 });
     const options = { continue: metadata.continue ?? '' };
-    const found = ignoreApiError(() => names(registry.list('y', options))) ?? [];
+    const results = ignoreApiError(() => itemNames(registry.list('y', options))) ?? [];
     expect(
-      found.filter((name) => name !== 'c'),
-      'What a list of y gives of x',
+      results.filter((name) => name !== 'c'),
+      'Objects from x in a list of y',
     ).toEqual([]);
   });
 
-  it('a continue that nobody can read is 400', () => {
-    const registry = registryOf();
+  it('throws 400 for a malformed continue token', () => {
+    const registry = createRegistry();
     const tokens = [
       {},
       { revision: 1 },

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import { copyBack } from '#suite';
 import { deployments, expectApiError, web } from '../fixtures.ts';
-import { createAll, draws, registryOf } from '../groups/set-up.ts';
+import { createAll, createRegistry, scriptedRandom } from '../groups/set-up.ts';
 
-/** What a create makes of what was sent. */
-export function newObjects(): void {
-  it('apiVersion and kind are those of the resource', () => {
-    const created = registryOf().create({ apiVersion: 'x/v9', kind: 'Odd', ...web() });
+/** Tests how `create` builds the stored object from the one that the client sent. */
+export function testNewObjects(): void {
+  it('sets apiVersion and kind from the resource', () => {
+    const created = createRegistry().create({ apiVersion: 'x/v9', kind: 'Odd', ...web() });
     expect([created.apiVersion, created.kind]).toEqual(['apps/v1', 'Deployment']);
   });
 
-  it('what only the server may say is not taken from the client', () => {
-    const { metadata, status } = registryOf().create({
+  it("ignores the client's values for server-managed fields", () => {
+    const { metadata, status } = createRegistry().create({
       metadata: {
         name: 'web',
         uid: 'mine',
@@ -33,9 +33,9 @@ export function newObjects(): void {
     expect(status, 'The status that was sent').toBeUndefined();
   });
 
-  it('all the rest stays as it was sent', () => {
+  it('keeps all other fields as sent', () => {
     const sent = { labels: { a: '1' }, annotations: { b: '2' }, finalizers: ['x/y'] };
-    const created = registryOf().create({ ...web(3, sent), data: { key: 'value' } });
+    const created = createRegistry().create({ ...web(3, sent), data: { key: 'value' } });
     expect(created).toMatchObject({
       metadata: sent,
       spec: { replicas: 3 },
@@ -43,21 +43,23 @@ export function newObjects(): void {
     });
   });
 
-  it('a generateName makes a name; both are stored', () => {
-    const registry = registryOf();
+  it('generates a name from generateName and stores both', () => {
+    const registry = createRegistry();
     const created = createAll(
       registry,
       ...[{ metadata: { generateName: 'web-' } }, { metadata: { generateName: 'web-', name: '' } }],
     );
-    const made = created.map(({ metadata }) => metadata.name);
-    for (const name of made) expect(name).toMatch(/^web-[bcdfghjklmnpqrstvwxz2456789]{5}$/);
-    expect(new Set(made).size, 'Different names').toBe(2);
+    const names = created.map(({ metadata }) => metadata.name);
+    for (const name of names) expect(name).toMatch(/^web-[bcdfghjklmnpqrstvwxz2456789]{5}$/);
+    expect(new Set(names).size, 'Different names').toBe(2);
     expect(created[0]?.metadata.generateName).toBe('web-');
   });
 
-  it('the name is what generatedName makes of a draw: 63 characters at most', () => {
+  it('appends a random suffix and limits the name to 63 characters', () => {
     const long = 'x'.repeat(60);
-    const registry = registryOf(deployments, { random: draws(1 + 27 * (2 + 27 * 3), 26) });
+    const registry = createRegistry(deployments, {
+      random: scriptedRandom(1 + 27 * (2 + 27 * 3), 26),
+    });
     const created = createAll(
       registry,
       ...['w-', long].map((generateName) => ({ metadata: { generateName } })),
@@ -68,23 +70,33 @@ export function newObjects(): void {
     ]);
   });
 
-  it('a name wins over a generateName', () => {
-    const created = registryOf().create(web(1, { generateName: 'other-' }));
+  it('prefers name to generateName', () => {
+    const created = createRegistry().create(web(1, { generateName: 'other-' }));
     expect(created.metadata).toMatchObject({ name: 'web', generateName: 'other-' });
   });
 
-  it('eight generated names are tried, no more', () => {
-    const taken = registryOf(deployments, { random: draws(0, 0, 0, 0, 0, 0, 0, 0, 1) });
+  it('tries at most eight generated names', () => {
+    const sevenCollisions = createRegistry(deployments, {
+      random: scriptedRandom(0, 0, 0, 0, 0, 0, 0, 0, 1),
+    });
     const generate = { metadata: { generateName: 'w-' } };
-    taken.create(generate);
-    expect(taken.create(generate).metadata.name, 'The eighth name is free').toBe('w-cbbbb');
-    const hopeless = registryOf(deployments, { random: draws(0, 0, 0, 0, 0, 0, 0, 0, 0, 1) });
-    hopeless.create(generate);
-    expectApiError(() => hopeless.create(generate), 'AlreadyExists', 'Eight names are taken');
+    sevenCollisions.create(generate);
+    expect(sevenCollisions.create(generate).metadata.name, 'The eighth name is free').toBe(
+      'w-cbbbb',
+    );
+    const eightCollisions = createRegistry(deployments, {
+      random: scriptedRandom(0, 0, 0, 0, 0, 0, 0, 0, 0, 1),
+    });
+    eightCollisions.create(generate);
+    expectApiError(
+      () => eightCollisions.create(generate),
+      'AlreadyExists',
+      'Eight names are taken',
+    );
   });
 
-  it('the argument is not changed', () => {
+  it("doesn't modify its argument", () => {
     const sent = { metadata: { generateName: 'w-' }, status: {} };
-    expect(copyBack([registryOf(), 'create'], sent).args).toEqual([sent]);
+    expect(copyBack([createRegistry(), 'create'], sent).args).toEqual([sent]);
   });
 }

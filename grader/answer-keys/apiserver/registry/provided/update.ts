@@ -2,13 +2,20 @@ import type { Stored, Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { callAll, copyBack } from '#suite';
 import { catchApiError, deployments, named, web, webKey } from '../fixtures.ts';
-import { clock, holdWeb, others, registryOf, shapeOf, wrong } from '../groups/set-up.ts';
+import {
+  clock,
+  concurrentWrite,
+  createRegistry,
+  createRegistryWithWeb,
+  invalidField,
+  summarizeError,
+} from '../groups/set-up.ts';
 
-/** What an update takes from what was sent. */
-export function updatedObjects(): void {
-  it('keeps what only the server may say', () => {
-    const { registry } = holdWeb();
-    others(webKey, (object) => ({ ...object, status: { ready: 1 } }))();
+/** Tests which fields `update` takes from the object that the client sent. */
+export function testUpdatedObjects(): void {
+  it('preserves server-managed fields', () => {
+    const { registry } = createRegistryWithWeb();
+    concurrentWrite(webKey, (object) => ({ ...object, status: { ready: 1 } }))();
     clock.advance(60_000);
     const updated = registry.update({
       apiVersion: 'x/v9',
@@ -39,8 +46,8 @@ export function updatedObjects(): void {
     });
   });
 
-  it('generation counts what is wanted, not labels and not status', () => {
-    const { registry } = holdWeb();
+  it('increments generation for changes to the desired state, but not metadata or status', () => {
+    const { registry } = createRegistryWithWeb();
     const steps = [
       web(1, { labels: { c: '3' } }),
       web(2),
@@ -53,9 +60,9 @@ export function updatedObjects(): void {
     expect(updated.map(({ metadata }) => metadata.generation)).toEqual([1, 2, 2, 3, 3]);
   });
 
-  it('a change that a hook makes counts as well', () => {
+  it('increments generation for a change made by a hook', () => {
     let extra = 1;
-    const hooked = registryOf({
+    const hooked = createRegistry({
       ...deployments,
       admit: (object) => ({ ...object, spec: { extra: extra++ } }),
     });
@@ -63,24 +70,25 @@ export function updatedObjects(): void {
     expect(hooked.update(web()).metadata.generation).toBe(2);
   });
 
-  it('old is absent for a create, and what is stored for an update', () => {
-    const olds: unknown[] = [];
-    const note = (old?: Stored<Unstructured>) => olds.push(old?.metadata.resourceVersion ?? 'none');
-    const registry = registryOf({
+  it('passes the stored object to the hooks on update, but not on create', () => {
+    const oldVersions: unknown[] = [];
+    const recordOld = (old?: Stored<Unstructured>) =>
+      oldVersions.push(old?.metadata.resourceVersion ?? 'none');
+    const registry = createRegistry({
       ...deployments,
       admit: (object, old) => {
-        note(old);
+        recordOld(old);
         return object;
       },
       validate: (_object, old) => {
-        note(old);
+        recordOld(old);
         return [];
       },
     });
     registry.create(web());
     registry.update(web(2));
     registry.update(web(3));
-    expect(olds, 'resourceVersion of old in admit, validate, admit ...').toEqual([
+    expect(oldVersions, 'resourceVersion of old in admit, validate, admit ...').toEqual([
       'none',
       'none',
       '2',
@@ -90,20 +98,20 @@ export function updatedObjects(): void {
     ]);
   });
 
-  it('a field that must not change is refused at update, with old at hand', () => {
-    const registry = registryOf({
+  it('lets validate reject a change to an immutable field', () => {
+    const registry = createRegistry({
       ...deployments,
       validate: ({ spec }, old) =>
-        old && JSON.stringify(spec) !== JSON.stringify(old.spec) ? [wrong('spec')] : [],
+        old && JSON.stringify(spec) !== JSON.stringify(old.spec) ? [invalidField('spec')] : [],
     });
     const created = registry.create(web());
     const error = catchApiError(() => registry.update(web(2)), 'update of an immutable field');
-    expect(shapeOf(error)).toMatchObject({ code: 422, subject: 'Deployment apps web' });
+    expect(summarizeError(error)).toMatchObject({ code: 422, subject: 'Deployment apps web' });
     expect(registry.get('default', 'web'), 'What is stored').toEqual(created);
   });
 
-  it('what default fills in is no change', () => {
-    const registry = registryOf({
+  it("doesn't count defaulted fields as a change", () => {
+    const registry = createRegistry({
       ...deployments,
       default: (object) => ({ ...object, spec: { replicas: 1, ...(object.spec as object) } }),
     });
@@ -112,8 +120,8 @@ export function updatedObjects(): void {
     expect(updated.metadata).toMatchObject({ generation: 1, resourceVersion: '2' });
   });
 
-  it('the argument is not changed', () => {
-    const { registry } = holdWeb();
+  it("doesn't modify its argument", () => {
+    const { registry } = createRegistryWithWeb();
     const sent = { ...web(2), status: {} };
     expect(copyBack([registry, 'update'], sent).args).toEqual([sent]);
   });

@@ -1,12 +1,12 @@
 import type { Unstructured, WatchEvent } from 'course/kit';
 import { expect, it } from 'vitest';
 import { named } from '../fixtures.ts';
-import { etcd, hidden, registryOf, seed } from '../groups/set-up.ts';
+import { createRegistry, etcd, rawEtcd, seed } from '../groups/set-up.ts';
 
-/** Bookmarks, and the end of a watch. */
-export function quietAndLateWatches(): void {
-  /** Events in short: `ADDED web 2`, with the resourceVersion. */
-  const brief = (events: readonly WatchEvent<Unstructured>[]) =>
+/** Tests bookmarks, and watches that expire after a compaction. */
+export function testIdleAndExpiredWatches(): void {
+  /** Formats events as type, name and resourceVersion: `ADDED web 2`. */
+  const formatEvents = (events: readonly WatchEvent<Unstructured>[]) =>
     events.map(({ type, object }) =>
       type === 'ERROR'
         ? `ERROR ${object.code} ${object.reason}`
@@ -15,45 +15,45 @@ export function quietAndLateWatches(): void {
             .join(' '),
     );
 
-  it('a watch that read too late ends as well; one that kept up goes on', () => {
-    const registry = registryOf();
-    const [late, good] = [1, 2].map(() => registry.watch('', { resourceVersion: '1' }));
+  it('ends a watch that fell behind a compaction, but not one that kept up', () => {
+    const registry = createRegistry();
+    const [late, current] = [1, 2].map(() => registry.watch('', { resourceVersion: '1' }));
     seed(named('a'), named('b'));
-    good?.drain();
+    current?.drain();
     etcd.compact(3);
     seed(named('c'));
-    expect(brief(late?.drain() ?? [])).toEqual(['ERROR 410 Expired']);
-    expect(brief(good?.drain() ?? [])).toEqual(['ADDED c 4']);
-    expect([late?.ended(), good?.ended()], 'ended() of the two').toEqual([true, false]);
+    expect(formatEvents(late?.drain() ?? [])).toEqual(['ERROR 410 Expired']);
+    expect(formatEvents(current?.drain() ?? [])).toEqual(['ADDED c 4']);
+    expect([late?.ended(), current?.ended()], 'ended() of the two').toEqual([true, false]);
   });
 
-  it('what there is is told before an ERROR', () => {
-    const registry = registryOf();
+  it('delivers the initial objects before an ERROR', () => {
+    const registry = createRegistry();
     seed(named('a'));
     const watch = registry.watch();
     seed(named('b'), named('c'));
     etcd.compact(4);
-    expect(brief(watch.drain())).toEqual(['ADDED a 2', 'ERROR 410 Expired']);
+    expect(formatEvents(watch.drain())).toEqual(['ADDED a 2', 'ERROR 410 Expired']);
     expect(watch.ended(), 'ended()').toBe(true);
   });
 
-  it('an event that a selector hides is worth a bookmark', () => {
-    const registry = registryOf();
-    const asked = { resourceVersion: '1', labelSelector: 'app=x', allowWatchBookmarks: true };
-    const watch = registry.watch('', asked);
+  it('sends a bookmark for an event that the selector filters out', () => {
+    const registry = createRegistry();
+    const options = { resourceVersion: '1', labelSelector: 'app=x', allowWatchBookmarks: true };
+    const watch = registry.watch('', options);
     seed(named('a'));
-    expect(brief(watch.drain())).toEqual(['BOOKMARK 2']);
+    expect(formatEvents(watch.drain())).toEqual(['BOOKMARK 2']);
   });
 
-  it('a bookmark does not pass a change that is still to be told', () => {
-    const registry = registryOf();
+  it("doesn't send a bookmark past an undelivered change", () => {
+    const registry = createRegistry();
     const watch = registry.watch('', { resourceVersion: '1', allowWatchBookmarks: true });
     etcd.put('/registry/pods/default/p', '{}');
-    hidden.afterNextResponse(() => seed(named('a')));
-    const told = [1, 2].flatMap(() => brief(watch.drain()));
+    rawEtcd.afterNextResponse(() => seed(named('a')));
+    const received = [1, 2].flatMap(() => formatEvents(watch.drain()));
     expect(
-      told.filter((line) => line !== 'BOOKMARK 2'),
-      'Two times drain(); after your first question to etcd somebody creates a, at revision 3',
+      received.filter((line) => line !== 'BOOKMARK 2'),
+      'Two drains. Another client creates a, at revision 3, right after the first etcd response',
     ).toEqual(['ADDED a 3']);
   });
 }

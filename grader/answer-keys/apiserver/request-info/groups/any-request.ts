@@ -18,9 +18,9 @@ const path = fc
     below: fc.array(names, { maxLength: 3 }),
   })
   .map(({ root, watch, namespace, resource, below }) => {
-    const inside = namespace && `/namespaces/${namespace}`;
+    const namespacePath = namespace && `/namespaces/${namespace}`;
     const rest = below.map((each) => `/${encodeURIComponent(each)}`).join('');
-    return `${root}${watch}${inside}/${resource}${rest}`;
+    return `${root}${watch}${namespacePath}/${resource}${rest}`;
   });
 
 const query = fc
@@ -36,17 +36,21 @@ const query = fc
 
 const request = fc
   .tuple(oneOf(['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS']), path, query)
-  .map(([method, where, what]): [method: string, url: string] => [method, where + what])
-  // A name from the selector of an old watch only gets advice.
+  .map(([method, urlPath, queryString]): [method: string, url: string] => [
+    method,
+    urlPath + queryString,
+  ])
+  // Skip legacy /watch/ paths with a name selector, because getting those wrong only produces
+  // advice.
   .filter(([, url]) => !/\/v1\/watch\/.*metadata\.name%3D/.test(url));
 
-/** All rules of the first three steps together, against the reference. */
-export function readAnyRequest(): void {
+/** Compares random requests with the reference solution (rules 1 to 9). */
+export function testRandomRequests(): void {
   it('follows rules 1 to 9 for random requests', () => {
     const property = fc.property(casesOf(request, 60), (requests) => {
-      const answers = batch(parseRequestInfo, requests);
+      const results = batch(parseRequestInfo, requests);
       for (const [i, [method, url]] of requests.entries())
-        expect(answers[i], `rules 1 to 9: ${method} ${url}`).toEqual({
+        expect(results[i], `rules 1 to 9: ${method} ${url}`).toEqual({
           value: reference.parseRequestInfo(method, url),
         });
     });

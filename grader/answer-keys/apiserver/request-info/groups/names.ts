@@ -3,9 +3,12 @@ import { readNames } from '#exercise/apiserver/request-info';
 import * as reference from '#reference/apiserver/request-info';
 import { batch, copyBack } from '#suite';
 
-/** Reads `shop/web`, and compares with namespace, resource, name and subresource. */
-function expectNames(rule: string, path: string, ...wanted: [string, string, string, string]) {
-  const [namespace, resource, name, subresource] = wanted;
+/**
+ * Expects a path such as `nodes/n1/status` to parse as this namespace, resource, name and
+ * subresource.
+ */
+function expectNames(rule: string, path: string, ...expected: [string, string, string, string]) {
+  const [namespace, resource, name, subresource] = expected;
   expect(readNames(path.split('/')), `${rule}: ${path}`).toEqual({
     namespace,
     resource,
@@ -14,8 +17,8 @@ function expectNames(rule: string, path: string, ...wanted: [string, string, str
   });
 }
 
-/** Rules 1 to 3. */
-export function readPathNames(): void {
+/** Tests splitting a path into namespace, resource, name and subresource (rules 1 to 3). */
+export function testNames(): void {
   it("reads the resource, the object's name and the subresource", () => {
     expectNames('rule 1', 'nodes/n1/status', '', 'nodes', 'n1', 'status');
   });
@@ -67,16 +70,16 @@ export function readPathNames(): void {
 
   it('follows rules 1 to 3 for every ordering of the special words', () => {
     const words = ['namespaces', 'pods', 'status', 'web'];
-    const longer = (lists: string[][]) =>
+    const extend = (lists: string[][]) =>
       lists.flatMap((list) => words.map((word) => [...list, word]));
-    const one = longer([[]]);
-    const all = [one, longer(one), longer(longer(one)), longer(longer(longer(one)))].flat();
-    const answers = batch(
+    const one = extend([[]]);
+    const all = [one, extend(one), extend(extend(one)), extend(extend(extend(one)))].flat();
+    const results = batch(
       readNames,
       all.map((names) => [names]),
     );
     for (const [i, names] of all.entries())
-      expect(answers[i], `rules 1 to 3: ${names.join('/')}`).toEqual({
+      expect(results[i], `rules 1 to 3: ${names.join('/')}`).toEqual({
         value: reference.readNames(names),
       });
   });

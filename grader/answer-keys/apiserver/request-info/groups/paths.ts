@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
 import { findPath, parseRequestInfo } from '#exercise/apiserver/request-info';
 import { copyBack } from '#suite';
-import { askPath, askRow } from '../ask-table.ts';
-import { lists, makeRow } from '../table.ts';
+import { callFindPath, callFindRow } from '../ask-table.ts';
+import { createRow, lists } from '../table.ts';
 
-/** Looks for `po web -n shop`. */
-function expectPath(rule: string, command: string, wanted: string | undefined): void {
+/** Expects kubectl-style arguments such as `po web -n shop` to resolve to this path. */
+function expectPath(rule: string, command: string, expected: string | undefined): void {
   const [words = '', namespace = ''] = command.split(' -n ');
   const [word = '', name = ''] = words.split(' ');
-  expect(askPath(lists, word, namespace, name), `${rule}: ${command}`).toBe(wanted);
+  expect(callFindPath(lists, word, namespace, name), `${rule}: ${command}`).toBe(expected);
 }
 
-/** Rules 11 to 14. */
-export function findPaths(): void {
+/** Tests resolving a resource name or alias to a URL path (rules 11 to 14). */
+export function testPathLookup(): void {
   it('finds a resource by its name', () => {
     expectPath('rule 11', 'pods web -n shop', '/api/v1/namespaces/shop/pods/web');
   });
@@ -36,35 +36,39 @@ export function findPaths(): void {
   });
 
   it('prefers a full name to a short name, even in a later row', () => {
-    const resources = [makeRow('poddlers', 'Poddler', { shortNames: ['pods', 'pod', 'po'] })];
-    const more = [{ groupVersion: 'acme.com/v1', resources }, ...lists];
-    expect(askPath(more, 'pods', '', ''), 'rule 12: pods').toBe('/api/v1/pods');
-    expect(askPath(more, 'pod', '', ''), 'rule 12: pod').toBe('/api/v1/pods');
-    expect(askPath(more, 'po', '', ''), 'rule 12: po').toBe('/apis/acme.com/v1/poddlers');
+    const resources = [createRow('poddlers', 'Poddler', { shortNames: ['pods', 'pod', 'po'] })];
+    const extended = [{ groupVersion: 'acme.com/v1', resources }, ...lists];
+    expect(callFindPath(extended, 'pods', '', ''), 'rule 12: pods').toBe('/api/v1/pods');
+    expect(callFindPath(extended, 'pod', '', ''), 'rule 12: pod').toBe('/api/v1/pods');
+    expect(callFindPath(extended, 'po', '', ''), 'rule 12: po').toBe('/apis/acme.com/v1/poddlers');
   });
 
   it('uses the first matching row, whichever field matches', () => {
-    const resources = [makeRow('widgets', 'Gadget'), makeRow('gadget', 'Thing')];
-    const pods = [makeRow('pods', 'Pod')];
-    const more = [
+    const resources = [createRow('widgets', 'Gadget'), createRow('gadget', 'Thing')];
+    const pods = [createRow('pods', 'Pod')];
+    const extended = [
       { groupVersion: 'acme.com/v1', resources },
       { groupVersion: 'acme.com/v2', resources: pods },
       ...lists,
     ];
-    expect(askPath(more, 'gadget', '', ''), 'rule 11: gadget').toBe('/apis/acme.com/v1/widgets');
-    expect(askPath(more, 'pods', '', ''), 'rule 11: pods').toBe('/apis/acme.com/v2/pods');
+    expect(callFindPath(extended, 'gadget', '', ''), 'rule 11: gadget').toBe(
+      '/apis/acme.com/v1/widgets',
+    );
+    expect(callFindPath(extended, 'pods', '', ''), 'rule 11: pods').toBe('/apis/acme.com/v2/pods');
   });
 
   it('matches only whole words that are in the table', () => {
     const resources = [
-      makeRow('policies', 'Policy', { shortNames: ['pol', 'pc'], verbs: ['create'] }),
-      makeRow('endpoints', 'Endpoints', { singularName: '' }),
+      createRow('policies', 'Policy', { shortNames: ['pol', 'pc'], verbs: ['create'] }),
+      createRow('endpoints', 'Endpoints', { singularName: '' }),
     ];
     const table = [{ groupVersion: 'v1', resources }];
     for (const word of ['policy', 'pc'])
-      expect(askPath(table, word, '', ''), `rules 11 and 12: ${word}`).toBe('/api/v1/policies');
+      expect(callFindPath(table, word, '', ''), `rules 11 and 12: ${word}`).toBe(
+        '/api/v1/policies',
+      );
     for (const word of ['policys', 'polici', 'endpoint', 'p', 'PC'])
-      expect(askPath(table, word, '', ''), `rule 13: ${word}`).toBeUndefined();
+      expect(callFindPath(table, word, '', ''), `rule 13: ${word}`).toBeUndefined();
   });
 
   it('ignores subresource rows', () => {
@@ -85,8 +89,8 @@ export function findPaths(): void {
   });
 
   it('puts any named group under /apis', () => {
-    const resources = [makeRow('crontabs', 'CronTab')];
-    const path = askPath([{ groupVersion: 'v1/v2', resources }], 'crontab', 'a', 'b');
+    const resources = [createRow('crontabs', 'CronTab')];
+    const path = callFindPath([{ groupVersion: 'v1/v2', resources }], 'crontab', 'a', 'b');
     expect(path, 'rule 14: a group named v1').toBe('/apis/v1/v2/namespaces/a/crontabs/b');
   });
 
@@ -105,8 +109,8 @@ export function findPaths(): void {
       const row = lists
         .find((list) => list.groupVersion === groupVersion)!
         .resources.find((each) => each.name === name);
-      const path = askPath(lists, word, 'shop', 'web') ?? '';
-      expect(askRow(lists, parseRequestInfo('GET', path)), `${word}: ${path}`).toEqual(row);
+      const path = callFindPath(lists, word, 'shop', 'web') ?? '';
+      expect(callFindRow(lists, parseRequestInfo('GET', path)), `${word}: ${path}`).toEqual(row);
     }
   });
 }

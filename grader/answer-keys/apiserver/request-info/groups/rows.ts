@@ -1,7 +1,7 @@
 import { type APIResource, noResource, type RequestInfo } from 'course/kit';
 import { expect, it } from 'vitest';
-import { askRow } from '../ask-table.ts';
-import { lists, makeRow } from '../table.ts';
+import { callFindRow } from '../ask-table.ts';
+import { createRow, lists } from '../table.ts';
 
 /** Builds a request from a string such as `apps/v1 deployments/scale`. */
 function requestFor(text: string): RequestInfo {
@@ -28,7 +28,7 @@ function requestFor(text: string): RequestInfo {
  */
 function expectRow(text: string, listIndex?: number, rowIndex?: number): void {
   const expected = listIndex === undefined ? undefined : lists[listIndex]!.resources[rowIndex!];
-  expect(askRow(lists, requestFor(text)), `rule 10: ${text}`).toEqual(expected);
+  expect(callFindRow(lists, requestFor(text)), `rule 10: ${text}`).toEqual(expected);
 }
 
 /** Tests looking up a request's resource in the discovery table (rule 10). */
@@ -46,7 +46,7 @@ export function testRowLookup(): void {
   it('distinguishes the same resource in different groups', () => {
     expectRow('metrics.k8s.io/v1beta1 pods', 2, 0);
     expectRow('v1.example/v1 pods', 3, 0);
-    const row = askRow(lists.toReversed(), requestFor('v1 pods'));
+    const row = callFindRow(lists.toReversed(), requestFor('v1 pods'));
     expect(row, 'rule 10: v1 pods, with the lists reordered').toEqual(lists[0]!.resources[5]);
   });
 
@@ -56,13 +56,13 @@ export function testRowLookup(): void {
   });
 
   it("handles a table that's long or that changes", () => {
-    const things = Array.from({ length: 12 }, (_, i) => makeRow(`things${i}`, `Thing${i}`));
+    const things = Array.from({ length: 12 }, (_, i) => createRow(`things${i}`, `Thing${i}`));
     const table = (resources: APIResource[]) => [{ groupVersion: 'acme.com/v1', resources }];
     const last = requestFor('acme.com/v1 things11');
-    expect(askRow(table(things), last), 'rule 10: row 12').toEqual(things[11]);
-    expect(askRow(table([]), last), 'rule 10: the row was removed').toBeUndefined();
-    const other = makeRow('things11', 'Other');
-    expect(askRow(table([other]), last), 'rule 10: a new row was added').toEqual(other);
+    expect(callFindRow(table(things), last), 'rule 10: row 12').toEqual(things[11]);
+    expect(callFindRow(table([]), last), 'rule 10: the row was removed').toBeUndefined();
+    const other = createRow('things11', 'Other');
+    expect(callFindRow(table([other]), last), 'rule 10: a new row was added').toEqual(other);
   });
 
   it('returns undefined for an unknown subresource', () => {
@@ -76,6 +76,6 @@ export function testRowLookup(): void {
 
   it('ignores the verb', () => {
     const request = { ...requestFor('v1 pods/log'), verb: 'delete' };
-    expect(askRow(lists, request), 'rule 10: delete pods/log').toEqual(lists[0]!.resources[4]);
+    expect(callFindRow(lists, request), 'rule 10: delete pods/log').toEqual(lists[0]!.resources[4]);
   });
 }
