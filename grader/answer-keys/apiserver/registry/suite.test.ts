@@ -7,7 +7,7 @@ import { status } from './groups/status.ts';
 import { testNoLeak, testUpdate } from './groups/update.ts';
 import { watch } from './groups/watch.ts';
 import { testWatchEvents } from './groups/watch-changes.ts';
-import { testWatchLifecycle } from './groups/watch-for-long.ts';
+import { testWatchLifecycle } from './groups/watch-lifecycle.ts';
 
 describe('Create and get', testCreateAndGet);
 describe('Update', () => {

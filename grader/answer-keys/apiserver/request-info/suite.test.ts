@@ -1,8 +1,8 @@
 // @seed 915158929
 import { describe } from 'vitest';
-import { testRandomRequests } from './groups/any-request.ts';
 import { testNames } from './groups/names.ts';
 import { testPathLookup } from './groups/paths.ts';
+import { testRandomRequests } from './groups/random-requests.ts';
 import { testParseRequestInfo } from './groups/requests.ts';
 import { testRowLookup } from './groups/rows.ts';
 import { testVerbs } from './groups/verbs.ts';

@@ -20,7 +20,7 @@ import {
   relabel,
   scriptedRandom,
   storedAt,
-} from './set-up.ts';
+} from './harness.ts';
 
 /** Tests creating and reading objects (rules 1 to 3). */
 export function testCreateAndGet(): void {

@@ -11,7 +11,7 @@ import {
   relabel,
   seed,
   storedAt,
-} from './set-up.ts';
+} from './harness.ts';
 
 /**
  * Tests races in which another client writes between the registry's read and its write (rule 6).

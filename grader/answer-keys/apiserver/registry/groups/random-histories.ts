@@ -14,7 +14,7 @@ import {
   toBatchStep,
   toViewArgs,
 } from '../model.ts';
-import { createRegistryOn } from './set-up.ts';
+import { createRegistryOn } from './harness.ts';
 
 /** Tests all the rules together by comparing random request histories with a model. */
 export function testRandomHistories(): void {

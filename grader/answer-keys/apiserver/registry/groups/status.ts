@@ -11,7 +11,7 @@ import {
   rawEtcd,
   relabel,
   seed,
-} from './set-up.ts';
+} from './harness.ts';
 
 /** Tests the status subresource (rule 7). */
 export function status(): void {

@@ -19,7 +19,7 @@ import {
   createRegistryWithWeb,
   etcd,
   seed,
-} from './set-up.ts';
+} from './harness.ts';
 
 /** Tests which updates and deletes are rejected, and which ones skip the write (rules 4 and 5). */
 export function testUpdate(): void {

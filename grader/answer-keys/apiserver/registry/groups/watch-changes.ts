@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { named, web, webKey } from '../fixtures.ts';
-import { createRegistry, etcd, seed } from './set-up.ts';
-import { formatEvents } from './watch-events.ts';
+import { formatEvents } from './format-events.ts';
+import { createRegistry, etcd, seed } from './harness.ts';
 
 /** Tests which event a watch delivers for each change (rules 11 and 12). */
 export function testWatchEvents(): void {

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { attachCalls, runBeside } from '#suite';
 import { deployments, expectApiError, named, TestEtcd, web } from '../fixtures.ts';
 import { HighRevisionEtcd } from '../high-revision-etcd.ts';
+import { formatEvents } from './format-events.ts';
 import {
   createFastRegistry,
   createRegistry,
@@ -9,8 +10,7 @@ import {
   etcd,
   rawEtcd,
   seed,
-} from './set-up.ts';
-import { formatEvents } from './watch-events.ts';
+} from './harness.ts';
 
 /** Tests where a watch starts (rules 8 to 10). */
 export function watch(): void {

@@ -1,7 +1,7 @@
 import { apiResources, forbidden, type ResourceStrategy, type Unstructured } from 'course/kit';
 import { expect, it } from 'vitest';
 import { catchApiError, deployments, named, pods, web } from '../fixtures.ts';
-import { createRegistry, etcd, invalidField, summarizeError } from '../groups/set-up.ts';
+import { createRegistry, etcd, invalidField, summarizeError } from '../groups/harness.ts';
 
 /** Tests a strategy's `default`, `admit` and `validate` hooks. */
 export function hooks(): void {

@@ -9,7 +9,7 @@ import {
   etcd,
   rawEtcd,
   relabel,
-} from '../groups/set-up.ts';
+} from '../groups/harness.ts';
 
 /** Tests deletion with grace periods and finalizers. */
 export function testDelete(): void {

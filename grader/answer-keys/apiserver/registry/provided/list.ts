@@ -2,7 +2,7 @@ import { EtcdError } from 'course/kit';
 import { expect, it } from 'vitest';
 import type { Registry } from '#exercise/apiserver/registry';
 import { catchApiError, expectApiError, ignoreApiError, named, nodes, web } from '../fixtures.ts';
-import { createAll, createRegistry, etcd, itemNames, rawEtcd, seed } from '../groups/set-up.ts';
+import { createAll, createRegistry, etcd, itemNames, rawEtcd, seed } from '../groups/harness.ts';
 
 /** Tests listing with selectors, pagination and past revisions. */
 export function list(): void {

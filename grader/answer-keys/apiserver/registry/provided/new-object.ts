@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { copyBack } from '#suite';
 import { deployments, expectApiError, web } from '../fixtures.ts';
-import { createAll, createRegistry, scriptedRandom } from '../groups/set-up.ts';
+import { createAll, createRegistry, scriptedRandom } from '../groups/harness.ts';
 
 /** Tests how `create` builds the stored object from the one that the client sent. */
 export function testNewObjects(): void {

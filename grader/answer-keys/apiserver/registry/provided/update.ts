@@ -9,7 +9,7 @@ import {
   createRegistryWithWeb,
   invalidField,
   summarizeError,
-} from '../groups/set-up.ts';
+} from '../groups/harness.ts';
 
 /** Tests which fields `update` takes from the object that the client sent. */
 export function testUpdatedObjects(): void {

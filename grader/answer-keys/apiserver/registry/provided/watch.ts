@@ -1,7 +1,7 @@
 import type { Unstructured, WatchEvent } from 'course/kit';
 import { expect, it } from 'vitest';
 import { named } from '../fixtures.ts';
-import { createRegistry, etcd, rawEtcd, seed } from '../groups/set-up.ts';
+import { createRegistry, etcd, rawEtcd, seed } from '../groups/harness.ts';
 
 /** Tests bookmarks, and watches that expire after a compaction. */
 export function testIdleAndExpiredWatches(): void {

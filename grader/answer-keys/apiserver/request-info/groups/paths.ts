@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findPath, parseRequestInfo } from '#exercise/apiserver/request-info';
 import { copyBack } from '#suite';
-import { callFindPath, callFindRow } from '../ask-table.ts';
+import { callFindPath, callFindRow } from '../lookup-calls.ts';
 import { createRow, lists } from '../table.ts';
 
 /** Expects kubectl-style arguments such as `po web -n shop` to resolve to this path. */

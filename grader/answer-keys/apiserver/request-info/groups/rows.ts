@@ -1,6 +1,6 @@
 import { type APIResource, noResource, type RequestInfo } from 'course/kit';
 import { expect, it } from 'vitest';
-import { callFindRow } from '../ask-table.ts';
+import { callFindRow } from '../lookup-calls.ts';
 import { createRow, lists } from '../table.ts';
 
 /** Builds a request from a string such as `apps/v1 deployments/scale`. */

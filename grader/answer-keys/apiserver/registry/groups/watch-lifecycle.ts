@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { expectApiError, named, pods } from '../fixtures.ts';
-import { createAll, createRegistry, etcd, itemNames, rawEtcd, seed } from './set-up.ts';
-import { formatEvents } from './watch-events.ts';
+import { formatEvents } from './format-events.ts';
+import { createAll, createRegistry, etcd, itemNames, rawEtcd, seed } from './harness.ts';
 
 /** Tests bookmarks, how a watch ends, and two end-to-end scenarios (rules 8 and 9). */
 export function testWatchLifecycle(): void {
