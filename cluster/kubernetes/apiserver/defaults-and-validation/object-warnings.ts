@@ -13,7 +13,7 @@ import {
   warnOfService,
   warnOfSlice,
 } from './network/network-warnings.ts';
-import { warnOfClaim, warnOfVolume } from './storage/storage-warnings.ts';
+import { getClaimWarnings, getPersistentVolumeWarnings } from './storage/storage-warnings.ts';
 
 type Warning = (object: Pick<Unstructured, 'metadata'>, old: Unstructured | undefined) => string[];
 
@@ -25,8 +25,8 @@ const warnings = new Map<string, Warning>([
   ['ingresses.networking.k8s.io', warnOfIngress],
   ['jobs.batch', warnOfName],
   ['networkpolicies.networking.k8s.io', warnOfPolicy],
-  ['persistentvolumeclaims.', warnOfClaim],
-  ['persistentvolumes.', warnOfVolume],
+  ['persistentvolumeclaims.', getClaimWarnings],
+  ['persistentvolumes.', getPersistentVolumeWarnings],
   ['replicasets.apps', warnOfName],
   ['replicationcontrollers.', warnOfName],
   ['secrets.', warnOfKeyPair],

@@ -57,7 +57,7 @@ import { revisionStrategy } from './workloads/controller-revisions.ts';
 import { cronJobStrategy } from './workloads/cronjobs.ts';
 import { daemonSetStrategy } from './workloads/daemonsets.ts';
 import { deploymentStrategy } from './workloads/deployments.ts';
-import { budgetStrategy } from './workloads/disruption-budgets.ts';
+import { disruptionBudgetStrategy } from './workloads/disruption-budgets.ts';
 import { jobStrategy } from './workloads/jobs.ts';
 import { replicaSetStrategy } from './workloads/replicasets.ts';
 import { replicationControllerStrategy } from './workloads/replicationcontrollers.ts';
@@ -138,7 +138,7 @@ function findSpecial(
     nodes: nodeStrategy,
     persistentvolumeclaims: claimStrategy(registries),
     persistentvolumes: volumeStrategy(clock),
-    poddisruptionbudgets: budgetStrategy,
+    poddisruptionbudgets: disruptionBudgetStrategy,
     pods: podStrategy(lifecycle, registries),
     podtemplates: podTemplateStrategy,
     priorityclasses: priorityClassStrategy(registries),

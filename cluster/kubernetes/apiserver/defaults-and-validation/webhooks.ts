@@ -16,8 +16,8 @@ import { requestVariables } from '../admission/cel/request-values.ts';
 import { reviewVersions } from '../admission/webhooks/admission-review.ts';
 import { checkSelector } from './fields/selectors.ts';
 import { dnsSubdomain, letterDnsLabel } from './fields/text-formats.ts';
-import { checkRule } from './policies/match-resources.ts';
-import { checkConditions } from './policies/validate-expression.ts';
+import { validateRuleWithOperations } from './policies/match-resources.ts';
+import { validateMatchConditions } from './policies/validate-expression.ts';
 import { checkClientConfig } from './webhook-address.ts';
 
 /** Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
@@ -36,7 +36,12 @@ export const webhookStrategy = (book: ExpressionBook): Partial<ResourceStrategy>
       const isRepeated = name && webhooks.findIndex((other) => other.name === name) < i;
       return [
         ...checkWebhook(field, each),
-        ...checkConditions(book, `${field}.matchConditions`, matchConditions, requestVariables),
+        ...validateMatchConditions(
+          book,
+          `${field}.matchConditions`,
+          matchConditions,
+          requestVariables,
+        ),
         ...checkVersions(`${field}.admissionReviewVersions`, admissionReviewVersions),
         ...(isRepeated ? [duplicateValue(`${field}.name`, name)] : []),
       ];
@@ -65,7 +70,7 @@ function checkWebhook(field: string, webhook: Webhook): FieldError[] {
   const range = 'the timeout value must be between 1 and 30 seconds';
   return [
     ...checkName(`${field}.name`, name),
-    ...rules.flatMap((rule, i) => checkRule(`${field}.rules[${i}]`, rule)),
+    ...rules.flatMap((rule, i) => validateRuleWithOperations(`${field}.rules[${i}]`, rule)),
     ...validateEnum(`${field}.failurePolicy`, webhook.failurePolicy, ['Fail', 'Ignore']),
     ...validateEnum(`${field}.matchPolicy`, webhook.matchPolicy, ['Equivalent', 'Exact']),
     ...(sideEffects === undefined

@@ -15,7 +15,7 @@ import { readAddress, writeAddress } from '../network/ip-addresses.ts';
 import { findTemplate } from './find-template.ts';
 import { warnOfNodeLabels, warnOfNoNeighbours } from './placement-warnings.ts';
 import { appArmorKey, placeContainers, readAppArmor, seccompKeys } from './validate-annotations.ts';
-import { warnOfVolumes } from './volume-warnings.ts';
+import { getVolumeWarnings } from './volume-warnings.ts';
 
 /** Warns whoever makes a Pod, or makes or changes what describes Pods. Plugins are asked only about valid objects. */
 export function podWarnings(warn: (text: string) => void): AdmissionPlugin {
@@ -86,7 +86,7 @@ function warnOfTemplate(
   return [
     ...warnOfNodeLabels(spec),
     ...Object.entries(deadAnnotations).flatMap(([key, why]) => noted(key, why)),
-    ...warnOfVolumes(spec.volumes),
+    ...getVolumeWarnings(spec.volumes),
     ...warnOfLists(spec),
     ...warnOfBytes('spec.overhead', spec.overhead),
     ...ofSeccomp(seccompKeys.pod, spec),

@@ -27,7 +27,7 @@ import { checkSystem } from './validate-os.ts';
 import { checkResources } from './validate-resources.ts';
 import { checkPodSecurity } from './validate-security.ts';
 import { checkTolerations } from './validate-tolerations.ts';
-import { checkVolumes } from './validate-volumes.ts';
+import { validateVolumes } from './validate-volumes.ts';
 
 const samePorts = each(
   fields<Container>({
@@ -89,10 +89,10 @@ export function checkPodSpec(
   spec: PodSpec,
   { moreVolumes = false } = {},
 ): FieldError[] {
-  const { errors, sound } = checkVolumes(`${field}.volumes`, spec.volumes);
+  const { errors, validVolumes } = validateVolumes(`${field}.volumes`, spec.volumes);
   return [
     ...errors,
-    ...checkContainers(field, spec, moreVolumes ? undefined : sound),
+    ...checkContainers(field, spec, moreVolumes ? undefined : validVolumes),
     ...settings(field, spec),
     ...checkSystem(field, spec),
   ];

@@ -6,7 +6,7 @@ import { enums } from '../../../objects/openapi/enums.ts';
 import { checkAnnotations, checkLabels } from '../fields/metadata.ts';
 import { checkLength } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
-import { checkClaimSpec } from '../storage/claims.ts';
+import { validateClaimSpec } from '../storage/claims.ts';
 import {
   between,
   choice,
@@ -30,21 +30,24 @@ import {
 type Source<Name extends keyof Volume> = NonNullable<Volume[Name]>;
 type ClaimTemplate = NonNullable<Source<'ephemeral'>['volumeClaimTemplate']>;
 
-/** Of storage that this cluster cannot mount, only what it cannot do without is checked. */
-function needs(...names: readonly string[]): Rule<object | undefined> {
+/**
+ * Builds a rule that only checks required fields. Used for volume types that this cluster can't
+ * mount.
+ */
+function requireFields(...names: readonly string[]): Rule<object | undefined> {
   return fields<object>(Object.fromEntries(names.map((name) => [name, required()])));
 }
 
-const claimTemplate = fields<ClaimTemplate>({
+const validateClaimTemplate = fields<ClaimTemplate>({
   metadata: (field, { labels, annotations, ...others } = {}) => [
     ...checkAnnotations(`${field}.annotations`, annotations),
     ...checkLabels(`${field}.labels`, labels),
     ...without(Object.keys(others), 'cannot be set')(field, others),
   ],
-  spec: checkClaimSpec,
+  spec: validateClaimSpec,
 });
 
-const checkSource = oneOf<Volume & { image?: object }>(
+const validateVolumeSource = oneOf<Volume & { image?: object }>(
   {
     emptyDir: fields<Source<'emptyDir'>>({
       sizeLimit: (field, size = '0') =>
@@ -60,13 +63,14 @@ const checkSource = oneOf<Volume & { image?: object }>(
             ...validatePathNoBacksteps(`${field}.path`, source.path),
             ...choice(...enums['v1.HostPathType'])(`${field}.type`, source.type),
           ]
-        : needs('path')(field, source),
+        : requireFields('path')(field, source),
     gitRepo: fields<Source<'gitRepo'>>({
       repository: required(),
       directory: (field, path = '') => validateLocalDescendingPath(field, path),
     }),
-    gcePersistentDisk: (field, disk) => needs('pdName')(field.replace(/gceP(\w+)$/, 'p$1'), disk),
-    awsElasticBlockStore: needs('volumeID'),
+    gcePersistentDisk: (field, disk) =>
+      requireFields('pdName')(field.replace(/gceP(\w+)$/, 'p$1'), disk),
+    awsElasticBlockStore: requireFields('volumeID'),
     secret: checkSecretVolume,
     nfs: fields<Source<'nfs'>>({
       server: required(),
@@ -80,25 +84,25 @@ const checkSource = oneOf<Volume & { image?: object }>(
       iqn: required(),
       lun: between(0, 255),
     }),
-    glusterfs: needs('endpoints', 'path'),
-    flocker: needs(),
-    persistentVolumeClaim: needs('claimName'),
-    rbd: needs('monitors', 'image'),
-    cinder: needs('volumeID'),
-    cephfs: needs('monitors'),
-    quobyte: needs('volume'),
+    glusterfs: requireFields('endpoints', 'path'),
+    flocker: requireFields(),
+    persistentVolumeClaim: requireFields('claimName'),
+    rbd: requireFields('monitors', 'image'),
+    cinder: requireFields('volumeID'),
+    cephfs: requireFields('monitors'),
+    quobyte: requireFields('volume'),
     downwardAPI: checkDownwardVolume,
-    fc: needs(),
-    flexVolume: needs('driver'),
+    fc: requireFields(),
+    flexVolume: requireFields('driver'),
     configMap: checkConfigMapVolume,
-    azureFile: needs('secretName', 'shareName'),
-    vsphereVolume: needs('volumePath'),
-    photonPersistentDisk: needs('pdID'),
-    portworxVolume: needs('volumeID'),
-    azureDisk: needs('diskName', 'diskURI'),
-    storageos: needs('volumeName'),
+    azureFile: requireFields('secretName', 'shareName'),
+    vsphereVolume: requireFields('volumePath'),
+    photonPersistentDisk: requireFields('pdID'),
+    portworxVolume: requireFields('volumeID'),
+    azureDisk: requireFields('diskName', 'diskURI'),
+    storageos: requireFields('volumeName'),
     projected: checkProjectedVolume,
-    scaleIO: needs('gateway', 'system', 'volumeName'),
+    scaleIO: requireFields('gateway', 'system', 'volumeName'),
     csi: fields<Source<'csi'>>({
       driver: (field, name = '') => [
         ...required()(field, name),
@@ -106,31 +110,36 @@ const checkSource = oneOf<Volume & { image?: object }>(
         ...text((driver) => dnsSubdomain(driver.toLowerCase()))(field, name),
       ],
       nodePublishSecretRef: (field, secret) => [
-        ...needs('name')(field, secret),
+        ...requireFields('name')(field, secret),
         ...text(dnsSubdomain)(field.replace(/\w+$/, 'name'), secret?.name),
       ],
     }),
-    ephemeral: fields<Source<'ephemeral'>>({ volumeClaimTemplate: required(claimTemplate) }),
-    image: needs(),
+    ephemeral: fields<Source<'ephemeral'>>({
+      volumeClaimTemplate: required(validateClaimTemplate),
+    }),
+    image: requireFields(),
   },
   'volume',
 );
 
-/** What is wrong with a Pod's volumes, and those with which nothing is: only they can be mounted. */
-export function checkVolumes(
+/**
+ * Validates a Pod's volumes. Returns the errors and the valid volumes by name, since only those can
+ * be mounted.
+ */
+export function validateVolumes(
   field: string,
   volumes: readonly Volume[] = [],
-): { readonly errors: FieldError[]; readonly sound: ReadonlyMap<string, Volume> } {
-  const sound = new Map<string, Volume>();
+): { readonly errors: FieldError[]; readonly validVolumes: ReadonlyMap<string, Volume> } {
+  const validVolumes = new Map<string, Volume>();
   const errors = volumes.flatMap((volume, i) => {
-    const at = `${field}[${i}]`;
-    const wrong = [
-      ...checkSource(at, volume),
-      ...required(text(dnsLabel))(`${at}.name`, volume.name),
-      ...repeatedIf(sound.has(volume.name), `${at}.name`, volume.name),
+    const volumeField = `${field}[${i}]`;
+    const volumeErrors = [
+      ...validateVolumeSource(volumeField, volume),
+      ...required(text(dnsLabel))(`${volumeField}.name`, volume.name),
+      ...repeatedIf(validVolumes.has(volume.name), `${volumeField}.name`, volume.name),
     ];
-    if (wrong.length === 0) sound.set(volume.name, volume);
-    return wrong;
+    if (volumeErrors.length === 0) validVolumes.set(volume.name, volume);
+    return volumeErrors;
   });
-  return { errors, sound };
+  return { errors, validVolumes };
 }

@@ -1,41 +1,41 @@
 // Upstream: kubernetes pkg/api/pod/warnings.go.
 import type { Volume, VolumeProjection } from 'course/kit';
 
-const gone = (deprecated: number, removed: number): string =>
+const formatDeprecation = (deprecated: number, removed: number): string =>
   `deprecated in v1.${deprecated}, non-functional in v1.${removed}+`;
-const oldSources: Readonly<Record<string, string>> = {
-  photonPersistentDisk: gone(11, 16),
+const deprecatedSources: Readonly<Record<string, string>> = {
+  photonPersistentDisk: formatDeprecation(11, 16),
   gitRepo: 'deprecated in v1.11',
-  scaleIO: gone(16, 22),
-  flocker: gone(22, 25),
-  storageOS: gone(22, 25),
-  quobyte: gone(22, 25),
-  glusterfs: gone(25, 26),
-  cephfs: gone(28, 31),
-  rbd: gone(28, 31),
+  scaleIO: formatDeprecation(16, 22),
+  flocker: formatDeprecation(22, 25),
+  storageOS: formatDeprecation(22, 25),
+  quobyte: formatDeprecation(22, 25),
+  glusterfs: formatDeprecation(25, 26),
+  cephfs: formatDeprecation(28, 31),
+  rbd: formatDeprecation(28, 31),
 };
 
-/** Warns of sources that Kubernetes has given up, and of files that would be written over each other. */
-export function warnOfVolumes(volumes: readonly Volume[] = []): string[] {
+/** Returns warnings for deprecated volume sources and for files that would overwrite each other. */
+export function getVolumeWarnings(volumes: readonly Volume[] = []): string[] {
   return [
     ...volumes.flatMap((volume, i) =>
-      Object.entries(oldSources)
+      Object.entries(deprecatedSources)
         .filter(([name]) => name.replace('OS', 'os') in volume)
-        .map(([name, why]) => `spec.volumes[${i}].${name}: ${why}`),
+        .map(([name, deprecation]) => `spec.volumes[${i}].${name}: ${deprecation}`),
     ),
-    ...volumes.flatMap(warnOfFiles),
+    ...volumes.flatMap(getFileWarnings),
   ];
 }
 
-/** A file of a volume, with the words for where it comes from. */
-interface File {
+/** A file in a volume. `source` says where it comes from, for use in the warning. */
+interface VolumeFile {
   readonly path: string;
   readonly source?: string;
 }
 
-function warnOfFiles({ name, configMap, secret, downwardAPI, projected }: Volume): string[] {
+function getFileWarnings({ name, configMap, secret, downwardAPI, projected }: Volume): string[] {
   const sources = projected?.sources ?? [];
-  const kinds: readonly [string, readonly File[] | undefined][] = [
+  const kinds: readonly [string, readonly VolumeFile[] | undefined][] = [
     [`ConfigMap "${configMap?.name}"`, configMap?.items],
     [`Secret "${secret?.secretName}"`, secret?.items],
     ['DownwardAPI', downwardAPI?.items],
@@ -56,25 +56,25 @@ function listFiles({
   secret,
   downwardAPI,
   serviceAccountToken: token,
-}: VolumeProjection): File[] {
-  const from = (source: string, files: readonly File[] = []) =>
+}: VolumeProjection): VolumeFile[] {
+  const withSource = (source: string, files: readonly VolumeFile[] = []) =>
     files.map(({ path }) => ({ path, source }));
   return [
-    ...from(`ConfigMap "${configMap?.name}"`, configMap?.items),
-    ...from(`Secret "${secret?.name}"`, secret?.items),
-    ...from('DownwardAPI', downwardAPI?.items),
-    ...from('ServiceAccountToken', token && [token]),
+    ...withSource(`ConfigMap "${configMap?.name}"`, configMap?.items),
+    ...withSource(`Secret "${secret?.name}"`, secret?.items),
+    ...withSource('DownwardAPI', downwardAPI?.items),
+    ...withSource('ServiceAccountToken', token && [token]),
   ];
 }
 
-function findOverlaps(files: readonly File[]): string[] {
-  const show = ({ path, source }: File) => `"${path}"${source ? ` (${source})` : ''}`;
-  const holds = (outer: File, inner: File) =>
+function findOverlaps(files: readonly VolumeFile[]): string[] {
+  const formatFile = ({ path, source }: VolumeFile) => `"${path}"${source ? ` (${source})` : ''}`;
+  const contains = (outer: VolumeFile, inner: VolumeFile) =>
     `${inner.path}/`.startsWith(outer.path.replace(/\/*$/, '/'));
   return files.flatMap((file, i) =>
     files
       .slice(0, i)
-      .filter((other) => holds(file, other) || holds(other, file))
-      .map((other) => `${show(file)} with ${show(other)}`),
+      .filter((other) => contains(file, other) || contains(other, file))
+      .map((other) => `${formatFile(file)} with ${formatFile(other)}`),
   );
 }

@@ -10,38 +10,44 @@ import {
 import { checkRequiredChoice, checkRequiredText } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
-import { checkMatchResources, fillMatchResources } from './match-resources.ts';
+import { defaultMatchResources, validateMatchResources } from './match-resources.ts';
 
 type Spec = NonNullable<ValidatingAdmissionPolicyBinding['spec']>;
 
-/** Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
+/**
+ * Defaults and validates ValidatingAdmissionPolicyBindings.
+ * Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go.
+ */
 export const policyBindingStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec, ...binding } = object as ValidatingAdmissionPolicyBinding;
     const { matchResources } = spec ?? {};
     if (!matchResources) return object;
-    const filled = { ...spec, matchResources: fillMatchResources(matchResources) };
-    return { ...binding, spec: filled } as typeof object;
+    const defaulted = { ...spec, matchResources: defaultMatchResources(matchResources) };
+    return { ...binding, spec: defaulted } as typeof object;
   },
   validate(object) {
     const { spec = {} } = object as ValidatingAdmissionPolicyBinding;
     return [
       ...checkRequiredText('spec.policyName', spec.policyName, dnsSubdomain),
-      ...checkParamRef('spec.paramRef', spec.paramRef),
-      ...checkMatchResources('spec.matchResources', spec.matchResources),
-      ...checkActions('spec.validationActions', spec.validationActions ?? []),
+      ...validateParamRef('spec.paramRef', spec.paramRef),
+      ...validateMatchResources('spec.matchResources', spec.matchResources),
+      ...validateValidationActions('spec.validationActions', spec.validationActions ?? []),
     ];
   },
 };
 
-function checkParamRef(field: string, ref: Spec['paramRef']): FieldError[] {
+function validateParamRef(field: string, ref: Spec['paramRef']): FieldError[] {
   if (!ref) return [];
   const { name, selector, parameterNotFoundAction: action } = ref;
-  const exclusive = 'name and selector are mutually exclusive';
+  const exclusiveDetail = 'name and selector are mutually exclusive';
   return [
     ...(name ? validateString(`${field}.name`, name, pathSegment) : []),
     ...(name && selector
-      ? [forbiddenValue(`${field}.name`, exclusive), forbiddenValue(`${field}.selector`, exclusive)]
+      ? [
+          forbiddenValue(`${field}.name`, exclusiveDetail),
+          forbiddenValue(`${field}.selector`, exclusiveDetail),
+        ]
       : []),
     ...checkSelector(`${field}.selector`, selector),
     ...(name || selector
@@ -51,8 +57,8 @@ function checkParamRef(field: string, ref: Spec['paramRef']): FieldError[] {
   ];
 }
 
-function checkActions(field: string, actions: readonly string[]): FieldError[] {
-  const both =
+function validateValidationActions(field: string, actions: readonly string[]): FieldError[] {
+  const denyAndWarnDetail =
     'must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)';
   return [
     ...actions.flatMap((action, i) => [
@@ -60,7 +66,7 @@ function checkActions(field: string, actions: readonly string[]): FieldError[] {
       ...(actions.indexOf(action) < i ? [duplicateValue(`${field}[${i}]`, action)] : []),
     ]),
     ...(actions.includes('Deny') && actions.includes('Warn')
-      ? [invalidValue(field, actions, both)]
+      ? [invalidValue(field, actions, denyAndWarnDetail)]
       : []),
     ...(actions.length > 0
       ? []

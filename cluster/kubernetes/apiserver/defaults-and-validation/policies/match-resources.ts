@@ -10,23 +10,26 @@ import { enums } from '../../../objects/openapi/enums.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { pathSegment } from '../fields/text-formats.ts';
 
-/** What a policy or binding says about requests, with what it leaves out. Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go. */
-export function fillMatchResources(given: MatchResources): MatchResources {
-  const fillRules = <Rule>(rules: readonly Rule[]) =>
+/**
+ * Applies defaults to the criteria that select requests for a policy or binding.
+ * Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go.
+ */
+export function defaultMatchResources(matchResources: MatchResources): MatchResources {
+  const defaultRules = <Rule>(rules: readonly Rule[]) =>
     rules.map((rule) => ({ scope: '*', ...rule }));
-  const { resourceRules, excludeResourceRules } = given;
+  const { resourceRules, excludeResourceRules } = matchResources;
   return {
     matchPolicy: 'Equivalent',
     namespaceSelector: {},
     objectSelector: {},
-    ...given,
-    ...(resourceRules && { resourceRules: fillRules(resourceRules) }),
-    ...(excludeResourceRules && { excludeResourceRules: fillRules(excludeResourceRules) }),
+    ...matchResources,
+    ...(resourceRules && { resourceRules: defaultRules(resourceRules) }),
+    ...(excludeResourceRules && { excludeResourceRules: defaultRules(excludeResourceRules) }),
   };
 }
 
 /** Upstream: kubernetes pkg/apis/admissionregistration/validation/validation.go, validateMatchResources. */
-export function checkMatchResources(
+export function validateMatchResources(
   field: string,
   { matchPolicy, namespaceSelector, objectSelector, ...rules }: MatchResources = {},
 ): FieldError[] {
@@ -36,56 +39,71 @@ export function checkMatchResources(
     ...checkSelector(`${field}.objectSelector`, objectSelector),
     ...(['resourceRules', 'excludeResourceRules'] as const).flatMap((list) =>
       (rules[list] ?? []).flatMap((rule, i) => [
-        ...checkNames(`${field}.${list}[${i}].resourceNames`, rule.resourceNames),
-        ...checkRule(`${field}.${list}[${i}]`, rule as RuleWithOperations),
+        ...validateResourceNames(`${field}.${list}[${i}].resourceNames`, rule.resourceNames),
+        ...validateRuleWithOperations(`${field}.${list}[${i}]`, rule as RuleWithOperations),
       ]),
     ),
   ];
 }
 
-function checkNames(field: string, names: readonly string[] = []): FieldError[] {
+function validateResourceNames(field: string, names: readonly string[] = []): FieldError[] {
   return names.flatMap((name, i) => [
     ...validateString(`${field}[${i}]`, name, pathSegment),
     ...(names.indexOf(name) < i ? [duplicateValue(`${field}[${i}]`, name)] : []),
   ]);
 }
 
-const operations = enums['v1.OperationType'];
+const supportedOperations = enums['v1.OperationType'];
 
-/** What is wrong with a rule of a policy or webhook. Upstream: validateRuleWithOperations in the same file. */
-export function checkRule(field: string, rule: RuleWithOperations): FieldError[] {
-  const { operations: named = [], apiGroups = [], apiVersions = [], resources = [], scope } = rule;
+/**
+ * Validates a rule of a policy or webhook.
+ * Upstream: validateRuleWithOperations in the same file as validateMatchResources.
+ */
+export function validateRuleWithOperations(field: string, rule: RuleWithOperations): FieldError[] {
+  const {
+    operations: ruleOperations = [],
+    apiGroups = [],
+    apiVersions = [],
+    resources = [],
+    scope,
+  } = rule;
   return [
-    ...checkList(`${field}.operations`, named, 'operations'),
-    ...named.flatMap((each, i) => validateEnum(`${field}.operations[${i}]`, each, operations)),
-    ...checkList(`${field}.apiGroups`, apiGroups, 'API groups'),
-    ...checkList(`${field}.apiVersions`, apiVersions, 'API versions'),
+    ...validateWildcardList(`${field}.operations`, ruleOperations, 'operations'),
+    ...ruleOperations.flatMap((each, i) =>
+      validateEnum(`${field}.operations[${i}]`, each, supportedOperations),
+    ),
+    ...validateWildcardList(`${field}.apiGroups`, apiGroups, 'API groups'),
+    ...validateWildcardList(`${field}.apiVersions`, apiVersions, 'API versions'),
     ...apiVersions.flatMap((each, i) => (each ? [] : requiredValue(`${field}.apiVersions[${i}]`))),
-    ...checkResources(`${field}.resources`, resources),
+    ...validateRuleResources(`${field}.resources`, resources),
     ...validateEnum(`${field}.scope`, scope, ['*', 'Cluster', 'Namespaced']),
   ];
 }
 
-function checkList(field: string, list: readonly string[], noun: string): FieldError[] {
+function validateWildcardList(field: string, list: readonly string[], noun: string): FieldError[] {
   if (list.length === 0) return [requiredValue(field)];
   if (list.length === 1 || !list.includes('*')) return [];
   return [invalidValue(field, list, `if '*' is present, must not specify other ${noun}`)];
 }
 
-function checkResources(field: string, resources: readonly string[]): FieldError[] {
+function validateRuleResources(field: string, resources: readonly string[]): FieldError[] {
   if (resources.length === 0) return [requiredValue(field)];
-  const ofEach = resources.flatMap((each, i) => {
-    if (!each) return requiredValue(`${field}[${i}]`);
-    const [own, below] = each.split('/');
-    const wider = below === undefined ? [] : [`${own}/*`, `*/${below}`];
-    return wider
+  const entryErrors = resources.flatMap((resource, i) => {
+    if (!resource) return requiredValue(`${field}[${i}]`);
+    const [baseResource, subresource] = resource.split('/');
+    const wildcards = subresource === undefined ? [] : [`${baseResource}/*`, `*/${subresource}`];
+    return wildcards
       .filter((other) => resources.slice(0, i).includes(other))
       .map((other) =>
-        invalidValue(`${field}[${i}]`, each, `if '${other}' is present, must not specify ${each}`),
+        invalidValue(
+          `${field}[${i}]`,
+          resource,
+          `if '${other}' is present, must not specify ${resource}`,
+        ),
       );
   });
-  // The real server looks only at the last resource without a subresource, so it takes `[pods, '*']`.
-  const last = resources.findLast((each) => each && !each.includes('/'));
+  // Upstream only considers the last resource without a subresource, so it accepts `[pods, '*']`.
+  const last = resources.findLast((resource) => resource && !resource.includes('/'));
   const rules = [
     [
       resources.includes('*/*') && resources.length > 1,
@@ -97,7 +115,9 @@ function checkResources(field: string, resources: readonly string[]): FieldError
     ],
   ] as const;
   return [
-    ...ofEach,
-    ...rules.flatMap(([isBroken, text]) => (isBroken ? invalidValue(field, resources, text) : [])),
+    ...entryErrors,
+    ...rules.flatMap(([isViolated, detail]) =>
+      isViolated ? invalidValue(field, resources, detail) : [],
+    ),
   ];
 }

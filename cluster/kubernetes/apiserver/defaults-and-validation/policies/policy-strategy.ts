@@ -11,129 +11,150 @@ import { listVariables } from '../../admission/policies/evaluate-policy.ts';
 import { kindName } from '../fields/kind-name.ts';
 import { checkRequiredText } from '../fields/rule-lists.ts';
 import { dnsSubdomain, letterDnsLabel, qualifiedName } from '../fields/text-formats.ts';
-import { checkMatchResources, fillMatchResources } from './match-resources.ts';
-import { checkTypes } from './type-checking.ts';
-import { checkConditions, checkExpression } from './validate-expression.ts';
+import { defaultMatchResources, validateMatchResources } from './match-resources.ts';
+import { typeCheckPolicy } from './type-checking.ts';
+import { validateExpression, validateMatchConditions } from './validate-expression.ts';
 
 type Spec = NonNullable<ValidatingAdmissionPolicy['spec']>;
 type Validation = NonNullable<Spec['validations']>[number];
 
-/** Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
-export function policyStrategy(book: ExpressionBook): Partial<ResourceStrategy> {
+/**
+ * Defaults and validates ValidatingAdmissionPolicies, including their CEL expressions.
+ * Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go.
+ */
+export function policyStrategy(celCompiler: ExpressionBook): Partial<ResourceStrategy> {
   return {
     default(object) {
       const { spec = {}, ...policy } = object as ValidatingAdmissionPolicy;
       const { matchConstraints } = spec;
-      const filled = {
+      const defaulted = {
         failurePolicy: 'Fail',
         ...spec,
-        ...(matchConstraints && { matchConstraints: fillMatchResources(matchConstraints) }),
+        ...(matchConstraints && { matchConstraints: defaultMatchResources(matchConstraints) }),
       };
-      return { ...policy, spec: filled } as typeof object;
+      return { ...policy, spec: defaulted } as typeof object;
     },
-    // In a real cluster, a controller does it a moment later.
+    // Type checks the policy on write. In a real cluster, a controller does this shortly
+    // afterwards.
     admit(object) {
       const { spec = {}, status, metadata } = object as ValidatingAdmissionPolicy;
       const observedGeneration = metadata?.generation;
-      const typeChecking = checkTypes(book, spec);
+      const typeChecking = typeCheckPolicy(celCompiler, spec);
       return {
         ...object,
         status: { ...status, observedGeneration, typeChecking },
       } as typeof object;
     },
-    validate: (object) => checkPolicy(book, object as ValidatingAdmissionPolicy),
+    validate: (object) => validatePolicy(celCompiler, object as ValidatingAdmissionPolicy),
   };
 }
 
-function checkPolicy(
-  book: ExpressionBook,
+function validatePolicy(
+  celCompiler: ExpressionBook,
   { metadata, spec = {} }: ValidatingAdmissionPolicy,
 ): FieldError[] {
   const { paramKind, matchConstraints, validations = [], auditAnnotations = [] } = spec;
   const { matchConditions, variables = [] } = spec;
   const names = variables.map(({ name }) => name);
-  const known = listVariables(
+  const variableTypes = listVariables(
     spec,
     variables.filter(({ expression }) => expression).map(({ name }) => name),
   );
-  const nothing = 'validations or auditAnnotations must contain at least one item';
+  const emptyDetail = 'validations or auditAnnotations must contain at least one item';
   return [
     ...validateEnum('spec.failurePolicy', spec.failurePolicy, ['Fail', 'Ignore']),
-    ...(paramKind ? checkParamKind('spec.paramKind', paramKind) : []),
-    ...checkConstraints(matchConstraints),
-    ...checkConditions(book, 'spec.matchConditions', matchConditions, listVariables(spec, [])),
+    ...(paramKind ? validateParamKind('spec.paramKind', paramKind) : []),
+    ...validateMatchConstraints(matchConstraints),
+    ...validateMatchConditions(
+      celCompiler,
+      'spec.matchConditions',
+      matchConditions,
+      listVariables(spec, []),
+    ),
     ...variables.flatMap(({ name, expression }, i) => [
-      ...checkName(`spec.variables[${i}].name`, name),
-      ...checkExpression(book, `spec.variables[${i}].expression`, expression, {
+      ...validateVariableName(`spec.variables[${i}].name`, name),
+      ...validateExpression(celCompiler, `spec.variables[${i}].expression`, expression, {
         variables: listVariables(spec, names.slice(0, i)),
         results: ['dyn'],
       }),
     ]),
     ...(validations.length + auditAnnotations.length === 0
       ? [
-          requiredValue('spec.validations', nothing),
-          requiredValue('spec.auditAnnotations', nothing),
+          requiredValue('spec.validations', emptyDetail),
+          requiredValue('spec.auditAnnotations', emptyDetail),
         ]
       : []),
     ...validations.flatMap((each, i) =>
-      checkValidation(`spec.validations[${i}]`, each, (field, text, result) =>
-        checkExpression(book, field, text, { variables: known, results: [result] }),
+      validateValidation(`spec.validations[${i}]`, each, (field, text, resultType) =>
+        validateExpression(celCompiler, field, text, {
+          variables: variableTypes,
+          results: [resultType],
+        }),
       ),
     ),
     ...auditAnnotations.flatMap(({ key = '', valueExpression }, i) => {
       const field = `spec.auditAnnotations[${i}]`;
-      const reading = { variables: known, results: ['string', 'null_type'] };
-      const isRepeated = auditAnnotations.slice(0, i).some((each) => each.key === key);
+      const compileOptions = { variables: variableTypes, results: ['string', 'null_type'] };
+      const isDuplicate = auditAnnotations.slice(0, i).some((each) => each.key === key);
       return [
         ...(metadata?.name
           ? validateString(`${field}.key`, `${metadata.name}/${key}`, qualifiedName)
           : [invalidValue(`${field}.key`, key, 'requires metadata.name be non-empty')]),
-        ...checkExpression(book, `${field}.valueExpression`, valueExpression, reading),
-        ...(isRepeated ? [duplicateValue(`${field}.key`, key)] : []),
+        ...validateExpression(
+          celCompiler,
+          `${field}.valueExpression`,
+          valueExpression,
+          compileOptions,
+        ),
+        ...(isDuplicate ? [duplicateValue(`${field}.key`, key)] : []),
       ];
     }),
   ];
 }
 
-function checkParamKind(
+function validateParamKind(
   field: string,
   { apiVersion, kind }: NonNullable<Spec['paramKind']>,
 ): FieldError[] {
-  const at = `${field}.apiVersion`;
+  const versionField = `${field}.apiVersion`;
   const [, group, version = ''] = /^(?:([^/]*)\/)?(.*)$/s.exec(apiVersion ?? '')!;
   return [
-    ...(group ? validateString(at, group, dnsSubdomain) : []),
-    ...(apiVersion ? validateString(at, version, letterDnsLabel) : [requiredValue(at)]),
+    ...(group ? validateString(versionField, group, dnsSubdomain) : []),
+    ...(apiVersion
+      ? validateString(versionField, version, letterDnsLabel)
+      : [requiredValue(versionField)]),
     ...checkRequiredText(`${field}.kind`, kind, kindName),
   ];
 }
 
-function checkConstraints(constraints: Spec['matchConstraints']): FieldError[] {
+function validateMatchConstraints(constraints: Spec['matchConstraints']): FieldError[] {
   const field = 'spec.matchConstraints';
   if (!constraints) return [requiredValue(field)];
   const isEmpty = !constraints.resourceRules?.length;
   return [
-    ...checkMatchResources(field, constraints),
+    ...validateMatchResources(field, constraints),
     ...(isEmpty ? [requiredValue(`${field}.resourceRules`)] : []),
   ];
 }
 
-function checkName(field: string, name: string | undefined): FieldError[] {
+function validateVariableName(field: string, name: string | undefined): FieldError[] {
   if (!name) return [requiredValue(field, 'name is not specified')];
   return /^[A-Za-z_]\w*$/.test(name)
     ? []
     : [invalidValue(field, name, 'must be a valid CEL identifier')];
 }
 
-function checkValidation(
+function validateValidation(
   field: string,
   { expression, message = '', messageExpression, reason }: Validation,
-  check: (field: string, text: string, result: string) => FieldError[],
+  validateCel: (field: string, text: string, resultType: string) => FieldError[],
 ): FieldError[] {
   const reasons = ['Forbidden', 'Invalid', 'RequestEntityTooLarge', 'Unauthorized'];
   return [
-    ...check(`${field}.expression`, expression, 'bool'),
-    ...(messageExpression ? check(`${field}.messageExpression`, messageExpression, 'string') : []),
+    ...validateCel(`${field}.expression`, expression, 'bool'),
+    ...(messageExpression
+      ? validateCel(`${field}.messageExpression`, messageExpression, 'string')
+      : []),
     ...(message && !message.trim()
       ? [invalidValue(`${field}.message`, message, 'must be non-empty if specified')]
       : []),

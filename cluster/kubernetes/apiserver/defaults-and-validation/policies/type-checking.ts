@@ -11,21 +11,24 @@ import { listVariables } from '../../admission/policies/evaluate-policy.ts';
 type Spec = NonNullable<ValidatingAdmissionPolicy['spec']>;
 type TypeChecking = NonNullable<NonNullable<ValidatingAdmissionPolicy['status']>['typeChecking']>;
 
-/** More kinds are not looked at. */
-const mostKinds = 10;
+/** Kinds beyond this limit aren't type checked. */
+const maxKindsToCheck = 10;
 
 /**
- * Compares the expressions of a policy with the built-in kinds that it names. What it finds are warnings: the policy counts all the
- * same. Upstream: apiserver pkg/admission/plugin/policy/validating/typechecking.go.
+ * Type checks a policy's expressions against the built-in kinds that it matches. Problems are only
+ * warnings, so the policy still applies.
+ * Upstream: apiserver pkg/admission/plugin/policy/validating/typechecking.go.
  */
-export function checkTypes(book: ExpressionBook, spec: Spec): TypeChecking {
-  const kinds = listKinds(spec).slice(0, mostKinds);
-  const names = (spec.variables ?? []).map(({ name }) => name);
-  const find = (text: string | undefined) =>
-    text ? kinds.flatMap((kind) => findMistakes(book, spec, names, kind, text)) : [];
+export function typeCheckPolicy(celCompiler: ExpressionBook, spec: Spec): TypeChecking {
+  const kinds = listKinds(spec).slice(0, maxKindsToCheck);
+  const variableNames = (spec.variables ?? []).map(({ name }) => name);
+  const getWarnings = (expression: string | undefined) =>
+    expression
+      ? kinds.flatMap((kind) => findTypeErrors(celCompiler, spec, variableNames, kind, expression))
+      : [];
   const expressionWarnings = (spec.validations ?? []).flatMap((validation, i) =>
     (['expression', 'messageExpression'] as const).flatMap((field) => {
-      const warnings = find(validation[field]);
+      const warnings = getWarnings(validation[field]);
       if (warnings.length === 0) return [];
       return [{ fieldRef: `spec.validations[${i}].${field}`, warning: warnings.join('\n') }];
     }),
@@ -33,21 +36,21 @@ export function checkTypes(book: ExpressionBook, spec: Spec): TypeChecking {
   return expressionWarnings.length > 0 ? { expressionWarnings } : {};
 }
 
-function findMistakes(
-  book: ExpressionBook,
+function findTypeErrors(
+  celCompiler: ExpressionBook,
   spec: Spec,
-  names: readonly string[],
+  variableNames: readonly string[],
   { apiVersion, kind }: ApiResource,
-  text: string,
+  expression: string,
 ): string[] {
   const type = findKindType(apiVersion, kind);
   if (!type) return [];
-  const variables = { ...listVariables(spec, names), object: type, oldObject: type };
-  const mistakes = book.findTypeMistakes(text, variables);
-  return mistakes.length > 0 ? [`${apiVersion}, Kind=${kind}: ${mistakes.join('\n')}`] : [];
+  const variables = { ...listVariables(spec, variableNames), object: type, oldObject: type };
+  const errors = celCompiler.findTypeMistakes(expression, variables);
+  return errors.length > 0 ? [`${apiVersion}, Kind=${kind}: ${errors.join('\n')}`] : [];
 }
 
-/** The kinds that the rules name. Where a rule says `*`, nobody looks. */
+/** Returns the kinds that the rules name explicitly. Wildcards (`*`) aren't expanded. */
 function listKinds({ matchConstraints }: Spec): ApiResource[] {
   const rules = (matchConstraints?.resourceRules ?? []) as readonly RuleWithOperations[];
   return Object.values(apiResources).filter(({ group, version, resource }) =>

@@ -21,62 +21,74 @@ import {
 import { checkSelector } from '../fields/selectors.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import {
-  checkAccessModes,
-  checkPositive,
-  checkSizes,
+  addProtectionFinalizer,
   dropAttributesClass,
-  protect,
+  validateAccessModes,
+  validatePositiveQuantity,
+  validateSizes,
   volumeModes,
 } from './volume-fields.ts';
 
-/** Upstream: upstream SetDefaults_PersistentVolumeClaim and ValidatePersistentVolumeClaim. */
+/**
+ * Defaults and validates PersistentVolumeClaims.
+ * Upstream: SetDefaults_PersistentVolumeClaim and ValidatePersistentVolumeClaim.
+ */
 export const claimStrategy = (registries: () => Client): Partial<ResourceStrategy> => ({
   default(object) {
-    const claim = fillClaim(object as PersistentVolumeClaim);
+    const claim = defaultClaim(object as PersistentVolumeClaim);
     return {
       ...claim,
-      spec: fillDataSources(claim.spec),
+      spec: normalizeDataSources(claim.spec),
       status: { phase: 'Pending', ...claim.status },
     };
   },
   admit(object, old) {
     const claim = dropAttributesClass(object, old);
-    if (!old) return protect(claim, 'kubernetes.io/pvc-protection');
-    requireRoomToGrow(claim as PersistentVolumeClaim, old as PersistentVolumeClaim, registries());
+    if (!old) return addProtectionFinalizer(claim, 'kubernetes.io/pvc-protection');
+    requireExpansionAllowed(
+      claim as PersistentVolumeClaim,
+      old as PersistentVolumeClaim,
+      registries(),
+    );
     return claim;
   },
   validate(object, old) {
     const claim = object as PersistentVolumeClaim;
     return [
-      ...checkClaimSpec('spec', claim.spec),
-      ...(old ? checkClaimUpdate(claim, old as PersistentVolumeClaim) : []),
-      ...checkSizes('status.capacity', claim.status?.capacity),
+      ...validateClaimSpec('spec', claim.spec),
+      ...(old ? validateClaimUpdate(claim, old as PersistentVolumeClaim) : []),
+      ...validateSizes('status.capacity', claim.status?.capacity),
     ];
   },
 });
 
-/** A claim with all that its author left out. */
-export function fillClaim(claim: PersistentVolumeClaim): PersistentVolumeClaim {
+/** Applies defaults to a claim or claim template. */
+export function defaultClaim(claim: PersistentVolumeClaim): PersistentVolumeClaim {
   return { ...claim, spec: { volumeMode: 'Filesystem', ...claim.spec } };
 }
 
-/** What is wrong with what a claim, or a template for claims, asks for. */
-export function checkClaimSpec(field: string, spec: PersistentVolumeClaimSpec = {}): FieldError[] {
+/** Validates the spec of a claim or claim template. */
+export function validateClaimSpec(
+  field: string,
+  spec: PersistentVolumeClaimSpec = {},
+): FieldError[] {
   const { accessModes, storageClassName, dataSource, dataSourceRef } = spec;
   const size = spec.resources?.requests?.storage;
-  const at = `${field}.resources[storage]`;
+  const sizeField = `${field}.resources[storage]`;
   return [
     ...errorIf(
       !accessModes?.length,
       requiredValue(`${field}.accessModes`, 'at least 1 access mode is required'),
     ),
     ...checkSelector(`${field}.selector`, spec.selector),
-    ...checkAccessModes(`${field}.accessModes`, accessModes),
-    ...(size === undefined ? [requiredValue(at)] : checkPositive(at, size)),
+    ...validateAccessModes(`${field}.accessModes`, accessModes),
+    ...(size === undefined
+      ? [requiredValue(sizeField)]
+      : validatePositiveQuantity(sizeField, size)),
     ...checkOptionalText(`${field}.storageClassName`, storageClassName || undefined, dnsSubdomain),
     ...validateEnum(`${field}.volumeMode`, spec.volumeMode, volumeModes),
-    ...(dataSource ? checkDataSource(`${field}.dataSource`, dataSource) : []),
-    ...(dataSourceRef ? checkDataSource(`${field}.dataSourceRef`, dataSourceRef) : []),
+    ...(dataSource ? validateDataSource(`${field}.dataSource`, dataSource) : []),
+    ...(dataSourceRef ? validateDataSource(`${field}.dataSourceRef`, dataSourceRef) : []),
     ...errorIf(
       dataSource && dataSourceRef && !deepEqual(dataSource, dataSourceRef),
       invalidValue(field, {}, 'must match dataSourceRef'),
@@ -84,74 +96,97 @@ export function checkClaimSpec(field: string, spec: PersistentVolumeClaimSpec = 
   ];
 }
 
-const oldSourceKinds = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSnapshot'];
+const legacySourceKinds = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSnapshot'];
 
 /**
- * The two fields say the same. Alone, the older one knows two kinds, and is dropped for others; so is a source in another
- * namespace. Upstream: kubernetes pkg/api/persistentvolumeclaim/util.go.
+ * Keeps `dataSource` and `dataSourceRef` in sync. On its own, the older `dataSource` supports only
+ * two kinds and is dropped for any other. A source in another namespace is dropped too.
+ * Upstream: kubernetes pkg/api/persistentvolumeclaim/util.go.
  */
-function fillDataSources(spec: PersistentVolumeClaimSpec = {}): PersistentVolumeClaimSpec {
+function normalizeDataSources(spec: PersistentVolumeClaimSpec = {}): PersistentVolumeClaimSpec {
   const { dataSource, dataSourceRef, ...rest } = spec;
-  const isKnown = oldSourceKinds.includes(`${dataSource?.apiGroup ?? ''}/${dataSource?.kind}`);
-  const isNear = dataSourceRef && !('namespace' in dataSourceRef);
-  const source = isNear ? dataSourceRef : isKnown && dataSource;
+  const isLegacyKind = legacySourceKinds.includes(
+    `${dataSource?.apiGroup ?? ''}/${dataSource?.kind}`,
+  );
+  const isLocalRef = dataSourceRef && !('namespace' in dataSourceRef);
+  const source = isLocalRef ? dataSourceRef : isLegacyKind && dataSource;
   return source ? { ...rest, dataSource: dataSource ?? source, dataSourceRef: source } : rest;
 }
 
-function checkDataSource(field: string, source: TypedLocalObjectReference): FieldError[] {
+function validateDataSource(field: string, source: TypedLocalObjectReference): FieldError[] {
   const { apiGroup, kind = '', name } = source;
-  const why = "must be 'PersistentVolumeClaim' when referencing the default apiGroup";
+  const detail = "must be 'PersistentVolumeClaim' when referencing the default apiGroup";
   return [
     ...checkRequiredText(`${field}.name`, name),
     ...checkRequiredText(`${field}.kind`, kind),
-    ...errorIf(!apiGroup && kind !== 'PersistentVolumeClaim', invalidValue(field, kind, why)),
+    ...errorIf(!apiGroup && kind !== 'PersistentVolumeClaim', invalidValue(field, kind, detail)),
     ...checkOptionalText(`${field}.apiGroup`, apiGroup, dnsSubdomain),
   ];
 }
 
-function sizeOf({ spec }: PersistentVolumeClaim): string {
+function getRequestedSize({ spec }: PersistentVolumeClaim): string {
   return spec?.resources?.requests?.storage ?? '0';
 }
 
-/** Upstream: kubernetes plugin/pkg/admission/storage/persistentvolume/resize/admission.go. */
-function requireRoomToGrow(
+/**
+ * Throws Forbidden if a bound claim grows but its StorageClass doesn't allow expansion.
+ * Upstream: kubernetes plugin/pkg/admission/storage/persistentvolume/resize/admission.go.
+ */
+function requireExpansionAllowed(
   claim: PersistentVolumeClaim,
   old: PersistentVolumeClaim,
   registries: Client,
 ): void {
-  if (old.status?.phase !== 'Bound' || compareQuantities(sizeOf(claim), sizeOf(old)) <= 0) return;
+  if (
+    old.status?.phase !== 'Bound' ||
+    compareQuantities(getRequestedSize(claim), getRequestedSize(old)) <= 0
+  )
+    return;
   const name = old.spec?.storageClassName;
   if (name && findObject(registries, 'storageclasses', '', name)?.allowVolumeExpansion) return;
-  const why =
+  const detail =
     'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize';
-  throw forbidden(apiResources.persistentvolumeclaims, old.metadata?.name ?? '', why);
+  throw forbidden(apiResources.persistentvolumeclaims, old.metadata?.name ?? '', detail);
 }
 
-/** The size of a bound claim can change, and the volume and the class are found once. */
-function checkClaimUpdate(claim: PersistentVolumeClaim, old: PersistentVolumeClaim): FieldError[] {
+/**
+ * Validates an update. A bound claim can be resized, and the volume and class can each be set once.
+ */
+function validateClaimUpdate(
+  claim: PersistentVolumeClaim,
+  old: PersistentVolumeClaim,
+): FieldError[] {
   const { spec = {}, status } = claim;
   const { volumeName, storageClassName, volumeAttributesClassName } = spec as Record<
     string,
     string
   >;
-  const known = { volumeName, storageClassName, ...old.spec };
-  const change = compareQuantities(sizeOf(claim), sizeOf(old));
-  const { resources = {} } = known;
-  const resized = { ...resources, requests: { ...resources.requests, storage: sizeOf(claim) } };
+  const oldSpec = { volumeName, storageClassName, ...old.spec };
+  const sizeChange = compareQuantities(getRequestedSize(claim), getRequestedSize(old));
+  const { resources = {} } = oldSpec;
+  const resized = {
+    ...resources,
+    requests: { ...resources.requests, storage: getRequestedSize(claim) },
+  };
   const mayResize =
-    spec.resources?.requests?.storage && (status?.phase === 'Bound' || change === 0);
-  const allowed = { ...known, volumeAttributesClassName, ...(mayResize && { resources: resized }) };
-  const why =
+    spec.resources?.requests?.storage && (status?.phase === 'Bound' || sizeChange === 0);
+  const allowed = {
+    ...oldSpec,
+    volumeAttributesClassName,
+    ...(mayResize && { resources: resized }),
+  };
+  const detail =
     'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims';
   return [
-    ...errorIf(!deepEqual(spec, allowed), forbiddenValue('spec', why)),
+    ...errorIf(!deepEqual(spec, allowed), forbiddenValue('spec', detail)),
     ...errorIf(
-      change < 0 && compareQuantities(sizeOf(claim), status?.capacity?.storage ?? '0') <= 0,
+      sizeChange < 0 &&
+        compareQuantities(getRequestedSize(claim), status?.capacity?.storage ?? '0') <= 0,
       forbiddenValue(
         'spec.resources.requests.storage',
         'field can not be less than status.capacity',
       ),
     ),
-    ...checkUnchanged('volumeMode', spec.volumeMode, known.volumeMode),
+    ...checkUnchanged('volumeMode', spec.volumeMode, oldSpec.volumeMode),
   ];
 }

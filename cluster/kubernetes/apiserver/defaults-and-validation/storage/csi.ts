@@ -27,16 +27,17 @@ import {
 } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
-import { checkDriverName } from './volume-fields.ts';
+import { validateDriverName } from './volume-fields.ts';
 
-// All of this is settled by kubernetes pkg/apis/storage/v1/defaults.go and pkg/apis/storage/validation/validation.go.
+// Upstream: kubernetes pkg/apis/storage/v1/defaults.go and
+// pkg/apis/storage/validation/validation.go.
 
-/** What a driver says about itself. */
+/** Defaults and validates CSIDrivers, which describe a driver's capabilities. */
 export const csiDriverStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as Partial<CSIDriver>;
     const modes = spec?.volumeLifecycleModes;
-    const usual = {
+    const defaults = {
       attachRequired: true,
       fsGroupPolicy: 'ReadWriteOnceWithFSType',
       podInfoOnMount: false,
@@ -45,65 +46,69 @@ export const csiDriverStrategy: Partial<ResourceStrategy> = {
       storageCapacity: false,
     };
     const volumeLifecycleModes = modes?.length ? modes : ['Persistent'];
-    return { ...object, spec: { ...usual, ...spec, volumeLifecycleModes } };
+    return { ...object, spec: { ...defaults, ...spec, volumeLifecycleModes } };
   },
   validate(object, old) {
     const { spec = {} } = object as Partial<CSIDriver>;
     const { attachRequired, volumeLifecycleModes: modes = [], tokenRequests = [] } = spec;
-    const before = (old as Partial<CSIDriver> | undefined)?.spec ?? spec;
+    const oldSpec = (old as Partial<CSIDriver> | undefined)?.spec ?? spec;
     const policies = ['File', 'None', 'ReadWriteOnceWithFSType'];
     return [
       ...validateEnum('spec.fsGroupPolicy', spec.fsGroupPolicy, policies),
-      ...checkTokenRequests(tokenRequests),
+      ...validateTokenRequests(tokenRequests),
       ...modes.flatMap((mode) =>
         validateEnum('spec.volumeLifecycleModes', mode, ['Persistent', 'Ephemeral']),
       ),
-      ...checkUnchanged('spec.attachedRequired', attachRequired, before.attachRequired),
-      ...checkUnchanged('spec.volumeLifecycleModes', modes, before.volumeLifecycleModes),
+      ...checkUnchanged('spec.attachedRequired', attachRequired, oldSpec.attachRequired),
+      ...checkUnchanged('spec.volumeLifecycleModes', modes, oldSpec.volumeLifecycleModes),
     ];
   },
 };
 
-function checkTokenRequests(requests: CSIDriver['spec']['tokenRequests'] = []): FieldError[] {
+function validateTokenRequests(requests: CSIDriver['spec']['tokenRequests'] = []): FieldError[] {
   const audiences = requests.map(({ audience = '' }) => audience);
   return checkEach('spec.tokenRequests', requests, (field, request, i) => {
     const { audience = '', expirationSeconds: seconds = 600 } = request;
     if (audiences.indexOf(audience) < i) return [duplicateValue(`${field}.audience`, audience)];
-    const refuse = (why: string) =>
-      invalidValue(`${field}.expirationSeconds`, seconds, `may not specify a duration ${why}`);
+    const durationError = (reason: string) =>
+      invalidValue(`${field}.expirationSeconds`, seconds, `may not specify a duration ${reason}`);
     return [
-      ...errorIf(seconds < 600, refuse('less than 10 minutes')),
-      ...errorIf(seconds > 2 ** 32, refuse('larger than 2^32 seconds')),
+      ...errorIf(seconds < 600, durationError('less than 10 minutes')),
+      ...errorIf(seconds > 2 ** 32, durationError('larger than 2^32 seconds')),
     ];
   });
 }
 
 type NodeDriver = CSINode['spec']['drivers'][number];
 
-/** The drivers of a node. */
+/** Validates CSINodes, which list the drivers installed on a node. */
 export const csiNodeStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const drivers = (object as Partial<CSINode>).spec?.drivers ?? [];
-    const before = (old as Partial<CSINode> | undefined)?.spec?.drivers ?? [];
+    const oldDrivers = (old as Partial<CSINode> | undefined)?.spec?.drivers ?? [];
     return [
       ...checkEach('spec.drivers', drivers, (field, driver, i) => [
-        ...checkNodeDriver(field, driver),
+        ...validateNodeDriver(field, driver),
         ...errorIf(
           drivers.findIndex(({ name }) => name === driver.name) < i,
           duplicateValue(`${field}.name`, driver.name),
         ),
       ]),
       ...drivers
-        .filter((now) => before.some((then) => then.name === now.name && !deepEqual(then, now)))
+        .filter((driver) =>
+          oldDrivers.some(
+            (oldDriver) => oldDriver.name === driver.name && !deepEqual(oldDriver, driver),
+          ),
+        )
         .map((driver) => invalidValue('spec.drivers', driver, immutableFieldMessage)),
     ];
   },
 };
 
-function checkNodeDriver(field: string, driver: NodeDriver): FieldError[] {
+function validateNodeDriver(field: string, driver: NodeDriver): FieldError[] {
   const { name, nodeID, allocatable, topologyKeys = [] } = driver;
   return [
-    ...checkDriverName(`${field}.name`, name),
+    ...validateDriverName(`${field}.name`, name),
     ...checkRequiredText(`${field}.nodeID`, nodeID),
     ...validateNonNegative(`${field}.allocatable.count`, allocatable?.count),
     ...topologyKeys.flatMap((key, i) => [
@@ -114,7 +119,9 @@ function checkNodeDriver(field: string, driver: NodeDriver): FieldError[] {
   ];
 }
 
-/** How much room a class has on some nodes. */
+/**
+ * Validates CSIStorageCapacities, which report how much space a StorageClass has on a set of nodes.
+ */
 export const storageCapacityStrategy: Partial<ResourceStrategy> = {
   validate(object, old) {
     const { nodeTopology, storageClassName = '', capacity } = object as Partial<CSIStorageCapacity>;
@@ -133,7 +140,10 @@ export const storageCapacityStrategy: Partial<ResourceStrategy> = {
   },
 };
 
-/** That a volume shall be attached to a node. A status without `attached` cannot be. */
+/**
+ * Defaults and validates VolumeAttachments, which request that a volume be attached to a node. The
+ * status always has `attached`.
+ */
 export const attachmentStrategy: Partial<ResourceStrategy> = {
   default: (object) => ({
     ...object,
@@ -146,21 +156,22 @@ export const attachmentStrategy: Partial<ResourceStrategy> = {
       source = {},
     } = (object as Partial<VolumeAttachment>).spec ?? {};
     const { persistentVolumeName: volume, inlineVolumeSpec: inline } = source;
-    const ofVolume = 'spec.source.persistentVolumeName';
-    const one = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
+    const volumeField = 'spec.source.persistentVolumeName';
+    const exactlyOneDetail =
+      'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
     return [
       ...checkRequiredText('spec.attacher', attacher),
-      ...errorIf(volume === undefined && !inline, requiredValue('spec.source', one)),
+      ...errorIf(volume === undefined && !inline, requiredValue('spec.source', exactlyOneDetail)),
       ...errorIf(
         volume === '',
-        requiredValue(ofVolume, 'must specify non empty persistentVolumeName'),
+        requiredValue(volumeField, 'must specify non empty persistentVolumeName'),
       ),
-      ...errorIf(volume && inline, forbiddenValue('spec.source', one)),
+      ...errorIf(volume && inline, forbiddenValue('spec.source', exactlyOneDetail)),
       ...validateString('spec.nodeName', nodeName, dnsSubdomain),
       ...(old
         ? checkUnchanged('spec', object.spec ?? {}, old.spec ?? {})
-        : checkDriverName('spec.attacher', attacher)),
-      ...checkOptionalText(ofVolume, volume, dnsSubdomain),
+        : validateDriverName('spec.attacher', attacher)),
+      ...checkOptionalText(volumeField, volume, dnsSubdomain),
     ];
   },
 };

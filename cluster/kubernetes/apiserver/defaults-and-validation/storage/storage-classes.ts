@@ -20,48 +20,56 @@ import { qualifiedName } from '../fields/text-formats.ts';
 export const storageClassStrategy: Partial<ResourceStrategy> = {
   default: (object) => ({ reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate', ...object }),
   validate(object, old) {
-    const type = object as unknown as StorageClass;
-    const { allowedTopologies: topologies = [] } = type;
+    const storageClass = object as unknown as StorageClass;
+    const { allowedTopologies: topologies = [] } = storageClass;
     const modes = ['Immediate', 'WaitForFirstConsumer'];
     return [
-      ...checkRequiredText('provisioner', type.provisioner?.toLowerCase(), qualifiedName),
+      ...checkRequiredText('provisioner', storageClass.provisioner?.toLowerCase(), qualifiedName),
       ...errorIf(
-        type.parameters?.[''] !== undefined,
+        storageClass.parameters?.[''] !== undefined,
         invalidValue('parameters', '', 'field can not be empty.'),
       ),
-      ...validateEnum('reclaimPolicy', type.reclaimPolicy || undefined, ['Delete', 'Retain']),
-      ...validateEnum('volumeBindingMode', type.volumeBindingMode, modes),
+      ...validateEnum('reclaimPolicy', storageClass.reclaimPolicy || undefined, [
+        'Delete',
+        'Retain',
+      ]),
+      ...validateEnum('volumeBindingMode', storageClass.volumeBindingMode, modes),
       ...checkEach('allowedTopologies', topologies, (field, term, i) => [
-        ...checkTopology(field, term),
-        // Upstream compares a term with those that follow it while they are still empty.
+        ...validateTopologyTerm(field, term),
+        // Upstream also compares a term with the later ones while those are still empty, so an
+        // empty term counts as a duplicate.
         ...errorIf(
           deepEqual(term, {}) || topologies.slice(0, i).some((each) => deepEqual(each, term)),
           duplicateValue(`${field}.matchLabelExpressions`, ''),
         ),
       ]),
-      ...(old ? checkClassUpdate(type, old as unknown as StorageClass) : []),
+      ...(old ? validateStorageClassUpdate(storageClass, old as unknown as StorageClass) : []),
     ];
   },
 };
 
-function checkTopology(field: string, { matchLabelExpressions = [] }: TopologySelectorTerm) {
+function validateTopologyTerm(field: string, { matchLabelExpressions = [] }: TopologySelectorTerm) {
   const keys = matchLabelExpressions.map(({ key }) => key);
-  const at = `${field}.matchLabelExpressions`;
-  return checkEach(at, matchLabelExpressions, (place, { key = '', values = [] }, i) => [
-    ...errorIf(values.length === 0, requiredValue(`${place}.values`)),
-    ...checkEach(`${place}.values`, values, (entry, value, j) =>
-      errorIf(values.indexOf(value) < j, duplicateValue(entry, value)),
-    ),
-    ...validateString(`${place}.key`, key, qualifiedName),
-    ...errorIf(keys.slice(0, i).includes(key), duplicateValue(`${place}.key`, key)),
-  ]);
+  const expressionsField = `${field}.matchLabelExpressions`;
+  return checkEach(
+    expressionsField,
+    matchLabelExpressions,
+    (expressionField, { key = '', values = [] }, i) => [
+      ...errorIf(values.length === 0, requiredValue(`${expressionField}.values`)),
+      ...checkEach(`${expressionField}.values`, values, (valueField, value, j) =>
+        errorIf(values.indexOf(value) < j, duplicateValue(valueField, value)),
+      ),
+      ...validateString(`${expressionField}.key`, key, qualifiedName),
+      ...errorIf(keys.slice(0, i).includes(key), duplicateValue(`${expressionField}.key`, key)),
+    ],
+  );
 }
 
-function checkClassUpdate(type: StorageClass, old: StorageClass): FieldError[] {
+function validateStorageClassUpdate(storageClass: StorageClass, old: StorageClass): FieldError[] {
   return [
     ...(['parameters', 'provisioner', 'reclaimPolicy'] as const)
-      .filter((name) => !deepEqual(type[name] ?? {}, old[name] ?? {}))
+      .filter((name) => !deepEqual(storageClass[name] ?? {}, old[name] ?? {}))
       .map((name) => forbiddenValue(name, `updates to ${name} are forbidden.`)),
-    ...checkUnchanged('volumeBindingMode', type.volumeBindingMode, old.volumeBindingMode),
+    ...checkUnchanged('volumeBindingMode', storageClass.volumeBindingMode, old.volumeBindingMode),
   ];
 }

@@ -4,15 +4,15 @@ import { validatePathNoBacksteps } from '#small-cluster';
 import { enums } from '../../../objects/openapi/enums.ts';
 import { checkRequiredText, errorIf } from '../fields/rule-lists.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
-import { checkDriverName } from './volume-fields.ts';
+import { validateDriverName } from './volume-fields.ts';
 
 type Spec = PersistentVolumeSpec;
 
-/** What is special about one place where a volume's data can be. */
+/** The defaults and validation rules for one type of PersistentVolume source. */
 interface SourceRules<T> {
   readonly required?: readonly (keyof T & string)[];
   readonly defaults?: Partial<T>;
-  readonly check?: (field: string, source: T) => FieldError[];
+  readonly validate?: (field: string, source: T) => FieldError[];
 }
 
 const secretFields = [
@@ -22,12 +22,12 @@ const secretFields = [
   'nodeExpandSecretRef',
 ] as const;
 
-/** In the order in which upstream looks at them. */
+/** Listed in the order that upstream validates them. */
 const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Name]>> } = {
   hostPath: {
     defaults: { type: '' },
     required: ['path'],
-    check: (field, { path, type }) => [
+    validate: (field, { path, type }) => [
       ...validatePathNoBacksteps(`${field}.path`, path ?? ''),
       ...validateEnum(`${field}.type`, path && type, enums['v1.HostPathType']),
     ],
@@ -38,7 +38,7 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
   flocker: {},
   nfs: {
     required: ['server', 'path'],
-    check: (field, { path = '' }) =>
+    validate: (field, { path = '' }) =>
       errorIf(path[0] !== '/', invalidValue(`${field}.path`, path, 'must be an absolute path')),
   },
   rbd: {
@@ -50,7 +50,7 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
   iscsi: {
     required: ['targetPortal', 'iqn'],
     defaults: { iscsiInterface: 'default' },
-    check: (field, { iqn, lun = 0 }) => [
+    validate: (field, { iqn, lun = 0 }) => [
       ...errorIf(
         iqn && !/^(iqn|eui|naa)/.test(iqn),
         invalidValue(`${field}.iqn`, iqn, 'must be valid format'),
@@ -63,7 +63,7 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
   },
   cinder: { required: ['volumeID'] },
   fc: {
-    check: (field, { targetWWNs, wwids }) =>
+    validate: (field, { targetWWNs, wwids }) =>
       errorIf(
         !targetWWNs?.length && !wwids?.length,
         requiredValue(
@@ -81,12 +81,12 @@ const sources: { readonly [Name in keyof Spec]: SourceRules<NonNullable<Spec[Nam
   scaleIO: { required: ['gateway', 'system', 'volumeName'] },
   local: {
     required: ['path'],
-    check: (field, { path }) => validatePathNoBacksteps(`${field}.path`, path ?? ''),
+    validate: (field, { path }) => validatePathNoBacksteps(`${field}.path`, path ?? ''),
   },
   storageos: { required: ['volumeName'] },
   csi: {
-    check: (field, csi) => [
-      ...checkDriverName(`${field}.driver`, csi.driver),
+    validate: (field, csi) => [
+      ...validateDriverName(`${field}.driver`, csi.driver),
       ...checkRequiredText(`${field}.volumeHandle`, csi.volumeHandle),
       ...secretFields.flatMap((name) => {
         const secret = csi[name];
@@ -104,35 +104,38 @@ type Source = Readonly<Record<string, unknown>>;
 
 const rulesByName = sources as Readonly<Record<string, SourceRules<Source>>>;
 
-/** The sources that a volume names, with their names. A valid one has one. */
-export function sourcesOf(spec: Spec): [name: string, source: Source][] {
+/**
+ * Returns the sources that are set in a spec, with their field names. A valid volume has exactly
+ * one.
+ */
+export function getVolumeSources(spec: Spec): [name: string, source: Source][] {
   return Object.keys(sources).flatMap((name) => {
     const source = spec[name as keyof Spec] as Source | undefined;
     return source ? [[name, source] as [string, Source]] : [];
   });
 }
 
-/** The volume with what its source leaves out. */
-export function fillSources(spec: Spec): Spec {
-  const filled = sourcesOf(spec).map(([name, source]) => [
+/** Applies the defaults of each source in a spec. */
+export function defaultVolumeSources(spec: Spec): Spec {
+  const defaulted = getVolumeSources(spec).map(([name, source]) => [
     name,
     { ...rulesByName[name]!.defaults, ...source },
   ]);
-  return { ...spec, ...Object.fromEntries(filled) };
+  return { ...spec, ...Object.fromEntries(defaulted) };
 }
 
-/** What is wrong with the place of a volume's data. */
-export function checkSources(spec: Spec): FieldError[] {
-  const [first, ...more] = sourcesOf(spec);
+/** Validates that a volume has exactly one source, and validates that source. */
+export function validateVolumeSources(spec: Spec): FieldError[] {
+  const [first, ...others] = getVolumeSources(spec);
   if (!first) return [requiredValue('spec', 'must specify a volume type')];
   const [name, source] = first;
-  const { required = [], check } = rulesByName[name]!;
+  const { required = [], validate } = rulesByName[name]!;
   return [
     ...required
       .filter((each) => !source[each])
       .map((each) => requiredValue(`spec.${name}.${each}`)),
-    ...(check?.(`spec.${name}`, source) ?? []),
-    ...more.map(([other]) =>
+    ...(validate?.(`spec.${name}`, source) ?? []),
+    ...others.map(([other]) =>
       forbiddenValue(`spec.${other}`, 'may not specify more than 1 volume type'),
     ),
   ];

@@ -14,81 +14,98 @@ import { checkOptionalText, checkUnchanged, errorIf } from '../fields/rule-lists
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import { checkNodeSelector } from '../pods/validate-affinity.ts';
 import {
-  checkAccessModes,
-  checkPositive,
-  checkSizes,
+  addProtectionFinalizer,
   dropAttributesClass,
-  protect,
+  validateAccessModes,
+  validatePositiveQuantity,
+  validateSizes,
   volumeModes,
 } from './volume-fields.ts';
-import { checkSources, fillSources, sourcesOf } from './volume-sources.ts';
+import { defaultVolumeSources, getVolumeSources, validateVolumeSources } from './volume-sources.ts';
 
-/** Upstream: upstream SetDefaults_PersistentVolume and ValidatePersistentVolume. */
+/**
+ * Defaults and validates PersistentVolumes.
+ * Upstream: SetDefaults_PersistentVolume and ValidatePersistentVolume.
+ */
 export const volumeStrategy = (clock: Pick<Clock, 'now'>): Partial<ResourceStrategy> => ({
   default(object) {
     const { spec, status, ...volume } = object as PersistentVolume;
-    return { ...volume, spec: fillVolumeSpec(spec), status: { phase: 'Pending', ...status } };
+    return { ...volume, spec: defaultVolumeSpec(spec), status: { phase: 'Pending', ...status } };
   },
   admit(object, old) {
-    const status = datePhase(object.status as Phase, old?.status as Phase | undefined, clock);
+    const status = setPhaseTransitionTime(
+      object.status as PhaseStatus,
+      old?.status as PhaseStatus | undefined,
+      clock,
+    );
     const volume = dropAttributesClass(object, old);
-    return { ...(old ? volume : protect(volume, 'kubernetes.io/pv-protection')), status };
+    return {
+      ...(old ? volume : addProtectionFinalizer(volume, 'kubernetes.io/pv-protection')),
+      status,
+    };
   },
   validate(object, old) {
     const { spec = {} } = object as PersistentVolume;
     return [
-      ...checkVolumeSpec(spec),
-      ...(old ? checkVolumeUpdate(spec, (old as PersistentVolume).spec ?? {}) : []),
+      ...validateVolumeSpec(spec),
+      ...(old ? validateVolumeUpdate(spec, (old as PersistentVolume).spec ?? {}) : []),
     ];
   },
 });
 
-interface Phase {
+interface PhaseStatus {
   readonly phase?: string;
   readonly lastPhaseTransitionTime?: string;
 }
 
-/** Upstream: kubernetes pkg/registry/core/persistentvolume/strategy.go. */
-function datePhase(status: Phase, old: Phase | undefined, clock: Pick<Clock, 'now'>): Phase {
-  const { lastPhaseTransitionTime: before } = old ?? {};
-  const { lastPhaseTransitionTime: time = before } = status;
-  const isNew = status.phase !== old?.phase && time === before;
-  const lastPhaseTransitionTime = isNew ? formatTime(clock.now()) : time;
+/**
+ * Sets `lastPhaseTransitionTime` when the phase changes, unless the client set a new time itself.
+ * Upstream: kubernetes pkg/registry/core/persistentvolume/strategy.go.
+ */
+function setPhaseTransitionTime(
+  status: PhaseStatus,
+  old: PhaseStatus | undefined,
+  clock: Pick<Clock, 'now'>,
+): PhaseStatus {
+  const { lastPhaseTransitionTime: oldTime } = old ?? {};
+  const { lastPhaseTransitionTime: time = oldTime } = status;
+  const needsTimestamp = status.phase !== old?.phase && time === oldTime;
+  const lastPhaseTransitionTime = needsTimestamp ? formatTime(clock.now()) : time;
   return { ...status, ...(lastPhaseTransitionTime && { lastPhaseTransitionTime }) };
 }
 
-function fillVolumeSpec(spec: PersistentVolumeSpec = {}): PersistentVolumeSpec {
+function defaultVolumeSpec(spec: PersistentVolumeSpec = {}): PersistentVolumeSpec {
   return {
     persistentVolumeReclaimPolicy: 'Retain',
     volumeMode: 'Filesystem',
-    ...fillSources(spec),
+    ...defaultVolumeSources(spec),
   };
 }
 
-function checkVolumeSpec(spec: PersistentVolumeSpec): FieldError[] {
+function validateVolumeSpec(spec: PersistentVolumeSpec): FieldError[] {
   const { accessModes, nodeAffinity, persistentVolumeReclaimPolicy: policy } = spec;
-  const ofPolicy = 'spec.persistentVolumeReclaimPolicy';
+  const policyField = 'spec.persistentVolumeReclaimPolicy';
   return [
     ...errorIf(!accessModes?.length, requiredValue('spec.accessModes')),
-    ...checkAccessModes('spec.accessModes', accessModes),
-    ...checkCapacity('spec.capacity', spec.capacity),
-    ...validateEnum(ofPolicy, policy, ['Delete', 'Recycle', 'Retain']),
-    ...(nodeAffinity ? checkVolumeAffinity('spec.nodeAffinity.required', nodeAffinity) : []),
-    ...checkSources(spec),
+    ...validateAccessModes('spec.accessModes', accessModes),
+    ...validateCapacity('spec.capacity', spec.capacity),
+    ...validateEnum(policyField, policy, ['Delete', 'Recycle', 'Retain']),
+    ...(nodeAffinity ? validateVolumeNodeAffinity('spec.nodeAffinity.required', nodeAffinity) : []),
+    ...validateVolumeSources(spec),
     ...errorIf(
       spec.local && !nodeAffinity,
       requiredValue('spec.nodeAffinity', 'Local volume requires node affinity'),
     ),
     ...errorIf(
       policy === 'Recycle' && /^\/[/.]*$/.test(spec.hostPath?.path ?? ''),
-      forbiddenValue(ofPolicy, "may not be 'recycle' for a hostPath mount of '/'"),
+      forbiddenValue(policyField, "may not be 'recycle' for a hostPath mount of '/'"),
     ),
     ...checkOptionalText('spec.storageClassName', spec.storageClassName || undefined, dnsSubdomain),
     ...validateEnum('spec.volumeMode', spec.volumeMode, volumeModes),
   ];
 }
 
-function checkCapacity(field: string, capacity?: ResourceList): FieldError[] {
+function validateCapacity(field: string, capacity?: ResourceList): FieldError[] {
   const sizes = Object.entries(capacity ?? {}).sort();
   const badValue = capacity ? Object.fromEntries(sizes) : null;
   const detail = 'supported values: "storage"';
@@ -100,23 +117,26 @@ function checkCapacity(field: string, capacity?: ResourceList): FieldError[] {
       badValue,
       detail,
     }),
-    ...checkSizes(field, capacity),
-    ...sizes.flatMap(([name, size]) => checkPositive(`${field}[${name}]`, size)),
+    ...validateSizes(field, capacity),
+    ...sizes.flatMap(([name, size]) => validatePositiveQuantity(`${field}[${name}]`, size)),
   ];
 }
 
-function checkVolumeAffinity(field: string, { required }: VolumeNodeAffinity): FieldError[] {
+function validateVolumeNodeAffinity(field: string, { required }: VolumeNodeAffinity): FieldError[] {
   if (required) return [...checkNodeSelector(field, required)];
   return [requiredValue(field, 'must specify required node constraints')];
 }
 
-/** A volume that was stored without a source can get one. */
-function checkVolumeUpdate(spec: PersistentVolumeSpec, old: PersistentVolumeSpec): FieldError[] {
+/**
+ * Validates an update. The source is immutable, but a volume that was stored without one can add
+ * it.
+ */
+function validateVolumeUpdate(spec: PersistentVolumeSpec, old: PersistentVolumeSpec): FieldError[] {
   const field = 'spec.persistentvolumesource';
-  const before = sourcesOf(old);
+  const oldSources = getVolumeSources(old);
   return [
     ...errorIf(
-      before.length > 0 && !deepEqual(sourcesOf(spec), before),
+      oldSources.length > 0 && !deepEqual(getVolumeSources(spec), oldSources),
       forbiddenValue(field, `${field} is immutable after creation`),
     ),
     ...checkUnchanged('volumeMode', spec.volumeMode, old.volumeMode),

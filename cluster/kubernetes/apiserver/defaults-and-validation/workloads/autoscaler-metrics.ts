@@ -5,33 +5,38 @@ import { checkRequiredText, errorIf } from '../fields/rule-lists.ts';
 import { dnsLabel, pathSegment } from '../fields/text-formats.ts';
 import { checkContainerResourceName } from '../resource-names.ts';
 
-interface Reference {
+interface ObjectReference {
   readonly kind?: string;
   readonly name?: string;
 }
 
-interface Target {
+interface MetricTarget {
   readonly type?: string;
   readonly value?: Quantity;
   readonly averageValue?: Quantity;
   readonly averageUtilization?: number;
 }
 
-/** Where a number comes from. Each type of metric has some of these fields. */
-interface Source {
+/** The fields of all metric sources. Each metric type uses a subset of them. */
+interface MetricSource {
   readonly name?: string;
   readonly container?: string;
-  readonly describedObject?: Reference;
+  readonly describedObject?: ObjectReference;
   readonly metric?: { readonly name?: string };
-  readonly target?: Target;
+  readonly target?: MetricTarget;
 }
 
-/** The rules for each type of metric, by the name of its field, in the order of the real texts. */
-const sources: Readonly<Record<string, (field: string, source: Source) => FieldError[]>> = {
+/**
+ * The validator for each metric type, keyed by field name, in the order that upstream reports
+ * errors.
+ */
+const sourceValidators: Readonly<
+  Record<string, (field: string, source: MetricSource) => FieldError[]>
+> = {
   object: (field, { describedObject, metric, target = {} }) => [
-    ...checkReference(`${field}.describedObject`, describedObject),
-    ...checkName(`${field}.metric.name`, metric?.name, 'must specify a metric name'),
-    ...checkTarget(`${field}.target`, target),
+    ...validateCrossVersionObjectReference(`${field}.describedObject`, describedObject),
+    ...validateRequiredName(`${field}.metric.name`, metric?.name, 'must specify a metric name'),
+    ...validateMetricTarget(`${field}.target`, target),
     ...errorIf(
       target.value === undefined && target.averageValue === undefined,
       requiredValue(
@@ -41,8 +46,8 @@ const sources: Readonly<Record<string, (field: string, source: Source) => FieldE
     ),
   ],
   external: (field, { metric, target = {} }) => [
-    ...checkName(`${field}.metric.name`, metric?.name, 'must specify a metric name'),
-    ...checkTarget(`${field}.target`, target),
+    ...validateRequiredName(`${field}.metric.name`, metric?.name, 'must specify a metric name'),
+    ...validateMetricTarget(`${field}.target`, target),
     ...errorIf(
       target.value === undefined && target.averageValue === undefined,
       requiredValue(
@@ -59,8 +64,8 @@ const sources: Readonly<Record<string, (field: string, source: Source) => FieldE
     ),
   ],
   pods: (field, { metric, target = {} }) => [
-    ...checkName(`${field}.metric.name`, metric?.name, 'must specify a metric name'),
-    ...checkTarget(`${field}.target`, target),
+    ...validateRequiredName(`${field}.metric.name`, metric?.name, 'must specify a metric name'),
+    ...validateMetricTarget(`${field}.target`, target),
     ...errorIf(
       target.averageValue === undefined,
       requiredValue(`${field}.target.averageValue`, 'must specify a positive target averageValue'),
@@ -68,30 +73,37 @@ const sources: Readonly<Record<string, (field: string, source: Source) => FieldE
   ],
   resource: (field, { name, target }) => [
     ...errorIf(!name, requiredValue(`${field}.name`, 'must specify a resource name')),
-    ...checkUsageTarget(`${field}.target`, target),
+    ...validateUsageTarget(`${field}.target`, target),
   ],
   containerResource: (field, { name, container, target }) => [
     ...errorIf(!name, requiredValue(`${field}.name`, 'must specify a resource name')),
     ...(name ? checkContainerResourceName(`${field}.name`, name) : []),
     ...checkRequiredText(`${field}.container`, container, dnsLabel, 'must specify a container'),
-    ...checkUsageTarget(`${field}.target`, target),
+    ...validateUsageTarget(`${field}.target`, target),
   ],
 };
 
-const types = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
+const metricTypes = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
 
-/** What is wrong with a metric of an autoscaler. Upstream: upstream validateMetricSpec. */
-export function checkMetric(field: string, metric: { readonly type?: string }): FieldError[] {
+/** Validates one metric of a HorizontalPodAutoscaler. Upstream: validateMetricSpec. */
+export function validateMetricSpec(
+  field: string,
+  metric: { readonly type?: string },
+): FieldError[] {
   const { type = '' } = metric;
-  const given = metric as Readonly<Record<string, Source>>;
-  const present = Object.keys(sources).filter((name) => given[name]);
-  const expected = types.includes(type) ? type.replace(/^./, (first) => first.toLowerCase()) : '';
+  const sourcesByName = metric as Readonly<Record<string, MetricSource>>;
+  const present = Object.keys(sourceValidators).filter((name) => sourcesByName[name]);
+  const expected = metricTypes.includes(type)
+    ? type.replace(/^./, (first) => first.toLowerCase())
+    : '';
   return [
     ...errorIf(!type, requiredValue(`${field}.type`, 'must specify a metric source type')),
-    ...validateEnum(`${field}.type`, type, types),
-    ...present.slice(0, 1).flatMap((name) => sources[name]!(`${field}.${name}`, given[name]!)),
+    ...validateEnum(`${field}.type`, type, metricTypes),
+    ...present
+      .slice(0, 1)
+      .flatMap((name) => sourceValidators[name]!(`${field}.${name}`, sourcesByName[name]!)),
     ...errorIf(
-      expected && !given[expected],
+      expected && !sourcesByName[expected],
       requiredValue(
         `${field}.${expected}`,
         'must populate information for the given metric source',
@@ -105,30 +117,40 @@ export function checkMetric(field: string, metric: { readonly type?: string }): 
   ];
 }
 
-/** What is wrong with the kind and the name of what is scaled or measured. */
-export function checkReference(field: string, { kind, name }: Reference = {}): FieldError[] {
-  return [...checkName(`${field}.kind`, kind), ...checkName(`${field}.name`, name)];
+/** Validates the kind and name of the object that is scaled or measured. */
+export function validateCrossVersionObjectReference(
+  field: string,
+  { kind, name }: ObjectReference = {},
+): FieldError[] {
+  return [
+    ...validateRequiredName(`${field}.kind`, kind),
+    ...validateRequiredName(`${field}.name`, name),
+  ];
 }
 
-function checkName(field: string, name: string | undefined, missing = ''): FieldError[] {
-  return checkRequiredText(field, name, pathSegment, missing);
+function validateRequiredName(
+  field: string,
+  name: string | undefined,
+  requiredDetail = '',
+): FieldError[] {
+  return checkRequiredText(field, name, pathSegment, requiredDetail);
 }
 
-function checkUsageTarget(field: string, target: Target = {}): FieldError[] {
-  const given = [target.averageUtilization, target.averageValue].filter(
+function validateUsageTarget(field: string, target: MetricTarget = {}): FieldError[] {
+  const setTargets = [target.averageUtilization, target.averageValue].filter(
     (each) => each !== undefined,
   );
   return [
-    ...checkTarget(field, target),
+    ...validateMetricTarget(field, target),
     ...errorIf(
-      given.length === 0,
+      setTargets.length === 0,
       requiredValue(
         `${field}.averageUtilization`,
         'must set either a target raw value or a target utilization',
       ),
     ),
     ...errorIf(
-      given.length === 2,
+      setTargets.length === 2,
       forbiddenValue(
         `${field}.averageValue`,
         'may not set both a target raw value and a target utilization',
@@ -137,7 +159,7 @@ function checkUsageTarget(field: string, target: Target = {}): FieldError[] {
   ];
 }
 
-function checkTarget(field: string, target: Target): FieldError[] {
+function validateMetricTarget(field: string, target: MetricTarget): FieldError[] {
   const { type = '' } = target;
   return [
     ...errorIf(!type, requiredValue(`${field}.type`, 'must specify a metric target type')),

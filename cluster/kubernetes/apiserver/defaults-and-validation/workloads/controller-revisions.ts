@@ -7,7 +7,7 @@ import {
 } from '#apimachinery';
 import { errorIf } from '../fields/rule-lists.ts';
 
-/** Upstream: upstream ValidateControllerRevisionCreate and ValidateControllerRevisionUpdate. */
+/** Upstream: ValidateControllerRevisionCreate and ValidateControllerRevisionUpdate. */
 export const revisionStrategy: Partial<ResourceStrategy> = {
   validate: ({ data, revision }, old) => [
     ...errorIf(!old && data === undefined, requiredValue('data', 'data is mandatory')),

@@ -3,21 +3,22 @@ import { invalidValue, validateEnum } from '#apimachinery';
 import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
-import { fillFailurePolicy } from './pod-failure-policy.ts';
+import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { checkJobSpec } from './validate-job-spec.ts';
 import { checkSchedule, checkTimeZone } from './validate-schedule.ts';
 
-/** Upstream: upstream SetDefaults_CronJob and ValidateCronJobCreate. */
+/** Upstream: SetDefaults_CronJob and ValidateCronJobCreate. */
 export const cronJobStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as CronJob;
-    // The spec of the Job is filled in when there is a Job; what is inside of it already now.
+    // Only the nested fields are defaulted here. The Job spec's own fields get their defaults when
+    // a Job is created.
     const job = spec?.jobTemplate?.spec;
-    const inside = { ...fillFailurePolicy(job), template: fillTemplate(job?.template) };
-    const jobTemplate = { ...spec?.jobTemplate, spec: { ...job, ...inside } };
-    const usual = { suspend: false, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 };
+    const nested = { ...defaultPodFailurePolicy(job), template: fillTemplate(job?.template) };
+    const jobTemplate = { ...spec?.jobTemplate, spec: { ...job, ...nested } };
+    const defaults = { suspend: false, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 };
     const concurrencyPolicy = spec?.concurrencyPolicy || 'Allow';
-    return { ...object, spec: { ...usual, ...spec, concurrencyPolicy, jobTemplate } };
+    return { ...object, spec: { ...defaults, ...spec, concurrencyPolicy, jobTemplate } };
   },
   validate(object) {
     const spec = (object as CronJob).spec!;
@@ -31,7 +32,7 @@ export const cronJobStrategy: Partial<ResourceStrategy> = {
         'Forbid',
         'Replace',
       ]),
-      ...checkJobTemplate('spec.jobTemplate.spec', spec.jobTemplate.spec!),
+      ...validateJobTemplateSpec('spec.jobTemplate.spec', spec.jobTemplate.spec!),
       ...checkCounts('spec', spec, ['successfulJobsHistoryLimit', 'failedJobsHistoryLimit']),
       ...errorIf(
         name.length > 52,
@@ -41,8 +42,8 @@ export const cronJobStrategy: Partial<ResourceStrategy> = {
   },
 };
 
-/** Each Job of a CronJob gets a selector of its own. */
-function checkJobTemplate(field: string, spec: JobSpec): FieldError[] {
+/** Validates the Job template, which can't set a selector because each Job gets a generated one. */
+function validateJobTemplateSpec(field: string, spec: JobSpec): FieldError[] {
   const { selector, manualSelector } = spec;
   return [
     ...checkJobSpec(field, spec),

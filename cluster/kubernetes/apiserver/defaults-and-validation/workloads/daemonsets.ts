@@ -10,10 +10,12 @@ import {
   checkSelected,
 } from './validate-template.ts';
 
-/** The annotation that counts the templates which a DaemonSet has had. */
-const templateGeneration = 'deprecated.daemonset.template.generation';
+/** This annotation is incremented whenever a DaemonSet's template changes. */
+const templateGenerationAnnotation = 'deprecated.daemonset.template.generation';
 
-/** Upstream: upstream SetDefaults_DaemonSet, ValidateDaemonSet and pkg/registry/apps/daemonset/strategy.go. */
+/**
+ * Upstream: SetDefaults_DaemonSet, ValidateDaemonSet and pkg/registry/apps/daemonset/strategy.go.
+ */
 export const daemonSetStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as DaemonSet;
@@ -23,10 +25,15 @@ export const daemonSetStrategy: Partial<ResourceStrategy> = {
   },
   admit(object, old) {
     const { metadata, spec } = object as DaemonSet;
-    const before = (old ?? object) as DaemonSet;
-    const count = Number(before.metadata?.annotations?.[templateGeneration]) || 1;
-    const next = deepEqual(spec?.template, before.spec?.template) ? count : count + 1;
-    const annotations = { ...metadata?.annotations, [templateGeneration]: String(next) };
+    const previous = (old ?? object) as DaemonSet;
+    const generation = Number(previous.metadata?.annotations?.[templateGenerationAnnotation]) || 1;
+    const nextGeneration = deepEqual(spec?.template, previous.spec?.template)
+      ? generation
+      : generation + 1;
+    const annotations = {
+      ...metadata?.annotations,
+      [templateGenerationAnnotation]: String(nextGeneration),
+    };
     return { ...object, metadata: { ...metadata, annotations } };
   },
   validate(object, old) {

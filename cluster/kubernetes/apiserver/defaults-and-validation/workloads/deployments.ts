@@ -6,14 +6,14 @@ import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkDeploymentStrategy, fillStrategy } from './update-strategies.ts';
 import { checkReplicated, checkSameSelector } from './validate-template.ts';
 
-/** Upstream: upstream SetDefaults_Deployment and ValidateDeployment. */
+/** Upstream: SetDefaults_Deployment and ValidateDeployment. */
 export const deploymentStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as Deployment;
-    const usual = { replicas: 1, revisionHistoryLimit: 10, progressDeadlineSeconds: 600 };
+    const defaults = { replicas: 1, revisionHistoryLimit: 10, progressDeadlineSeconds: 600 };
     const strategy = fillStrategy(spec?.strategy, { maxSurge: '25%', maxUnavailable: '25%' });
     const template = fillTemplate(spec?.template);
-    return { ...object, spec: { ...usual, ...spec, strategy, template } };
+    return { ...object, spec: { ...defaults, ...spec, strategy, template } };
   },
   validate(object, old) {
     const spec = (object as Deployment).spec!;

@@ -5,17 +5,17 @@ import { asGoStruct } from '../fields/go-struct.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
 
-const fields = ['minAvailable', 'selector', 'maxUnavailable', 'unhealthyPodEvictionPolicy'];
+const specFields = ['minAvailable', 'selector', 'maxUnavailable', 'unhealthyPodEvictionPolicy'];
 
 /** Upstream: kubernetes pkg/apis/policy/validation/validation.go, ValidatePodDisruptionBudgetSpec. */
-export const budgetStrategy: Partial<ResourceStrategy> = {
+export const disruptionBudgetStrategy: Partial<ResourceStrategy> = {
   validate(object) {
     const { spec = {} } = object as PodDisruptionBudget;
-    const both = 'minAvailable and maxUnavailable cannot be both set';
+    const bothSetDetail = 'minAvailable and maxUnavailable cannot be both set';
     return [
       ...errorIf(
         spec.minAvailable !== undefined && spec.maxUnavailable !== undefined,
-        invalidValue('spec', asGoStruct(spec, fields), both),
+        invalidValue('spec', asGoStruct(spec, specFields), bothSetDetail),
       ),
       ...(['minAvailable', 'maxUnavailable'] as const).flatMap((name) => [
         ...checkCountOrShare(`spec.${name}`, spec[name]),

@@ -4,27 +4,30 @@ import { errorIf } from '../fields/rule-lists.ts';
 
 type Status = NonNullable<Job['status']>;
 
-/** What cannot be true of a Job at one time, or after what was true before. Upstream: upstream ValidateJobStatusUpdate. */
-export function checkJobStatus(job: Job, old: Job): FieldError[] {
+/**
+ * Rejects a Job status that contradicts itself or the previous status. Upstream:
+ * ValidateJobStatusUpdate.
+ */
+export function validateJobStatusUpdate(job: Job, old: Job): FieldError[] {
   const { status = {} } = job;
   return [
-    ...checkConditions(status),
-    ...checkTimes(job),
-    ...checkPods(job),
-    ...checkProgress(job, old.status ?? {}),
+    ...validateConditions(status),
+    ...validateTimes(job),
+    ...validatePodCounts(job),
+    ...validateTransition(job, old.status ?? {}),
   ];
 }
 
-function holds({ conditions = [] }: Status, ...types: string[]): boolean {
+function hasTrueCondition({ conditions = [] }: Status, ...types: string[]): boolean {
   return conditions.some(({ type, status }) => types.includes(type) && status === 'True');
 }
 
-function refuseConditions(why: string): FieldError {
-  return invalidValue('status.conditions', undefined, why);
+function conditionsError(detail: string): FieldError {
+  return invalidValue('status.conditions', undefined, detail);
 }
 
-function checkConditions(status: Status): FieldError[] {
-  const has = (type: string) => holds(status, type);
+function validateConditions(status: Status): FieldError[] {
+  const has = (type: string) => hasTrueCondition(status, type);
   const rules: readonly [isBroken: boolean, what: string][] = [
     [has('Complete') && has('Failed'), 'Complete=True and Failed=true conditions'],
     [has('Complete') && has('FailureTarget'), 'Complete=True and FailureTarget=true conditions'],
@@ -45,19 +48,20 @@ function checkConditions(status: Status): FieldError[] {
       'SuccessCriteriaMet=True and FailureTarget=true conditions',
     ],
   ];
-  return rules.flatMap(([isBroken, what]) =>
-    errorIf(isBroken, refuseConditions(`cannot set ${what}`)),
+  return rules.flatMap(([isViolated, description]) =>
+    errorIf(isViolated, conditionsError(`cannot set ${description}`)),
   );
 }
 
-function checkTimes({ spec, status = {} }: Job): FieldError[] {
+function validateTimes({ spec, status = {} }: Job): FieldError[] {
   const { startTime, completionTime } = status;
-  const isComplete = holds(status, 'Complete');
-  const refuse = (why: string) => invalidValue('status.completionTime', completionTime, why);
+  const isComplete = hasTrueCondition(status, 'Complete');
+  const completionTimeError = (detail: string) =>
+    invalidValue('status.completionTime', completionTime, detail);
   return [
     ...errorIf(
       completionTime && !isComplete,
-      refuse('cannot set completionTime when there is no Complete=True condition'),
+      completionTimeError('cannot set completionTime when there is no Complete=True condition'),
     ),
     ...errorIf(
       !completionTime && isComplete,
@@ -65,20 +69,20 @@ function checkTimes({ spec, status = {} }: Job): FieldError[] {
     ),
     ...errorIf(
       startTime && completionTime && completionTime < startTime,
-      refuse('must be equal to or after `startTime`'),
+      completionTimeError('must be equal to or after `startTime`'),
     ),
     ...errorIf(
       !startTime &&
-        holds(status, 'Complete', 'Failed') &&
+        hasTrueCondition(status, 'Complete', 'Failed') &&
         !(spec?.suspend && spec.completions === 0),
       requiredValue('status.startTime', 'startTime is required for finished job'),
     ),
   ];
 }
 
-function checkPods({ spec, status = {} }: Job): FieldError[] {
+function validatePodCounts({ spec, status = {} }: Job): FieldError[] {
   const { active = 0, ready = 0, terminating = 0, completedIndexes } = status;
-  const isFinished = holds(status, 'Complete', 'Failed');
+  const isFinished = hasTrueCondition(status, 'Complete', 'Failed');
   return [
     ...errorIf(
       isFinished && active > 0,
@@ -103,24 +107,24 @@ function checkPods({ spec, status = {} }: Job): FieldError[] {
   ];
 }
 
-function checkProgress({ spec, status = {} }: Job, before: Status): FieldError[] {
+function validateTransition({ spec, status = {} }: Job, oldStatus: Status): FieldError[] {
   const { startTime, completionTime } = status;
   const isElastic = spec?.completionMode === 'Indexed' && spec.completions === spec.parallelism;
   return [
     ...['Complete', 'Failed', 'FailureTarget']
-      .filter((type) => holds(before, type) && !holds(status, type))
-      .map((type) => refuseConditions(`cannot disable the terminal ${type}=True condition`)),
+      .filter((type) => hasTrueCondition(oldStatus, type) && !hasTrueCondition(status, type))
+      .map((type) => conditionsError(`cannot disable the terminal ${type}=True condition`)),
     ...(isElastic ? (['failed'] as const) : (['failed', 'succeeded'] as const))
-      .filter((name) => (status[name] ?? 0) < (before[name] ?? 0))
+      .filter((name) => (status[name] ?? 0) < (oldStatus[name] ?? 0))
       .map((name) =>
         invalidValue(`status.${name}`, status[name] ?? 0, `cannot decrease the ${name} counter`),
       ),
     ...errorIf(
-      before.completionTime && completionTime && before.completionTime !== completionTime,
+      oldStatus.completionTime && completionTime && oldStatus.completionTime !== completionTime,
       invalidValue('status.completionTime', completionTime, immutableFieldMessage),
     ),
     ...errorIf(
-      before.startTime && before.startTime !== startTime && !spec?.suspend,
+      oldStatus.startTime && oldStatus.startTime !== startTime && !spec?.suspend,
       requiredValue('status.startTime', 'startTime cannot be removed for unsuspended job'),
     ),
   ];

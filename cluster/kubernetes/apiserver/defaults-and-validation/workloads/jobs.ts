@@ -14,45 +14,48 @@ import { errorIf } from '../fields/rule-lists.ts';
 import { checkSelector } from '../fields/selectors.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
-import { fillFailurePolicy } from './pod-failure-policy.ts';
+import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 import { checkJobSpec } from './validate-job-spec.ts';
 import { checkSelected, isReadable } from './validate-template.ts';
 
 const uidLabel = 'batch.kubernetes.io/controller-uid';
 
-/** Upstream: upstream SetDefaults_Job, ValidateJob and pkg/registry/batch/job/strategy.go, generateSelector. */
+/**
+ * Upstream: SetDefaults_Job, ValidateJob and generateSelector in
+ * pkg/registry/batch/job/strategy.go.
+ */
 export const jobStrategy: Partial<ResourceStrategy> = {
-  default: (object) => ({ ...object, spec: fillJob((object as Job).spec) }),
+  default: (object) => ({ ...object, spec: defaultJobSpec((object as Job).spec) }),
   admit(object, old) {
     const spec = (object as Job).spec!;
-    if (old || spec.manualSelector) return labelJob(object);
-    const own = generateLabels(object as Job);
+    if (old || spec.manualSelector) return defaultJobLabels(object);
+    const generatedLabels = generateLabels(object as Job);
     const metadata = { ...spec.template.metadata };
     const template = {
       ...spec.template,
-      metadata: { ...metadata, labels: { ...own, ...metadata.labels } },
+      metadata: { ...metadata, labels: { ...generatedLabels, ...metadata.labels } },
     };
-    const matchLabels = { [uidLabel]: own[uidLabel]!, ...spec.selector?.matchLabels };
+    const matchLabels = { [uidLabel]: generatedLabels[uidLabel]!, ...spec.selector?.matchLabels };
     const selector = { ...spec.selector, matchLabels };
-    return labelJob({ ...object, spec: { ...spec, selector, template } });
+    return defaultJobLabels({ ...object, spec: { ...spec, selector, template } });
   },
   validate(object, old) {
     const spec = (object as Job).spec!;
     return [
       ...(spec.manualSelector || !spec.selector
         ? []
-        : checkGenerated(spec, generateLabels(object as Job))),
+        : validateGeneratedSelector(spec, generateLabels(object as Job))),
       ...checkJobSpec('spec', spec),
       ...errorIf(!spec.selector, requiredValue('spec.selector')),
       ...checkSelector('spec.selector', spec.selector),
       ...checkSelected(spec),
-      ...(old ? checkUpdate(spec, old as Job) : checkHostnames(object as Job)),
+      ...(old ? validateJobSpecUpdate(spec, old as Job) : validateHostnames(object as Job)),
     ];
   },
 };
 
-function fillJob(spec: Partial<JobSpec> = {}): JobSpec {
+function defaultJobSpec(spec: Partial<JobSpec> = {}): JobSpec {
   const { parallelism, completions, backoffLimitPerIndex, podFailurePolicy } = spec;
   const isSingle = parallelism === undefined && completions === undefined;
   return {
@@ -64,19 +67,19 @@ function fillJob(spec: Partial<JobSpec> = {}): JobSpec {
     manualSelector: false,
     podReplacementPolicy: podFailurePolicy ? 'Failed' : 'TerminatingOrFailed',
     ...spec,
-    ...fillFailurePolicy(spec),
+    ...defaultPodFailurePolicy(spec),
     template: fillTemplate(spec.template),
   };
 }
 
-/** A Job without labels of its own has those of its Pods. */
-function labelJob(job: Unstructured): Unstructured {
+/** Copies the Pod template's labels to a Job that has none. */
+function defaultJobLabels(job: Unstructured): Unstructured {
   const labels = (job as Job).spec?.template.metadata?.labels;
   if (!labels || Object.keys(job.metadata?.labels ?? {}).length > 0) return job;
   return { ...job, metadata: { ...job.metadata, labels } };
 }
 
-/** The labels by which a Job knows its Pods, in the order of the real texts. */
+/** Returns the labels that identify a Job's Pods, in the order that upstream reports errors. */
 function generateLabels({ metadata: { uid = '', name = '' } = {} }: Job): StringMap {
   return {
     'controller-uid': uid,
@@ -86,65 +89,81 @@ function generateLabels({ metadata: { uid = '', name = '' } = {} }: Job): String
   };
 }
 
-function checkGenerated({ selector, template }: JobSpec, own: StringMap): FieldError[] {
+function validateGeneratedSelector(
+  { selector, template }: JobSpec,
+  generatedLabels: StringMap,
+): FieldError[] {
   const labels = template.metadata?.labels ?? {};
   return [
-    ...Object.entries(own)
+    ...Object.entries(generatedLabels)
       .filter(([key, value]) => labels[key] !== value)
       .map(([key, value]) => {
-        const [field, why] = [`spec.template.metadata.labels[${key}]`, `must be '${value}'`];
+        const [field, detail] = [`spec.template.metadata.labels[${key}]`, `must be '${value}'`];
         return key in labels
-          ? invalidValue(field, quoteLabels(labels), why)
-          : requiredValue(field, why);
+          ? invalidValue(field, quoteLabels(labels), detail)
+          : requiredValue(field, detail);
       }),
     ...errorIf(
-      selector && isReadable(selector) && !matchesLabelSelector(selector, own),
+      selector && isReadable(selector) && !matchesLabelSelector(selector, generatedLabels),
       invalidValue('spec.selector', quoteSelector(selector), '`selector` not auto-generated'),
     ),
   ];
 }
 
-/** The Pods of an indexed Job have its name and their index as their host name. */
-function checkHostnames({ metadata, spec }: Job): FieldError[] {
+/** Validates the hostnames of an indexed Job's Pods, which are the Job's name plus their index. */
+function validateHostnames({ metadata, spec }: Job): FieldError[] {
   const { completionMode, completions = 0 } = spec!;
-  const last = `${metadata?.name}-${completions - 1}`;
-  const why = `will not able to create pod with invalid DNS label: ${last}`;
+  const lastHostname = `${metadata?.name}-${completions - 1}`;
+  const detail = `will not able to create pod with invalid DNS label: ${lastHostname}`;
   return errorIf(
-    completionMode === 'Indexed' && completions > 0 && dnsLabel(last).length > 0,
-    invalidValue('metadata.name', metadata?.name, why),
+    completionMode === 'Indexed' && completions > 0 && dnsLabel(lastHostname).length > 0,
+    invalidValue('metadata.name', metadata?.name, detail),
   );
 }
 
-const fixed = [
+const immutableFields = [
   ...(['selector', 'template', 'completionMode', 'podFailurePolicy'] as const),
   ...(['backoffLimitPerIndex', 'managedBy', 'successPolicy'] as const),
 ];
 
-function checkUpdate(spec: JobSpec, { spec: old, status }: Job): FieldError[] {
+function validateJobSpecUpdate(spec: JobSpec, { spec: old, status }: Job): FieldError[] {
   if (!old) return [];
-  const isWaiting = old.suspend && !status?.startTime;
-  const compared = (each: JobSpec) =>
-    isWaiting ? { ...each, template: dropPlacement(each.template) } : each;
+  const isSuspendedBeforeStart = old.suspend && !status?.startTime;
+  const toComparable = (jobSpec: JobSpec) =>
+    isSuspendedBeforeStart
+      ? { ...jobSpec, template: omitSchedulingFields(jobSpec.template) }
+      : jobSpec;
   return [
-    ...(spec.completions === old.completions ? [] : checkNewCompletions(spec)),
-    ...fixed
-      .filter((name) => !deepEqual(compared(spec)[name], compared(old)[name]))
+    ...(spec.completions === old.completions ? [] : validateCompletionsUpdate(spec)),
+    ...immutableFields
+      .filter((name) => !deepEqual(toComparable(spec)[name], toComparable(old)[name]))
       .map((name) => invalidValue(`spec.${name}`, spec[name] ?? null, immutableFieldMessage)),
   ];
 }
 
-/** An indexed Job can grow and shrink if all its Pods run at once. */
-function checkNewCompletions({ completionMode, completions, parallelism }: JobSpec): FieldError[] {
-  const refuse = (why: string) => invalidValue('spec.completions', completions ?? null, why);
-  if (completionMode !== 'Indexed') return [refuse(immutableFieldMessage)];
+/**
+ * Validates a change to `completions`. Only an indexed Job allows it, and only if it stays equal to
+ * `parallelism`.
+ */
+function validateCompletionsUpdate({
+  completionMode,
+  completions,
+  parallelism,
+}: JobSpec): FieldError[] {
+  const completionsError = (detail: string) =>
+    invalidValue('spec.completions', completions ?? null, detail);
+  if (completionMode !== 'Indexed') return [completionsError(immutableFieldMessage)];
   return errorIf(
     completions !== undefined && completions !== parallelism,
-    refuse('can only be modified in tandem with spec.parallelism'),
+    completionsError('can only be modified in tandem with spec.parallelism'),
   );
 }
 
-/** A template without what says where its Pods run. That can change until a suspended Job starts. */
-function dropPlacement({ metadata, spec }: PodTemplateSpec): object {
+/**
+ * Blanks out a template's scheduling fields, labels and annotations, which may change until a
+ * suspended Job starts.
+ */
+function omitSchedulingFields({ metadata, spec }: PodTemplateSpec): object {
   const placement = { nodeSelector: null, tolerations: null, schedulingGates: null };
   return {
     metadata: { ...metadata, labels: null, annotations: null },

@@ -1,12 +1,15 @@
 import type { LabelSelector, StringMap } from 'course/kit';
 
-/** Labels as the real server quotes them: in the order of their keys. */
+/** Returns labels as upstream shows them in an error message, sorted by key. */
 export function quoteLabels(labels: StringMap | undefined): StringMap | null {
   if (!labels) return null;
   return Object.fromEntries(Object.entries(labels).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** The same for a selector, which leaves out what is empty. */
+/**
+ * Returns a selector as upstream shows it in an error message, with sorted labels and no empty
+ * fields.
+ */
 export function quoteSelector(selector: LabelSelector | undefined): object | null {
   if (!selector) return null;
   const { matchLabels = {}, matchExpressions = [] } = selector;

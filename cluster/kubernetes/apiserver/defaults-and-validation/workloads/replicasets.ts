@@ -3,7 +3,7 @@ import { checkCounts } from '../fields/counts.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkReplicated, checkSameSelector } from './validate-template.ts';
 
-/** Upstream: upstream SetDefaults_ReplicaSet and ValidateReplicaSet. */
+/** Upstream: SetDefaults_ReplicaSet and ValidateReplicaSet. */
 export const replicaSetStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec } = object as ReplicaSet;

@@ -8,7 +8,7 @@ import { checkEndless, checkSelected } from './validate-template.ts';
 
 type Spec = NonNullable<ReplicationController['spec']>;
 
-/** Upstream: upstream SetDefaults_ReplicationController and ValidateReplicationControllerSpec. */
+/** Upstream: SetDefaults_ReplicationController and ValidateReplicationControllerSpec. */
 export const replicationControllerStrategy: Partial<ResourceStrategy> = {
   default(object) {
     const { spec, metadata } = object as ReplicationController;
@@ -30,17 +30,17 @@ export const replicationControllerStrategy: Partial<ResourceStrategy> = {
       ...checkCounts('spec', spec, ['minReadySeconds']),
       ...errorIf(isEmpty(spec.selector), requiredValue('spec.selector')),
       ...checkCounts('spec', spec, ['replicas']),
-      ...checkPods(spec),
+      ...validateSelectedTemplate(spec),
     ];
   },
 };
 
-function checkPods({ selector = {}, template }: Spec): FieldError[] {
+function validateSelectedTemplate({ selector = {}, template }: Spec): FieldError[] {
   if (!template) return [requiredValue('spec.template')];
   const labels = template.metadata?.labels ?? {};
-  const fits = Object.entries(selector).every(([key, value]) => labels[key] === value);
+  const matchesSelector = Object.entries(selector).every(([key, value]) => labels[key] === value);
   return [
-    ...(fits ? [] : checkSelected({ template })),
+    ...(matchesSelector ? [] : checkSelected({ template })),
     ...checkTemplate(template),
     ...checkEndless(template, 'ReplicationController'),
   ];

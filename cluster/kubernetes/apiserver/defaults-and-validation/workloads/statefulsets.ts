@@ -20,7 +20,7 @@ import { errorIf } from '../fields/rule-lists.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { fillTemplate } from '../pods/default-pod-spec.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
-import { checkClaimSpec, fillClaim } from '../storage/claims.ts';
+import { defaultClaim, validateClaimSpec } from '../storage/claims.ts';
 import { quoteSelector } from './quoted-labels.ts';
 import { checkEndless, checkOwnSelector, checkSelected, isReadable } from './validate-template.ts';
 
@@ -33,7 +33,7 @@ export const statefulSetStrategy: Partial<ResourceStrategy> = {
     const { spec } = object as StatefulSet;
     const { whenDeleted, whenScaled } = spec?.persistentVolumeClaimRetentionPolicy ?? {};
     const claims = spec?.volumeClaimTemplates?.map((claim) => ({
-      ...fillClaim(claim),
+      ...defaultClaim(claim),
       apiVersion: 'v1',
       kind: 'PersistentVolumeClaim',
       status: { phase: 'Pending', ...claim.status },
@@ -105,7 +105,7 @@ function checkUpdateStrategy({ type, rollingUpdate }: UpdateStrategy = {}): Fiel
 
 function checkClaims({ volumeClaimTemplates = [] }: Spec): FieldError[] {
   return volumeClaimTemplates.flatMap(({ spec }, i) =>
-    checkClaimSpec(`spec.volumeClaimTemplates[${i}].spec`, spec),
+    validateClaimSpec(`spec.volumeClaimTemplates[${i}].spec`, spec),
   );
 }
 

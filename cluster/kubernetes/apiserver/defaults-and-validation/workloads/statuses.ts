@@ -4,7 +4,7 @@ import { checkCounts } from '../fields/counts.ts';
 import { findNewErrors } from '../fields/new-errors.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { checkQuotaAmounts } from '../resource-quotas.ts';
-import { checkJobStatus } from './job-status.ts';
+import { validateJobStatusUpdate } from './job-status.ts';
 
 type Counts = Readonly<Record<string, number | undefined>>;
 type StatusRule = (object: Unstructured, old: Unstructured) => FieldError[];
@@ -49,7 +49,7 @@ const rules: Readonly<Record<string, readonly StatusRule[]>> = {
   horizontalpodautoscalers: [counting('currentReplicas', 'desiredReplicas')],
   jobs: [
     counting('active', 'succeeded', 'failed', 'ready', 'terminating'),
-    (job, old) => checkJobStatus(job as Job, old as Job),
+    (job, old) => validateJobStatusUpdate(job as Job, old as Job),
   ],
   namespaces: [checkPhase],
   poddisruptionbudgets: [

@@ -4,7 +4,7 @@ import { checkCounts } from '../fields/counts.ts';
 import { errorIf } from '../fields/rule-lists.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import { checkTemplate } from '../pods/pod-templates.ts';
-import { checkFailurePolicy } from './pod-failure-policy.ts';
+import { validatePodFailurePolicy } from './pod-failure-policy.ts';
 
 const counts = [
   ...(['parallelism', 'completions', 'activeDeadlineSeconds', 'backoffLimit'] as const),
@@ -26,7 +26,7 @@ export function checkJobSpec(field: string, spec: JobSpec): FieldError[] {
     ...checkManager(`${field}.managedBy`, spec.managedBy),
     ...validateEnum(`${field}.completionMode`, completionMode, ['NonIndexed', 'Indexed']),
     ...(completionMode === 'Indexed' ? checkIndexed(field, spec) : checkNotIndexed(field, spec)),
-    ...checkFailurePolicy(`${field}.podFailurePolicy`, spec),
+    ...validatePodFailurePolicy(`${field}.podFailurePolicy`, spec),
     ...validateEnum(`${field}.podReplacementPolicy`, podReplacementPolicy, replacements),
     ...checkTemplate(spec.template, {}, `${field}.template`),
     ...checkRestarts(`${field}.template.spec.restartPolicy`, spec),
