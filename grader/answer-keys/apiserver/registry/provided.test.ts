@@ -1,7 +1,7 @@
 import { describe, vi } from 'vitest';
-import { hooks } from './provided/default-admit-validate.ts';
+import { testHooks } from './provided/default-admit-validate.ts';
 import { testDelete } from './provided/delete.ts';
-import { list } from './provided/list.ts';
+import { testList } from './provided/list.ts';
 import { testNewObjects } from './provided/new-object.ts';
 import { testUpdatedObjects } from './provided/update.ts';
 import { testIdleAndExpiredWatches } from './provided/watch.ts';
@@ -11,8 +11,8 @@ import { testIdleAndExpiredWatches } from './provided/watch.ts';
 vi.mock('#exercise/apiserver/registry', () => import('./reference.ts'));
 
 describe('New objects', testNewObjects);
-describe('Defaulting, admission and validation', hooks);
+describe('Defaulting, admission and validation', testHooks);
 describe('Updated objects', testUpdatedObjects);
 describe('Delete', testDelete);
-describe('List', list);
+describe('List', testList);
 describe('Idle and expired watches', testIdleAndExpiredWatches);

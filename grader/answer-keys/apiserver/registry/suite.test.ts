@@ -3,9 +3,9 @@ import { describe } from 'vitest';
 import { testCreateAndGet } from './groups/create-and-get.ts';
 import { testRaces } from './groups/races.ts';
 import { testRandomHistories } from './groups/random-histories.ts';
-import { status } from './groups/status.ts';
+import { testStatus } from './groups/status.ts';
 import { testNoLeak, testUpdate } from './groups/update.ts';
-import { watch } from './groups/watch.ts';
+import { testWatchStart } from './groups/watch.ts';
 import { testWatchEvents } from './groups/watch-changes.ts';
 import { testWatchLifecycle } from './groups/watch-lifecycle.ts';
 
@@ -15,9 +15,9 @@ describe('Update', () => {
   testRaces();
   testNoLeak();
 });
-describe('Status', status);
+describe('Status', testStatus);
 describe('Watch', () => {
-  watch();
+  testWatchStart();
   testWatchEvents();
   testWatchLifecycle();
   testRandomHistories();

@@ -14,7 +14,7 @@ import {
 } from './harness.ts';
 
 /** Tests the status subresource (rule 7). */
-export function status(): void {
+export function testStatus(): void {
   let registry: Registry;
   beforeEach(() => {
     registry = createRegistry();

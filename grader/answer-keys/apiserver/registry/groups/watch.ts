@@ -13,7 +13,7 @@ import {
 } from './harness.ts';
 
 /** Tests where a watch starts (rules 8 to 10). */
-export function watch(): void {
+export function testWatchStart(): void {
   it('reports a create, an update and a delete (rules 9, 11 and 12)', () => {
     const registry = createRegistry();
     const watch = registry.watch('', { resourceVersion: '1' });

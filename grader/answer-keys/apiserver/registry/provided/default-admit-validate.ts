@@ -4,7 +4,7 @@ import { catchApiError, deployments, named, pods, web } from '../fixtures.ts';
 import { createRegistry, etcd, invalidField, summarizeError } from '../groups/harness.ts';
 
 /** Tests a strategy's `default`, `admit` and `validate` hooks. */
-export function hooks(): void {
+export function testHooks(): void {
   it('runs default, admit and validate in order, and stores the admitted object', () => {
     const seen: string[] = [];
     const registry = createRegistry({
@@ -69,7 +69,7 @@ export function hooks(): void {
       subject: 'Deployment apps web',
       fields: ['spec.minReadySeconds', 'spec.replicas'],
     });
-    expect(etcd.revision, 'Revision of etcd').toBe(1);
+    expect(etcd.revision, 'etcd revision').toBe(1);
   });
 
   it('reports a missing name along with the other validation errors', () => {
@@ -103,7 +103,7 @@ export function hooks(): void {
     });
     const error = catchApiError(() => registry.create(named('p')), 'create that admit rejects');
     expect([error.code, error.message]).toEqual([403, 'pods "p" is forbidden: exceeded quota']);
-    expect(etcd.revision, 'Revision of etcd').toBe(1);
+    expect(etcd.revision, 'etcd revision').toBe(1);
   });
 }
 

@@ -34,7 +34,7 @@ export function testDelete(): void {
     expect(registry.delete('default', 'web')).toBeUndefined();
     expect(registry.delete('default', 'b'), 'An empty list of finalizers').toBeUndefined();
     expectApiError(() => registry.get('default', 'web'), 'NotFound', 'get after delete');
-    expect(etcd.revision, 'Revision of etcd after two creates and two deletes').toBe(5);
+    expect(etcd.revision, 'etcd revision after two creates and two deletes').toBe(5);
   });
 
   it("throws 404 for an object that doesn't exist", () => {
@@ -139,7 +139,7 @@ export function testDelete(): void {
     expect(formatDeletion(marked)).toBe(`until ${timeAt(1)}, 0 s, generation 2, version 3`);
     clock.advance(5000);
     expect(registry.delete('default', 'web', { gracePeriodSeconds: 0 })).toEqual(marked);
-    expect(etcd.revision, 'Revision of etcd').toBe(3);
+    expect(etcd.revision, 'etcd revision').toBe(3);
   });
 
   it('lets a second delete shorten the grace period, measured from the first', () => {
@@ -165,7 +165,7 @@ export function testDelete(): void {
         registry.delete('default', 'p', gracePeriodSeconds ? { gracePeriodSeconds } : {}),
         `delete with ${gracePeriodSeconds ?? 'no'} s`,
       ).toEqual(marked);
-    expect(etcd.revision, 'Revision of etcd').toBe(3);
+    expect(etcd.revision, 'etcd revision').toBe(3);
   });
 
   it('calls the hook only for the first delete', () => {
@@ -210,7 +210,7 @@ export function testDelete(): void {
       'NotFound',
       'get after the last finalizer',
     );
-    expect(etcd.revision, 'Revision of etcd: the last update is a delete, not a put').toBe(5);
+    expect(etcd.revision, 'etcd revision: the last update is a delete, not a put').toBe(5);
   });
 
   it('keeps an object whose finalizers are removed before any delete', () => {

@@ -5,7 +5,7 @@ import { catchApiError, expectApiError, ignoreApiError, named, nodes, web } from
 import { createAll, createRegistry, etcd, itemNames, rawEtcd, seed } from '../groups/harness.ts';
 
 /** Tests listing with selectors, pagination and past revisions. */
-export function list(): void {
+export function testList(): void {
   it('sets the resourceVersion of an empty list', () => {
     const registry = createRegistry();
     etcd.put('/registry/pods/default/p', '{}');
