@@ -1,5 +1,5 @@
 import type { SavedLines } from '../kubernetes/etcd/saved/saved-state.ts';
-import { type Beginning, LiveCluster } from '../kubernetes/live/live-cluster.ts';
+import { LiveCluster, type LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import type { Mistake } from '../kubernetes/live/switches.ts';
 import type { ClusterParts } from '../kubernetes/parts.ts';
 import { ClusterClient } from './cluster-client.ts';
@@ -7,7 +7,7 @@ import { testAccess } from './fake-access.ts';
 import { type Machine, type MachineClass, SimulatedBackend } from './simulated-backend.ts';
 
 /** A new cluster of two made-up machines, which is the same each time. */
-export const madeUpBeginning: Beginning = {
+export const madeUpBeginning: LiveClusterOptions = {
   now: Date.UTC(2026, 0, 1),
   nodes: 2,
   seed: 1,

@@ -1,13 +1,19 @@
 import type { Clock } from 'course/kit';
 import type { MachineCommand, MachineEvent } from '#small-cluster';
-import type { Answer, Fault, Input, Output, Request } from '../kubernetes/live/exchange.ts';
-import type { Beginning } from '../kubernetes/live/live-cluster.ts';
+import type {
+  ComponentFailure,
+  CoreInput,
+  CoreOutput,
+  CoreRequest,
+  CoreResponse,
+} from '../kubernetes/live/exchange.ts';
+import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import type { NewRequest } from '../supervisor/request-queue.ts';
 import { type Backend, type HttpAnswer, type SendOptions, writeRequest } from './backend.ts';
 
 /** The core of a cluster that has no other client. */
 export interface Core {
-  exchange(input: Input): Output | Promise<Output>;
+  exchange(input: CoreInput): CoreOutput | Promise<CoreOutput>;
 }
 
 /** The made-up machine of a node. */
@@ -21,12 +27,12 @@ export interface Machine {
 
 export type MachineClass<M extends Machine> = new (clock: Clock) => M;
 
-interface SimulationOptions<M extends Machine> extends Pick<Beginning, 'now' | 'nodes'> {
+interface SimulationOptions<M extends Machine> extends Pick<LiveClusterOptions, 'now' | 'nodes'> {
   readonly adminToken: string;
   readonly Machine: MachineClass<M>;
 }
 
-type AnswerOf<K extends string> = Extract<Answer, Record<K, unknown>>;
+type AnswerOf<K extends string> = Extract<CoreResponse, Record<K, unknown>>;
 
 /** The next turn comes so soon while something is going on; each time it takes longer, up to the second number. */
 const [shortestMs, longestMs] = [20, 1000];
@@ -35,7 +41,7 @@ const [shortestMs, longestMs] = [20, 1000];
 export class SimulatedBackend<M extends Machine> implements Backend {
   readonly machines: Readonly<Record<string, M>>;
   /** What parts threw so far. */
-  readonly faults: Fault[] = [];
+  readonly faults: ComponentFailure[] = [];
   readonly #core: Core;
   readonly #adminToken: string;
   readonly #streams = new Map<number, string>();
@@ -70,9 +76,9 @@ export class SimulatedBackend<M extends Machine> implements Backend {
   /** The same for requests that arrive at once. Those that had to wait for a seat come later. */
   async askAll<K extends string>(requests: readonly NewRequest[], kind: K): Promise<AnswerOf<K>[]> {
     const sent = this.#number(requests);
-    const answers: Answer[] = [];
+    const answers: CoreResponse[] = [];
     for (let due = sent; due.length > 0; ) {
-      const { answers: some, seated = [] } = await this.#carry(due, []);
+      const { responses: some, seated = [] } = await this.#carry(due, []);
       answers.push(...some);
       due = sent.filter(({ id }) => seated.includes(id));
     }
@@ -100,21 +106,21 @@ export class SimulatedBackend<M extends Machine> implements Backend {
   /** `more` is what machines tell besides what they were ordered to do. */
   exchange(
     requests: readonly NewRequest[],
-    turns: Input['turns'],
+    turns: CoreInput['turns'],
     more: Record<string, readonly MachineEvent[]> = {},
-  ): Promise<Output> {
+  ): Promise<CoreOutput> {
     return this.#carry(this.#number(requests), turns, more);
   }
 
-  #number(requests: readonly NewRequest[]): Request[] {
-    return requests.map((request) => ({ ...request, id: ++this.#requests }) as Request);
+  #number(requests: readonly NewRequest[]): CoreRequest[] {
+    return requests.map((request) => ({ ...request, id: ++this.#requests }) as CoreRequest);
   }
 
   async #carry(
-    requests: readonly Request[],
-    turns: Input['turns'],
+    requests: readonly CoreRequest[],
+    turns: CoreInput['turns'],
     more: Record<string, readonly MachineEvent[]> = {},
-  ): Promise<Output> {
+  ): Promise<CoreOutput> {
     const news = Object.entries(this.machines).map(([node, machine]) => {
       return [node, [...machine.takeEvents(), ...(more[node] ?? [])]] as const;
     });
@@ -125,15 +131,15 @@ export class SimulatedBackend<M extends Machine> implements Backend {
     const output = await this.#core.exchange({
       now: this.#now,
       requests,
-      news: heard,
+      machineEvents: heard,
       usage,
       turns,
     });
-    for (const [node, orders] of Object.entries(output.orders))
+    for (const [node, orders] of Object.entries(output.commands))
       this.machines[node]!.carryOut(orders);
-    for (const { id, text } of output.pieces)
+    for (const { id, text } of output.chunks)
       this.#streams.set(id, (this.#streams.get(id) ?? '') + text);
-    this.faults.push(...output.faults);
+    this.faults.push(...output.failures);
     return output;
   }
 
@@ -149,8 +155,8 @@ export class SimulatedBackend<M extends Machine> implements Backend {
 
   /** Everybody has a turn, and then some time passes. */
   async #takeTurns(mostMs: number): Promise<void> {
-    const { busy, orders } = await this.exchange([], 'all');
-    const isBusy = busy || Object.keys(orders).length > 0;
+    const { busy, commands } = await this.exchange([], 'all');
+    const isBusy = busy || Object.keys(commands).length > 0;
     this.#now += Math.min(isBusy ? this.#paceMs : longestMs, mostMs);
     this.#paceMs = isBusy ? Math.min(2 * this.#paceMs, longestMs) : shortestMs;
   }

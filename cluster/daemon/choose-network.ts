@@ -1,14 +1,14 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { personalFolder } from '../../platform/index.ts';
-import { mostNetworks } from '../kubernetes/live/addresses.ts';
+import { maxNetworks } from '../kubernetes/live/addresses.ts';
 
 /**
  * The number of a network that no other cluster of this person has, running or not: Services keep their addresses while a cluster
  * is stopped. For each number, a file in the person's own folder says whose it is.
  */
 export function chooseNetwork(cluster: string): number {
-  const numbers = Array.from({ length: mostNetworks }, (_, number) => number);
+  const numbers = Array.from({ length: maxNetworks }, (_, number) => number);
   return numbers.find((number) => claimNetwork(cluster, number)) ?? 0;
 }
 
@@ -16,7 +16,7 @@ export function chooseNetwork(cluster: string): number {
 export function releaseNetwork(cluster: string): void {
   const home = personalFolder('state');
   if (!home) return;
-  for (let number = 0; number < mostNetworks; number++) {
+  for (let number = 0; number < maxNetworks; number++) {
     const file = join(home, 'networks', String(number));
     try {
       if (readFileSync(file, 'utf8') === cluster) rmSync(file);

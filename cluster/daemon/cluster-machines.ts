@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Peer, PolicyAnswer } from '../kubernetes/components/network-policy/question.ts';
 import type { ClusterAddresses } from '../kubernetes/live/addresses.ts';
-import type { Output } from '../kubernetes/live/exchange.ts';
+import type { CoreOutput } from '../kubernetes/live/exchange.ts';
 import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';
 import { openMachine } from '../runtime/local-machine.ts';
 import type { LogFolder } from '../runtime/log/log-folder.ts';
@@ -137,7 +137,7 @@ export class ClusterMachines {
     return this.#network.dialPod(address, port);
   }
 
-  carryOut(orders: Output['orders']): void {
+  carryOut(orders: CoreOutput['commands']): void {
     for (const [node, list] of Object.entries(orders)) this.#machines.get(node)?.carryOut(list);
   }
 

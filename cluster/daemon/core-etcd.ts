@@ -1,6 +1,6 @@
 import type { WatchResponse } from 'course/kit';
-import type { EtcdAnswer } from '../kubernetes/live/etcd-call.ts';
-import type { Answer } from '../kubernetes/live/exchange.ts';
+import type { EtcdResponse } from '../kubernetes/live/etcd-call.ts';
+import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { EtcdCalls } from '../servers/etcd/etcd-calls.ts';
 import type { LivingCore } from '../supervisor/living-core.ts';
 
@@ -19,7 +19,7 @@ export function coreEtcd(core: LivingCore): EtcdCalls {
 }
 
 /** What is no answer of etcd's means that it cannot answer now. */
-function readAnswer(answer: Answer): EtcdAnswer {
+function readAnswer(answer: CoreResponse): EtcdResponse {
   if ('etcd' in answer) return answer.etcd;
   return { unavailable: 'failed' in answer ? answer.failed : 'no response' };
 }

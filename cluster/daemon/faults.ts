@@ -1,4 +1,4 @@
-import type { Fault } from '../kubernetes/live/exchange.ts';
+import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import type { LivingCore } from '../supervisor/living-core.ts';
 
 /** A fault as people read it. */
@@ -21,7 +21,7 @@ export class Faults {
   readonly #counts = new Map<string, number>();
 
   /** Gives it in a sentence. */
-  note(fault: Fault, core: LivingCore | undefined): string {
+  note(fault: ComponentFailure, core: LivingCore | undefined): string {
     const { at, component, error, request } = fault;
     const place = core?.place(error);
     // A name of ours tells a learner nothing; that of an error which their code throws does.

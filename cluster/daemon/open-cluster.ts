@@ -8,7 +8,7 @@ import { courseRoot } from '../../grader/index.ts';
 import { addons } from '../addons/addons.ts';
 import { type OpenAddons, openAddons } from '../addons/open-addons.ts';
 import { planAddresses } from '../kubernetes/live/addresses.ts';
-import type { Fault } from '../kubernetes/live/exchange.ts';
+import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import { findIsolation } from '../runtime/isolation/find-isolation.ts';
 import { LogFolder } from '../runtime/log/log-folder.ts';
 import type { Certificates } from '../servers/certificates/certificates.ts';
@@ -108,7 +108,7 @@ export async function openCluster(request: OpenRequest): Promise<OpenCluster> {
     core: () => core!,
     logs: (node) => new LogFolder(folder.logsOf(node), true),
   });
-  const noteFaults = (list: readonly Fault[]) => {
+  const noteFaults = (list: readonly ComponentFailure[]) => {
     for (const fault of list) happenings.noteFault(fault, faults.note(fault, core));
   };
   core = await LivingCore.start(

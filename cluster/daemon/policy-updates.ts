@@ -1,4 +1,4 @@
-import type { WriteNote } from '../kubernetes/live/exchange.ts';
+import type { WriteRecord } from '../kubernetes/live/exchange.ts';
 import type { Firewall } from '../runtime/network/firewall.ts';
 
 /** A verdict depends on these, besides the policies. */
@@ -26,7 +26,7 @@ export class PolicyUpdates {
     void this.#update();
   }
 
-  hear(writes: readonly WriteNote[]): void {
+  hear(writes: readonly WriteRecord[]): void {
     if (writes.some(({ resource }) => inputs.includes(resource))) this.refresh();
   }
 

@@ -1,6 +1,6 @@
 import type { InsideAnswer, InsideRequest } from '../goals/engine/goal-cluster.ts';
 import { planAddresses } from '../kubernetes/live/addresses.ts';
-import type { Answer } from '../kubernetes/live/exchange.ts';
+import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { EtcdCertificates } from '../servers/certificates/etcd-certificates.ts';
 import { etcdFiles } from '../servers/certificates/etcd-files.ts';
 import type { Reachable } from '../servers/services/service-listener.ts';
@@ -34,7 +34,7 @@ export interface RunningCluster {
   /** The apiserver's answer to a GET. Rejects with its words. */
   get<T>(url: string, accept: string): Promise<T>;
   /** Asks the apiserver or etcd for anything but a watch, as the admin. */
-  ask(request: NewRequest): Promise<Answer>;
+  ask(request: NewRequest): Promise<CoreResponse>;
   /** Runs a command in a container, or reads its log. Null if an older course has started the cluster. */
   inside(request: InsideRequest): Promise<InsideAnswer | null>;
   /** Goes on with the files of these exercises as they are saved now. They must pass. */

@@ -1,13 +1,13 @@
 import { generateKeyPairSync } from 'node:crypto';
 import type { PrivateJwk } from 'course/kit';
 import { describeComputer } from '../daemon/describe-computer.ts';
-import type { Beginning } from '../kubernetes/live/live-cluster.ts';
+import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 
 /** The token of the client, who can do anything. No server listens through which others could use it. */
 export const adminToken = 'tourist';
 
 /** A new cluster of three nodes. */
-export function beginDiagnosis(now: number): Beginning {
+export function beginDiagnosis(now: number): LiveClusterOptions {
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   return {
     now,

@@ -3,7 +3,7 @@ import { type Exercise, readCatalog } from '../../exercises/index.ts';
 import type { SourceLocation } from '../../grader/hosting.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
 import { courseRoot } from '../../grader/index.ts';
-import type { Fault } from '../kubernetes/live/exchange.ts';
+import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import { type CoreCast, castCore } from '../supervisor/core-cast.ts';
 import { readCoreCode } from '../supervisor/core-code.ts';
 import { CoreBroke, CoreLost, CoreProcess } from '../supervisor/core-process.ts';
@@ -76,7 +76,11 @@ function endAt(last: string | undefined): readonly DiagnosisCheck[] {
 }
 
 /** What a learner's file threw says most. */
-function blameFault(faults: readonly Fault[], cast: CoreCast, exercises: readonly Exercise[]) {
+function blameFault(
+  faults: readonly ComponentFailure[],
+  cast: CoreCast,
+  exercises: readonly Exercise[],
+) {
   for (const { error } of faults) {
     const place = cast.place(error);
     const thrower = exercises.find(({ file }) => file === place?.file);

@@ -3,7 +3,7 @@ import { ClusterClient } from '../client/cluster-client.ts';
 import type { SimulatedBackend } from '../client/simulated-backend.ts';
 import { tellValue } from '../client/surprise.ts';
 import type { WebRequest } from '../kubernetes/http/web-request.ts';
-import type { EtcdAnswers, EtcdCall, EtcdWatchCall } from '../kubernetes/live/etcd-call.ts';
+import type { EtcdCall, EtcdResults, EtcdWatchCall } from '../kubernetes/live/etcd-call.ts';
 import type { Dial, Interference } from '../kubernetes/live/exchange.ts';
 import { tellCall, tellDial, tellInterference } from '../kubernetes/live/tell-request.ts';
 import type { FakeMachine } from '../kubernetes/node/ordering/fake-machine.ts';
@@ -26,11 +26,11 @@ export class DiagnosisCluster extends ClusterClient<SimulatedBackend<FakeMachine
   /** Calls etcd. Gives the code of a refusal as `refused`. */
   async etcd<C extends EtcdCall['call']>(
     call: EtcdCall & { readonly call: C },
-  ): Promise<EtcdAnswers[C] & { readonly refused?: string }> {
+  ): Promise<EtcdResults[C] & { readonly refused?: string }> {
     this.request = tellCall(call);
     const { etcd } = await this.awaitAnswer(this.backend.ask({ etcd: call }, 'etcd'));
     if ('unavailable' in etcd) throw this.fail('a response', etcd.unavailable);
-    return ('value' in etcd ? etcd.value : etcd) as EtcdAnswers[C];
+    return ('value' in etcd ? etcd.value : etcd) as EtcdResults[C];
   }
 
   /** Follows changes of keys. Gives a function that tells what has come since. */

@@ -1,8 +1,8 @@
 import { runCheck } from '../client/check.ts';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
 import type { Seen } from '../client/surprise.ts';
-import type { Fault } from '../kubernetes/live/exchange.ts';
-import type { Beginning } from '../kubernetes/live/live-cluster.ts';
+import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
+import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import { FakeMachine } from '../kubernetes/node/ordering/fake-machine.ts';
 import { adminToken } from './begin-diagnosis.ts';
 import { tour } from './diagnosis.ts';
@@ -18,13 +18,13 @@ export interface Finding extends Seen {
 export interface DiagnosisFinding extends Finding {
   readonly suspect: string;
   /** What parts threw until then. */
-  readonly faults: readonly Fault[];
+  readonly faults: readonly ComponentFailure[];
 }
 
 /** Looks at a new cluster as clients do; undefined when everything is as it must be. */
 export async function runDiagnosis(
   core: Core,
-  { now, nodes }: Pick<Beginning, 'now' | 'nodes'>,
+  { now, nodes }: Pick<LiveClusterOptions, 'now' | 'nodes'>,
   checks: readonly DiagnosisCheck[] = tour,
 ): Promise<DiagnosisFinding | undefined> {
   const backend = new SimulatedBackend(core, { now, nodes, adminToken, Machine: FakeMachine });

@@ -60,7 +60,7 @@ export class Dispatcher {
       () => ({}),
       (error: Error) => ({ refused: toApiError(error).status }),
     );
-    if (reply.refused?.code === 403) this.#given.print(reply.refused.message ?? '');
+    if (reply.error?.code === 403) this.#given.print(reply.error.message ?? '');
     return JSON.stringify(reply);
   }
 

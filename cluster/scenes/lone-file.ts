@@ -1,5 +1,5 @@
-import type { Input } from '../kubernetes/live/exchange.ts';
-import type { Beginning } from '../kubernetes/live/live-cluster.ts';
+import type { CoreInput } from '../kubernetes/live/exchange.ts';
+import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import type { CoreCast } from '../supervisor/core-cast.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
 import type { SceneConnection } from './scene-connection.ts';
@@ -15,7 +15,7 @@ export class LoneFiles {
 
   readonly call: SceneConnection['call'] = async (id, name, args) => {
     const box = this.#boxes.get(id) ?? (await this.#open(id));
-    return (await box.exchange({ name, args } as unknown as Input, 3)) as never;
+    return (await box.exchange({ name, args } as unknown as CoreInput, 3)) as never;
   };
 
   readonly close = (): void => {
@@ -23,7 +23,7 @@ export class LoneFiles {
   };
 
   async #open(id: string): Promise<CoreProcess> {
-    const nothing = { saved: { snapshot: [], log: [] } } as unknown as Beginning;
+    const nothing = { saved: { snapshot: [], log: [] } } as unknown as LiveClusterOptions;
     const cast = { ...(await this.#castOf(id)), stage: writeStage(id) };
     const box = await CoreProcess.start(cast, nothing);
     this.#boxes.set(id, box);

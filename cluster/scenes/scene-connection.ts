@@ -1,5 +1,5 @@
 import type { Call } from '#scene';
-import type { Answer } from '../kubernetes/live/exchange.ts';
+import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { NewRequest } from '../supervisor/request-queue.ts';
 
 /** How a scene reaches its cluster, which is a living one or a simulated one. */
@@ -14,7 +14,7 @@ export interface SceneConnection {
     args: readonly unknown[],
   ) => Promise<Pick<Call, 'result' | 'stoodIn'>>;
   /** Asks as the admin. */
-  readonly ask: (request: NewRequest) => Promise<Answer>;
+  readonly ask: (request: NewRequest) => Promise<CoreResponse>;
   /** Lets a moment pass. */
   readonly pause: () => Promise<void>;
   /** The name of the Pod that answers a request to this address; undefined if none does. */

@@ -2,7 +2,7 @@ import type { Pod } from 'course/kit';
 import { listNames, type Scene } from '#scene';
 import type { ClusterPicture } from '#simulation';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
-import type { Beginning } from '../kubernetes/live/live-cluster.ts';
+import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import { performAlone } from './perform-alone.ts';
 import { performScene } from './perform-scene.ts';
 import type { SceneConnection } from './scene-connection.ts';
@@ -11,7 +11,9 @@ import { SceneMachine } from './scene-machine.ts';
 import type { Prompted } from './stand-in.ts';
 
 /** A new cluster with the learner's file in it. It must have begun with the scene's `lags`. */
-export interface Theater extends Pick<Beginning, 'now' | 'nodes'>, Pick<SceneConnection, 'call'> {
+export interface Theater
+  extends Pick<LiveClusterOptions, 'now' | 'nodes'>,
+    Pick<SceneConnection, 'call'> {
   readonly core: Core;
   readonly adminToken: string;
 }
@@ -191,9 +193,9 @@ function connect(backend: SimulatedBackend<SceneMachine>, theater: Theater): Sce
         'web' in request
           ? { web: { ...request.web, headers: { ...request.web.headers, authorization } } }
           : request;
-      const { answers } = await backend.exchange([sent], []);
+      const { responses } = await backend.exchange([sent], []);
       stopAtFault();
-      return answers[0]!;
+      return responses[0]!;
     },
     pause: () => backend.pass(0.2).then(stopAtFault),
     async visit(address, port) {

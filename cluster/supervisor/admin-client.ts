@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { WebRequest } from '../kubernetes/http/web-request.ts';
-import type { Answer } from '../kubernetes/live/exchange.ts';
+import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { KeyAndCertificate } from '../servers/certificates/authority.ts';
 import type { LivingCore } from './living-core.ts';
 import type { NewRequest } from './request-queue.ts';
@@ -24,7 +24,7 @@ export class AdminClient {
   }
 
   /** Carries a client's request to the core, as the admin's. */
-  ask(request: NewRequest): Promise<Answer> {
+  ask(request: NewRequest): Promise<CoreResponse> {
     if (!('web' in request)) return this.#core.ask(request);
     return this.#core.ask({ web: { ...request.web, clientCertificate: this.#certificate } });
   }
@@ -39,7 +39,7 @@ export class AdminClient {
   }
 
   /** Writes an object. A refusal is an answer, too. */
-  put(url: string, object: object): Promise<Answer> {
+  put(url: string, object: object): Promise<CoreResponse> {
     const { headers, ...request } = this.#request(url, 'application/json');
     const web = {
       ...request,

@@ -2,7 +2,7 @@ import type {
   OutsideAnswer,
   OutsideCall,
 } from '../kubernetes/apiserver/admission/outside-calls.ts';
-import type { Answer } from '../kubernetes/live/exchange.ts';
+import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { NewRequest } from './request-queue.ts';
 
 /** Asks a program outside of the cluster. Never rejects: that there is no answer is an answer, too. */
@@ -15,17 +15,18 @@ const mostCalls = 200;
 export async function awaitOutside<Result>(
   request: NewRequest,
   callOutside: CallOutside | undefined,
-  ask: (request: NewRequest) => Promise<{ readonly answer: Answer; readonly result: Result }>,
+  ask: (request: NewRequest) => Promise<{ readonly answer: CoreResponse; readonly result: Result }>,
 ): Promise<Result> {
-  const heard: OutsideAnswer[] = [];
+  const externalResponse: OutsideAnswer[] = [];
   for (;;) {
-    const more = heard.length > 0 ? { ...request, heard } : request;
+    const more = externalResponse.length > 0 ? { ...request, externalResponse } : request;
     const { answer, result } = await ask(more as NewRequest);
-    if (!('awaits' in answer) || !callOutside || heard.length >= mostCalls) return result;
+    if (!('awaits' in answer) || !callOutside || externalResponse.length >= mostCalls)
+      return result;
     const hear = async (call: OutsideCall) => ({
       ...(await callOutside(call)),
       identity: call.identity,
     });
-    heard.push(...(await Promise.all(answer.awaits.map(hear))));
+    externalResponse.push(...(await Promise.all(answer.awaits.map(hear))));
   }
 }

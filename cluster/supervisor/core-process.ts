@@ -14,9 +14,9 @@ import {
   Tag,
   tagged,
 } from '../../grader/hosting.ts';
-import type { JoinedBeginning, Turn } from '../kubernetes/joined/turn.ts';
-import type { Input, Output } from '../kubernetes/live/exchange.ts';
-import type { Beginning, ComponentParts } from '../kubernetes/live/live-cluster.ts';
+import type { JoinedSchedulerOptions, Turn } from '../kubernetes/joined/turn.ts';
+import type { CoreInput, CoreOutput } from '../kubernetes/live/exchange.ts';
+import type { ComponentParts, LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import { type CoreCast, stageFile } from './core-cast.ts';
 import { cutLines } from './cut-lines.ts';
 import { FrameStream } from './frame-stream.ts';
@@ -97,7 +97,7 @@ export class CoreProcess {
    */
   static async start(
     cast: CoreCast,
-    beginning: Beginning,
+    beginning: LiveClusterOptions,
     {
       patience = 1,
       door,
@@ -120,7 +120,7 @@ export class CoreProcess {
   /** Starts a scheduler for a real cluster. The box stands still while `serve` answers a call. Throws as `start` does. */
   static async join(
     cast: CoreCast,
-    beginning: JoinedBeginning,
+    beginning: JoinedSchedulerOptions,
     serve: Serve,
   ): Promise<CoreProcess> {
     const core = new CoreProcess(cast, undefined);
@@ -142,8 +142,8 @@ export class CoreProcess {
   }
 
   /** One exchange at a time. `patience` as in `start`. Throws CoreLost, and CoreBroke. */
-  exchange(input: Input, patience = 1): Promise<Output> {
-    return this.#run('exchange', input, patience) as Promise<Output>;
+  exchange(input: CoreInput, patience = 1): Promise<CoreOutput> {
+    return this.#run('exchange', input, patience) as Promise<CoreOutput>;
   }
 
   /** From now on, debuggers talk to this one. */

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import type { DebugPort } from '../../grader/hosting.ts';
-import type { Beginning } from '../kubernetes/live/live-cluster.ts';
+import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import type { CoreCast } from './core-cast.ts';
 import { CoreProcess } from './core-process.ts';
 import { GrowingState } from './growing-state.ts';
@@ -10,7 +10,7 @@ import type { StateFiles } from './store/state-files.ts';
 /** With what a core begins. */
 export interface StartSettings {
   readonly files: StateFiles;
-  readonly beginning: Omit<Beginning, 'now' | 'seed' | 'saved' | 'books' | 'rebooted'>;
+  readonly beginning: Omit<LiveClusterOptions, 'now' | 'seed' | 'saved' | 'books' | 'rebooted'>;
   /** Gives the parts, with these of the learner's. */
   readonly castOf: (own: readonly string[]) => Promise<CoreCast>;
   /** Where debuggers come in, if they may. */

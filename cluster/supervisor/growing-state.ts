@@ -1,5 +1,5 @@
 import type { SavedLines } from '../kubernetes/etcd/saved/saved-state.ts';
-import type { Output } from '../kubernetes/live/exchange.ts';
+import type { CoreOutput } from '../kubernetes/live/exchange.ts';
 import type { StateFiles } from './store/state-files.ts';
 
 /** A log of so many characters is worth a snapshot. */
@@ -25,7 +25,7 @@ export class GrowingState {
   }
 
   /** Writes what a core has told. Throws when the disk takes nothing. */
-  keep({ snapshot, log }: Pick<Output, 'snapshot' | 'log'>): void {
+  keep({ snapshot, log }: Pick<CoreOutput, 'snapshot' | 'log'>): void {
     if (snapshot) {
       this.#files.replace(snapshot);
       this.#measure({ snapshot, log: [] });

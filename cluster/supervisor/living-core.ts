@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MachineEvent } from '#small-cluster';
 import type { OutsideCall } from '../kubernetes/apiserver/admission/outside-calls.ts';
-import type { Input, Interference, Output } from '../kubernetes/live/exchange.ts';
+import type { CoreInput, CoreOutput, Interference } from '../kubernetes/live/exchange.ts';
 import type { ComponentParts } from '../kubernetes/live/live-cluster.ts';
 import { findAsked, tellRequest } from '../kubernetes/live/tell-request.ts';
 import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';
@@ -25,10 +25,10 @@ export interface CoreSettings extends StartSettings {
 
 /** Hears what the core tells. */
 export interface CoreListener {
-  orders(orders: Output['orders']): void;
-  writes(writes: Output['writes']): void;
-  work?(work: NonNullable<Output['work']>): void;
-  faults(faults: Output['faults']): void;
+  orders(orders: CoreOutput['commands']): void;
+  writes(writes: CoreOutput['writes']): void;
+  work?(work: NonNullable<CoreOutput['callCounts']>): void;
+  faults(faults: CoreOutput['failures']): void;
 }
 
 /** While something is going on, components have their turns again and again. An idle cluster needs few. */
@@ -223,7 +223,7 @@ export class LivingCore {
     return { ...this.#batches.next(this.#turnsLeft), news };
   }
 
-  #inputOf({ waiting, announced = [], news, turns, extraTurn }: Batch): Input {
+  #inputOf({ waiting, announced = [], news: machineEvents, turns, extraTurn }: Batch): CoreInput {
     const requests = waiting.map(({ request }) => request);
     const snapshot = this.#starter.state.isSnapshotDue;
     const usage = this.#usage;
@@ -231,11 +231,20 @@ export class LivingCore {
     const hasTurn = (name: string) =>
       !this.#suspects.isCareful || name === extraTurn || turns.includes(name);
     const others = { streams: hasTurn(watches), dispatches: hasTurn(flowControl) };
-    return { now: clusterNow(), requests, announced, news, usage, turns, ...others, snapshot };
+    return {
+      now: clusterNow(),
+      requests,
+      announced,
+      machineEvents,
+      usage,
+      turns,
+      ...others,
+      snapshot,
+    };
   }
 
   /** First the disk, then the answers. False if the disk takes nothing: then the core has to go back to what is on it. */
-  async #keep({ waiting, news }: Batch, output: Output): Promise<boolean> {
+  async #keep({ waiting, news }: Batch, output: CoreOutput): Promise<boolean> {
     try {
       this.#starter.state.keep(output);
       return true;
@@ -250,15 +259,15 @@ export class LivingCore {
     }
   }
 
-  #deliver({ waiting, turns }: Batch, output: Output): void {
+  #deliver({ waiting, turns }: Batch, output: CoreOutput): void {
     if (Object.keys(output.books).length > 0)
       this.#settings.books.keep(Object.assign(this.#books, output.books));
     this.#requests.deliver(waiting, output);
-    this.#listener.orders(output.orders);
+    this.#listener.orders(output.commands);
     for (const call of output.calls ?? []) void this.#callFor(call);
     this.#listener.writes(output.writes);
-    if (output.work) this.#listener.work?.(output.work);
-    this.#listener.faults(output.faults);
+    if (output.callCounts) this.#listener.work?.(output.callCounts);
+    this.#listener.faults(output.failures);
     if (this.#turnsLeft.length > 0) return;
     if (output.busy) this.#turnAt = Math.min(this.#turnAt, clusterNow() + busyMs);
     else if (turns.length > 0) this.#turnAt = clusterNow() + idleMs;
@@ -266,8 +275,8 @@ export class LivingCore {
 
   /** A component has asked for it. It tries again by itself. */
   async #callFor(call: OutsideCall): Promise<void> {
-    const heard = await this.#settings.callOutside?.(call);
-    if (heard) await this.#requests.ask({ heard });
+    const externalResponse = await this.#settings.callOutside?.(call);
+    if (externalResponse) await this.#requests.ask({ externalResponse });
   }
 
   /** What was not answered is asked again: nothing of it has reached the disk. */

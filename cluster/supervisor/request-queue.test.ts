@@ -13,7 +13,7 @@ it('whoever waits for an answer when the cluster stops, or asks later, hears tha
 it('in a flood, requests of other kinds and those with a seat go in the order in which they were ready', () => {
   const queue = new RequestQueue(() => {});
   const web = { method: 'GET', url: '/api', headers: {}, body: '' };
-  const call = (id: number) => queue.deliver([], { answers: [], seated: [id], pieces: [] });
+  const call = (id: number) => queue.deliver([], { responses: [], seated: [id], chunks: [] });
   for (let i = 0; i < 3; i++) void queue.ask({ web });
   queue.announce(3);
   call(3);

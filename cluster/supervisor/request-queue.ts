@@ -1,24 +1,29 @@
-import type { Answer, Output, Request, WebCall } from '../kubernetes/live/exchange.ts';
+import type {
+  CoreOutput,
+  CoreRequest,
+  CoreResponse,
+  WebCall,
+} from '../kubernetes/live/exchange.ts';
 import { PieceQueue } from './piece-queue.ts';
 import { type OpenStream, resumeRequest } from './stream-memory.ts';
 
 /** A request without its number. */
-export type NewRequest = Request extends infer R
-  ? R extends Request
+export type NewRequest = CoreRequest extends infer R
+  ? R extends CoreRequest
     ? Omit<R, 'id'>
     : never
   : never;
 
 /** An answer, and more of it when it goes on. */
 export interface StreamedAnswer {
-  readonly answer: Answer;
+  readonly answer: CoreResponse;
   readonly pieces: AsyncIterableIterator<string>;
 }
 
 /** Somebody waits for the answer to a request. */
 export interface Waiting {
-  readonly request: Request;
-  readonly settle: (answer: Answer) => void;
+  readonly request: CoreRequest;
+  readonly settle: (answer: CoreResponse) => void;
   /** Flow control has given it a seat. */
   readonly isSeated?: boolean;
 }
@@ -58,9 +63,9 @@ export class RequestQueue {
   }
 
   /** Settles when the core has answered. */
-  ask(body: NewRequest): Promise<Answer> {
+  ask(body: NewRequest): Promise<CoreResponse> {
     return new Promise((settle) => {
-      const request = { ...body, id: ++this.#last } as Request;
+      const request = { ...body, id: ++this.#last } as CoreRequest;
       if (this.#closed !== undefined) return settle({ id: request.id, failed: this.#closed });
       this.#waiting.push({ request, settle });
       this.#onRequest();
@@ -72,7 +77,7 @@ export class RequestQueue {
     const pieces = new PieceQueue(() => this.#leave(id));
     // The pieces can come together with the answer.
     const id = this.#last + 1;
-    const request = { ...body, id } as Request;
+    const request = { ...body, id } as CoreRequest;
     this.#readers.set(id, { request, pieces, lastLine: '' });
     const answer = await this.ask(body);
     if (!goesOn(answer)) this.#finish(id);
@@ -89,7 +94,7 @@ export class RequestQueue {
     for (const each of chosen) this.#held.set(each.request.id, each);
     this.#waiting = this.#waiting.filter(({ request }) => !this.#held.has(request.id));
     return chosen.map(({ request }) => {
-      const { heard: _, web, ...rest } = request as WebCall;
+      const { externalResponse: _, web, ...rest } = request as WebCall;
       return { ...rest, web: { ...web, body: '' } };
     });
   }
@@ -101,14 +106,14 @@ export class RequestQueue {
 
   deliver(
     waiting: readonly Waiting[],
-    { answers, seated = [], pieces }: Pick<Output, 'answers' | 'seated' | 'pieces'>,
+    { responses, seated = [], chunks }: Pick<CoreOutput, 'responses' | 'seated' | 'chunks'>,
   ): void {
     for (const each of waiting) this.#held.set(each.request.id, each);
-    for (const answer of answers) this.#release(answer.id).settle(answer);
+    for (const answer of responses) this.#release(answer.id).settle(answer);
     // They pass only new requests, which would keep the seats from becoming free and are soon announced. So nobody starves.
     const called = seated.map((id) => ({ ...this.#release(id), isSeated: true }));
     this.#waiting.splice(this.#waiting.findLastIndex((each) => !isNew(each)) + 1, 0, ...called);
-    for (const { id, text, ended } of pieces) {
+    for (const { id, text, ended } of chunks) {
       const reader = this.#readers.get(id);
       if (!reader) continue;
       if (text) reader.lastLine = text.trimEnd().split('\n').at(-1)!;
@@ -121,7 +126,7 @@ export class RequestQueue {
   resume(): void {
     this.#waiting = this.#takeAll().map(({ request, settle }) => ({ request, settle }));
     const waiting = [...this.#readers].map(([id, reader]): Waiting => {
-      const settle = (answer: Answer) => goesOn(answer) || this.#finish(id);
+      const settle = (answer: CoreResponse) => goesOn(answer) || this.#finish(id);
       const request = resumeRequest(reader);
       return { request: 'web' in request ? { ...request, isResumed: true } : request, settle };
     });
@@ -165,7 +170,7 @@ function isNew({ request, isSeated }: Waiting): boolean {
   return 'web' in request && !isSeated;
 }
 
-function goesOn(answer: Answer): boolean {
+function goesOn(answer: CoreResponse): boolean {
   if ('web' in answer) return answer.streams;
   return 'etcd' in answer && 'value' in answer.etcd;
 }

@@ -1,13 +1,13 @@
-import type { Request } from '../kubernetes/live/exchange.ts';
+import type { CoreRequest } from '../kubernetes/live/exchange.ts';
 
 /** An answer that goes on: what was asked, and the last line that came. */
 export interface OpenStream {
-  readonly request: Request;
+  readonly request: CoreRequest;
   lastLine: string;
 }
 
 /** The request with which a stream goes on in another core, right after the last thing that its client has heard. */
-export function resumeRequest({ request, lastLine }: OpenStream): Request {
+export function resumeRequest({ request, lastLine }: OpenStream): CoreRequest {
   if (lastLine === '') return request;
   if ('etcd' in request && request.etcd.call === 'watch') {
     const { revision } = JSON.parse(lastLine) as { revision: number };

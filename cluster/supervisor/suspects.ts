@@ -32,7 +32,7 @@ export class Suspects {
 
   /** Those that may have a turn now. */
   allowed(components: readonly string[]): string[] {
-    return components.filter((name) => !this.#backOffs.waits(name));
+    return components.filter((name) => !this.#backOffs.isWaiting(name));
   }
 
   waitingUntil(component: string): number | undefined {
@@ -44,7 +44,7 @@ export class Suspects {
     const wasCareful = this.isCareful;
     this.#beCareful(carefulMs);
     if (!wasCareful || requests.length + turns.length !== 1) return undefined;
-    for (const component of turns) this.#backOffs.fail(component);
+    for (const component of turns) this.#backOffs.recordFailure(component);
     return requests[0] ?? turns[0];
   }
 

@@ -1,6 +1,6 @@
 // Stands for cluster/supervisor/core-process.ts.
 
-import type { Beginning, Input, Output } from '../../cluster/browser.ts';
+import type { CoreInput, CoreOutput, LiveClusterOptions } from '../../cluster/browser.ts';
 import { type CoreCast, stageFile } from '../../cluster/browser.ts';
 import { FreshWorker } from '../grading/fresh-worker.ts';
 import { readImports } from '../grading/read-imports.ts';
@@ -14,7 +14,7 @@ const timeLimitMs = 8000;
 export class CoreProcess {
   readonly #worker = FreshWorker.take();
 
-  static async start(cast: CoreCast, beginning: Beginning): Promise<CoreProcess> {
+  static async start(cast: CoreCast, beginning: LiveClusterOptions): Promise<CoreProcess> {
     const named = (cast.parts ?? []).map((id) => `require('${id}')`).join();
     const imports = await readImports({ file: stageFile, code: cast.stage + named }, cast);
     const load = { entry: { file: stageFile, code: cast.stage }, imports, timeLimitMs };
@@ -28,13 +28,16 @@ export class CoreProcess {
     }
   }
 
-  async exchange(input: Input): Promise<Output> {
+  async exchange(input: CoreInput): Promise<CoreOutput> {
     const output = (await this.#run({
       command: 'exchange',
       text: JSON.stringify(input),
-    })) as Output;
-    const faults = output.faults?.map((fault) => ({ ...fault, error: asNodeStack(fault.error) }));
-    return faults ? { ...output, faults } : output;
+    })) as CoreOutput;
+    const failures = output.failures?.map((fault) => ({
+      ...fault,
+      error: asNodeStack(fault.error),
+    }));
+    return failures ? { ...output, failures } : output;
   }
 
   kill(): void {

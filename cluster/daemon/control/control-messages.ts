@@ -1,5 +1,5 @@
 import type { InsideAnswer, InsideRequest } from '../../goals/engine/goal-cluster.ts';
-import type { Answer, Interference } from '../../kubernetes/live/exchange.ts';
+import type { CoreResponse, Interference } from '../../kubernetes/live/exchange.ts';
 import type { Reachable } from '../../servers/services/service-listener.ts';
 import type { NewRequest } from '../../supervisor/request-queue.ts';
 import type { ClusterView } from './cluster-view.ts';
@@ -27,7 +27,7 @@ export interface ControlAnswers {
   places: readonly Reachable[];
   interfere: null;
   get: unknown;
-  request: Answer;
+  request: CoreResponse;
   inside: InsideAnswer | null;
   use: null;
   stop: null;

@@ -4,7 +4,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Answer, Interference } from '../../kubernetes/live/exchange.ts';
+import type { CoreResponse, Interference } from '../../kubernetes/live/exchange.ts';
 import type { OpenCluster } from '../open-cluster.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { ControlLine, ControlRequest } from './control-messages.ts';
@@ -90,7 +90,7 @@ export class ControlServer {
     }
   }
 
-  async #interfere(deed: Interference): Promise<Answer> {
+  async #interfere(deed: Interference): Promise<CoreResponse> {
     const { core, etcd } = this.#cluster;
     if (deed.do === 'stop-member') etcd.stopMember(deed.member);
     if (deed.do === 'start-member') await etcd.startMember(deed.member);

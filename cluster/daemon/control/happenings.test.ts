@@ -15,7 +15,7 @@ it('a new cluster has done nothing in the name of its owner', async () => {
   });
   const happenings = new Happenings(() => false);
   for (let now = 0; now < 3000; now += 500) {
-    const { writes } = cluster.exchange({ now, requests: [], news: {}, turns: 'all' });
+    const { writes } = cluster.exchange({ now, requests: [], machineEvents: {}, turns: 'all' });
     happenings.noteWrites(writes);
   }
   const askers = happenings.latest.map((each) => 'who' in each && each.who);

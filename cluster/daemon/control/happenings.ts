@@ -1,4 +1,4 @@
-import type { Fault, WorkNote, WriteNote } from '../../kubernetes/live/exchange.ts';
+import type { CallCount, ComponentFailure, WriteRecord } from '../../kubernetes/live/exchange.ts';
 import type { Happening } from './cluster-view.ts';
 
 /** As many as a screen can want to scroll back. */
@@ -8,11 +8,12 @@ const most = 500;
 const workMs = 5000;
 
 /** Writes that are called otherwise on the wire. */
-const wireNames: Partial<Record<WriteNote['verb'], readonly [verb: string, subresource: string]>> =
-  {
-    bind: ['create', '/binding'],
-    updateStatus: ['update', '/status'],
-  };
+const wireNames: Partial<
+  Record<WriteRecord['verb'], readonly [verb: string, subresource: string]>
+> = {
+  bind: ['create', '/binding'],
+  updateStatus: ['update', '/status'],
+};
 
 /** What happened last in a cluster: requests, events, and faults of its parts. */
 export class Happenings {
@@ -27,14 +28,14 @@ export class Happenings {
     return this.#all;
   }
 
-  noteWrites(writes: readonly WriteNote[]): void {
+  noteWrites(writes: readonly WriteRecord[]): void {
     this.#note(
       writes.filter(({ resource }) => resource !== 'events').map((deal) => this.#tell(deal)),
     );
   }
 
   /** Most parts never ask the apiserver, so only their calls show that they work. */
-  noteWork(work: readonly WorkNote[]): void {
+  noteWork(work: readonly CallCount[]): void {
     for (const { at, exercise, calls } of work) {
       const component = exercise.split('/')[0]!;
       const index = this.#all.findLastIndex(
@@ -48,7 +49,7 @@ export class Happenings {
     }
   }
 
-  noteFault({ at, component }: Fault, message: string): void {
+  noteFault({ at, component }: ComponentFailure, message: string): void {
     this.#note([{ at, kind: 'fault', component, message }]);
   }
 
@@ -56,7 +57,7 @@ export class Happenings {
     this.#note([{ ...event, kind: 'event' }]);
   }
 
-  #tell({ at, by, byPerson, verb, resource, key, part }: WriteNote): Happening {
+  #tell({ at, by, byPerson, verb, resource, key, part }: WriteRecord): Happening {
     const [name, subresource] = wireNames[verb] ?? [verb, ''];
     return {
       at,

@@ -8,8 +8,13 @@ import {
 } from 'course/kit';
 import type { ContainerPlace } from '../../kubernetes/http/pod-connection.ts';
 import type { WebRequest } from '../../kubernetes/http/web-request.ts';
-import type { EtcdAnswers, EtcdCall } from '../../kubernetes/live/etcd-call.ts';
-import type { Answer, Dial, Interference, Question } from '../../kubernetes/live/exchange.ts';
+import type { EtcdCall, EtcdResults } from '../../kubernetes/live/etcd-call.ts';
+import type {
+  ComponentQuery,
+  CoreResponse,
+  Dial,
+  Interference,
+} from '../../kubernetes/live/exchange.ts';
 import type { Mistake } from '../../kubernetes/live/switches.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 
@@ -42,7 +47,7 @@ export type GoalRequest =
   | { readonly web: WebRequest }
   | { readonly etcd: EtcdCall }
   | { readonly dial: Dial }
-  | { readonly question: Question }
+  | { readonly question: ComponentQuery }
   | { readonly deed: Interference };
 
 /** A cluster of its own for a goal that breaks the control plane. */
@@ -57,7 +62,7 @@ export interface ThrowawayPlace {
 
 /** How a goal reaches its cluster. */
 export interface GoalConnection {
-  readonly ask: (request: GoalRequest) => Promise<Answer>;
+  readonly ask: (request: GoalRequest) => Promise<CoreResponse>;
   /** Absent if nothing can run there. A cluster that an older course has started gives null. */
   readonly inside?: (request: InsideRequest) => Promise<InsideAnswer | null>;
   /** Where the Ingress router serves HTTPS. Absent on made-up machines; undefined if an older course has started the cluster. */
@@ -134,14 +139,14 @@ export class GoalCluster {
   /** Rejects when etcd refuses. */
   async etcd<C extends EtcdCall['call']>(
     etcd: EtcdCall & { readonly call: C },
-  ): Promise<EtcdAnswers[C]> {
+  ): Promise<EtcdResults[C]> {
     const answer = await this.#connection.ask({ etcd });
-    if ('etcd' in answer && 'value' in answer.etcd) return answer.etcd.value as EtcdAnswers[C];
+    if ('etcd' in answer && 'value' in answer.etcd) return answer.etcd.value as EtcdResults[C];
     throw new Error(`etcd didn't respond: ${JSON.stringify(answer)}`);
   }
 
   /** What a component, such as the name server, answers. Rejects when it fails. */
-  async ask<T>(question: Question): Promise<T> {
+  async ask<T>(question: ComponentQuery): Promise<T> {
     const answer = await this.#connection.ask({ question });
     if ('told' in answer) return answer.told as T;
     throw new Error('failed' in answer ? answer.failed : 'no response');

@@ -4,7 +4,7 @@ import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
 import { EtcdCluster } from '../etcd/etcd-cluster.ts';
 import { newEtcd } from '../etcd/testing/reference-etcd.ts';
-import { answerEtcdCall } from '../live/answer-etcd-call.ts';
+import { handleEtcdCall } from '../live/answer-etcd-call.ts';
 import { FakeMachine } from '../node/ordering/fake-machine.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -49,7 +49,7 @@ it('a full etcd takes only deletions from its own clients', () => {
   const etcd = newEtcd(manualClock());
   etcd.put('a', 'x');
   vi.spyOn(EtcdCluster.prototype, 'hasRoom', 'get').mockReturnValue(false);
-  const ask = (call: Parameters<typeof answerEtcdCall>[1]) => answerEtcdCall(etcd, call, () => {});
+  const ask = (call: Parameters<typeof handleEtcdCall>[1]) => handleEtcdCall(etcd, call, () => {});
   expect(ask({ call: 'put', key: 'b', value: 'x' })).toEqual({ refused: 'NoSpace' });
   expect(ask({ call: 'deleteRange', key: 'a' })).toMatchObject({ value: { deleted: 1 } });
 });

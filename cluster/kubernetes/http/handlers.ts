@@ -12,8 +12,8 @@ import { reviewAccess, reviewOwnAccess, reviewOwnRules } from './reviews/review-
 import { reviewSelf, reviewToken } from './reviews/review-users.ts';
 import { bindToNode } from './subresources/bind-pod.ts';
 import { evictPod } from './subresources/evict-pod.ts';
-import { openPage } from './subresources/open-page.ts';
-import { openPorts, openTerminal, readLog } from './subresources/pod-connections.ts';
+import { proxyToPod } from './subresources/open-page.ts';
+import { openPortForward, openTerminal, readLog } from './subresources/pod-connections.ts';
 import { requestToken } from './subresources/request-token.ts';
 import type { WebAnswer } from './web-request.ts';
 
@@ -38,9 +38,9 @@ const ofKinds: Readonly<Record<string, Handler>> = {
   Eviction: evictPod,
   PodAttachOptions: openTerminal,
   PodExecOptions: openTerminal,
-  PodPortForwardOptions: openPorts,
-  PodProxyOptions: openPage,
-  ServiceProxyOptions: openPage,
+  PodPortForwardOptions: openPortForward,
+  PodProxyOptions: proxyToPod,
+  ServiceProxyOptions: proxyToPod,
   TokenRequest: requestToken,
   LocalSubjectAccessReview: reviewAccess,
   SelfSubjectAccessReview: reviewOwnAccess,

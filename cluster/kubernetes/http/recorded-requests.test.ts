@@ -6,12 +6,17 @@ import { loadReferences } from '../../client/load-references.ts';
 import type { ClusterParts } from '../parts.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import type { ApiFront } from './api-front.ts';
-import { openMeasuredFront } from './testing/measured-front.ts';
+import { createFrontWithMetrics } from './testing/measured-front.ts';
 import { readsProtobuf } from './testing/reads-protobuf.ts';
-import { lastRevision, type RecordedRequest, readCommand, readRecord } from './testing/recorded.ts';
+import {
+  parseCommand,
+  parseRecording,
+  type RecordedRequest,
+  revisionPlaceholder,
+} from './testing/recorded.ts';
 
 const read = (file: string) =>
-  readRecord(readFileSync(join(import.meta.dirname, 'testing', file), 'utf8'));
+  parseRecording(readFileSync(join(import.meta.dirname, 'testing', file), 'utf8'));
 // Those of @kubernetes/client-node 1.4.0 were made by its own calls. It is too large to be here.
 const commands = [...read('kubectl-requests.txt'), ...read('client-node-requests.txt')];
 const protobuf = 'application/vnd.kubernetes.protobuf';
@@ -51,7 +56,7 @@ describe('what clients ask is answered as it was when it was recorded', () => {
     test = new TestCluster(parts, testAccess);
     test.deploy('web', 2);
     test.pass(10);
-    front = openMeasuredFront(test);
+    front = createFrontWithMetrics(test);
   });
 
   /** As whom a command acts is in no record: it says it itself. */
@@ -67,7 +72,7 @@ describe('what clients ask is answered as it was when it was recorded', () => {
       accept: [accept],
       ...(type && { 'content-type': [type] }),
     };
-    const fill = (text: string) => text.replace(lastRevision, revision);
+    const fill = (text: string) => text.replace(revisionPlaceholder, revision);
     const answer = front.answer({ method, url: fill(url), headers, body: fill(body) });
     answer.stream?.stop();
     revision = /"resourceVersion":"(\d+)"/.exec(answer.body)?.[1] ?? revision;
@@ -80,9 +85,9 @@ describe('what clients ask is answered as it was when it was recorded', () => {
     const answers = requests.map((request) => ({ ...send(request, command), request }));
     expect(answers.map(({ status }) => status)).toEqual(requests.map(({ status }) => status));
     const [last, fact] = [answers.at(-1), facts[command]];
-    const { refusal } = readCommand(command);
+    const { expectedError } = parseCommand(command);
     // What kubectl refuses by itself, it has found out from good answers.
-    if (refusal && last!.status >= 400) expect(last!.body).toContain(refusal);
+    if (expectedError && last!.status >= 400) expect(last!.body).toContain(expectedError);
     if (fact) expect(JSON.parse(last!.body)).toMatchObject(fact);
   });
 });

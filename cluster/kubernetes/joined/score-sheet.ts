@@ -1,11 +1,11 @@
 import { keyOf, type SchedulerPlugin } from 'course/kit';
 
-/** The scores that the plugins gave in one attempt. They tell why a node was chosen. */
+/** Records the plugins' scores during one scheduling attempt, to explain why a node was chosen. */
 export class ScoreSheet {
   readonly #scores = new Map<string, number>();
 
-  /** The same plugin, whose scores are noted here. */
-  follow({ score, ...plugin }: SchedulerPlugin): SchedulerPlugin {
+  /** Wraps a plugin so that its weighted scores are recorded. */
+  wrap({ score, ...plugin }: SchedulerPlugin): SchedulerPlugin {
     if (!score) return plugin;
     return {
       ...plugin,
@@ -22,15 +22,15 @@ export class ScoreSheet {
     this.#scores.clear();
   }
 
-  /** A scheduler asks for no scores if only one node fits. */
+  /** Explains why a node was chosen. The scheduler skips scoring if only one node fits. */
   explain(nodeName: string): string {
-    const all = [...this.#scores.values()];
-    if (all.length <= 1) return 'it is the only node that fits';
-    const [own = 0, best] = [this.#scores.get(nodeName), Math.max(...all)];
-    if (own < best) return `it scored ${own}, but the best node scored ${best}`;
-    const equals = all.filter((each) => each === best).length;
-    const rank = equals === 1 ? 'it has' : `it is one of ${equals} with`;
-    return `${all.length} nodes fit, and ${rank} the best score`;
+    const scores = [...this.#scores.values()];
+    if (scores.length <= 1) return 'it is the only node that fits';
+    const [nodeScore = 0, best] = [this.#scores.get(nodeName), Math.max(...scores)];
+    if (nodeScore < best) return `it scored ${nodeScore}, but the best node scored ${best}`;
+    const tiedCount = scores.filter((each) => each === best).length;
+    const rank = tiedCount === 1 ? 'it has' : `it is one of ${tiedCount} with`;
+    return `${scores.length} nodes fit, and ${rank} the best score`;
   }
 
   #add(nodeName: string, score: number): void {

@@ -2,61 +2,75 @@ import { ApiError, type Pod, seededRandom } from 'course/kit';
 import { schedulerPlugins } from '../components/scheduler/scheduler-plugins.ts';
 import type { ClusterParts } from '../parts.ts';
 import { ScoreSheet } from './score-sheet.ts';
-import type { BindCall, CallReply, Change, Decision, JoinedBeginning, Turn } from './turn.ts';
+import type {
+  BindCall,
+  CallReply,
+  Change,
+  Decision,
+  JoinedSchedulerOptions,
+  Turn,
+} from './turn.ts';
 
 type Scheduler = InstanceType<ClusterParts['scheduler/scheduling-cycle']['Scheduler']>;
 
-/** Takes a call as JSON, and blocks until the host has the reply. */
-type Ask = (call: string) => string;
+/** Sends a JSON call to the host and blocks until it replies. */
+type CallHost = (call: string) => string;
 
-/** Makes a scheduler for a real cluster, to be driven from outside of its process as the stage of a core is. */
+/**
+ * Creates the sandboxed side of a scheduler that joins a real cluster. The host calls the returned
+ * methods by name, as it does with the `Stage` of a live cluster.
+ */
 export function makeStage(parts: ClusterParts) {
-  const taken: string[] = [];
-  const read = (last: string) => JSON.parse([...taken.splice(0), last].join(''));
-  const tell = (value: Decision | null) => [JSON.stringify(value), 0];
+  const chunks: string[] = [];
+  const parseInput = (last: string) => JSON.parse([...chunks.splice(0), last].join(''));
+  const reply = (value: Decision | null) => [JSON.stringify(value), 0];
   const sheet = new ScoreSheet();
-  let ask: Ask;
+  let callHost: CallHost;
   let scheduler: Scheduler;
   return {
-    take: (piece: string) => void taken.push(piece),
-    connect(host: Ask) {
-      ask = host;
+    take: (chunk: string) => void chunks.push(chunk),
+    connect(host: CallHost) {
+      callHost = host;
     },
     begin(text: string) {
-      const { schedulerName, seed } = read(text) as JoinedBeginning;
+      const { schedulerName, seed } = parseInput(text) as JoinedSchedulerOptions;
       scheduler = new parts['scheduler/scheduling-cycle'].Scheduler({
         schedulerName,
         random: seededRandom(seed),
-        plugins: schedulerPlugins(parts).map((plugin) => sheet.follow(plugin)),
-        bind: (pod, nodeName) => bind(ask, pod, nodeName),
+        plugins: schedulerPlugins(parts).map((plugin) => sheet.wrap(plugin)),
+        bind: (pod, nodeName) => bind(callHost, pod, nodeName),
       });
-      return tell(null);
+      return reply(null);
     },
     exchange(text: string) {
-      const { now, changes } = read(text) as Turn;
-      for (const change of changes) hear(scheduler, change, now);
-      return tell(decide(scheduler, sheet, now));
+      const { now, changes } = parseInput(text) as Turn;
+      for (const change of changes) applyChange(scheduler, change, now);
+      return reply(scheduleNextPod(scheduler, sheet, now));
     },
   };
 }
 
-function hear(scheduler: Scheduler, { resource, object, isGone }: Change, now: number): void {
+function applyChange(
+  scheduler: Scheduler,
+  { resource, object, isGone }: Change,
+  now: number,
+): void {
   if (resource === 'nodes') scheduler[isGone ? 'nodeDeleted' : 'nodeChanged'](object);
   else if (isGone) scheduler.podDeleted(object);
   else scheduler.podChanged(object, now);
 }
 
-function decide(scheduler: Scheduler, sheet: ScoreSheet, now: number): Decision | null {
+function scheduleNextPod(scheduler: Scheduler, sheet: ScoreSheet, now: number): Decision | null {
   sheet.clear();
-  const found = scheduler.scheduleOne(now);
-  const outcome = found && 'nodeName' in found ? scheduler.bindOne(now) : found;
+  const result = scheduler.scheduleOne(now);
+  const outcome = result && 'nodeName' in result ? scheduler.bindOne(now) : result;
   if (!outcome) return null;
   return 'message' in outcome ? outcome : { ...outcome, message: sheet.explain(outcome.nodeName) };
 }
 
-function bind(ask: Ask, { metadata = {} }: Pod, nodeName: string): void {
+function bind(callHost: CallHost, { metadata = {} }: Pod, nodeName: string): void {
   const { namespace = '', name = '' } = metadata;
   const call: BindCall = { verb: 'bind', resource: 'pods', namespace, name, body: nodeName };
-  const { refused } = JSON.parse(ask(JSON.stringify(call))) as CallReply;
-  if (refused) throw new ApiError(refused);
+  const { error } = JSON.parse(callHost(JSON.stringify(call))) as CallReply;
+  if (error) throw new ApiError(error);
 }

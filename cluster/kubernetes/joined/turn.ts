@@ -1,40 +1,46 @@
 import type { ApiStatus, Node, Pod } from 'course/kit';
 
-/** With what a scheduler in a real cluster begins. */
-export interface JoinedBeginning {
+/** Startup options for a scheduler that joins a real cluster. */
+export interface JoinedSchedulerOptions {
   readonly schedulerName: string;
   readonly seed: number;
 }
 
-/** An object of the real cluster is new, has changed, or is gone. */
+/** An object in the real cluster that was added, updated or deleted. */
 export type Change = { readonly isGone: boolean } & (
   | { readonly resource: 'nodes'; readonly object: Node }
   | { readonly resource: 'pods'; readonly object: Pod }
 );
 
-/** In a turn, the scheduler hears of changes, and tries at most one Pod. */
+/**
+ * The input for one turn, in which the scheduler applies the changes and then tries to schedule at
+ * most one Pod.
+ */
 export interface Turn {
   readonly now: number;
   readonly changes: readonly Change[];
 }
 
-/** What became of a Pod, named by its key. `reason` is that of its condition PodScheduled. */
+/**
+ * The result of scheduling a Pod. `pod` is the Pod's key, and `reason` is for its PodScheduled
+ * condition.
+ */
 export type Decision = { readonly pod: string; readonly message: string } & (
   | { readonly nodeName: string }
   | { readonly reason: 'Unschedulable' | 'SchedulerError' }
 );
 
-/** What the box asks of its host. */
+/** A request from the sandbox to its host to bind a Pod. */
 export interface BindCall {
   readonly verb: 'bind';
   readonly resource: 'pods';
   readonly namespace: string;
   readonly name: string;
-  /** The name of the node. */
+  /** The node's name. */
   readonly body: string;
 }
 
-/** The host's answer to a call. */
+/** The host's reply to a `BindCall`. */
 export interface CallReply {
-  readonly refused?: ApiStatus;
+  readonly error?: ApiStatus;
 }

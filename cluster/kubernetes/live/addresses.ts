@@ -1,16 +1,21 @@
-/** Where the things of one cluster are. All of it belongs to this computer, so its programs can reach them there. */
+/**
+ * A cluster's IP ranges. They're all loopback addresses, so any process on the host can reach them.
+ */
 export interface ClusterAddresses {
   readonly services: string;
   readonly pods: string;
-  /** The Pods of node 1. */
+  /** Returns the first three octets of a node's Pod IPs. Nodes are numbered from 1. */
   podsOf(node: number): string;
   nodeOf(node: number): string;
 }
 
-/** So many clusters of one person can run beside each other. */
-export const mostNetworks = 32;
+/** The number of clusters that one user can run side by side. */
+export const maxNetworks = 32;
 
-/** The addresses of a cluster by the number of its network. The first one is what most people have, and what lessons show. */
+/**
+ * Returns the IP ranges for a network number. Most users have network 0, which is the one that
+ * lessons show.
+ */
 export function planAddresses(network = 0): ClusterAddresses {
   const pods = `127.${244 - network}`;
   return {

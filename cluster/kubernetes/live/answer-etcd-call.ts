@@ -1,20 +1,20 @@
 import { EtcdError } from 'course/kit';
 import type { EtcdCluster } from '../etcd/etcd-cluster.ts';
 import { Standstill } from '../etcd/standstill.ts';
-import type { EtcdAnswer, EtcdAnswers, EtcdCall } from './etcd-call.ts';
+import type { EtcdCall, EtcdResponse, EtcdResults } from './etcd-call.ts';
 
 /**
- * Asks etcd what a client asks. A watch is only opened: whoever calls this keeps `onWatch`'s id and drains it. What a part throws
- * that is no refusal comes through.
+ * Executes a client's etcd call. A watch is only opened: the caller gets its id through `onWatch`
+ * and has to drain it. Errors other than etcd's own propagate.
  */
-export function answerEtcdCall(
+export function handleEtcdCall(
   etcd: EtcdCluster,
   call: EtcdCall,
   onWatch: (id: number) => void,
-): EtcdAnswer {
+): EtcdResponse {
   try {
-    if (puts(call) && !etcd.hasRoom) throw new EtcdError('NoSpace');
-    const value = ask(etcd, call, onWatch);
+    if (mayPut(call) && !etcd.hasRoom) throw new EtcdError('NoSpace');
+    const value = execute(etcd, call, onWatch);
     return { value, ...etcd.head };
   } catch (error) {
     if (error instanceof EtcdError) return { refused: error.code };
@@ -23,18 +23,21 @@ export function answerEtcdCall(
   }
 }
 
-/** As in etcd, a transaction counts that can put something, whether it will or not. */
-function puts(call: EtcdCall): boolean {
+/**
+ * Returns whether a call can write a key. As in etcd, a transaction counts if either branch
+ * contains a put.
+ */
+function mayPut(call: EtcdCall): boolean {
   if (call.call !== 'txn') return call.call === 'put';
   const { success, failure } = call.request;
   return [...success, ...failure].some(({ op }) => op === 'put');
 }
 
-function ask(
+function execute(
   etcd: EtcdCluster,
   call: EtcdCall,
   onWatch: (id: number) => void,
-): EtcdAnswers[keyof EtcdAnswers] {
+): EtcdResults[keyof EtcdResults] {
   switch (call.call) {
     case 'put':
       return etcd.put(call.key, call.value, call.options);

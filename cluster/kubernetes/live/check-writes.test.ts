@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Write } from '../../../exercises/small-cluster/client/write-log.ts';
-import { WriteChecks } from './check-writes.ts';
+import { WriteChecker } from './check-writes.ts';
 
 const metadata = { name: 'web', uid: 'a', resourceVersion: '7' };
 const write: Write = {
@@ -11,25 +11,25 @@ const write: Write = {
   after: { metadata },
   revision: 7,
 };
-const newChecks = () => new WriteChecks((name) => name === 'node-1');
+const createChecker = () => new WriteChecker((name) => name === 'node-1');
 
-describe('nonsense is noticed when it is written', () => {
-  it('an object without a resourceVersion', () => {
+describe('detecting invalid writes', () => {
+  it('blames the apiserver for an object without a resourceVersion', () => {
     const after = { metadata: { name: 'web', uid: 'a' } };
-    expect(newChecks().find([{ ...write, after, revision: Number.NaN }])).toEqual({
+    expect(createChecker().findViolation([{ ...write, after, revision: Number.NaN }])).toEqual({
       component: 'apiserver',
       error: expect.stringContaining('without a name, uid or resourceVersion'),
       request: 'create pods default/web',
     });
   });
 
-  it('a revision that was there before', () => {
-    const checks = newChecks();
-    expect(checks.find([write])).toBeUndefined();
-    expect(checks.find([write])).toMatchObject({ component: 'etcd' });
+  it('blames etcd for a repeated revision', () => {
+    const checker = createChecker();
+    expect(checker.findViolation([write])).toBeUndefined();
+    expect(checker.findViolation([write])).toMatchObject({ component: 'etcd' });
   });
 
-  it('a Pod on a node that does not exist', () => {
+  it('blames the scheduler for binding a Pod to an unknown node', () => {
     const bind = (nodeName: string): Write[] => [
       {
         ...write,
@@ -37,7 +37,7 @@ describe('nonsense is noticed when it is written', () => {
         after: { metadata, spec: { nodeName } } as Write['after'] & object,
       },
     ];
-    expect(newChecks().find(bind('node-1'))).toBeUndefined();
-    expect(newChecks().find(bind('node-9'))).toMatchObject({ component: 'scheduler' });
+    expect(createChecker().findViolation(bind('node-1'))).toBeUndefined();
+    expect(createChecker().findViolation(bind('node-9'))).toMatchObject({ component: 'scheduler' });
   });
 });

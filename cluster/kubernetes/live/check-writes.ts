@@ -1,38 +1,44 @@
 import type { Write } from '#small-cluster';
-import type { Fault } from './exchange.ts';
+import type { ComponentFailure } from './exchange.ts';
 
-type Nonsense = Omit<Fault, 'at'>;
+type Violation = Omit<ComponentFailure, 'at'>;
 
-/** Looks at what parts have written, and notices at once what cannot be: what comes of it later would be hard to explain. */
-export class WriteChecks {
+/**
+ * Detects impossible writes as soon as a component makes them, because their later effects would be
+ * hard to diagnose.
+ */
+export class WriteChecker {
   readonly #hasNode: (name: string) => boolean;
-  /** The highest one that was seen. */
+  /** The highest revision seen so far. */
   #revision = 0;
 
   constructor(hasNode: (name: string) => boolean) {
     this.#hasNode = hasNode;
   }
 
-  /** The first thing that makes no sense, because others mostly follow from it. `writes` is what was written since the last call. */
-  find(writes: readonly Write[]): Nonsense | undefined {
-    const before = this.#revision;
-    this.#revision = Math.max(before, ...writes.map(({ revision }) => revision || 0));
+  /**
+   * Returns the first violation among the writes since the last call. Later ones usually follow
+   * from it.
+   */
+  findViolation(writes: readonly Write[]): Violation | undefined {
+    const previousRevision = this.#revision;
+    this.#revision = Math.max(previousRevision, ...writes.map(({ revision }) => revision || 0));
     for (const write of writes) {
-      const found = this.#judge(write, before);
-      if (found) return { ...found, request: tellWrite(write) };
+      const violation = this.#check(write, previousRevision);
+      if (violation) return { ...violation, request: formatWrite(write) };
     }
     return undefined;
   }
 
-  #judge({ by, verb, after, revision }: Write, before: number): Nonsense | undefined {
+  #check({ by, verb, after, revision }: Write, previousRevision: number): Violation | undefined {
     const { name, uid, resourceVersion } = after?.metadata ?? {};
     if (after && !(name && uid && resourceVersion)) {
       const metadata = JSON.stringify({ name, uid, resourceVersion });
       const error = `the registry returned an object without a name, uid or resourceVersion: ${metadata}`;
       return { component: 'apiserver', error };
     }
-    if (!(revision > before)) {
-      const error = `a write got revision ${revision}, but the revision was already ${before}`;
+    if (!(revision > previousRevision)) {
+      const error = `a write got revision ${revision}, but the revision was already ${previousRevision}`;
       return { component: 'etcd', error };
     }
     const node = verb === 'bind' && (after as { spec?: { nodeName?: string } }).spec?.nodeName;
@@ -44,6 +50,6 @@ export class WriteChecks {
   }
 }
 
-function tellWrite({ verb, resource, key }: Write): string {
+function formatWrite({ verb, resource, key }: Write): string {
   return `${verb} ${resource} ${key}`;
 }

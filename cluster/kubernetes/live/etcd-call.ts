@@ -17,7 +17,10 @@ import type { FilteredRangeOptions } from '../etcd/filter-range.ts';
 import type { MemberStatus } from '../etcd/member-status.ts';
 import type { FullPutOptions } from '../etcd/write.ts';
 
-/** A call of etcd's API. In keys and values, a byte that is no UTF-8 is a lone surrogate: U+DC80 for 0x80, up to U+DCFF. */
+/**
+ * A call to the etcd API. In keys and values, bytes that aren't valid UTF-8 are encoded as lone
+ * surrogates, from U+DC80 for 0x80 to U+DCFF.
+ */
 export type EtcdCall =
   | {
       readonly call: 'put';
@@ -33,26 +36,29 @@ export type EtcdCall =
   | { readonly call: 'grant'; readonly lease: number; readonly ttl: number }
   | { readonly call: 'revoke' | 'keepAlive' | 'timeToLive'; readonly lease: number }
   | { readonly call: 'leases' | 'status' }
-  /** Lets a member lead. */
+  /** Transfers leadership to a member. */
   | { readonly call: 'moveLeader'; readonly member: number };
 
-/** Its answers come as pieces, each the JSON of one WatchResponse. */
+/** Opens a watch. Its responses are streamed as JSON, one WatchResponse at a time. */
 export interface EtcdWatchCall {
   readonly call: 'watch';
   readonly key: string;
   readonly options?: WatchOptions;
-  /** Asks for a response without events whenever the watcher has come further. All events up to its revision came before it. */
+  /**
+   * Requests an empty response whenever the watcher advances. All events up to that response's
+   * revision have already been sent.
+   */
   readonly reportsProgress?: boolean;
 }
 
-/** What each call gives. */
-export interface EtcdAnswers {
+/** The result type of each call. */
+export interface EtcdResults {
   put: PutResponse;
   range: RangeResponse;
   deleteRange: DeleteRangeResponse;
   txn: TxnResponse;
   compact: CompactionResponse;
-  /** The revision before that at which the watch begins if its options name none. */
+  /** The current revision. Without a start revision, the watch begins right after it. */
   watch: { readonly revision: number };
   grant: LeaseGrantResponse;
   revoke: LeaseRevokeResponse;
@@ -60,15 +66,21 @@ export interface EtcdAnswers {
   timeToLive: LeaseTimeToLiveResponse;
   leases: readonly number[];
   status: readonly MemberStatus[];
-  /** The member that leads now: another one if the chosen one does not run. */
+  /** The new leader, which differs from the requested member if that member is down. */
   moveLeader: { readonly leader: number };
 }
 
-/** What came of a call: a value, a refusal of etcd's, or no majority of its members runs. */
-export type EtcdAnswer =
-  /** With the store's revision and Raft's term afterwards, which stand at the head of each of etcd's responses. */
+/**
+ * The outcome of a call: a value, an etcd error code (`refused`), or `unavailable` if there is no
+ * quorum.
+ */
+export type EtcdResponse =
+  /**
+   * Includes the store revision and Raft term after the call, which etcd puts in every response
+   * header.
+   */
   | {
-      readonly value: EtcdAnswers[keyof EtcdAnswers];
+      readonly value: EtcdResults[keyof EtcdResults];
       readonly revision: number;
       readonly term: number;
     }

@@ -3,20 +3,20 @@ import type { EtcdCluster } from '../etcd/etcd-cluster.ts';
 import { Standstill } from '../etcd/standstill.ts';
 import type { AnswerStream } from '../http/web-request.ts';
 
-/** The last response of a watcher, with the reason if etcd itself has failed. */
-export type EndedWatch = WatchResponse & { readonly cancelReason?: string };
+/** A watcher's final response, with a reason if etcd itself failed. */
+export type FinalWatchResponse = WatchResponse & { readonly cancelReason?: string };
 
-/** A watch as text: the JSON of one WatchResponse on each line. */
+/** Streams an etcd watch as newline-delimited JSON, one WatchResponse per line. */
 export class EtcdStream implements AnswerStream {
   readonly #etcd: EtcdCluster;
-  readonly #watch: number;
+  readonly #watchId: number;
   readonly #reportsProgress: boolean;
-  #reported: number | undefined;
+  #reportedRevision: number | undefined;
   #ended = false;
 
   constructor(etcd: EtcdCluster, watch: number, reportsProgress = false) {
     this.#etcd = etcd;
-    this.#watch = watch;
+    this.#watchId = watch;
     this.#reportsProgress = reportsProgress;
   }
 
@@ -31,12 +31,12 @@ export class EtcdStream implements AnswerStream {
   }
 
   stop(): void {
-    this.#etcd.cancel(this.#watch);
+    this.#etcd.cancel(this.#watchId);
   }
 
   fail(cancelReason: string): string {
-    const end: EndedWatch = {
-      watchId: this.#watch,
+    const end: FinalWatchResponse = {
+      watchId: this.#watchId,
       revision: 0,
       events: [],
       canceled: true,
@@ -46,16 +46,16 @@ export class EtcdStream implements AnswerStream {
   }
 
   #reportProgress(): WatchResponse[] {
-    const revision = this.#reportsProgress ? this.#etcd.reached(this.#watch) : undefined;
-    if (revision === undefined || revision === this.#reported) return [];
-    this.#reported = revision;
-    return [{ watchId: this.#watch, revision, events: [] }];
+    const revision = this.#reportsProgress ? this.#etcd.reached(this.#watchId) : undefined;
+    if (revision === undefined || revision === this.#reportedRevision) return [];
+    this.#reportedRevision = revision;
+    return [{ watchId: this.#watchId, revision, events: [] }];
   }
 
-  /** While no majority runs, a watch is silent. */
+  /** A watch delivers nothing while etcd has no quorum. */
   #drain(): readonly WatchResponse[] {
     try {
-      return this.#etcd.drain(this.#watch);
+      return this.#etcd.drain(this.#watchId);
     } catch (error) {
       if (error instanceof Standstill) return [];
       throw error;

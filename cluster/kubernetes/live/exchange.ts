@@ -1,162 +1,183 @@
+// The messages between the daemon and the core, the sandboxed process that runs the Kubernetes
+// components. In each exchange, the daemon sends a `CoreInput` and gets a `CoreOutput` back.
 import type { MachineCommand, MachineEvent, Write } from '#small-cluster';
 import type { OutsideAnswer, OutsideCall } from '../apiserver/admission/outside-calls.ts';
 import type { WebAnswer, WebRequest } from '../http/web-request.ts';
 import type { UsageReport } from '../node/metrics/metrics-server.ts';
 import type { PartName } from '../parts.ts';
-import type { EtcdAnswer, EtcdCall } from './etcd-call.ts';
+import type { EtcdCall, EtcdResponse } from './etcd-call.ts';
 
-/** A request to the apiserver. */
+/** An HTTP request to the apiserver. */
 export interface WebCall {
   readonly id: number;
   readonly web: WebRequest;
-  /** The answers from outside for which it had to wait. */
-  readonly heard?: readonly OutsideAnswer[];
-  /** A watch that had its seat in an earlier core. */
+  /** Responses to the external calls, such as webhooks, that this request had to wait for. */
+  readonly externalResponse?: readonly OutsideAnswer[];
+  /** Marks a watch that flow control already admitted in a previous core. */
   readonly isResumed?: true;
 }
 
-/** A client's request; `id` comes back in the answer. */
-export type Request = { readonly id: number } & (
+/**
+ * A client's request. The response has the same `id`. `deed` injects or reverts a failure.
+ * Requests and responses also cross the control socket, where the daemon may be an older version,
+ * so their field names must stay stable.
+ */
+export type CoreRequest = { readonly id: number } & (
   | WebCall
-  /** An answer to one of `calls`. */
-  | { readonly heard: OutsideAnswer }
+  /** The response to one of `CoreOutput.calls`. */
+  | { readonly externalResponse: OutsideAnswer }
   | { readonly etcd: EtcdCall }
-  /** A connection to a Service's address: which Pod gets it? */
+  /** Resolves a connection to a Service address to a Pod. */
   | { readonly dial: Dial }
-  /** A question to a component, such as a name to look up. */
-  | { readonly question: Question }
-  /** The client of a stream has gone. */
+  /** A query to a component, such as a DNS lookup. */
+  | { readonly question: ComponentQuery }
+  /** Closes the stream with this request id, because its client disconnected. */
   | { readonly hangUp: number }
   | { readonly deed: Interference }
-  /** A scene listens, or stops. It is told the calls since its last request. */
-  | { readonly tap: TapWish | null }
+  /**
+   * Starts or stops recording calls for a scene, and returns the calls recorded since the last such
+   * request.
+   */
+  | { readonly tap: TapFilter | null }
 );
 
-/** Which calls of the learner's files a scene wants to hear. */
-export interface TapWish {
-  /** Their names, by exercise. */
+/** Selects which calls to the learner's files are recorded for a scene. */
+export interface TapFilter {
+  /** Function names, by exercise. */
   readonly calls: Readonly<Record<string, readonly string[]>>;
-  /** A text that their values must contain. */
+  /** A substring that the serialized call must contain. */
   readonly about: string;
 }
 
-/** What the world outside wants to know of a component. */
-export interface Question {
-  /** Its name: `cluster DNS`. */
+/** A query to a component from outside the core. */
+export interface ComponentQuery {
+  /** The component's name, such as `cluster DNS`. */
   readonly to: string;
-  /** Plain data, in the component's own form. */
+  /** Plain data in a format that the component defines. */
   readonly about: unknown;
 }
 
-/** Somebody opens a connection. */
+/** A connection attempt. */
 export interface Dial {
-  /** The node of the Pod that does it, and the Pod's address; absent for a client outside of the cluster. */
+  /** The client Pod's node and IP. Both are absent for a client outside the cluster. */
   readonly node?: string;
   readonly source?: string;
   readonly address: string;
   readonly port: number;
-  /** Absent: tcp. */
+  /** Defaults to TCP. */
   readonly protocol?: 'udp';
-  /** From 0 to 1, where the rules leave it to chance. Absent: the cluster throws them. */
+  /** A number from 0 to 1 that chooses among probabilistic rules. Random by default. */
   readonly dice?: number;
 }
 
-/** What somebody does to the cluster's machines, to see what becomes of it. */
+/** A failure to inject or revert, to see how the cluster reacts. */
 export type Interference =
   | { readonly do: 'cut-node' | 'reconnect-node'; readonly node: string }
   | { readonly do: 'stop-member' | 'start-member'; readonly member: number }
-  /** `node-1` is the kubelet of that node. */
+  /** A node name such as `node-1` refers to that node's kubelet. */
   | { readonly do: 'stop-component' | 'start-component'; readonly component: string };
 
-/** What the world tells a live cluster at once. */
-export interface Input {
-  /** Milliseconds since 1970. */
+/** Everything that a live cluster receives in one exchange. */
+export interface CoreInput {
+  /** In epoch milliseconds. */
   readonly now: number;
-  /** One to the apiserver gets no answer while it waits for a seat. Later it is refused, or it is `seated`. */
-  readonly requests: readonly Request[];
-  /** More requests, without their bodies. They only join the queues. */
+  /**
+   * An apiserver request gets no response while it waits for a flow control seat. It's later either
+   * rejected or listed in `seated`.
+   */
+  readonly requests: readonly CoreRequest[];
+  /** Further requests, without their bodies. They're only enqueued. */
   readonly announced?: readonly WebCall[];
-  /** False: flow control has no turn. Announced requests, renewals of leases and those that wait for a seat stay as they are. */
+  /**
+   * If false, flow control doesn't run, so announced requests, lease renewals and queued requests
+   * stay pending.
+   */
   readonly dispatches?: boolean;
-  /** By node. */
-  readonly news: Readonly<Record<string, readonly MachineEvent[]>>;
-  /** What the containers of each node use, now and then. */
+  /** Events from each node's machine, by node name. */
+  readonly machineEvents: Readonly<Record<string, readonly MachineEvent[]>>;
+  /** Container resource usage per node. Sent periodically. */
   readonly usage?: readonly UsageReport[];
-  /** Who has a turn after the requests: everybody, nobody, or those named. */
+  /** The components that get a turn after the requests are handled. */
   readonly turns: 'all' | readonly string[];
-  /** False: answers that go on wait until the next time. */
+  /** If false, open streams aren't read until the next exchange. */
   readonly streams?: boolean;
-  /** Asks for the whole state of etcd. */
+  /** Requests a full snapshot of etcd. */
   readonly snapshot?: boolean;
 }
 
-/** An answer to a request. */
-export type Answer = {
+/** The response to a `CoreRequest`. `told` holds the result of a `question` or `tap` request. */
+export type CoreResponse = {
   readonly id: number;
-} /** With `streams`, more of the body comes in later outputs. */ & (
+} /** If `streams` is true, the rest of the body follows in later outputs. */ & (
   | { readonly web: Omit<WebAnswer, 'stream'>; readonly streams: boolean }
-  /** Nothing was done yet: the request has to come again, with the answer to this. */
+  /** The request hasn't run yet. Send it again with the responses to these external calls. */
   | { readonly awaits: readonly OutsideCall[] }
-  | { readonly etcd: EtcdAnswer }
-  /** Absent: the connection is refused, or nobody hears it. */
+  | { readonly etcd: EtcdResponse }
+  /** The connection's destination, unless it was refused or dropped. */
   | { readonly dial: { readonly address: string; readonly port: number } | 'refused' | 'dropped' }
   | { readonly told: unknown }
   | { readonly done: true }
-  /** A part threw. */
+  /** A component threw an error. */
   | { readonly failed: string }
 );
 
-/** More of a body, or of an etcd watch. */
-export interface Piece {
+/** The next chunk of a streamed response body or an etcd watch. */
+export interface StreamChunk {
   readonly id: number;
   readonly text: string;
   readonly ended: boolean;
 }
 
-/** Something was written: who asked the apiserver for what. */
-export interface WriteNote extends Pick<Write, 'by' | 'verb' | 'resource' | 'key' | 'revision'> {
+/** A record of one write through the apiserver. */
+export interface WriteRecord extends Pick<Write, 'by' | 'verb' | 'resource' | 'key' | 'revision'> {
   readonly at: number;
-  /** No component asked, but somebody outside of the cluster. */
+  /** True if the request came from outside the cluster rather than from a component. */
   readonly byPerson: boolean;
-  /** The exercise whose code asked; absent for people, and for components behind which no exercise stands. */
+  /**
+   * The exercise whose code made the request. Absent for users and for components that aren't
+   * exercises.
+   */
   readonly part?: PartName;
 }
 
-/** A file of the learner's was called. */
-export interface WorkNote {
+/** How many times one of the learner's files was called. */
+export interface CallCount {
   readonly at: number;
   readonly exercise: string;
   readonly calls: number;
 }
 
-/** A part did what it must not: it threw, or its answer makes no sense. */
-export interface Fault {
+/** A component threw an error or returned an invalid result. */
+export interface ComponentFailure {
   readonly at: number;
-  /** The component: `scheduler`, `apiserver`. */
+  /** The component's name, such as `scheduler` or `apiserver`. */
   readonly component: string;
-  /** With the stack, in which the learner's own lines can be found. */
+  /** Includes the stack trace, which can point into the learner's code. */
   readonly error: string;
-  /** What was asked of it. */
+  /** The request that it was handling. */
   readonly request?: string;
 }
 
-/** What a live cluster tells the world. */
-export interface Output {
-  /** Entries of etcd's log that are to be on disk before any of the answers is given. */
+/** Everything that a live cluster produces in one exchange. */
+export interface CoreOutput {
+  /** etcd log entries that must be on disk before any response is sent. */
   readonly log: readonly string[];
-  readonly answers: readonly Answer[];
-  /** Requests that have got a seat. They run when they are sent again. */
+  readonly responses: readonly CoreResponse[];
+  /** Ids of requests that now have a flow control seat. They run when they're sent again. */
   readonly seated?: readonly number[];
-  readonly pieces: readonly Piece[];
-  readonly orders: Readonly<Record<string, readonly MachineCommand[]>>;
-  /** What components want to know from outside. */
+  readonly chunks: readonly StreamChunk[];
+  readonly commands: Readonly<Record<string, readonly MachineCommand[]>>;
+  /** External calls that components need the daemon to make. */
   readonly calls?: readonly OutsideCall[];
-  /** What the kubelets know of containers, where it has changed: for the next core. */
+  /**
+   * The serialized runtime state of each node where it changed, so that the next core can resume
+   * from it.
+   */
   readonly books: Readonly<Record<string, string>>;
-  readonly writes: readonly WriteNote[];
-  readonly work?: readonly WorkNote[];
-  readonly faults: readonly Fault[];
-  /** Whether something changed, so that another turn now has work to do. */
+  readonly writes: readonly WriteRecord[];
+  readonly callCounts?: readonly CallCount[];
+  readonly failures: readonly ComponentFailure[];
+  /** True if something changed, so another turn has work to do. */
   readonly busy: boolean;
   readonly snapshot?: readonly string[];
 }

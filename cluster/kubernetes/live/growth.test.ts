@@ -6,38 +6,38 @@ import { largeState } from '../testing/large-state.ts';
 
 const configMaps = '/api/v1/namespaces/default/configmaps';
 
-/** Milliseconds of the processor. */
-async function measure(work: () => Promise<void>): Promise<number> {
+/** Returns the CPU time of `work` in milliseconds. */
+async function measureCpuMs(work: () => Promise<void>): Promise<number> {
   const before = process.cpuUsage();
   await work();
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1000;
 }
 
-/** The least of five: what is short can meet a collection of garbage. */
-async function measureLeast(work: () => Promise<void>): Promise<number> {
-  let least = Number.POSITIVE_INFINITY;
-  for (let run = 0; run < 5; run++) least = Math.min(least, await measure(work));
-  return least;
+/** Returns the fastest of five runs, because garbage collection can skew a short measurement. */
+async function measureFastest(work: () => Promise<void>): Promise<number> {
+  let fastest = Number.POSITIVE_INFINITY;
+  for (let run = 0; run < 5; run++) fastest = Math.min(fastest, await measureCpuMs(work));
+  return fastest;
 }
 
-it('four times as many objects cost about four times as much to open and to list, and one of them costs the same', async () => {
+it('startup and listing scale linearly with the number of objects, and a single write takes constant time', async () => {
   const parts = await loadReferences();
   const measureAll = async (count: number) => {
     const saved = largeState(count);
     let cluster!: ReturnType<typeof simulateCluster>;
     return {
-      open: await measure(async () => {
+      open: await measureCpuMs(async () => {
         cluster = simulateCluster(parts, FakeMachine, saved);
         await cluster.backend.pass(1);
       }),
-      list: await measureLeast(async () => {
-        for (let page = 0, more = ''; page === 0 || more; page++) {
-          const url = `${configMaps}?limit=100&continue=${encodeURIComponent(more)}`;
-          more = (await cluster.get(url)).metadata.continue ?? '';
+      list: await measureFastest(async () => {
+        for (let page = 0, continueToken = ''; page === 0 || continueToken; page++) {
+          const url = `${configMaps}?limit=100&continue=${encodeURIComponent(continueToken)}`;
+          continueToken = (await cluster.get(url)).metadata.continue ?? '';
         }
       }),
-      change: await measure(async () => {
+      change: await measureCpuMs(async () => {
         for (let i = 0; i < 100; i++) {
           await cluster.do('POST', configMaps, { metadata: { name: `new-${i}` } });
           await cluster.do('DELETE', `${configMaps}/new-${i}`);
@@ -49,7 +49,7 @@ it('four times as many objects cost about four times as much to open and to list
   await measureAll(500);
   const [few, many] = [await measureAll(3000), await measureAll(12_000)];
   console.log(JSON.stringify({ few, many }));
-  // With a cost by the square it would be 16 times as much, and one object would cost four times as much.
+  // Quadratic growth would give a ratio of 16, and 4 for a single write.
   expect(many.open / few.open).toBeLessThan(9);
   expect(many.list / few.list).toBeLessThan(9);
   expect(many.change / few.change).toBeLessThan(3);

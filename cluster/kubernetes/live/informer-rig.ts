@@ -2,8 +2,11 @@ import type { Pod, Stored, WatchEvent } from 'course/kit';
 import type { InformerMove as Move, InformerOutcome as Outcome } from '#small-cluster';
 import type { ClusterParts } from '../parts.ts';
 
-/** Runs beside the learner's file. `play` begins anew each time, because only emptying a queue shows what is in it. */
-export function rigInformer(file: ClusterParts['controllers/informer-workqueue']): {
+/**
+ * Creates the harness through which a scene drives the learner's informer and work queue. `play`
+ * replays all moves from scratch, because the only way to inspect a queue is to drain it.
+ */
+export function createInformerRig(file: ClusterParts['controllers/informer-workqueue']): {
   play(moves: readonly Move[]): Outcome;
 } {
   return {
@@ -16,15 +19,15 @@ export function rigInformer(file: ClusterParts['controllers/informer-workqueue']
       const informer = new file.SharedInformer<Pod>({ list, watch: () => watch }, { clock });
       let queue: InstanceType<typeof file.RateLimitingQueue> | undefined;
       const versionOf = (pod?: Pod) => pod?.metadata?.labels?.version;
-      const hear = (verb: string, pod?: Pod, more = '') =>
-        void outcome.heard.push(`${verb} ${pod?.metadata?.name}${more}`);
+      const recordEvent = (verb: string, pod?: Pod, suffix = '') =>
+        void outcome.heard.push(`${verb} ${pod?.metadata?.name}${suffix}`);
       const takeAll = () => {
         const keys: string[] = [];
         for (let key = queue?.get(); key && keys.length < 8; key = queue?.get()) keys.push(key);
         return keys;
       };
 
-      const make = (move: Move) => {
+      const applyMove = (move: Move) => {
         if (move.do === 'list') {
           listed = move.pods;
           if (informer.hasSynced()) {
@@ -32,13 +35,15 @@ export function rigInformer(file: ClusterParts['controllers/informer-workqueue']
             informer.poll();
           } else
             informer.addEventHandler({
-              onAdd: (pod) => hear('add', pod),
+              onAdd: (pod) => recordEvent('add', pod),
               onUpdate(before, after) {
                 const [from, to] = [versionOf(before), versionOf(after)];
-                hear('update', after, from === to ? '' : ` ${from} to ${to}`);
+                recordEvent('update', after, from === to ? '' : ` ${from} to ${to}`);
               },
-              onDelete: (gone) =>
-                'lastKnown' in gone ? hear('tombstone', gone.lastKnown) : hear('delete', gone),
+              onDelete: (deleted) =>
+                'lastKnown' in deleted
+                  ? recordEvent('tombstone', deleted.lastKnown)
+                  : recordEvent('delete', deleted),
             });
           return informer.poll();
         }
@@ -48,7 +53,7 @@ export function rigInformer(file: ClusterParts['controllers/informer-workqueue']
         }
         if (move.do === 'join') {
           let isNew = true;
-          informer.addEventHandler({ onAdd: (pod) => void (isNew && hear('add', pod)) });
+          informer.addEventHandler({ onAdd: (pod) => void (isNew && recordEvent('add', pod)) });
           isNew = false;
           return;
         }
@@ -71,10 +76,10 @@ export function rigInformer(file: ClusterParts['controllers/informer-workqueue']
 
       for (const move of moves) {
         [outcome.heard, outcome.taken] = [[], []];
-        make(move);
+        applyMove(move);
       }
       outcome.queue = takeAll();
-      // A controller finds only what is under its right key.
+      // A controller can only find objects that are cached under the correct key.
       outcome.cache = informer
         .list()
         .filter(({ metadata }) => informer.get(metadata.namespace!, metadata.name))

@@ -1,21 +1,23 @@
 import type { Clock, ResourceName, WatchEvent } from 'course/kit';
 import type { Messages } from '../manager/caches.ts';
 
-/** How many milliseconds late the controllers' caches hear of each resource. */
+/** How long watch events take to reach the controllers' caches, in milliseconds by resource. */
 export type Lags = Readonly<Partial<Record<ResourceName, number>>>;
 
-/** Messages that take their time to the controllers. All others hear at once. */
-export function lagMessages(lags: Lags, clock: Clock): (who: string) => Messages {
-  return (who) => ({
+/**
+ * Delays watch events on their way to the controllers. Other components receive them immediately.
+ */
+export function lagMessages(lags: Lags, clock: Clock): (component: string) => Messages {
+  return (component) => ({
     late: () => false,
     wayOf(resource) {
-      const ms = (who === 'controllers' && lags[resource]) || 0;
-      const onTheWay: { readonly event: WatchEvent; readonly due: number }[] = [];
+      const lagMs = (component === 'controllers' && lags[resource]) || 0;
+      const inFlight: { readonly event: WatchEvent; readonly due: number }[] = [];
       return (sent) => {
         const now = clock.now();
-        for (const event of sent) onTheWay.push({ event, due: now + ms });
-        const arrived = onTheWay.findLastIndex(({ due }) => due <= now) + 1;
-        return onTheWay.splice(0, arrived).map(({ event }) => event);
+        for (const event of sent) inFlight.push({ event, due: now + lagMs });
+        const arrived = inFlight.findLastIndex(({ due }) => due <= now) + 1;
+        return inFlight.splice(0, arrived).map(({ event }) => event);
       };
     },
   });

@@ -19,14 +19,22 @@ import { Registry } from '../prometheus/registry.ts';
 import type { Program } from '../started-program.ts';
 import { planAddresses } from './addresses.ts';
 import { BackOffs } from './back-offs.ts';
-import { WriteChecks } from './check-writes.ts';
-import type { Answer, Fault, Input, Output, Piece, Request, WriteNote } from './exchange.ts';
+import { WriteChecker } from './check-writes.ts';
+import type {
+  ComponentFailure,
+  CoreInput,
+  CoreOutput,
+  CoreRequest,
+  CoreResponse,
+  StreamChunk,
+  WriteRecord,
+} from './exchange.ts';
 import { type Lags, lagMessages } from './lag-messages.ts';
 import { LiveNode } from './live-node.ts';
 import { newUuid } from './new-uuid.ts';
 import { OpenStreams } from './open-streams.ts';
-import { RequestDesk } from './request-desk.ts';
-import { SetClock } from './set-clock.ts';
+import { RequestRouter } from './request-desk.ts';
+import { SettableClock } from './set-clock.ts';
 import { type Mistake, Switches } from './switches.ts';
 import { CallTap } from './tap/call-tap.ts';
 import { isStirred } from './tap/is-stirred.ts';
@@ -34,71 +42,82 @@ import { tellHealth } from './tell-health.ts';
 import { findAsked, tellRequest } from './tell-request.ts';
 import { WaitingRoom } from './waiting-room.ts';
 
-/** With what a live cluster begins, or goes on. */
-export interface Beginning {
-  /** Milliseconds since 1970. */
+/** Options for starting a live cluster or resuming a saved one. */
+export interface LiveClusterOptions {
+  /** In epoch milliseconds. */
   readonly now: number;
-  /** Another one at each start, or names and ids come again. */
+  /** Must differ on every start, or generated names and ids will repeat. */
   readonly seed: number;
-  /** How many nodes it has. */
+  /** The number of nodes. */
   readonly nodes: number;
-  /** Which addresses it has; absent: those of the first network. */
+  /** Selects the cluster's IP ranges. Defaults to network 0. */
   readonly network?: number;
-  /** What etcd has left behind. */
+  /** The persisted etcd snapshot and log. */
   readonly saved: SavedLines;
-  /** The books of the containers, by node. */
+  /** The serialized container runtime state, by node. */
   readonly books: Readonly<Record<string, string>>;
-  /** Whether the machines have been off since: nothing of what was there runs any more. */
+  /**
+   * True if the machines were shut down after the state was saved, so no container is still
+   * running.
+   */
   readonly rebooted: boolean;
   readonly access: Access;
-  /** The computer on which it runs. */
+  /** The host that the cluster runs on. */
   readonly machine: MachineDescription;
-  /** Whether its Pods are plain processes there. */
+  /** True if Pods run as ordinary, unsandboxed processes. */
   readonly hasUnconfinedPods?: boolean;
-  /** The exercises whose parts are the learner's; absent: none. */
-  readonly own?: readonly string[];
+  /**
+   * The exercises that use the learner's file instead of the reference solution. Defaults to none.
+   */
+  readonly learnerExercises?: readonly string[];
   readonly mistake?: Mistake | undefined;
-  /** Absent: all caches hear at once. */
+  /** By default, watch events aren't delayed. */
   readonly lags?: Lags | undefined;
 }
 
-/** Who has turns, and the exercises of which it is made. */
+/** A component and the exercises that implement it. */
 export interface ComponentParts {
   readonly name: string;
   readonly parts: readonly PartName[];
 }
 
-/** A cluster that clients, machines and disks outside of its process take part in. It does nothing by itself. */
+/**
+ * The state machine of a live cluster. Its clients, machines and disk are outside the process, and
+ * it only advances when `exchange` is called.
+ */
 export class LiveCluster {
-  readonly #clock: SetClock;
+  readonly #clock: SettableClock;
   readonly #cluster: Cluster;
   readonly #nodes: readonly LiveNode[];
   readonly #backOffs: BackOffs;
   readonly #streams = new OpenStreams();
-  readonly #desk: RequestDesk;
-  readonly #room: WaitingRoom;
-  readonly #faults: Fault[] = [];
+  readonly #router: RequestRouter;
+  readonly #seatQueue: WaitingRoom;
+  readonly #failures: ComponentFailure[] = [];
   readonly #metrics: MetricsServer;
-  /** What `/metrics` shows. */
+  /** The metrics served at `/metrics`. */
   readonly #prometheus = new Registry();
   readonly #meter: Meter;
-  readonly #checks: WriteChecks;
+  readonly #writeChecker: WriteChecker;
   readonly #tap: CallTap;
   readonly #switches: Switches;
-  /** What was written in this exchange. */
+  /** The writes of the current exchange. */
   readonly #written: Write[] = [];
 
-  constructor(given: ClusterParts, beginning: Beginning, loaders: Loaders = {}) {
-    const { now, seed, nodes, saved, books, rebooted, access, machine } = beginning;
-    const addresses = planAddresses(beginning.network);
+  constructor(loadedParts: ClusterParts, options: LiveClusterOptions, loaders: Loaders = {}) {
+    const { now, seed, nodes, saved, books, rebooted, access, machine } = options;
+    const addresses = planAddresses(options.network);
     const random = seededRandom(seed);
-    const clock = new SetClock(now);
+    const clock = new SettableClock(now);
     const newUid = () => newUuid(random);
     this.#clock = clock;
     this.#meter = new Meter(this.#prometheus, now);
     this.#backOffs = new BackOffs(clock);
     this.#tap = new CallTap({ clock, written: () => this.#collectWrites() });
-    this.#switches = new Switches(this.#tap.attach(given, beginning.own ?? []), beginning.mistake);
+    this.#switches = new Switches(
+      this.#tap.attach(loadedParts, options.learnerExercises ?? []),
+      options.mistake,
+    );
     const { parts, stopped } = this.#switches;
     let reader: Client;
     this.#metrics = new MetricsServer({
@@ -119,7 +138,7 @@ export class LiveCluster {
       people: {},
       bindings: [],
       serviceNetwork: addresses.services,
-      ...(beginning.lags && { messagesTo: lagMessages(beginning.lags, clock) }),
+      ...(options.lags && { messagesTo: lagMessages(options.lags, clock) }),
     });
     reader = this.#cluster.clientOf('controllers');
     this.#nodes = Array.from({ length: nodes }, (_, index) => {
@@ -133,25 +152,25 @@ export class LiveCluster {
         access,
         description: machine,
         addresses,
-        mayRenew: (name: string) => this.#room.mayRenew(name),
+        mayRenew: (name: string) => this.#seatQueue.mayRenew(name),
       };
       return new LiveNode({ ...node, rebooted, saved: books[`node-${number}`] });
     });
-    this.#checks = new WriteChecks((name) =>
+    this.#writeChecker = new WriteChecker((name) =>
       reader.list('nodes').items.some(({ metadata }) => metadata.name === name),
     );
     const front = new ApiFront(this.#cluster.apiserver, {
       metrics: this.#metrics,
       scrape: () => this.#prometheus.text(),
-      hasUnconfinedPods: beginning.hasUnconfinedPods ?? false,
+      hasUnconfinedPods: options.hasUnconfinedPods ?? false,
       health: () =>
         tellHealth(
-          this.#cluster.components.filter((name) => this.#backOffs.waits(name)),
+          this.#cluster.components.filter((name) => this.#backOffs.isWaiting(name)),
           this.#cluster.etcd.running,
           stopped,
         ),
       note: ({ info, fault }) => {
-        if (fault) this.#note('apiserver', fault, `${info.verb} ${info.path}`);
+        if (fault) this.#recordFailure('apiserver', fault, `${info.verb} ${info.path}`);
       },
     });
     const dispatcher = new Dispatcher({
@@ -160,65 +179,74 @@ export class LiveCluster {
       clock,
       registry: this.#prometheus,
       noteFault: (error) => {
-        // In a flood, one is enough.
-        if (this.#faults.length === 0) this.#note('apiserver', error, 'flow control');
+        // Report only one failure during a flood of requests.
+        if (this.#failures.length === 0) this.#recordFailure('apiserver', error, 'flow control');
       },
     });
-    this.#room = new WaitingRoom(dispatcher, front);
-    this.#desk = new RequestDesk({
+    this.#seatQueue = new WaitingRoom(dispatcher, front);
+    this.#router = new RequestRouter({
       cluster: this.#cluster,
       front,
       random,
       nodes: this.#nodes,
-      outside: `${addresses.podsOf(1)}.254`,
+      externalAddress: `${addresses.podsOf(1)}.254`,
       streams: this.#streams,
       switches: this.#switches,
       tap: this.#tap,
     });
   }
 
-  /** All who have turns. */
+  /** The components that take turns. */
   get components(): ComponentParts[] {
     return this.#cluster.components.map((name) => ({ name, parts: partsOf(name) }));
   }
 
-  /** Hears the news, answers the requests, gives everybody a turn who is to have one, and tells what came of it. */
-  exchange(input: Input): Output {
-    const { now, requests, announced = [], news, usage, turns, snapshot } = input;
+  /**
+   * Applies machine events, handles requests, runs the selected components and returns the results.
+   */
+  exchange(input: CoreInput): CoreOutput {
+    const { now, requests, announced = [], machineEvents, usage, turns, snapshot } = input;
     const { streams = true, dispatches = true } = input;
     this.#clock.set(now);
     this.#meter.set(this.#clock.now());
-    for (const node of this.#nodes) node.hear(news[node.name] ?? []);
-    // The metrics server reads Pods, which it cannot do without a quorum.
+    for (const node of this.#nodes) node.handleEvents(machineEvents[node.name] ?? []);
+    // The metrics server reads Pods, which requires a quorum.
     if (this.#cluster.etcd.hasQuorum) for (const report of usage ?? []) this.#metrics.hear(report);
-    this.#room.enter(requests, announced, dispatches);
-    const answers = requests.flatMap((request) =>
-      this.#room.serve(request, (caller) => this.#answer(request, caller)),
+    this.#seatQueue.enter(requests, announced, dispatches);
+    const responses = requests.flatMap((request) =>
+      this.#seatQueue.serve(request, (caller) => this.#handle(request, caller)),
     );
-    if (turns === 'all' || turns.length > 0) this.#giveTurns(turns);
-    const { refusals, seated } = this.#room.close();
+    if (turns === 'all' || turns.length > 0) this.#runTurns(turns);
+    const { refusals, seated } = this.#seatQueue.close();
     const writes = this.#collectWrites().splice(0);
-    const nonsense = this.#checks.find(writes);
-    if (nonsense) this.#faults.push({ at: this.#clock.now(), ...nonsense });
-    const pieces = streams ? this.#readStreams() : [];
-    const orders = this.#nodes.map((node) => [node.name, node.takeOrders()] as const);
-    const some = orders.filter(([, each]) => each.length > 0);
+    const violation = this.#writeChecker.findViolation(writes);
+    if (violation) this.#failures.push({ at: this.#clock.now(), ...violation });
+    const chunks = streams ? this.#readStreams() : [];
+    const commands = this.#nodes.map((node) => [node.name, node.takeCommands()] as const);
+    const nonEmptyCommands = commands.filter(([, each]) => each.length > 0);
     const calls = this.#cluster.apiserver.calls.takeOrdered();
-    const work = this.#tap.takeWork(isStirred(requests, writes));
-    // What is new in the books follows from orders and news, or is about images.
-    const pulling = this.#nodes.filter((node) => node.hasUnsavedImages).map(({ name }) => name);
-    const changed = new Set([...some.map(([name]) => name), ...Object.keys(news), ...pulling]);
+    const callCounts = this.#tap.takeWork(isStirred(requests, writes));
+    // A node's runtime state only changes with a command, a machine event or a change to its
+    // images.
+    const nodesWithNewImages = this.#nodes
+      .filter((node) => node.hasUnsavedImages)
+      .map(({ name }) => name);
+    const changed = new Set([
+      ...nonEmptyCommands.map(([name]) => name),
+      ...Object.keys(machineEvents),
+      ...nodesWithNewImages,
+    ]);
     return {
-      answers: [...answers, ...refusals],
+      responses: [...responses, ...refusals],
       ...(seated.length > 0 && { seated }),
-      pieces,
-      writes: writes.map((write) => noteWrite(write, now)),
-      faults: this.#faults.splice(0),
+      chunks,
+      writes: writes.map((write) => toWriteRecord(write, now)),
+      failures: this.#failures.splice(0),
       log: this.#cluster.etcd.takeLog(),
-      orders: Object.fromEntries(some),
-      books: Object.fromEntries([...changed].map((name) => [name, this.#nodeOf(name).save()])),
+      commands: Object.fromEntries(nonEmptyCommands),
+      books: Object.fromEntries([...changed].map((name) => [name, this.#getNode(name).save()])),
       busy: writes.length > 0 || requests.some((request) => 'deed' in request),
-      ...(work.length > 0 && { work }),
+      ...(callCounts.length > 0 && { callCounts }),
       ...(calls.length > 0 && { calls }),
       ...(snapshot && { snapshot: this.#cluster.etcd.snapshot() }),
     };
@@ -229,39 +257,42 @@ export class LiveCluster {
     return this.#written;
   }
 
-  #readStreams(): Piece[] {
+  #readStreams(): StreamChunk[] {
     return this.#streams.read((request, error) =>
-      this.#note(findAsked(request), error, tellRequest(request)),
+      this.#recordFailure(findAsked(request), error, tellRequest(request)),
     );
   }
 
-  #nodeOf(name: string): LiveNode {
+  #getNode(name: string): LiveNode {
     return this.#nodes.find((node) => node.name === name)!;
   }
 
-  #answer(request: Request, caller?: RequestAttributes): Answer {
+  #handle(request: CoreRequest, caller?: RequestAttributes): CoreResponse {
     try {
-      return this.#desk.answer(request, caller);
+      return this.#router.handle(request, caller);
     } catch (error) {
-      this.#note(findAsked(request), error, tellRequest(request));
+      this.#recordFailure(findAsked(request), error, tellRequest(request));
       const message = `a cluster component failed: ${(error as Error).message}`;
       return { id: request.id, failed: message };
     }
   }
 
-  /** Those that have failed are started anew, and have to wait. Without a quorum all would fail, and still wait when it is back. */
-  #giveTurns(turns: Input['turns']): void {
+  /**
+   * Runs the components, restarting any that fail and backing them off. Does nothing without a
+   * quorum, because they would all fail and still be backing off when it returns.
+   */
+  #runTurns(turns: CoreInput['turns']): void {
     if (!this.#cluster.etcd.hasQuorum) return;
-    const mayGo = (name: string) =>
+    const canRun = (name: string) =>
       !this.#switches.stopped.has(name) &&
-      !this.#backOffs.waits(name) &&
+      !this.#backOffs.isWaiting(name) &&
       (turns === 'all' || turns.includes(name));
     const failures = this.#cluster.round((programs) =>
-      programs.map((program): Program => program.filter(({ name }) => mayGo(name))),
+      programs.map((program): Program => program.filter(({ name }) => canRun(name))),
     );
     for (const { component, error } of failures) {
-      this.#note(component, error);
-      this.#backOffs.fail(component);
+      this.#recordFailure(component, error);
+      this.#backOffs.recordFailure(component);
       this.#restart(component);
     }
   }
@@ -270,17 +301,17 @@ export class LiveCluster {
     try {
       this.#cluster.restart(component);
     } catch (error) {
-      this.#note(component, error);
+      this.#recordFailure(component, error);
     }
   }
 
-  #note(component: string, error: unknown, request?: string): void {
+  #recordFailure(component: string, error: unknown, request?: string): void {
     if (error instanceof Standstill && !this.#cluster.etcd.hasQuorum) return;
     const { stack = '', name, message } = error instanceof Error ? error : new Error(String(error));
-    this.#faults.push({
+    this.#failures.push({
       at: this.#clock.now(),
       component,
-      // Only in V8 does a stack begin with the message.
+      // Only V8 includes the message in the stack.
       error: stack.includes(`: ${message}`) || !message ? stack : `${name}: ${message}\n${stack}`,
       ...(request && { request }),
     });
@@ -294,10 +325,10 @@ function partsOf(component: string): readonly PartName[] {
     : (findComponent(components, component)?.parts ?? []);
 }
 
-function noteWrite(write: Write, at: number): WriteNote {
+function toWriteRecord(write: Write, at: number): WriteRecord {
   const { by, verb, resource, key, revision } = write;
-  const facts = findComponent(components, by);
-  const part = facts?.partOf?.(write) ?? facts?.parts[0];
-  const byPerson = facts === undefined;
-  return { at, by, verb, resource, key, revision, byPerson, ...(part && { part }) };
+  const info = findComponent(components, by);
+  const part = info?.partOf?.(write) ?? info?.parts[0];
+  const byUser = info === undefined;
+  return { at, by, verb, resource, key, revision, byPerson: byUser, ...(part && { part }) };
 }

@@ -11,49 +11,54 @@ import { OrderingRuntime } from '../node/ordering/ordering-runtime.ts';
 import type { ClusterParts } from '../parts.ts';
 import type { ClusterAddresses } from './addresses.ts';
 
-/** For the scheduler. A Pod is a process or two, so a usual computer carries so many. */
+/**
+ * The capacity reported to the scheduler. A Pod is only a process or two, so a typical host can run
+ * this many.
+ */
 const capacity = { cpu: '4', memory: '8Gi', 'ephemeral-storage': '40Gi', pods: '40' };
 
-/** What a node of a live cluster is given. */
-export interface LiveNodeSettings {
+export interface LiveNodeOptions {
   readonly parts: ClusterParts;
   readonly cluster: Cluster;
   readonly clock: Clock;
   readonly random: Random;
-  /** `node-1` is number 1. */
+  /** 1 for `node-1`. */
   readonly number: number;
   readonly addresses: ClusterAddresses;
-  /** What the books of its containers were before the core was started anew. */
+  /** The runtime state that the previous core saved. */
   readonly saved: string | undefined;
-  /** Whether its machine was off since then. */
+  /** True if the machine was shut down after that state was saved. */
   readonly rebooted: boolean;
   readonly description: MachineDescription;
-  /** How Pods come in at the apiserver. */
+  /** The credentials with which Pods authenticate to the apiserver. */
   readonly access: Access;
-  /** Whether the apiserver has a seat for the renewal of a node's lease. */
+  /** Returns whether flow control has a seat for the node's lease renewal. */
   readonly mayRenew: (node: string) => boolean;
 }
 
-/** A node whose containers are real: a kubelet and kube-proxy here, and a machine somewhere else that does what they want. */
+/**
+ * A node with real containers. Its kubelet and kube-proxy run here, and a machine outside the core
+ * executes their commands.
+ */
 export class LiveNode {
   readonly name: string;
-  readonly #settings: LiveNodeSettings;
+  readonly #options: LiveNodeOptions;
   readonly #runtime: OrderingRuntime;
   #kubelet!: Kubelet;
   #proxy!: KubeProxy;
   #isCut = false;
 
-  constructor(settings: LiveNodeSettings) {
-    const { cluster, clock, random, number, addresses, saved } = settings;
+  constructor(options: LiveNodeOptions) {
+    const { cluster, clock, random, number, addresses, saved } = options;
     this.name = `node-${number}`;
-    this.#settings = settings;
+    this.#options = options;
     const network = addresses.podsOf(number);
     this.#runtime = new OrderingRuntime({ clock, random, network, ...(saved && { saved }) });
-    if (settings.rebooted) this.#runtime.reboot();
+    if (options.rebooted) this.#runtime.reboot();
     cluster.joinRestartable(this.name, (caches) => {
-      const { parts } = settings;
+      const { parts } = options;
       const { name } = this;
-      const accounts = findAccounts(settings.access, caches, clock);
+      const accounts = findAccounts(options.access, caches, clock);
       this.#proxy = new KubeProxy(parts['proxy/service-proxy'], name, caches, addresses.pods);
       this.#kubelet = new Kubelet({
         parts,
@@ -69,15 +74,15 @@ export class LiveNode {
         sources: clusterSources(
           caches,
           () => capacity,
-          accounts && ((pod, wish) => accounts.find(pod, wish)),
+          accounts && ((pod, projection) => accounts.find(pod, projection)),
         ),
-        description: () => settings.description,
-        mayRenew: () => settings.mayRenew(name),
+        description: () => options.description,
+        mayRenew: () => options.mayRenew(name),
       });
       if (this.#isCut) this.#kubelet.cut();
       const turn = () => {
         if (this.#isCut) return;
-        // The kubelet fills their common caches, but it can be stopped.
+        // The kubelet normally updates the shared caches, but it may be stopped.
         caches.catchUp(['services', 'endpointslices']);
         this.#proxy.turn();
       };
@@ -89,7 +94,7 @@ export class LiveNode {
     return this.#isCut;
   }
 
-  /** Nobody hears of it, and it hears of nobody. Its containers go on. */
+  /** Disconnects the node from the cluster. Its containers keep running. */
   cut(): void {
     this.#isCut = true;
     this.#kubelet.cut();
@@ -100,11 +105,11 @@ export class LiveNode {
     this.#kubelet.reconnect();
   }
 
-  hear(news: readonly MachineEvent[]): void {
-    this.#runtime.hear(news);
+  handleEvents(events: readonly MachineEvent[]): void {
+    this.#runtime.hear(events);
   }
 
-  takeOrders(): MachineCommand[] {
+  takeCommands(): MachineCommand[] {
     return this.#runtime.takeOrders();
   }
 
@@ -112,28 +117,31 @@ export class LiveNode {
     return this.#runtime.books.hasUnsavedImages;
   }
 
-  /** The books of its containers, for the next core. */
+  /** Serializes the runtime state for the next core. */
   save(): string {
     return this.#runtime.save();
   }
 
-  /** Where a connection ends that somebody on this node opens, each end with its probability. */
+  /**
+   * Returns the possible outcomes of a connection opened on this node, with their probabilities.
+   */
   dial({ destination, ...packet }: Packet): PacketOutcome[] {
-    // Rules of NodePorts leave out 127.0.0.0/8, to which our real addresses belong.
-    const own = `192.168.0.${this.#settings.number}`;
-    const called = destination === this.address ? own : destination;
-    const now = this.#settings.clock.now();
-    return this.#proxy.connect({ ...packet, destination: called }, own, now);
+    // NodePort rules exclude 127.0.0.0/8, which contains our real node addresses, so use a
+    // substitute.
+    const substituteAddress = `192.168.0.${this.#options.number}`;
+    const target = destination === this.address ? substituteAddress : destination;
+    const now = this.#options.clock.now();
+    return this.#proxy.connect({ ...packet, destination: target }, substituteAddress, now);
   }
 
-  /** The connection has come to one of these ends. */
-  remember(end: PacketOutcome): void {
-    this.#proxy.remember(end, this.#settings.clock.now());
+  /** Records which outcome a connection took. */
+  recordOutcome(outcome: PacketOutcome): void {
+    this.#proxy.remember(outcome, this.#options.clock.now());
   }
 
-  /** Where its NodePorts are. */
+  /** The address at which the node serves NodePorts. */
   get address(): string {
-    return this.#settings.addresses.nodeOf(this.#settings.number);
+    return this.#options.addresses.nodeOf(this.#options.number);
   }
 
   #describe() {

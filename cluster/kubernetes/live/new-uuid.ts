@@ -1,6 +1,6 @@
 import type { Random } from 'course/kit';
 
-/** A random UUID (version 4), as the apiserver gives to each object. */
+/** Generates a random version 4 UUID, like those the apiserver assigns to objects. */
 export function newUuid(random: Random): string {
   const digits = (count: number) =>
     Array.from({ length: count }, () => random.intn(16).toString(16)).join('');

@@ -1,45 +1,46 @@
 import type { AnswerStream } from '../http/web-request.ts';
-import type { Piece, Request } from './exchange.ts';
+import type { CoreRequest, StreamChunk } from './exchange.ts';
 
-/** An answer that is not over yet, and what was asked. */
 interface OpenStream {
-  readonly request: Request;
+  readonly request: CoreRequest;
   readonly stream: AnswerStream;
 }
 
-/** Hears what a part threw while an answer went on. */
-type NoteFault = (request: Request, error: unknown) => void;
+/** Called when a component throws while a response is streaming. */
+type OnError = (request: CoreRequest, error: unknown) => void;
 
-/** Answers that are not over yet. */
+/** Tracks the responses that are still streaming. */
 export class OpenStreams {
-  /** By the ids of their requests. */
+  /** Keyed by request id. */
   readonly #open = new Map<number, OpenStream>();
 
-  add(request: Request, stream: AnswerStream): void {
+  add(request: CoreRequest, stream: AnswerStream): void {
     this.#open.set(request.id, { request, stream });
   }
 
-  /** The client has gone. */
+  /** Stops a stream whose client has disconnected. */
   hangUp(id: number): void {
-    const gone = this.#open.get(id);
+    const entry = this.#open.get(id);
     this.#open.delete(id);
-    gone?.stream.stop();
+    entry?.stream.stop();
   }
 
-  /** What has come since the last call. A part that throws ends only its own answer. */
-  read(note: NoteFault): Piece[] {
-    const pieces = [...this.#open.values()].map((each) => readPiece(each, note));
-    for (const { id, ended } of pieces) if (ended) this.#open.delete(id);
-    return pieces.filter(({ text, ended }) => text !== '' || ended);
+  /**
+   * Returns the chunks produced since the last call. An error ends only the stream that threw it.
+   */
+  read(onError: OnError): StreamChunk[] {
+    const chunks = [...this.#open.values()].map((each) => readChunk(each, onError));
+    for (const { id, ended } of chunks) if (ended) this.#open.delete(id);
+    return chunks.filter(({ text, ended }) => text !== '' || ended);
   }
 }
 
-function readPiece({ request, stream }: OpenStream, note: NoteFault): Piece {
+function readChunk({ request, stream }: OpenStream, onError: OnError): StreamChunk {
   const { id } = request;
   try {
     return { id, text: stream.read(), ended: stream.ended() };
   } catch (error) {
-    note(request, error);
+    onError(request, error);
     const message = `a cluster component failed: ${(error as Error).message}`;
     return { id, text: stream.fail(message), ended: true };
   }

@@ -1,16 +1,15 @@
 import type { Random, RequestAttributes } from 'course/kit';
 import type { Cluster } from '../cluster.ts';
 import type { ApiFront } from '../http/api-front.ts';
-import { answerEtcdCall } from './answer-etcd-call.ts';
+import { handleEtcdCall } from './answer-etcd-call.ts';
 import { EtcdStream } from './etcd-stream.ts';
-import type { Answer, Dial, Interference, Request } from './exchange.ts';
+import type { CoreRequest, CoreResponse, Dial, Interference } from './exchange.ts';
 import type { LiveNode } from './live-node.ts';
 import type { OpenStreams } from './open-streams.ts';
 import type { Switches } from './switches.ts';
 import type { CallTap } from './tap/call-tap.ts';
 
-/** What is behind the desk. */
-export interface RequestDeskSettings {
+export interface RequestRouterOptions {
   readonly cluster: Cluster;
   readonly front: ApiFront;
   readonly nodes: readonly LiveNode[];
@@ -18,25 +17,25 @@ export interface RequestDeskSettings {
   readonly switches: Switches;
   readonly tap: CallTap;
   readonly random: Random;
-  /** An address on node-1 that no Pod has: that of clients from outside. */
-  readonly outside: string;
+  /** An unused Pod IP on node-1, which is the source address for clients outside the cluster. */
+  readonly externalAddress: string;
 }
 
-/** Takes each request to those who can answer it. */
-export class RequestDesk {
-  readonly #given: RequestDeskSettings;
+/** Routes each request to the component that handles it. */
+export class RequestRouter {
+  readonly #options: RequestRouterOptions;
 
-  constructor(given: RequestDeskSettings) {
-    this.#given = given;
+  constructor(options: RequestRouterOptions) {
+    this.#options = options;
   }
 
-  /** `caller` is what the apiserver has found out about the request before. */
-  answer(request: Request, caller?: RequestAttributes): Answer {
+  /** `caller` holds the request's attributes if the apiserver has already authenticated it. */
+  handle(request: CoreRequest, caller?: RequestAttributes): CoreResponse {
     const { id } = request;
-    const { cluster, front, streams } = this.#given;
+    const { cluster, front, streams } = this.#options;
     if ('web' in request) {
       const { calls } = cluster.apiserver;
-      const { answer, awaited } = calls.follow(request.heard ?? [], () =>
+      const { answer, awaited } = calls.follow(request.externalResponse ?? [], () =>
         front.answer(request.web, caller),
       );
       if (awaited.length > 0) return { id, awaits: awaited };
@@ -46,57 +45,60 @@ export class RequestDesk {
     }
     if ('etcd' in request) {
       const reportsProgress = request.etcd.call === 'watch' && request.etcd.reportsProgress;
-      const follow = (watch: number) =>
+      const addStream = (watch: number) =>
         streams.add(request, new EtcdStream(cluster.etcd, watch, reportsProgress));
-      return { id, etcd: answerEtcdCall(cluster.etcd, request.etcd, follow) };
+      return { id, etcd: handleEtcdCall(cluster.etcd, request.etcd, addStream) };
     }
     if ('dial' in request) return { id, dial: this.#dial(request.dial) };
-    if ('tap' in request) return { id, told: this.#given.tap.listen(request.tap) };
+    if ('tap' in request) return { id, told: this.#options.tap.listen(request.tap) };
     if ('question' in request) {
       const { to, about } = request.question;
       return { id, told: cluster.ask(to, about) ?? null };
     }
-    if ('heard' in request) cluster.apiserver.calls.keep(request.heard);
+    if ('externalResponse' in request) cluster.apiserver.calls.keep(request.externalResponse);
     else if ('hangUp' in request) streams.hangUp(request.hangUp);
     else this.#interfere(request.deed);
     return { id, done: true };
   }
 
-  /** Asks kube-proxy's rules on the node of the client, and lets chance decide where they do. */
-  #dial({ node, source, address, port, protocol, dice: thrown }: Dial) {
-    const { nodes, random, outside } = this.#given;
-    // A NodePort is what the node does with it that is called.
+  /**
+   * Evaluates kube-proxy's rules on the client's node, choosing randomly where the rules are
+   * probabilistic.
+   */
+  #dial({ node, source, address, port, protocol, dice: fixedRoll }: Dial) {
+    const { nodes, random, externalAddress } = this.#options;
+    // A connection to a NodePort uses the rules of the destination node.
     const from = nodes.find((each) => each.address === address || each.name === node) ?? nodes[0]!;
-    let dice = thrown ?? random.next();
-    const ends = from.dial({
-      source: source ?? outside,
+    let roll = fixedRoll ?? random.next();
+    const outcomes = from.dial({
+      source: source ?? externalAddress,
       destination: address,
       port,
       protocol: protocol ?? 'tcp',
     });
-    const end = ends.find(({ probability }) => {
-      dice -= probability;
-      return dice < 0;
+    const outcome = outcomes.find(({ probability }) => {
+      roll -= probability;
+      return roll < 0;
     });
-    if (end) from.remember(end);
-    if (end?.verdict === 'ACCEPT') return { address: end.destination, port: end.port };
-    return end?.verdict === 'REJECT' ? 'refused' : 'dropped';
+    if (outcome) from.recordOutcome(outcome);
+    if (outcome?.verdict === 'ACCEPT') return { address: outcome.destination, port: outcome.port };
+    return outcome?.verdict === 'REJECT' ? 'refused' : 'dropped';
   }
 
-  #interfere(deed: Interference): void {
-    const { cluster, nodes, switches } = this.#given;
-    if ('component' in deed) {
-      if (deed.do === 'stop-component') return void switches.stopped.add(deed.component);
-      switches.turnOn(deed.component);
-      return void cluster.restart(deed.component);
+  #interfere(action: Interference): void {
+    const { cluster, nodes, switches } = this.#options;
+    if ('component' in action) {
+      if (action.do === 'stop-component') return void switches.stopped.add(action.component);
+      switches.turnOn(action.component);
+      return void cluster.restart(action.component);
     }
-    if ('member' in deed) {
-      if (deed.do === 'stop-member') cluster.etcd.stop(deed.member);
-      else cluster.etcd.restart([deed.member]);
+    if ('member' in action) {
+      if (action.do === 'stop-member') cluster.etcd.stop(action.member);
+      else cluster.etcd.restart([action.member]);
       return;
     }
-    const node = nodes.find(({ name }) => name === deed.node);
-    if (deed.do === 'cut-node') node?.cut();
+    const node = nodes.find(({ name }) => name === action.node);
+    if (action.do === 'cut-node') node?.cut();
     else node?.reconnect();
   }
 }

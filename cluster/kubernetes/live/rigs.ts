@@ -11,24 +11,28 @@ import {
   type Watch,
 } from 'course/kit';
 import type { ClusterParts } from '../parts.ts';
-import { rigInformer } from './informer-rig.ts';
+import { createInformerRig } from './informer-rig.ts';
 
 type Load = <Id extends keyof ClusterParts>(id: Id) => ClusterParts[Id];
 
-/** For each file that exports a class: one instance and what it stands on, by the names that its scene calls. */
+/**
+ * A rig is the harness through which a scene drives an exercise that exports a class. It holds an
+ * instance and its dependencies, under the names that the scene calls.
+ */
 const rigs: Readonly<Record<string, (load: Load) => object>> = {
   'etcd/mvcc-store': (load) => ({ store: new (load('etcd/mvcc-store').MvccStore)() }),
-  'etcd/watch': rigHub,
-  'apiserver/registry': rigRegistry,
-  'apiserver/flow-control': rigFlowControl,
+  'etcd/watch': createWatchRig,
+  'apiserver/registry': createRegistryRig,
+  'apiserver/flow-control': createFlowControlRig,
   'controllers/informer-workqueue': (load) => ({
-    pipeline: rigInformer(load('controllers/informer-workqueue')),
+    pipeline: createInformerRig(load('controllers/informer-workqueue')),
   }),
 };
 
 /**
- * Calls a file that runs alone: a function by its name, or a member of its rig, such as `store.put`. A rig gives `{ value }`, or
- * `{ refused }` for an error of etcd or the API.
+ * Returns a function that calls into a single exercise file, outside any cluster. It takes an
+ * export's name, or a rig member such as `store.put`. A rig call returns `{ value }`, or
+ * `{ refused }` for an etcd or API error.
  */
 export function openRig(id: string, load: Load): (name: string, args: unknown[]) => unknown {
   const file = load(id as keyof ClusterParts) as Record<string, (...args: unknown[]) => unknown>;
@@ -37,8 +41,8 @@ export function openRig(id: string, load: Load): (name: string, args: unknown[])
   return (name, args) => {
     const [owner, member] = name.split('.') as [string, string];
     try {
-      const found = rig[owner]![member];
-      return { value: typeof found === 'function' ? found.apply(rig[owner], args) : found };
+      const target = rig[owner]![member];
+      return { value: typeof target === 'function' ? target.apply(rig[owner], args) : target };
     } catch (error) {
       const { name, code, reason } = Object(error);
       if (name === 'EtcdError') return { refused: code };
@@ -48,12 +52,12 @@ export function openRig(id: string, load: Load): (name: string, args: unknown[])
   };
 }
 
-function rigHub(load: Load) {
+function createWatchRig(load: Load) {
   const store = new (load('etcd/mvcc-store').MvccStore)();
   return { store, hub: new (load('etcd/watch').WatchHub)(store) };
 }
 
-function rigFlowControl(load: Load) {
+function createFlowControlRig(load: Load) {
   const { FlowControl } = load('apiserver/flow-control');
   let control: InstanceType<typeof FlowControl>;
   const server = {
@@ -66,8 +70,8 @@ function rigFlowControl(load: Load) {
   return { server };
 }
 
-function rigRegistry(load: Load) {
-  const { store, hub } = rigHub(load);
+function createRegistryRig(load: Load) {
+  const { store, hub } = createWatchRig(load);
   const etcd = new RacedEtcd({ store, watches: hub, txn: load('etcd/txn-cas-cad').txn });
   let uids = 0;
   const registry = new (load('apiserver/registry').Registry)(
@@ -90,18 +94,18 @@ function rigRegistry(load: Load) {
   return { etcd, registry, watcher };
 }
 
-/** An etcd in which another client can be faster. */
+/** An etcd in which a competing client can win a race. */
 class RacedEtcd extends EtcdServer {
-  #first: [key: string, value: string] | undefined;
+  #pendingPut: [key: string, value: string] | undefined;
 
-  /** This put comes just before the next transaction. */
+  /** Schedules a put to run just before the next transaction. */
   putFirst(key: string, value: string): void {
-    this.#first = [key, value];
+    this.#pendingPut = [key, value];
   }
 
   override txn(request: TxnRequest): TxnResponse {
-    if (this.#first) this.put(...this.#first);
-    this.#first = undefined;
+    if (this.#pendingPut) this.put(...this.#pendingPut);
+    this.#pendingPut = undefined;
     return super.txn(request);
   }
 }

@@ -1,7 +1,7 @@
 import type { Clock } from 'course/kit';
 
-/** A clock that is told the time by whoever has a real one. It never goes back, even if that one does. */
-export class SetClock implements Clock {
+/** A clock that is set from outside. It never goes backward, even if the real clock does. */
+export class SettableClock implements Clock {
   #now: number;
 
   constructor(now: number) {

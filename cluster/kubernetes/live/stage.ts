@@ -1,65 +1,74 @@
 import type { SavedLines } from '../etcd/saved/saved-state.ts';
 import type { Loaders } from '../loaders.ts';
 import type { ClusterParts } from '../parts.ts';
-import type { Input } from './exchange.ts';
-import { type Beginning, LiveCluster } from './live-cluster.ts';
+import type { CoreInput } from './exchange.ts';
+import { LiveCluster, type LiveClusterOptions } from './live-cluster.ts';
 import type { Mistake } from './switches.ts';
 
 export { openRig } from './rigs.ts';
 
-/** A channel carries no more than this at once, so long texts cross in pieces. */
-const pieceLength = 1_000_000;
+/** The channel limits the size of a message, so long strings are sent in chunks. */
+const maxChunkLength = 1_000_000;
 
-/** What comes back: whether there is more, as a piece of JSON. */
-type Answer = readonly [text: string, left: number];
+/** A chunk of the JSON reply, and the number of characters that remain. */
+type ReplyChunk = readonly [text: string, left: number];
 
-/** The calls by which a core's process is driven. `text` is JSON, or its last piece after others were taken. */
+/**
+ * The entry points of the core's sandbox. The host calls them by name. `text` is JSON, or its final
+ * chunk if the earlier ones were passed to `take`.
+ */
 export interface Stage {
-  take(piece: string): void;
-  /** Some lines of what etcd has left behind, as SavedLines. All of them come before `begin`, which gets none. */
-  remember(text: string): Answer;
-  begin(text: string): Answer;
-  exchange(text: string): Answer;
-  /** The next piece of the last answer. */
-  goOn(): Answer;
+  take(chunk: string): void;
+  /**
+   * Receives a batch of persisted etcd state, as SavedLines. All batches arrive before `begin`,
+   * whose input omits them.
+   */
+  remember(text: string): ReplyChunk;
+  begin(text: string): ReplyChunk;
+  exchange(text: string): ReplyChunk;
+  /** Returns the next chunk of the last reply. */
+  goOn(): ReplyChunk;
 }
 
-/** Makes a live cluster of its parts, to be driven from outside of its process. Those of `own` are the learner's. */
+/**
+ * Creates the entry points through which the host drives a live cluster. `learnerExercises` lists
+ * the parts that are the learner's files.
+ */
 export function makeStage(
   parts: ClusterParts,
   loaders: Loaders,
-  own: readonly string[],
+  learnerExercises: readonly string[],
   mistake?: Mistake,
 ): Stage {
-  const taken: string[] = [];
-  const remembered: Record<keyof SavedLines, string[]> = { snapshot: [], log: [] };
+  const inputChunks: string[] = [];
+  const savedLines: Record<keyof SavedLines, string[]> = { snapshot: [], log: [] };
   let cluster: LiveCluster | undefined;
-  let answer = '';
-  const readAll = (last: string) => [...taken.splice(0), last].join('');
-  const goOn = (): Answer => {
-    const piece = answer.slice(0, pieceLength);
-    answer = answer.slice(pieceLength);
-    return [piece, answer.length];
+  let pendingReply = '';
+  const readAll = (last: string) => [...inputChunks.splice(0), last].join('');
+  const nextChunk = (): ReplyChunk => {
+    const chunk = pendingReply.slice(0, maxChunkLength);
+    pendingReply = pendingReply.slice(maxChunkLength);
+    return [chunk, pendingReply.length];
   };
-  const tell = (value: object): Answer => {
-    answer = JSON.stringify(value);
-    return goOn();
+  const reply = (value: object): ReplyChunk => {
+    pendingReply = JSON.stringify(value);
+    return nextChunk();
   };
   return {
-    take: (piece) => void taken.push(piece),
+    take: (chunk) => void inputChunks.push(chunk),
     remember(text) {
       const { snapshot, log } = JSON.parse(readAll(text)) as SavedLines;
-      remembered.snapshot.push(...snapshot);
-      remembered.log.push(...log);
-      return tell({});
+      savedLines.snapshot.push(...snapshot);
+      savedLines.log.push(...log);
+      return reply({});
     },
     begin(text) {
-      const saved = { snapshot: remembered.snapshot.splice(0), log: remembered.log.splice(0) };
-      const beginning = JSON.parse(readAll(text)) as Beginning;
-      cluster = new LiveCluster(parts, { ...beginning, saved, own, mistake }, loaders);
-      return tell({ components: cluster.components });
+      const saved = { snapshot: savedLines.snapshot.splice(0), log: savedLines.log.splice(0) };
+      const options = JSON.parse(readAll(text)) as LiveClusterOptions;
+      cluster = new LiveCluster(parts, { ...options, saved, learnerExercises, mistake }, loaders);
+      return reply({ components: cluster.components });
     },
-    exchange: (text) => tell(cluster!.exchange(JSON.parse(readAll(text)) as Input)),
-    goOn,
+    exchange: (text) => reply(cluster!.exchange(JSON.parse(readAll(text)) as CoreInput)),
+    goOn: nextChunk,
   };
 }

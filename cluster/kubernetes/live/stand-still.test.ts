@@ -4,7 +4,7 @@ import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
 import { FakeMachine } from '../node/ordering/fake-machine.ts';
 
-it('after an hour at a breakpoint no node is lost, and no Pod starts anew', async () => {
+it('keeps nodes Ready and restarts no Pods after an hour paused at a breakpoint', async () => {
   const cluster = simulateCluster(await loadReferences(), FakeMachine);
   const labels = { app: 'web' };
   const spec = { containers: [{ name: 'web', image: 'web' }] };
@@ -17,7 +17,7 @@ it('after an hour at a breakpoint no node is lost, and no Pod starts anew', asyn
     },
   });
   await cluster.backend.pass(20);
-  const look = async () => {
+  const getState = async () => {
     const pods: Pod[] = (await cluster.get('/api/v1/pods')).items;
     const nodes: Node[] = (await cluster.get('/api/v1/nodes')).items;
     return {
@@ -31,12 +31,12 @@ it('after an hour at a breakpoint no node is lost, and no Pod starts anew', asyn
       ),
     };
   };
-  const before = await look();
+  const before = await getState();
   expect(before.pods).toHaveLength(3);
   expect(before.nodes).toEqual(['True', 'True']);
   cluster.backend.standStill(3600);
   for (let second = 0; second < 90; second += 1) {
     await cluster.backend.pass(1);
-    expect(await look()).toEqual(before);
+    expect(await getState()).toEqual(before);
   }
 });

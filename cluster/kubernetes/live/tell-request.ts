@@ -1,6 +1,6 @@
 import { prefixEnd } from 'course/kit';
 import type { EtcdCall } from './etcd-call.ts';
-import type { Dial, Interference, Request } from './exchange.ts';
+import type { CoreRequest, Dial, Interference } from './exchange.ts';
 
 /** A question to the network plugin can list all Pods. */
 const longestQuestion = 400;
@@ -9,18 +9,18 @@ const longestQuestion = 400;
 const longest = 500;
 
 /** The component that a request is for. */
-export function findAsked(request: Request): string {
+export function findAsked(request: CoreRequest): string {
   if ('question' in request) return request.question.to;
   if ('dial' in request) return 'kube-proxy';
   return 'etcd' in request ? 'etcd' : 'apiserver';
 }
 
 /** A request as people can repeat it, as far as that is possible. */
-export function tellRequest(request: Request): string {
+export function tellRequest(request: CoreRequest): string {
   return tell(request).slice(0, longest);
 }
 
-function tell(request: Request): string {
+function tell(request: CoreRequest): string {
   if ('web' in request) return `${request.web.method} ${request.web.url}`;
   if ('etcd' in request) return tellCall(request.etcd);
   if ('question' in request)

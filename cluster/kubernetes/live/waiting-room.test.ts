@@ -40,14 +40,14 @@ it('the part decides when a quiet client is answered', async () => {
 
 it('an exchange runs as many requests as there are seats, and those of the admin', async () => {
   const { backend } = await start();
-  const { answers, seated } = await backend.exchange(
+  const { responses, seated } = await backend.exchange(
     [...ask('loud', 100), ...ask(undefined, 1, '/metrics')],
     [],
   );
-  expect(answers).toHaveLength(seats + 1);
+  expect(responses).toHaveLength(seats + 1);
   expect(seated).toHaveLength(1);
   const labels = '{flow_schema="global-default",priority_level="global-default"}';
-  const { body } = (answers.at(-1) as { web: { body: string } }).web;
+  const { body } = (responses.at(-1) as { web: { body: string } }).web;
   for (const line of [
     `current_inqueue_requests${labels} ${100 - seats}`,
     `current_executing_requests${labels} ${seats}`,
@@ -103,7 +103,7 @@ it('when a level changes, each request that waits gets a seat or a refusal', asy
   await cluster.do('PATCH', usualLevel, { spec: { limited: { limitResponse } } });
   await cluster.backend.exchange([], 'all');
   const last = await cluster.backend.exchange(ask(undefined), []);
-  const refused = last.answers.filter((each) => 'web' in each && each.web.status === 429);
+  const refused = last.responses.filter((each) => 'web' in each && each.web.status === 429);
   expect((await cluster.ask('GET', '/metrics')).text).toContain(
     `dispatched_requests_total{flow_schema="global-default",priority_level="global-default"} ${3 * seats}\n`,
   );

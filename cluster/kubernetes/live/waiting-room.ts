@@ -4,7 +4,7 @@ import type { Dispatcher, Ticket } from '../apiserver/flow-control/dispatcher.ts
 import { answerText } from '../http/answers.ts';
 import type { ApiFront } from '../http/api-front.ts';
 import type { WebAnswer } from '../http/web-request.ts';
-import type { Answer, Request, WebCall } from './exchange.ts';
+import type { CoreRequest, CoreResponse, WebCall } from './exchange.ts';
 
 /** These take no seat. Upstream: kubernetes pkg/controlplane/apiserver/config.go, LongRunningFunc. */
 const longRunning = ['attach', 'exec', 'log', 'portforward', 'proxy'];
@@ -29,7 +29,7 @@ export class WaitingRoom {
   readonly #waiting = new Set<number>();
   readonly #seats = new Map<number, Seat>();
   readonly #untold = new Set<number>();
-  readonly #refusals: Answer[] = [];
+  readonly #refusals: CoreResponse[] = [];
   readonly #ended: Ticket[] = [];
   /** By node. */
   readonly #renewals = new Map<string, 'waits' | 'seated'>();
@@ -43,7 +43,11 @@ export class WaitingRoom {
   }
 
   /** Begins an exchange, with these fields of the Input. The new requests join the queues. */
-  enter(requests: readonly Request[], announced: readonly WebCall[], dispatches: boolean): void {
+  enter(
+    requests: readonly CoreRequest[],
+    announced: readonly WebCall[],
+    dispatches: boolean,
+  ): void {
     this.#dispatches = dispatches;
     if (dispatches) for (const step of this.#postponed.splice(0)) step();
     const users = new Map<string, User>();
@@ -57,7 +61,10 @@ export class WaitingRoom {
   }
 
   /** Gives the answer to a request that has entered, or none if it has no seat. */
-  serve(request: Request, answer: (caller?: RequestAttributes) => Answer): Answer[] {
+  serve(
+    request: CoreRequest,
+    answer: (caller?: RequestAttributes) => CoreResponse,
+  ): CoreResponse[] {
     if (!('web' in request)) return [answer()];
     const seat = this.#seats.get(request.id);
     if (!seat) return [];
@@ -85,7 +92,7 @@ export class WaitingRoom {
   }
 
   /** Ends an exchange. Gives the refusals, and the requests that have got a seat. */
-  close(): { refusals: Answer[]; seated: number[] } {
+  close(): { refusals: CoreResponse[]; seated: number[] } {
     if (this.#dispatches || this.#waiting.size === 0)
       while (this.#ended.length > 0) this.#dispatcher.leave(this.#ended.shift()!);
     const isLimited = (id: number) => this.#seats.get(id)?.ticket?.placement.isExempt === false;

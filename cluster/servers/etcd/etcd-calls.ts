@@ -1,15 +1,15 @@
 import type { WatchResponse } from 'course/kit';
-import type { EtcdAnswer, EtcdCall, EtcdWatchCall } from '../../kubernetes/live/etcd-call.ts';
+import type { EtcdCall, EtcdResponse, EtcdWatchCall } from '../../kubernetes/live/etcd-call.ts';
 
 /** The etcd behind the door. */
 export interface EtcdCalls {
-  call(request: Exclude<EtcdCall, EtcdWatchCall>): Promise<EtcdAnswer>;
+  call(request: Exclude<EtcdCall, EtcdWatchCall>): Promise<EtcdResponse>;
   /** Opens a watch, which ends when `signal` is aborted. */
   watch(request: EtcdWatchCall, signal: AbortSignal): Promise<OpenedWatch>;
 }
 
 export interface OpenedWatch {
-  readonly answer: EtcdAnswer;
+  readonly answer: EtcdResponse;
   /** If it ends without a `canceled`, the client is told to watch again from where it was. */
   readonly responses: AsyncIterable<WatchResponse>;
 }

@@ -1,7 +1,7 @@
 import type {
-  EtcdAnswer,
-  EtcdAnswers,
   EtcdCall,
+  EtcdResponse,
+  EtcdResults,
   EtcdWatchCall,
 } from '../../kubernetes/live/etcd-call.ts';
 import type { EtcdCalls } from './etcd-calls.ts';
@@ -37,8 +37,8 @@ export class Question {
   }
 
   /** Asks etcd. Throws Refusal. */
-  async ask<Name extends Call['call']>(call: Call & { call: Name }): Promise<EtcdAnswers[Name]> {
-    return this.read(await this.#etcd.call(call)) as EtcdAnswers[Name];
+  async ask<Name extends Call['call']>(call: Call & { call: Name }): Promise<EtcdResults[Name]> {
+    return this.read(await this.#etcd.call(call)) as EtcdResults[Name];
   }
 
   /** Opens a watch and gives its responses. Throws Refusal. */
@@ -48,7 +48,7 @@ export class Question {
     return responses;
   }
 
-  read(answer: EtcdAnswer): EtcdAnswers[keyof EtcdAnswers] {
+  read(answer: EtcdResponse): EtcdResults[keyof EtcdResults] {
     if ('refused' in answer) throw refuse(answer.refused);
     if ('unavailable' in answer) throw timeOut();
     const { value, revision, term } = answer;

@@ -6,15 +6,15 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { testAccess } from '../../../cluster/client/fake-access.ts';
 import { loadReferences } from '../../../cluster/client/load-references.ts';
-import { openMeasuredFront } from '../../../cluster/kubernetes/http/testing/measured-front.ts';
+import { createFrontWithMetrics } from '../../../cluster/kubernetes/http/testing/measured-front.ts';
 import { readsProtobuf } from '../../../cluster/kubernetes/http/testing/reads-protobuf.ts';
 import {
+  formatRecording,
+  normalizeRequests,
+  parseCommand,
+  parseRecording,
   type RecordedCommand,
   type RecordedRequest,
-  readCommand,
-  readRecord,
-  tidyRequests,
-  writeRecord,
 } from '../../../cluster/kubernetes/http/testing/recorded.ts';
 import { TestCluster } from '../../../cluster/kubernetes/testing/test-cluster.ts';
 import { TestServer } from '../../../cluster/kubernetes/testing/test-server.ts';
@@ -26,7 +26,7 @@ const folder = join(import.meta.dirname, '../../../cluster/kubernetes/http/testi
 const file = join(folder, 'kubectl-requests.txt');
 const needsDecoder = ({ requests }: RecordedCommand) =>
   requests.some(({ type }) => type === 'application/vnd.kubernetes.protobuf');
-const commands = readRecord(readFileSync(file, 'utf8'))
+const commands = parseRecording(readFileSync(file, 'utf8'))
   .filter((each) => readsProtobuf() || !needsDecoder(each))
   .map(({ command }) => command);
 
@@ -43,7 +43,7 @@ describe.each(releases)('kubectl %s', async (release) => {
     const test = new TestCluster(await loadReferences(), testAccess);
     test.deploy('web', 2);
     test.pass(10);
-    const front = openMeasuredFront(test);
+    const front = createFrontWithMetrics(test);
     server = await TestServer.open(test, front, ({ method, url, headers, body }, status) => {
       const [[accept = ''] = [], [type = ''] = []] = [headers.accept, headers['content-type']];
       requests.push({ status, method, url, accept, type, body });
@@ -53,14 +53,17 @@ describe.each(releases)('kubectl %s', async (release) => {
   afterAll(() => {
     server.close();
     rmSync(home, { recursive: true });
-    const all = [...record].map(([command, made]) => ({ command, requests: tidyRequests(made) }));
-    if (process.env.RECORD) writeFileSync(file, writeRecord(all));
+    const all = [...record].map(([command, made]) => ({
+      command,
+      requests: normalizeRequests(made),
+    }));
+    if (process.env.RECORD) writeFileSync(file, formatRecording(all));
   });
 
   it.skipIf(!kubectl).each(commands)('%s', async (command) => {
     requests = [];
     record.set(command, requests);
-    const { line, refusal } = readCommand(command);
+    const { line, expectedError } = parseCommand(command);
     const words = (line.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ''));
     const options = {
       cwd: join(folder, 'manifests'),
@@ -74,7 +77,7 @@ describe.each(releases)('kubectl %s', async (release) => {
     };
     const run = promisify(execFile)(kubectl!, [`--server=${server.url}`, ...words], options);
     run.child.stdin?.end();
-    if (refusal) return expect(run).rejects.toThrow(refusal);
+    if (expectedError) return expect(run).rejects.toThrow(expectedError);
     const { stderr } = await run;
     expect(stderr).not.toMatch(/^(error|Error)/m);
   });

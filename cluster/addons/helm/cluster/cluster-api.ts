@@ -1,12 +1,12 @@
 import type { ReleaseObject } from 'course/kit';
 import type { HelmAnswers, HelmQuestion } from '../../../kubernetes/components/helm/question.ts';
-import type { Answer } from '../../../kubernetes/live/exchange.ts';
+import type { CoreResponse } from '../../../kubernetes/live/exchange.ts';
 import type { NewRequest } from '../../../supervisor/request-queue.ts';
 import { HelmError } from '../helm-error.ts';
 
 /** How a cluster is asked for something, as its admin. */
 export interface ClusterConnection {
-  ask(request: NewRequest): Promise<Answer>;
+  ask(request: NewRequest): Promise<CoreResponse>;
 }
 
 /** A request to the apiserver. */
@@ -57,7 +57,7 @@ function shorten(message: string): string {
   return message.replace(/^ *"" is invalid: patch: Invalid value: "(?:[^"\\]|\\.)*": /, '');
 }
 
-function failure(answer: Answer): HelmError {
+function failure(answer: CoreResponse): HelmError {
   const reason = 'failed' in answer ? answer.failed : 'no response';
   return new HelmError(
     `The cluster couldn't handle the request: ${reason}.`,

@@ -4,7 +4,7 @@ import { simulateCluster } from '../../../client/simulate-cluster.ts';
 import type { SimulatedBackend } from '../../../client/simulated-backend.ts';
 import { snapshotLines } from '../../../kubernetes/etcd/saved/snapshot.ts';
 import type { WebRequest } from '../../../kubernetes/http/web-request.ts';
-import type { Answer } from '../../../kubernetes/live/exchange.ts';
+import type { CoreResponse } from '../../../kubernetes/live/exchange.ts';
 import type { Mistake } from '../../../kubernetes/live/switches.ts';
 import type { ClusterParts } from '../../../kubernetes/parts.ts';
 import { readSnapshotFile } from '../../../servers/etcd/snapshot/read-snapshot-file.ts';
@@ -51,11 +51,11 @@ export class Village implements GoalConnection {
     this.#backend = client.backend;
   }
 
-  readonly ask = async (request: GoalRequest): Promise<Answer> => {
+  readonly ask = async (request: GoalRequest): Promise<CoreResponse> => {
     const sent = 'web' in request ? { web: asYou(request.web) } : request;
-    const { answers } = await this.#backend.exchange([sent], []);
+    const { responses } = await this.#backend.exchange([sent], []);
     this.#expectNoFault();
-    return answers[0]!;
+    return responses[0]!;
   };
 
   readonly inside: NonNullable<GoalConnection['inside']> = async (request) =>

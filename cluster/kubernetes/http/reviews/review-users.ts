@@ -13,19 +13,22 @@ import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
 import type { WebAnswer } from '../web-request.ts';
 
-/** Who am I? `kubectl auth whoami`. */
+/** Handles a SelfSubjectReview, which backs `kubectl auth whoami`. */
 export function reviewSelf({ resource, user }: ApiCall): WebAnswer {
   const { kind, apiVersion } = resource;
-  const status = { userInfo: describeUser(user) };
+  const status = { userInfo: toUserInfo(user) };
   return answerObject({ kind, apiVersion, metadata: { creationTimestamp: null }, status }, 201);
 }
 
-/** Whose token is this? Upstream: kubernetes pkg/registry/authentication/tokenreview/storage.go. */
+/**
+ * Handles a TokenReview, which identifies the user of a token.
+ * Upstream: kubernetes pkg/registry/authentication/tokenreview/storage.go.
+ */
 export function reviewToken(call: ApiCall): WebAnswer {
   const { spec } = readSentObject(call).object as Unstructured & TokenReview;
   if (!spec?.token) throw badRequest('token is required for TokenReview in authentication');
   const { kind, apiVersion } = call.resource;
-  const status = judgeToken(
+  const status = authenticateToken(
     call,
     spec.token,
     spec.audiences?.length ? spec.audiences : [tokenIssuer],
@@ -33,19 +36,23 @@ export function reviewToken(call: ApiCall): WebAnswer {
   return answerObject(writeEmptyFields({ kind, apiVersion, metadata: {}, spec, status }), 201);
 }
 
-function judgeToken({ door }: ApiCall, token: string, audiences: string[]): TokenReview['status'] {
+function authenticateToken(
+  { door }: ApiCall,
+  token: string,
+  audiences: string[],
+): TokenReview['status'] {
   try {
     const user = door.guards.identifyToken(token, audiences);
-    const meant = [readToken(token)?.claims.aud ?? audiences].flat();
-    const shared = audiences.filter((each) => meant.includes(each));
-    return { authenticated: true, user: describeUser(user), audiences: shared };
+    const tokenAudiences = [readToken(token)?.claims.aud ?? audiences].flat();
+    const shared = audiences.filter((each) => tokenAudiences.includes(each));
+    return { authenticated: true, user: toUserInfo(user), audiences: shared };
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     return { user: {}, error: 'invalid bearer token' };
   }
 }
 
-function describeUser({ name, uid, groups, extra }: User) {
-  const more = Object.keys(extra).length > 0 && { extra };
-  return { username: name, ...(uid && { uid }), groups, ...more };
+function toUserInfo({ name, uid, groups, extra }: User) {
+  const extraField = Object.keys(extra).length > 0 && { extra };
+  return { username: name, ...(uid && { uid }), groups, ...extraField };
 }

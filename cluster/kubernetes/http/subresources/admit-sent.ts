@@ -2,29 +2,38 @@ import type { Unstructured } from 'course/kit';
 import { describeSubresource } from '../../apiserver/admission/request.ts';
 import type { ApiCall } from '../api-call.ts';
 
-/** How the plugins are asked. */
-interface Asking {
+interface AdmitOptions {
   readonly operation?: 'CREATE' | 'CONNECT';
-  /** What the server fills in after plugins have changed the object, and before they check it. */
+  /** Applies the server's defaults between mutating and validating admission. */
   readonly complete?: (object: Unstructured) => Unstructured;
 }
 
 /**
- * Has the plugins change and check an object that is sent and never stored, such as an Eviction. Throws ApiError if one of them
- * refuses. Upstream: apiserver pkg/endpoints/handlers/create.go.
+ * Runs mutating and validating admission on an object that is never stored, such as an Eviction.
+ * Throws ApiError if a plugin rejects it.
+ * Upstream: apiserver pkg/endpoints/handlers/create.go.
  */
-export function admitSent(
+export function admitTransientObject(
   { door, user, info, resource, writeOptions }: ApiCall,
   sent: Unstructured,
-  { operation = 'CREATE', complete = (object) => object }: Asking = {},
+  { operation = 'CREATE', complete = (object) => object }: AdmitOptions = {},
 ): Unstructured {
-  const about = describeSubresource(resource, info.subresource);
-  const { group, version, kind } = about.kind ?? resource;
+  const subresourceInfo = describeSubresource(resource, info.subresource);
+  const { group, version, kind } = subresourceInfo.kind ?? resource;
   const object = { ...sent, kind, apiVersion: group ? `${group}/${version}` : version };
   const { dryRun = false, options = {} } = writeOptions;
-  const place = { namespace: info.namespace, name: info.name || (sent.metadata?.name ?? '') };
-  const request = { ...about, ...place, operation, resource, user, dryRun, options, object };
-  const changed = complete(door.admission.change(request));
-  door.admission.check({ ...request, object: changed });
-  return changed;
+  const target = { namespace: info.namespace, name: info.name || (sent.metadata?.name ?? '') };
+  const request = {
+    ...subresourceInfo,
+    ...target,
+    operation,
+    resource,
+    user,
+    dryRun,
+    options,
+    object,
+  };
+  const mutated = complete(door.admission.change(request));
+  door.admission.check({ ...request, object: mutated });
+  return mutated;
 }

@@ -6,12 +6,15 @@ import { TestCluster } from '../../testing/test-cluster.ts';
 
 const parts = await loadReferences();
 
-it.each(['pods/one/binding', 'bindings'])('a scheduler of your own can post to %s', (path) => {
-  const test = new TestCluster(parts, testAccess);
-  const spec = { schedulerName: 'mine', containers: [{ name: 'main', image: 'busybox' }] };
-  test.you.create('pods', { metadata: { name: 'one' }, spec });
-  const binding = { metadata: { name: 'one' }, target: { kind: 'Node', name: 'node-1' } };
-  const url = `/api/v1/namespaces/default/${path}`;
-  expect(new TestApi(test).ask('POST', url, binding)).toMatchObject({ code: 201 });
-  expect(test.pods[0]?.spec?.nodeName).toBe('node-1');
-});
+it.each(['pods/one/binding', 'bindings'])(
+  'lets a custom scheduler bind a Pod by posting to %s',
+  (path) => {
+    const test = new TestCluster(parts, testAccess);
+    const spec = { schedulerName: 'mine', containers: [{ name: 'main', image: 'busybox' }] };
+    test.you.create('pods', { metadata: { name: 'one' }, spec });
+    const binding = { metadata: { name: 'one' }, target: { kind: 'Node', name: 'node-1' } };
+    const url = `/api/v1/namespaces/default/${path}`;
+    expect(new TestApi(test).ask('POST', url, binding)).toMatchObject({ code: 201 });
+    expect(test.pods[0]?.spec?.nodeName).toBe('node-1');
+  },
+);

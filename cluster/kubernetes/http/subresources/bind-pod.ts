@@ -14,15 +14,18 @@ import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { admitSent } from './admit-sent.ts';
+import { admitTransientObject } from './admit-sent.ts';
 
-/** `POST pods/<name>/binding`: what a scheduler does. Some post to `bindings`, and the Pod's name is in the object only. */
+/**
+ * Handles `POST pods/<name>/binding`, which schedulers use to assign a node. Some post to
+ * `bindings` instead, with the Pod's name only in the body.
+ */
 export function bindToNode(call: ApiCall): WebAnswer {
   const pods = call.door.admit(call.user, apiResources.pods, {
     ...call.writeOptions,
     subresource: 'binding',
   });
-  const binding = admitSent(call, normalizeMetadata(call, readSentObject(call).object));
+  const binding = admitTransientObject(call, normalizeMetadata(call, readSentObject(call).object));
   const { target, metadata } = binding as Unstructured & Binding;
   if (!target?.name) throw badRequest('Binding "" is invalid: target.name: Required value');
   const { namespace } = call.info;
@@ -35,7 +38,7 @@ export function bindToNode(call: ApiCall): WebAnswer {
       `pod ${name} has non-empty .spec.schedulingGates`,
     );
   const bound = bindPod(pod, target.name, call.door.clock.now()) as Stored<Pod & Unstructured>;
-  const { metadata: written } = pods.update(bound);
-  pods.updateStatus({ ...bound, metadata: written });
+  const { metadata: updatedMetadata } = pods.update(bound);
+  pods.updateStatus({ ...bound, metadata: updatedMetadata });
   return answerObject(makeSuccess({ code: 201 }), 201);
 }

@@ -7,29 +7,29 @@ import { isTrue } from '../query-flag.ts';
 import type { WebAnswer } from '../web-request.ts';
 import { admitConnection } from './admit-connection.ts';
 
-/** `pods/<name>/log`. */
+/** Handles `pods/<name>/log`. */
 export function readLog(call: ApiCall): WebAnswer {
   const { query } = call;
   validateLogOptions(query, call.info.name);
   const pod = getPod(call);
   const container = chooseContainer(pod, query);
-  // There is nothing to read yet, and that is no mistake.
+  // An unscheduled Pod has no logs yet, which isn't an error.
   if (!pod.spec?.nodeName) return { status: 204, headers: {}, body: '' };
   const previous = isTrue(query.get('previous'));
   requireLog(pod, container, previous);
   return connect({
     to: 'log',
-    at: findPlace(pod, container),
+    at: locateContainer(pod, container),
     previous,
     follow: isTrue(query.get('follow')),
     timestamps: isTrue(query.get('timestamps')),
-    ...pick('tailLines', readNumber(query, 'tailLines')),
-    ...pick('limitBytes', readNumber(query, 'limitBytes')),
-    ...pick('since', readSince(call)),
+    ...optionalField('tailLines', readNumber(query, 'tailLines')),
+    ...optionalField('limitBytes', readNumber(query, 'limitBytes')),
+    ...optionalField('since', readSince(call)),
   });
 }
 
-/** `pods/<name>/exec` and `attach`. */
+/** Handles `pods/<name>/exec` and `pods/<name>/attach`. */
 export function openTerminal(call: ApiCall): WebAnswer {
   const { query, info } = call;
   const pod = getPod(call);
@@ -45,7 +45,7 @@ export function openTerminal(call: ApiCall): WebAnswer {
   admitConnection(call, { stdin, stdout, stderr, tty, container, command });
   return connect({
     to: info.subresource as 'exec' | 'attach',
-    at: findPlace(pod, container),
+    at: locateContainer(pod, container),
     command,
     stdin: stdin!,
     stdout: stdout!,
@@ -54,12 +54,12 @@ export function openTerminal(call: ApiCall): WebAnswer {
   });
 }
 
-/** `pods/<name>/portforward`. */
-export function openPorts(call: ApiCall): WebAnswer {
+/** Handles `pods/<name>/portforward`. */
+export function openPortForward(call: ApiCall): WebAnswer {
   const pod = getPod(call);
   requireNode(pod);
   admitConnection(call, { ports: call.query.getAll('ports').map(Number) });
-  const { container: _, ...at } = findPlace(pod, '');
+  const { container: _, ...at } = locateContainer(pod, '');
   return connect({ to: 'ports', at });
 }
 
@@ -72,7 +72,7 @@ function getPod({ registry, info }: ApiCall): Stored<Pod> {
   return registry.get(info.namespace, info.name) as Stored<Pod>;
 }
 
-function findPlace({ metadata, spec }: Stored<Pod>, container: string): ContainerPlace {
+function locateContainer({ metadata, spec }: Stored<Pod>, container: string): ContainerPlace {
   const { namespace = '', name: pod, uid } = metadata;
   return { node: spec?.nodeName ?? '', namespace, pod, uid, container };
 }
@@ -81,37 +81,43 @@ function requireNode({ metadata, spec }: Stored<Pod>): void {
   if (!spec?.nodeName) throw badRequest(`pod ${metadata.name} does not have a host assigned`);
 }
 
-/** The container that is meant. Upstream: kubernetes pkg/registry/core/pod/strategy.go, validateContainer. */
+/**
+ * Returns the requested container's name, or that of the Pod's only container.
+ * Upstream: kubernetes pkg/registry/core/pod/strategy.go, validateContainer.
+ */
 function chooseContainer({ metadata, spec }: Stored<Pod>, query: URLSearchParams): string {
   const { containers = [], initContainers = [], ephemeralContainers = [] } = spec ?? {};
-  const asked = query.get('container') ?? '';
-  const known = [...containers, ...initContainers, ...ephemeralContainers].some(
-    ({ name }) => name === asked,
+  const requested = query.get('container') ?? '';
+  const exists = [...containers, ...initContainers, ...ephemeralContainers].some(
+    ({ name }) => name === requested,
   );
-  if (known) return asked;
-  if (asked) throw badRequest(`container ${asked} is not valid for pod ${metadata.name}`);
+  if (exists) return requested;
+  if (requested) throw badRequest(`container ${requested} is not valid for pod ${metadata.name}`);
   if (containers.length === 1) return containers[0]!.name;
-  const list = (some: readonly Container[]) => `[${some.map(({ name }) => name).join(' ')}]`;
+  const formatNames = (group: readonly Container[]) =>
+    `[${group.map(({ name }) => name).join(' ')}]`;
   const others =
-    initContainers.length > 0 ? ` or one of the init containers: ${list(initContainers)}` : '';
+    initContainers.length > 0
+      ? ` or one of the init containers: ${formatNames(initContainers)}`
+      : '';
   throw badRequest(
-    `a container name must be specified for pod ${metadata.name}, choose one of: ${list(containers)}${others}`,
+    `a container name must be specified for pod ${metadata.name}, choose one of: ${formatNames(containers)}${others}`,
   );
 }
 
 /** Upstream: kubernetes pkg/kubelet/kubelet_pods.go, validateContainerLogStatus. */
 function requireLog({ metadata, status }: Stored<Pod>, container: string, previous: boolean): void {
   const { containerStatuses, initContainerStatuses, ephemeralContainerStatuses } = status ?? {};
-  const all = [containerStatuses, initContainerStatuses, ephemeralContainerStatuses].flatMap(
+  const statuses = [containerStatuses, initContainerStatuses, ephemeralContainerStatuses].flatMap(
     (each) => each ?? [],
   );
-  const found = all.find(({ name }) => name === container);
-  const what = `container "${container}" in pod "${metadata.name}"`;
-  if (previous && !found?.lastState?.terminated)
-    throw badRequest(`previous terminated ${what} not found`);
-  const waiting = found?.state?.waiting;
-  if (!previous && waiting && !found.lastState?.terminated)
-    throw badRequest(`${what} is waiting to start: ${waiting.reason || 'no reason given'}`);
+  const containerStatus = statuses.find(({ name }) => name === container);
+  const subject = `container "${container}" in pod "${metadata.name}"`;
+  if (previous && !containerStatus?.lastState?.terminated)
+    throw badRequest(`previous terminated ${subject} not found`);
+  const waiting = containerStatus?.state?.waiting;
+  if (!previous && waiting && !containerStatus.lastState?.terminated)
+    throw badRequest(`${subject} is waiting to start: ${waiting.reason || 'no reason given'}`);
 }
 
 function readSince({ query, door }: ApiCall): number | undefined {
@@ -121,6 +127,6 @@ function readSince({ query, door }: ApiCall): number | undefined {
   return time ? parseTime(time) : undefined;
 }
 
-function pick<K extends string, T>(name: K, value: T | undefined): { [key in K]?: T } {
+function optionalField<K extends string, T>(name: K, value: T | undefined): { [key in K]?: T } {
   return value === undefined ? {} : ({ [name]: value } as { [key in K]?: T });
 }

@@ -14,49 +14,59 @@ import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { admitSent } from './admit-sent.ts';
-import { findBound } from './bound-object.ts';
+import { admitTransientObject } from './admit-sent.ts';
+import { getBoundObjectClaims } from './bound-object.ts';
 
 type Request = Unstructured & TokenRequest;
 
 const type = { group: 'authentication.k8s.io', kind: 'TokenRequest' };
-const usualSeconds = 3600;
+const defaultExpirationSeconds = 3600;
 
-/** `POST serviceaccounts/<name>/token`. Upstream: kubernetes pkg/registry/core/serviceaccount/storage/token.go. */
+/**
+ * Handles `POST serviceaccounts/<name>/token`.
+ * Upstream: kubernetes pkg/registry/core/serviceaccount/storage/token.go.
+ */
 export function requestToken(call: ApiCall): WebAnswer {
   const { info, door, registry } = call;
   const { object, warnings } = readSentObject(call);
   const account = registry.get(info.namespace, info.name) as Stored<ServiceAccount>;
   const now = door.clock.now();
   const sent = normalizeMetadata({ ...call, info: { ...info, name: '' } }, object) as Request;
-  const filled = { ...sent, spec: { expirationSeconds: usualSeconds, ...sent.spec } };
+  const defaulted = {
+    ...sent,
+    spec: { expirationSeconds: defaultExpirationSeconds, ...sent.spec },
+  };
   const complete = (each: Unstructured) => completeRequest(each as Request, account, now);
-  const request = admitSent(call, filled, { complete }) as Request;
+  const request = admitTransientObject(call, defaulted, { complete }) as Request;
   const {
     audiences = [],
-    expirationSeconds: seconds = usualSeconds,
+    expirationSeconds: seconds = defaultExpirationSeconds,
     boundObjectRef,
   } = request.spec;
   const { tokenKey } = door.access;
   if (!tokenKey) throw new Error('this server has no signing key for ServiceAccount tokens');
-  const bound = boundObjectRef && findBound(call, boundObjectRef);
-  const wish = { account, now, seconds, audiences, id: door.newUid(), ...bound };
+  const bound = boundObjectRef && getBoundObjectClaims(call, boundObjectRef);
+  const tokenOptions = { account, now, seconds, audiences, id: door.newUid(), ...bound };
   const status = {
-    token: signToken(wish, tokenKey),
+    token: signToken(tokenOptions, tokenKey),
     expirationTimestamp: formatTime(now + seconds * 1000),
   };
-  const said = writeWarnings([...warnings, ...warnOfUid(sent, account)]);
-  return answerObject(writeEmptyFields({ ...request, status }), 201, said);
+  const headers = writeWarnings([...warnings, ...getUidWarnings(sent, account)]);
+  return answerObject(writeEmptyFields({ ...request, status }), 201, headers);
 }
 
-/** Throws ApiError 422. Upstream: kubernetes pkg/apis/authentication/validation/validation.go. */
+/**
+ * Validates a TokenRequest and fills in its defaults. Throws ApiError 422.
+ * Upstream: kubernetes pkg/apis/authentication/validation/validation.go.
+ */
 function completeRequest(request: Request, account: Stored, now: number): Unstructured {
   const { name, uid } = account.metadata;
-  const { audiences = [], expirationSeconds: seconds = usualSeconds } = request.spec ?? {};
+  const { audiences = [], expirationSeconds: seconds = defaultExpirationSeconds } =
+    request.spec ?? {};
   const sentName = request.metadata?.name || name;
-  const other = 'must match the service account name if specified';
+  const mismatchMessage = 'must match the service account name if specified';
   if (sentName !== name)
-    throw invalid(type, name, [invalidValue('metadata.name', sentName, other)]);
+    throw invalid(type, name, [invalidValue('metadata.name', sentName, mismatchMessage)]);
   const limit = seconds < 600 ? 'less than 10 minutes' : 'larger than 2^32 seconds';
   if (seconds < 600 || seconds > 2 ** 32)
     throw invalid(type, '', [
@@ -67,7 +77,7 @@ function completeRequest(request: Request, account: Stored, now: number): Unstru
   return { ...request, metadata, spec };
 }
 
-function warnOfUid({ metadata }: Request, { metadata: { uid } }: Stored): string[] {
+function getUidWarnings({ metadata }: Request, { metadata: { uid } }: Stored): string[] {
   if (!metadata?.uid || metadata.uid === uid) return [];
   return [
     `the UID in the token request (${metadata.uid}) does not match the UID of the service account (${uid}) but TokenRequestServiceAccountUIDValidation is not enabled. In the future, this will return a conflict error`,

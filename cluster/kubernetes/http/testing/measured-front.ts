@@ -6,22 +6,25 @@ import { ApiFront } from '../api-front.ts';
 
 const usage = { cpu: '5m', memory: '10Mi' };
 
-/** The apiserver of a test's cluster over HTTP. All its Pods and nodes use the same. */
-export function openMeasuredFront({ cluster, you, clock }: TestCluster): ApiFront {
-  const measured = () => ({ timestamp: formatTime(clock.now()), window: '15s' });
+/**
+ * Creates the HTTP front end of a test cluster, with the same fixed usage metrics for every
+ * container and node.
+ */
+export function createFrontWithMetrics({ cluster, you, clock }: TestCluster): ApiFront {
+  const sampleTime = () => ({ timestamp: formatTime(clock.now()), window: '15s' });
   const metrics: Metrics = {
     nodes() {
       const nodes = you.list('nodes').items;
       const items = nodes.map(({ metadata: { name } }) => ({ metadata: { name }, usage }));
       return listMetrics(
         'NodeMetrics',
-        items.map((item) => ({ ...item, ...measured() })),
+        items.map((item) => ({ ...item, ...sampleTime() })),
       );
     },
     pods(namespace) {
       const items = you.list('pods', namespace).items.map(({ metadata, spec }) => ({
         metadata: { name: metadata.name, namespace: metadata.namespace },
-        ...measured(),
+        ...sampleTime(),
         containers: spec!.containers.map(({ name }) => ({ name, usage })),
       }));
       return listMetrics('PodMetrics', items);

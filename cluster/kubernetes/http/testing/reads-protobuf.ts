@@ -2,12 +2,12 @@ import { findKindType } from '#apimachinery';
 import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
 
-const type = 'application/vnd.kubernetes.protobuf';
-const namespace = 'k8s\0\n\x0f\n\x02v1\x12\tNamespace\x12\x07\n\x05\n\x03abc';
+const contentType = 'application/vnd.kubernetes.protobuf';
+const encodedNamespace = 'k8s\0\n\x0f\n\x02v1\x12\tNamespace\x12\x07\n\x05\n\x03abc';
 
-/** False as long as a stand-in decodes bodies. */
+/** Returns whether protobuf bodies can be decoded. False if the decoder is a stub. */
 export function readsProtobuf(): boolean {
-  const request = { headers: { 'content-type': [type] }, body: namespace };
+  const request = { headers: { 'content-type': [contentType] }, body: encodedNamespace };
   const call = { request, query: new URLSearchParams(), resource: {} } as unknown as ApiCall;
   try {
     const { object } = readSentObject(call, findKindType('v1', 'Namespace'));

@@ -1,4 +1,4 @@
-/** A request as a client has made it, and the status of its answer. */
+/** A request captured from a real client, with its response status. */
 export interface RecordedRequest {
   readonly status: number;
   readonly method: string;
@@ -8,9 +8,9 @@ export interface RecordedRequest {
   readonly body: string;
 }
 
-/** A command line and what it asked the server. */
+/** A command line and the requests that it made. */
 export interface RecordedCommand {
-  /** Behind a `#`: with which words it is refused. */
+  /** The command, followed by `# <error text>` if it's expected to fail. */
   readonly command: string;
   readonly requests: readonly RecordedRequest[];
 }
@@ -18,8 +18,8 @@ export interface RecordedCommand {
 const metadata = 'g=meta.k8s.io';
 const groups = 'application/json;g=apidiscovery.k8s.io';
 
-/** The long headers that kubectl sends, by short names. */
-const accepts: Readonly<Record<string, string>> = {
+/** Short aliases for the long `Accept` headers that kubectl sends. */
+const acceptAliases: Readonly<Record<string, string>> = {
   json: 'application/json',
   any: 'application/json, */*',
   protobuf: 'application/vnd.kubernetes.protobuf,application/json',
@@ -33,22 +33,25 @@ const accepts: Readonly<Record<string, string>> = {
     .join(),
 };
 
-/** Reads a record: after each `$ kubectl ...` or `$ client-node ...` its requests, one a line. */
-export function readRecord(text: string): RecordedCommand[] {
+/**
+ * Parses a recording, in which each `$ kubectl ...` or `$ client-node ...` line is followed by its
+ * requests, one per line.
+ */
+export function parseRecording(text: string): RecordedCommand[] {
   const [, ...commands] = text.split(/^\$ (?:kubectl|client-node) /m);
   return commands.map((part) => {
     const [command = '', ...lines] = part.trimEnd().split('\n');
-    return { command, requests: lines.map(readRequest) };
+    return { command, requests: lines.map(parseRequest) };
   });
 }
 
-/** The line that is typed, and with which words it is refused, if it is. */
-export function readCommand(command: string): { line: string; refusal: string | undefined } {
-  const [line = '', refusal] = command.split(' # ');
-  return { line, refusal };
+/** Splits a command into the command line and its expected error, if any. */
+export function parseCommand(command: string): { line: string; expectedError: string | undefined } {
+  const [line = '', expectedError] = command.split(' # ');
+  return { line, expectedError };
 }
 
-function readRequest(line: string): RecordedRequest {
+function parseRequest(line: string): RecordedRequest {
   const [status = '', method = '', url = '', accept = '', type = '', ...body] = line
     .trim()
     .split(' ');
@@ -56,27 +59,27 @@ function readRequest(line: string): RecordedRequest {
     status: Number(status),
     method,
     url,
-    accept: accepts[accept] ?? accept,
+    accept: acceptAliases[accept] ?? accept,
     type: type === '-' ? '' : type,
     body: body.length > 0 ? JSON.parse(body.join(' ')) : '',
   };
 }
 
-/** The revision that the client has seen last. */
-export const lastRevision = '{revision}';
+/** Placeholder for the last resourceVersion that the client saw. */
+export const revisionPlaceholder = '{revision}';
 
-/** These letters and digits make no words. */
+/** Matches a `generateName` suffix, whose alphabet can't spell real words. */
 const generatedName = /-[bcdfghjklmnpqrstvwxz2456789]{5}\b/;
 
 /**
- * What of a command's requests is the same each time: nothing about Pods with generated names, the last of several equal ones,
- * and no numbers of revisions.
+ * Makes a command's requests reproducible: drops those for generated Pod names, keeps only the last
+ * of any duplicates, and replaces resourceVersions with a placeholder.
  */
-export function tidyRequests(requests: readonly RecordedRequest[]): RecordedRequest[] {
+export function normalizeRequests(requests: readonly RecordedRequest[]): RecordedRequest[] {
   const last = new Map<string, RecordedRequest>();
   for (const request of requests) {
-    const url = request.url.replace(/(resourceVersion=)[1-9]\d*/, `$1${lastRevision}`);
-    const body = request.body.replace(/("resourceVersion":")\d+/, `$1${lastRevision}`);
+    const url = request.url.replace(/(resourceVersion=)[1-9]\d*/, `$1${revisionPlaceholder}`);
+    const body = request.body.replace(/("resourceVersion":")\d+/, `$1${revisionPlaceholder}`);
     const key = `${request.method} ${url}`;
     last.delete(key);
     if (!generatedName.test(url)) last.set(key, { ...request, url, body });
@@ -84,16 +87,16 @@ export function tidyRequests(requests: readonly RecordedRequest[]): RecordedRequ
   return [...last.values()];
 }
 
-/** Writes a record. */
-export function writeRecord(commands: readonly RecordedCommand[]): string {
+/** Formats commands as a recording that `parseRecording` can read. */
+export function formatRecording(commands: readonly RecordedCommand[]): string {
   return commands
-    .map(({ command, requests }) => `$ kubectl ${command}\n${requests.map(writeRequest).join('')}`)
+    .map(({ command, requests }) => `$ kubectl ${command}\n${requests.map(formatRequest).join('')}`)
     .join('');
 }
 
-function writeRequest({ status, method, url, accept, type, body }: RecordedRequest): string {
+function formatRequest({ status, method, url, accept, type, body }: RecordedRequest): string {
   const [name = accept.replaceAll(' ', '')] =
-    Object.entries(accepts).find(([, header]) => header === accept) ?? [];
+    Object.entries(acceptAliases).find(([, header]) => header === accept) ?? [];
   const text = body && ` ${JSON.stringify(body).replace(/[\x7f-\xff]/g, escapeByte)}`;
   return `  ${status} ${method} ${url} ${name || '-'} ${type || '-'}${text}\n`;
 }

@@ -1,7 +1,7 @@
 import * as kit from 'course/kit';
 import type { Write } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
-import type { TapWish, WorkNote } from '../exchange.ts';
+import type { CallCount, TapFilter } from '../exchange.ts';
 import { type Observer, watchCalls } from './watch-calls.ts';
 
 /** A scene that has not asked for so long was killed. */
@@ -24,7 +24,7 @@ export class CallTap {
   /** By exercise. */
   readonly #counts = new Map<string, number>();
   #stirredAt = Number.NEGATIVE_INFINITY;
-  #wish: TapWish | undefined;
+  #wish: TapFilter | undefined;
   #askedAt = 0;
   #kept: string[] = [];
   #characters = 0;
@@ -43,7 +43,7 @@ export class CallTap {
   }
 
   /** Listens from now on for these calls, or for none. Gives those since the last time, each as the JSON of a Call. */
-  listen(wish: TapWish | null): string[] {
+  listen(wish: TapFilter | null): string[] {
     this.#wish = wish ?? undefined;
     this.#askedAt = this.#given.clock.now();
     this.#characters = 0;
@@ -51,7 +51,7 @@ export class CallTap {
   }
 
   /** Which files were called since the last time. Their calls in an idle cluster are not told. */
-  takeWork(isStirred: boolean): WorkNote[] {
+  takeWork(isStirred: boolean): CallCount[] {
     const at = this.#given.clock.now();
     if (this.#wish && at - this.#askedAt > silenceMs) this.listen(null);
     if (isStirred) this.#stirredAt = at;

@@ -1,6 +1,6 @@
 import type { KeyValueEvent, WatchOptions } from 'course/kit';
 import type { EtcdWatchCall } from '../../../kubernetes/live/etcd-call.ts';
-import type { EndedWatch } from '../../../kubernetes/live/etcd-stream.ts';
+import type { FinalWatchResponse } from '../../../kubernetes/live/etcd-stream.ts';
 import type { Draft, Message } from '../protobuf/message-types.ts';
 import { readEnd, withoutDefaults } from './read-range.ts';
 
@@ -20,7 +20,13 @@ export function readWatch(request: Message<'WatchCreateRequest'>): EtcdWatchCall
 
 /** What a watcher is told. */
 export function writeWatch(
-  { revision, events, canceled = false, compactRevision = 0, cancelReason = '' }: EndedWatch,
+  {
+    revision,
+    events,
+    canceled = false,
+    compactRevision = 0,
+    cancelReason = '',
+  }: FinalWatchResponse,
   watchId: number,
   header: Draft<'ResponseHeader'>,
 ): Draft<'WatchResponse'> {

@@ -1,11 +1,11 @@
 import type { EtcdCall } from '../../../kubernetes/live/etcd-call.ts';
-import type { Answer } from '../../../kubernetes/live/exchange.ts';
+import type { CoreResponse } from '../../../kubernetes/live/exchange.ts';
 import { Question } from '../question.ts';
 import { checksumOf, takeSnapshot } from './take-snapshot.ts';
 
 /** The file that `etcdctl snapshot save` would write for the cluster that answers `ask`. */
 export async function saveSnapshot(
-  ask: (request: { etcd: EtcdCall }) => Promise<Answer>,
+  ask: (request: { etcd: EtcdCall }) => Promise<CoreResponse>,
 ): Promise<Buffer> {
   const call = async (etcd: EtcdCall) => {
     const answer = await ask({ etcd });

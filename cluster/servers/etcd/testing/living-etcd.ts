@@ -1,7 +1,7 @@
 import type { Clock, WatchResponse } from 'course/kit';
 import type { EtcdCluster } from '../../../kubernetes/etcd/etcd-cluster.ts';
 import { newEtcd } from '../../../kubernetes/etcd/testing/reference-etcd.ts';
-import { answerEtcdCall } from '../../../kubernetes/live/answer-etcd-call.ts';
+import { handleEtcdCall } from '../../../kubernetes/live/answer-etcd-call.ts';
 import { EtcdStream } from '../../../kubernetes/live/etcd-stream.ts';
 import type { EtcdCalls } from '../etcd-calls.ts';
 
@@ -26,14 +26,14 @@ export class LivingEtcd implements EtcdCalls {
   }
 
   async call(request: Parameters<EtcdCalls['call']>[0]) {
-    const answer = answerEtcdCall(this.cluster, request, () => {});
+    const answer = handleEtcdCall(this.cluster, request, () => {});
     this.#tellWatchers();
     return answer;
   }
 
   async watch(request: Parameters<EtcdCalls['watch']>[0], signal: AbortSignal) {
     const ids: number[] = [];
-    const answer = answerEtcdCall(this.cluster, request, (id) => ids.push(id));
+    const answer = handleEtcdCall(this.cluster, request, (id) => ids.push(id));
     const stream = new EtcdStream(this.cluster, ids[0]!, request.reportsProgress);
     return { answer, responses: this.#responses(ids[0]!, stream, signal) };
   }
