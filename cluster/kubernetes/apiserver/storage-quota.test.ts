@@ -4,7 +4,7 @@ import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
 import { EtcdCluster } from '../etcd/etcd-cluster.ts';
 import { newEtcd } from '../etcd/testing/reference-etcd.ts';
-import { handleEtcdCall } from '../live/answer-etcd-call.ts';
+import { handleEtcdCall } from '../live/handle-etcd-call.ts';
 import { FakeMachine } from '../node/ordering/fake-machine.ts';
 
 afterEach(() => vi.restoreAllMocks());

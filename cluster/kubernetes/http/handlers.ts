@@ -12,8 +12,8 @@ import { reviewAccess, reviewOwnAccess, reviewOwnRules } from './reviews/review-
 import { reviewSelf, reviewToken } from './reviews/review-users.ts';
 import { bindToNode } from './subresources/bind-pod.ts';
 import { evictPod } from './subresources/evict-pod.ts';
-import { proxyToPod } from './subresources/open-page.ts';
 import { openPortForward, openTerminal, readLog } from './subresources/pod-connections.ts';
+import { proxyToPod } from './subresources/proxy-to-pod.ts';
 import { requestToken } from './subresources/request-token.ts';
 import type { WebAnswer } from './web-request.ts';
 

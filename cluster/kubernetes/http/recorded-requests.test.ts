@@ -6,14 +6,14 @@ import { loadReferences } from '../../client/load-references.ts';
 import type { ClusterParts } from '../parts.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 import type { ApiFront } from './api-front.ts';
-import { createFrontWithMetrics } from './testing/measured-front.ts';
+import { createFrontWithMetrics } from './testing/front-with-metrics.ts';
 import { readsProtobuf } from './testing/reads-protobuf.ts';
 import {
   parseCommand,
   parseRecording,
   type RecordedRequest,
   revisionPlaceholder,
-} from './testing/recorded.ts';
+} from './testing/recording.ts';
 
 const read = (file: string) =>
   parseRecording(readFileSync(join(import.meta.dirname, 'testing', file), 'utf8'));

@@ -19,7 +19,6 @@ import { Registry } from '../prometheus/registry.ts';
 import type { Program } from '../started-program.ts';
 import { planAddresses } from './addresses.ts';
 import { BackOffs } from './back-offs.ts';
-import { WriteChecker } from './check-writes.ts';
 import type {
   ComponentFailure,
   CoreInput,
@@ -33,14 +32,15 @@ import { type Lags, lagMessages } from './lag-messages.ts';
 import { LiveNode } from './live-node.ts';
 import { newUuid } from './new-uuid.ts';
 import { OpenStreams } from './open-streams.ts';
-import { RequestRouter } from './request-desk.ts';
-import { SettableClock } from './set-clock.ts';
+import { RequestRouter } from './request-router.ts';
+import { SettableClock } from './settable-clock.ts';
 import { type Mistake, Switches } from './switches.ts';
 import { CallTap } from './tap/call-tap.ts';
 import { isStirred } from './tap/is-stirred.ts';
 import { tellHealth } from './tell-health.ts';
 import { findAsked, tellRequest } from './tell-request.ts';
 import { WaitingRoom } from './waiting-room.ts';
+import { WriteChecker } from './write-checker.ts';
 
 /** Options for starting a live cluster or resuming a saved one. */
 export interface LiveClusterOptions {

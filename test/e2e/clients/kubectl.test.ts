@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { testAccess } from '../../../cluster/client/fake-access.ts';
 import { loadReferences } from '../../../cluster/client/load-references.ts';
-import { createFrontWithMetrics } from '../../../cluster/kubernetes/http/testing/measured-front.ts';
+import { createFrontWithMetrics } from '../../../cluster/kubernetes/http/testing/front-with-metrics.ts';
 import { readsProtobuf } from '../../../cluster/kubernetes/http/testing/reads-protobuf.ts';
 import {
   formatRecording,
@@ -15,7 +15,7 @@ import {
   parseRecording,
   type RecordedCommand,
   type RecordedRequest,
-} from '../../../cluster/kubernetes/http/testing/recorded.ts';
+} from '../../../cluster/kubernetes/http/testing/recording.ts';
 import { TestCluster } from '../../../cluster/kubernetes/testing/test-cluster.ts';
 import { TestServer } from '../../../cluster/kubernetes/testing/test-server.ts';
 import { findClients, newest, oldest } from '../../support/clients/find-clients.ts';

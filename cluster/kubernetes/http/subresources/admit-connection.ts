@@ -1,5 +1,5 @@
 import type { ApiCall } from '../api-call.ts';
-import { admitTransientObject } from './admit-sent.ts';
+import { admitTransientObject } from './admit-transient-object.ts';
 
 /**
  * Runs admission for a CONNECT request, such as an exec, with the client's `options` as the object.

@@ -14,7 +14,7 @@ import type { ApiCall } from '../api-call.ts';
 import { readSentObject } from '../bodies.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { admitTransientObject } from './admit-sent.ts';
+import { admitTransientObject } from './admit-transient-object.ts';
 
 /**
  * Handles `POST pods/<name>/binding`, which schedulers use to assign a node. Some post to

@@ -20,7 +20,7 @@ import { readSentObject } from '../bodies.ts';
 import { normalizeMetadata } from '../objects/request-metadata.ts';
 import { getDeleteRegistry, normalizeDeleteOptions } from '../options/delete-options.ts';
 import type { WebAnswer } from '../web-request.ts';
-import { admitTransientObject } from './admit-sent.ts';
+import { admitTransientObject } from './admit-transient-object.ts';
 
 /**
  * Handles `POST pods/<name>/eviction`, a delete that a PodDisruptionBudget can block. Upstream

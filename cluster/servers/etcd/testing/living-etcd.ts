@@ -1,8 +1,8 @@
 import type { Clock, WatchResponse } from 'course/kit';
 import type { EtcdCluster } from '../../../kubernetes/etcd/etcd-cluster.ts';
 import { newEtcd } from '../../../kubernetes/etcd/testing/reference-etcd.ts';
-import { handleEtcdCall } from '../../../kubernetes/live/answer-etcd-call.ts';
 import { EtcdStream } from '../../../kubernetes/live/etcd-stream.ts';
+import { handleEtcdCall } from '../../../kubernetes/live/handle-etcd-call.ts';
 import type { EtcdCalls } from '../etcd-calls.ts';
 
 /** An etcd of references on the wall clock. End it with `close`. */

@@ -1,9 +1,9 @@
 import type { Random, RequestAttributes } from 'course/kit';
 import type { Cluster } from '../cluster.ts';
 import type { ApiFront } from '../http/api-front.ts';
-import { handleEtcdCall } from './answer-etcd-call.ts';
 import { EtcdStream } from './etcd-stream.ts';
 import type { CoreRequest, CoreResponse, Dial, Interference } from './exchange.ts';
+import { handleEtcdCall } from './handle-etcd-call.ts';
 import type { LiveNode } from './live-node.ts';
 import type { OpenStreams } from './open-streams.ts';
 import type { Switches } from './switches.ts';

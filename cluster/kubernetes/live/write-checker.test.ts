@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Write } from '../../../exercises/small-cluster/client/write-log.ts';
-import { WriteChecker } from './check-writes.ts';
+import { WriteChecker } from './write-checker.ts';
 
 const metadata = { name: 'web', uid: 'a', resourceVersion: '7' };
 const write: Write = {
