@@ -8,7 +8,7 @@ export type Origin = readonly [file: string, test: string];
 export type PodState = 'unready' | 'new' | 'new and unready' | 'failed' | 'deleted' | 'pending';
 
 /** A Pod's usage in milli-units (`-` if it has no metrics), and its state. */
-export type PodCase = readonly [used: number | '-', special?: PodState];
+export type PodCase = readonly [used: number | '-', state?: PodState];
 
 /** Pods that request one core each, and the expected replica count. */
 export interface ReplicaCase {

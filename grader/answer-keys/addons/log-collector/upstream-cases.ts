@@ -1,7 +1,7 @@
 import type { LogLine } from '#exercise/addons/log-collector';
 
 /** The upstream file and test of a case, and our own description of it. */
-export type Origin = readonly [file: string, test: string, about: string];
+export type Origin = readonly [file: string, test: string, description: string];
 
 const kubelet = 'kubernetes pkg/kubelet/kuberuntime/logs/logs_test.go';
 const container = 'opentelemetry pkg/stanza/operator/parser/container/parser_test.go';

@@ -6,7 +6,7 @@ import type { AdmissionPlugin } from 'course/kit';
 // doesn't cover them: audit annotations and webhook transport.
 
 /** The upstream test of a case, and our own description of it. */
-export type Origin = readonly [test: string, about: string];
+export type Origin = readonly [test: string, description: string];
 
 type Labels = Readonly<Record<string, string>>;
 

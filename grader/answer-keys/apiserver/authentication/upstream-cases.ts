@@ -157,7 +157,7 @@ const secretsFile = 'cluster-bootstrap/util/secrets/secrets_test.go';
 
 /** Values of `auth-extra-groups` and the resulting groups (undefined if the value is rejected). */
 // biome-ignore format: one case per line
-export const extraGroups: [Origin, said: string | undefined, groups: string[] | undefined][] = [
+export const extraGroups: [Origin, value: string | undefined, groups: string[] | undefined][] = [
   [[secretsFile, 'TestGetGroups', 'not set'], undefined, ['system:bootstrappers']],
   [[secretsFile, 'TestGetGroups', 'set to empty value'], '', ['system:bootstrappers']],
   [[secretsFile, 'TestGetGroups', 'invalid prefix'], 'foo', undefined],

@@ -51,7 +51,7 @@ export function runLoad(
   control: FlowController,
   phases: readonly Phase[],
   onPhase?: (phase: Phase | undefined) => void,
-): [answers: string, rethrow: () => void] {
+): [results: string, rethrow: () => void] {
   type FlowStats = { open: number; lastFinish: number };
   type SentRequest = { id: number; stats: FlowStats; durationMs: number; endsAt: number };
   const { isArray } = Array;

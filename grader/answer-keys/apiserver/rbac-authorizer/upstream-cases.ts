@@ -15,7 +15,7 @@ import {
 // Omitted: the subject locator ("who can do this?"), which the exercise doesn't cover.
 
 /** The upstream file and test of a case, and our own description of it. */
-export type Origin = readonly [file: string, test: string, about: string];
+export type Origin = readonly [file: string, test: string, description: string];
 
 const authorizerFile = 'plugin/pkg/auth/authorizer/rbac/rbac_test.go';
 const resolverFile = 'pkg/registry/rbac/validation/rule_test.go';
@@ -37,7 +37,7 @@ const everything: PolicyRule = { ...rule('* | * | *'), nonResourceURLs: ['*'] };
 export interface AuthorizerCase {
   readonly origin: Origin;
   readonly cluster: RbacObjects;
-  readonly requests: readonly (readonly [who: User, what: RequestInfo, allowed: boolean])[];
+  readonly requests: readonly (readonly [user: User, info: RequestInfo, allowed: boolean])[];
 }
 
 const toAdmins = ['User admin', 'Group admins'] as const;

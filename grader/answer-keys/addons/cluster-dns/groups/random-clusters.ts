@@ -13,7 +13,7 @@ import { type ClusterState, externalName, pod, service, servicePorts, slice } fr
  */
 interface Case {
   readonly services: readonly (readonly [key: string, address: string])[];
-  readonly slices: readonly (readonly [of: string, endpoints: string, port: string])[];
+  readonly slices: readonly (readonly [serviceKey: string, endpoints: string, port: string])[];
   readonly pods: readonly (readonly [key: string, address: string])[];
   readonly questions: readonly (readonly [name: string, type: string])[];
 }

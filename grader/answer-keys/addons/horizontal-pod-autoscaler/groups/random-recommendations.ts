@@ -15,7 +15,7 @@ interface History {
   /** The controller's start time, in milliseconds since the epoch. */
   readonly start: number;
   /** The recommended replica counts, each with the delay since the previous one. */
-  readonly wishes: readonly (readonly [wanted: number, later: number])[];
+  readonly wishes: readonly (readonly [wanted: number, delayMs: number])[];
 }
 
 const anyReplicaCount = oneOf([1, 2, 9, 10, 11, 100]);

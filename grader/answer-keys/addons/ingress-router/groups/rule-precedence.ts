@@ -185,9 +185,9 @@ export function testRulePrecedence(): void {
   it('prefers the first of two equal rules within one Ingress (rule 9)', () => {
     const first = { ...rule('Prefix shop.example/'), service: { name: 'first' } };
     const second = { ...rule('Prefix shop.example/'), service: { name: 'second' } };
-    const asked = request('shop.example/');
-    expect(findRule([first, second], asked)?.service.name).toBe('first');
-    expect(findRule([second, first], asked)?.service.name).toBe('second');
+    const homePage = request('shop.example/');
+    expect(findRule([first, second], homePage)?.service.name).toBe('first');
+    expect(findRule([second, first], homePage)?.service.name).toBe('second');
   });
 
   it("doesn't modify the array of rules", () => {

@@ -14,7 +14,7 @@ type Labels = Record<string, string>;
 const holds = (labels: Labels, key: string, operator: SelectorOperator, ...values: string[]) =>
   matches([requirement(key, operator, ...values)], labels);
 
-type Case = readonly [why: string, labels: Labels, asked: SelectorRequirement, answer: boolean];
+type Case = readonly [why: string, labels: Labels, input: SelectorRequirement, expected: boolean];
 
 /** Evaluates all the cases in one round trip to the sandbox, then checks each result. */
 function expectMatches(cases: readonly Case[]): void {
