@@ -58,7 +58,7 @@ export class Dispatcher {
   async serve(text: unknown): Promise<string> {
     const reply: CallReply = await this.#bind(text).then(
       () => ({}),
-      (error: Error) => ({ refused: toApiError(error).status }),
+      (error: Error) => ({ error: toApiError(error).status }),
     );
     if (reply.error?.code === 403) this.#given.print(reply.error.message ?? '');
     return JSON.stringify(reply);

@@ -17,16 +17,16 @@ export async function awaitOutside<Result>(
   callOutside: CallOutside | undefined,
   ask: (request: NewRequest) => Promise<{ readonly answer: CoreResponse; readonly result: Result }>,
 ): Promise<Result> {
-  const externalResponse: OutsideAnswer[] = [];
+  const externalResponses: OutsideAnswer[] = [];
   for (;;) {
-    const more = externalResponse.length > 0 ? { ...request, externalResponse } : request;
+    const more = externalResponses.length > 0 ? { ...request, externalResponses } : request;
     const { answer, result } = await ask(more as NewRequest);
-    if (!('awaits' in answer) || !callOutside || externalResponse.length >= mostCalls)
+    if (!('awaits' in answer) || !callOutside || externalResponses.length >= mostCalls)
       return result;
     const hear = async (call: OutsideCall) => ({
       ...(await callOutside(call)),
       identity: call.identity,
     });
-    externalResponse.push(...(await Promise.all(answer.awaits.map(hear))));
+    externalResponses.push(...(await Promise.all(answer.awaits.map(hear))));
   }
 }

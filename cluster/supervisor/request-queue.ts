@@ -94,7 +94,7 @@ export class RequestQueue {
     for (const each of chosen) this.#held.set(each.request.id, each);
     this.#waiting = this.#waiting.filter(({ request }) => !this.#held.has(request.id));
     return chosen.map(({ request }) => {
-      const { externalResponse: _, web, ...rest } = request as WebCall;
+      const { externalResponses: _, web, ...rest } = request as WebCall;
       return { ...rest, web: { ...web, body: '' } };
     });
   }

@@ -12,7 +12,7 @@ export interface WebCall {
   readonly id: number;
   readonly web: WebRequest;
   /** Responses to the external calls, such as webhooks, that this request had to wait for. */
-  readonly externalResponse?: readonly OutsideAnswer[];
+  readonly externalResponses?: readonly OutsideAnswer[];
   /** Marks a watch that flow control already admitted in a previous core. */
   readonly isResumed?: true;
 }

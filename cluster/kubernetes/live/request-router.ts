@@ -35,7 +35,7 @@ export class RequestRouter {
     const { cluster, front, streams } = this.#options;
     if ('web' in request) {
       const { calls } = cluster.apiserver;
-      const { answer, awaited } = calls.follow(request.externalResponse ?? [], () =>
+      const { answer, awaited } = calls.follow(request.externalResponses ?? [], () =>
         front.answer(request.web, caller),
       );
       if (awaited.length > 0) return { id, awaits: awaited };

@@ -110,12 +110,12 @@ it('a request that waits for a webhook is counted once, and so is the webhook', 
     });
   await backend.pass(1);
   const web = writeRequest('POST', maps, { token: 'you', body: { metadata: { name: 'a' } } });
-  const externalResponse: OutsideAnswer[] = [];
+  const externalResponses: OutsideAnswer[] = [];
   for (const seconds of [3, 4]) {
-    const { awaits } = await backend.ask({ web, externalResponse }, 'awaits');
-    externalResponse.push({ ...awaits[0]!, failed: 'too late', seconds });
+    const { awaits } = await backend.ask({ web, externalResponses }, 'awaits');
+    externalResponses.push({ ...awaits[0]!, failed: 'too late', seconds });
   }
-  await backend.ask({ web, externalResponse }, 'web');
+  await backend.ask({ web, externalResponses }, 'web');
   const sum = 'apiserver_admission_webhook_admission_duration_seconds_sum';
   expect(await read(sum, { type: 'admit', rejected: 'false' })).toBe(3);
   expect(await read(sum, { type: 'validating', operation: 'CREATE' })).toBe(4);
