@@ -2,8 +2,8 @@ import { request } from 'node:https';
 import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type {
-  OutsideAnswer,
-  OutsideCall,
+  ExternalCall,
+  ExternalResponse,
 } from '../kubernetes/apiserver/admission/outside-calls.ts';
 import { startTls } from '../runtime/network/start-tls.ts';
 
@@ -12,9 +12,9 @@ type DialService = (address: string, port: number) => Promise<Duplex>;
 
 /** Sends a webhook its question over HTTPS. Never rejects. */
 export async function callOutside(
-  call: OutsideCall,
+  call: ExternalCall,
   dialService: DialService,
-): Promise<OutsideAnswer> {
+): Promise<ExternalResponse> {
   const { key, uid, url, timeoutMs } = call;
   const whole = `${url}?timeout=${timeoutMs / 1000}s`;
   const signal = AbortSignal.timeout(timeoutMs);
@@ -30,7 +30,7 @@ export async function callOutside(
 }
 
 async function post(
-  { service, authority, body }: OutsideCall,
+  { service, authority, body }: ExternalCall,
   url: string,
   signal: AbortSignal,
   dialService: DialService,

@@ -9,7 +9,7 @@ import {
 import type { Write } from '#small-cluster';
 import type { Access } from './apiserver/access.ts';
 import { ApiServer } from './apiserver/apiserver.ts';
-import { findComponent, type People } from './apiserver/users.ts';
+import { findComponent, type UsersByToken } from './apiserver/users.ts';
 import type { ComponentFacts, ControllerFacts } from './component.ts';
 import { KubeScheduler } from './components/scheduler/kube-scheduler.ts';
 import { components } from './components.ts';
@@ -48,7 +48,7 @@ export interface ClusterSurroundings extends Loaders {
   /** Gives a uid that no object ever had. */
   readonly newUid: () => string;
   /** Those who are no component, by their tokens, and the roles that they have from the beginning. */
-  readonly people: People;
+  readonly people: UsersByToken;
   readonly bindings: readonly ClusterRoleBinding[];
   /** How others come in over the network; absent: not at all. */
   readonly access?: Access;

@@ -1,12 +1,12 @@
 import type {
-  OutsideAnswer,
-  OutsideCall,
+  ExternalCall,
+  ExternalResponse,
 } from '../kubernetes/apiserver/admission/outside-calls.ts';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { NewRequest } from './request-queue.ts';
 
 /** Asks a program outside of the cluster. Never rejects: that there is no answer is an answer, too. */
-export type CallOutside = (call: OutsideCall) => Promise<OutsideAnswer>;
+export type CallOutside = (call: ExternalCall) => Promise<ExternalResponse>;
 
 /** More questions than any number of webhooks has for one request. */
 const mostCalls = 200;
@@ -17,13 +17,13 @@ export async function awaitOutside<Result>(
   callOutside: CallOutside | undefined,
   ask: (request: NewRequest) => Promise<{ readonly answer: CoreResponse; readonly result: Result }>,
 ): Promise<Result> {
-  const externalResponses: OutsideAnswer[] = [];
+  const externalResponses: ExternalResponse[] = [];
   for (;;) {
     const more = externalResponses.length > 0 ? { ...request, externalResponses } : request;
     const { answer, result } = await ask(more as NewRequest);
     if (!('awaits' in answer) || !callOutside || externalResponses.length >= mostCalls)
       return result;
-    const hear = async (call: OutsideCall) => ({
+    const hear = async (call: ExternalCall) => ({
       ...(await callOutside(call)),
       identity: call.identity,
     });

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MachineEvent } from '#small-cluster';
-import type { OutsideCall } from '../kubernetes/apiserver/admission/outside-calls.ts';
+import type { ExternalCall } from '../kubernetes/apiserver/admission/outside-calls.ts';
 import type { CoreInput, CoreOutput, Interference } from '../kubernetes/live/exchange.ts';
 import type { ComponentParts } from '../kubernetes/live/live-cluster.ts';
 import { findAsked, tellRequest } from '../kubernetes/live/tell-request.ts';
@@ -274,7 +274,7 @@ export class LivingCore {
   }
 
   /** A component has asked for it. It tries again by itself. */
-  async #callFor(call: OutsideCall): Promise<void> {
+  async #callFor(call: ExternalCall): Promise<void> {
     const externalResponse = await this.#settings.callOutside?.(call);
     if (externalResponse) await this.#requests.ask({ externalResponse });
   }

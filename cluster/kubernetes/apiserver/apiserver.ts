@@ -32,10 +32,10 @@ import { timeWebhooks } from '../prometheus/webhook-metrics.ts';
 import { type Access, noAccess } from './access.ts';
 import { Admission } from './admission/admission.ts';
 import { admitWrites } from './admission/admitted-registry.ts';
-import { ExpressionBook } from './admission/cel/expression-book.ts';
-import { listPlugins } from './admission/list-plugins.ts';
-import { OutsideCalls } from './admission/outside-calls.ts';
-import { describeSubresource } from './admission/request.ts';
+import { ExpressionCompiler } from './admission/cel/expression-book.ts';
+import { createPluginLister } from './admission/list-plugins.ts';
+import { ExternalCalls } from './admission/outside-calls.ts';
+import { getSubresourceFields } from './admission/request.ts';
 import { Auth } from './auth/auth.ts';
 import { guardGrants } from './auth/guard-grants.ts';
 import { definitions } from './catalog/built-in.ts';
@@ -45,9 +45,9 @@ import { DefinedResources } from './crd/defined-resources.ts';
 import { CrdController } from './crd/lifecycle/crd-controller.ts';
 import { systemClasses } from './defaults-and-validation/priority-classes.ts';
 import { FlowObjects } from './flow-control/flow-objects.ts';
-import { LocalServices } from './local-services.ts';
-import { NamespaceContents } from './namespace-contents.ts';
-import { createMissing, fillNewCluster, usualStorageClass } from './new-cluster.ts';
+import { ApiServiceRegistrar } from './local-services.ts';
+import { NamespaceInitializer } from './namespace-contents.ts';
+import { bootstrapCluster, createIfMissing, defaultStorageClass } from './new-cluster.ts';
 import { withoutWrites } from './registries/dry-registry.ts';
 import { DryStore } from './registries/dry-store.ts';
 import { expireWrites, type LeasingStore } from './registries/expiring-store.ts';
@@ -60,10 +60,10 @@ import {
   registryParts,
   usualServiceNetwork,
 } from './registries/registries.ts';
-import { isFull, keepRoom } from './storage-quota.ts';
+import { enforceStorageQuota, quotaExceededError } from './storage-quota.ts';
 import { SystemServices } from './system-services.ts';
-import { TokenSecrets } from './token-secrets.ts';
-import { findComponent, identifyComponent, type People, tokenOf } from './users.ts';
+import { TokensController } from './token-secrets.ts';
+import { findComponent, getComponentIdentity, tokenOf, type UsersByToken } from './users.ts';
 
 /** The exercises of which the apiserver is made. The informers are for what its own guards have to know. */
 export const apiserverParts = [
@@ -90,7 +90,7 @@ export interface ApiServerSurroundings
   readonly parts: Pick<ClusterParts, (typeof apiserverParts)[number]>;
   /** Those who may come in, and what they may do. */
   readonly components: readonly ComponentFacts[];
-  readonly people: People;
+  readonly people: UsersByToken;
   /** Roles that people have from the beginning. */
   readonly bindings: readonly ClusterRoleBinding[];
   /** How others come in over the network; absent: not at all. */
@@ -118,7 +118,7 @@ export class ApiServer implements Component, ApiBackend {
   readonly #hasRoom: () => boolean;
   readonly guards: Auth;
   /** What has to be asked outside before a request can go on. */
-  readonly calls: OutsideCalls;
+  readonly calls: ExternalCalls;
   readonly admission: Admission;
   readonly #requestMetrics: RequestMetrics | undefined;
   #warnings: string[] = [];
@@ -127,9 +127,9 @@ export class ApiServer implements Component, ApiBackend {
   readonly #compactor: Compactor;
   readonly #definitions: CrdController;
   /** Only programs from outside use what is in it. */
-  readonly #contents: NamespaceContents | undefined;
-  readonly #services: LocalServices | undefined;
-  readonly #tokens: TokenSecrets | undefined;
+  readonly #contents: NamespaceInitializer | undefined;
+  readonly #services: ApiServiceRegistrar | undefined;
+  readonly #tokens: TokensController | undefined;
   readonly #systemServices: SystemServices | undefined;
   readonly #flowObjects: FlowObjects | undefined;
 
@@ -146,14 +146,14 @@ export class ApiServer implements Component, ApiBackend {
     const eventStore = expireWrites(etcd, eventSeconds, clock);
     const catalog = new Catalog(() => defined);
     this.catalog = catalog;
-    this.calls = new OutsideCalls(clock);
-    const book = new ExpressionBook(given.loadExpressions);
+    this.calls = new ExternalCalls(clock);
+    const book = new ExpressionCompiler(given.loadExpressions);
     const admission = new Admission({
       chain: parts['apiserver/admission'],
       plugins: (request) => plugins(request),
       calls: this.calls,
       client: () => this.#registries.client,
-      typeOf: (name) => {
+      resolveResource: (name) => {
         const type = findNamedType(name, () => defined.stored());
         return catalog.find(type) ?? type;
       },
@@ -183,7 +183,7 @@ export class ApiServer implements Component, ApiBackend {
       clock,
       given.known,
     );
-    const plugins = listPlugins({
+    const plugins = createPluginLister({
       book,
       catalog,
       guards: () => this.guards,
@@ -200,16 +200,16 @@ export class ApiServer implements Component, ApiBackend {
     this.#compactor = new Compactor(etcd, clock);
     this.guards = this.#placeGuards(given);
     const { client } = this.#registries;
-    fillNewCluster(client, given.components, given.bindings);
+    bootstrapCluster(client, given.components, given.bindings);
     if (given.access) {
-      for (const each of usualIngressClasses) createMissing(client, 'ingressclasses', each);
-      createMissing(client, 'storageclasses', usualStorageClass);
-      for (const each of systemClasses) createMissing(client, 'priorityclasses', each);
+      for (const each of usualIngressClasses) createIfMissing(client, 'ingressclasses', each);
+      createIfMissing(client, 'storageclasses', defaultStorageClass);
+      for (const each of systemClasses) createIfMissing(client, 'priorityclasses', each);
       const network = given.serviceNetwork ?? usualServiceNetwork;
       this.#systemServices = new SystemServices(client, clock, network);
-      this.#contents = new NamespaceContents(this.#caches, client, given.access.serverAuthority);
-      this.#services = new LocalServices(catalog, client);
-      this.#tokens = new TokenSecrets(this.#caches, client, clock, given.access);
+      this.#contents = new NamespaceInitializer(this.#caches, client, given.access.serverAuthority);
+      this.#services = new ApiServiceRegistrar(catalog, client);
+      this.#tokens = new TokensController(this.#caches, client, clock, given.access);
       this.#flowObjects = new FlowObjects(this.#caches, client, clock);
     }
     this.turn();
@@ -240,8 +240,10 @@ export class ApiServer implements Component, ApiBackend {
       callAsRemote(() => {
         const user = this.guards.check(token, request);
         const { verb, resource, name } = request;
-        if (verb === 'create' && !this.#hasRoom()) throw isFull(apiResources[resource], name);
-        const write = () => this.admission.relay({ user, dryRun }, request, carryOut);
+        if (verb === 'create' && !this.#hasRoom())
+          throw quotaExceededError(apiResources[resource], name);
+        const write = () =>
+          this.admission.admitComponentRequest({ user, dryRun }, request, carryOut);
         return dryRun ? write() : this.#log.record(by, request, write);
       });
     return new RelayClient(client, this.#requestMetrics?.ofComponent(relay, dryRun) ?? relay);
@@ -252,8 +254,8 @@ export class ApiServer implements Component, ApiBackend {
     const registries = dryRun ? this.#dryRegistries : this.#registries;
     const { guards } = this;
     const grantor = { user, guards, client: registries.client };
-    const roomy = keepRoom(registries.inVersion(resource), resource, this.#hasRoom);
-    const about = describeSubresource(resource, subresource);
+    const roomy = enforceStorageQuota(registries.inVersion(resource), resource, this.#hasRoom);
+    const about = getSubresourceFields(resource, subresource);
     const speaker = { user, dryRun, options, requested: resource, ...about };
     const admitted = admitWrites(roomy, resource, this.admission, speaker);
     const registry = guardGrants(admitted, resource, grantor);
@@ -293,7 +295,7 @@ export class ApiServer implements Component, ApiBackend {
     });
     const findUser = (token: string) => {
       const component = findComponent(components, token);
-      const known = people[token] ?? (component && identifyComponent(component, token));
+      const known = people[token] ?? (component && getComponentIdentity(component, token));
       return known && { uid: '', extra: {}, ...known };
     };
     const { client } = this.#registries;

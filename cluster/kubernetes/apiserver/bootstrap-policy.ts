@@ -2,10 +2,12 @@ import type { ClusterRole, ClusterRoleBinding, PolicyRule, Subject } from 'cours
 import type { ComponentFacts } from '../component.ts';
 import { allow, groupSubject, read } from '../components/roles.ts';
 
-const write = ['create', 'delete', 'deletecollection', 'patch', 'update'];
+const writeVerbs = ['create', 'delete', 'deletecollection', 'patch', 'update'];
 
-/** What people work with in a namespace, by group. Secrets, and who may do what, are not among it. */
-const workloads: Readonly<Record<string, readonly string[]>> = {
+/**
+ * The namespaced resources that users work with, by API group. Excludes Secrets and RBAC objects.
+ */
+const workloadResources: Readonly<Record<string, readonly string[]>> = {
   '': [
     'configmaps',
     'endpoints',
@@ -32,33 +34,36 @@ const workloads: Readonly<Record<string, readonly string[]>> = {
   policy: ['poddisruptionbudgets'],
 };
 
-/** What they can only look at. */
-const looks: readonly PolicyRule[] = [
+/** Resources that stay read-only, even for `edit` and `admin`. */
+const readOnlyRules: readonly PolicyRule[] = [
   allow(read, '', 'events', 'limitranges', 'namespaces', 'pods/log', 'pods/status'),
   allow(read, '', 'resourcequotas'),
   allow(read, 'apps', 'controllerrevisions'),
   allow(read, 'metrics.k8s.io', 'nodes', 'pods'),
 ];
 
-const changes: readonly PolicyRule[] = [
-  ...overWorkloads([...read, ...write]),
-  ...looks,
-  allow([...read, ...write], '', 'secrets', 'pods/attach', 'pods/exec', 'pods/portforward'),
-  allow([...read, ...write], '', 'pods/ephemeralcontainers', 'pods/proxy', 'services/proxy'),
+const editRules: readonly PolicyRule[] = [
+  ...allowOnWorkloads([...read, ...writeVerbs]),
+  ...readOnlyRules,
+  allow([...read, ...writeVerbs], '', 'secrets', 'pods/attach', 'pods/exec', 'pods/portforward'),
+  allow([...read, ...writeVerbs], '', 'pods/ephemeralcontainers', 'pods/proxy', 'services/proxy'),
   allow(['create'], '', 'pods/eviction', 'serviceaccounts/token'),
   allow(['impersonate'], '', 'serviceaccounts'),
 ];
 
-/** Roles for people, with the names of the real ones and the part of their rules that this cluster has objects for. */
-const peoplesRoles: Readonly<Record<string, readonly PolicyRule[]>> = {
+/**
+ * The user-facing roles. They have upstream's names, but only the rules for resources that this
+ * cluster supports.
+ */
+const userRoles: Readonly<Record<string, readonly PolicyRule[]>> = {
   'cluster-admin': [allow(['*'], '*', '*'), { verbs: ['*'], nonResourceURLs: ['*'] }],
   admin: [
-    ...changes,
-    allow([...read, ...write], 'rbac.authorization.k8s.io', 'rolebindings', 'roles'),
+    ...editRules,
+    allow([...read, ...writeVerbs], 'rbac.authorization.k8s.io', 'rolebindings', 'roles'),
     allow(['create'], 'authorization.k8s.io', 'localsubjectaccessreviews'),
   ],
-  edit: changes,
-  view: [...overWorkloads(read), ...looks],
+  edit: editRules,
+  view: [...allowOnWorkloads(read), ...readOnlyRules],
   'system:basic-user': [
     allow(
       ['create'],
@@ -68,18 +73,30 @@ const peoplesRoles: Readonly<Record<string, readonly PolicyRule[]>> = {
     ),
     allow(['create'], 'authentication.k8s.io', 'selfsubjectreviews'),
   ],
-  'system:discovery': [look('/api', '/api/*', '/apis', '/apis/*', '/openapi', '/openapi/*')],
+  'system:discovery': [
+    allowGetUrls('/api', '/api/*', '/apis', '/apis/*', '/openapi', '/openapi/*'),
+  ],
   'system:service-account-issuer-discovery': [
-    look('/.well-known/openid-configuration', '/openid/v1/jwks'),
+    allowGetUrls('/.well-known/openid-configuration', '/openid/v1/jwks'),
   ],
   'system:monitoring': [
-    look('/healthz', '/healthz/*', '/livez', '/livez/*', '/metrics', '/readyz', '/readyz/*'),
+    allowGetUrls(
+      '/healthz',
+      '/healthz/*',
+      '/livez',
+      '/livez/*',
+      '/metrics',
+      '/readyz',
+      '/readyz/*',
+    ),
   ],
-  'system:public-info-viewer': [look('/healthz', '/livez', '/readyz', '/version', '/version/')],
+  'system:public-info-viewer': [
+    allowGetUrls('/healthz', '/livez', '/readyz', '/version', '/version/'),
+  ],
 };
 
-/** Who has them from the beginning. */
-const peoplesBindings: readonly (readonly [role: string, ...groups: string[]])[] = [
+/** The groups that are bound to those roles in a new cluster. */
+const userBindings: readonly (readonly [role: string, ...groups: string[]])[] = [
   ['cluster-admin', 'system:masters'],
   ['system:basic-user', 'system:authenticated'],
   ['system:discovery', 'system:authenticated'],
@@ -88,40 +105,42 @@ const peoplesBindings: readonly (readonly [role: string, ...groups: string[]])[]
   ['system:public-info-viewer', 'system:authenticated', 'system:unauthenticated'],
 ];
 
-function look(...nonResourceURLs: string[]): PolicyRule {
+function allowGetUrls(...nonResourceURLs: string[]): PolicyRule {
   return { verbs: ['get'], nonResourceURLs };
 }
 
-function overWorkloads(verbs: readonly string[]): PolicyRule[] {
-  return Object.entries(workloads).map(([group, resources]) => allow(verbs, group, ...resources));
+function allowOnWorkloads(verbs: readonly string[]): PolicyRule[] {
+  return Object.entries(workloadResources).map(([group, resources]) =>
+    allow(verbs, group, ...resources),
+  );
 }
 
-/** Everything that is done can be told in Events. */
-const tellEvents = allow(['create', 'patch', 'update'], '', 'events');
+/** Every component may record Events. */
+const eventsRule = allow(['create', 'patch', 'update'], '', 'events');
 
 /**
- * The roles with which a cluster begins. Two things are simpler here: nodes are let in by a role and not by an authorizer of
- * their own, and kube-proxy shares the identity of its node.
+ * Returns the ClusterRoles of a new cluster. Two things are simpler than upstream: nodes are
+ * authorized by a role instead of the Node authorizer, and kube-proxy shares its node's identity.
  * Upstream: kubernetes v1.32, plugin/pkg/auth/authorizer/rbac/bootstrappolicy.
  */
 export function bootstrapRoles(components: readonly ComponentFacts[]): ClusterRole[] {
-  const rules = new Map(Object.entries(peoplesRoles));
-  for (const { name, rules: own } of components.map(({ role }) => role))
-    rules.set(name, [...(rules.get(name) ?? [tellEvents]), ...own]);
-  return [...rules].map(([name, all]) => ({ metadata: { name }, rules: [...all] }));
+  const rules = new Map(Object.entries(userRoles));
+  for (const { name, rules: componentRules } of components.map(({ role }) => role))
+    rules.set(name, [...(rules.get(name) ?? [eventsRule]), ...componentRules]);
+  return [...rules].map(([name, roleRules]) => ({ metadata: { name }, rules: [...roleRules] }));
 }
 
-/** Gives each component and everybody their roles. */
+/** Returns the ClusterRoleBindings of a new cluster, for its components and the built-in groups. */
 export function bootstrapBindings(components: readonly ComponentFacts[]): ClusterRoleBinding[] {
   const subjects = new Map<string, Subject>();
   for (const { name, to } of components.map(({ role }) => role)) subjects.set(name, to);
   return [
     ...[...subjects].map(([name, subject]) => bindRole(name, subject)),
-    ...peoplesBindings.map(([name, ...groups]) => bindRole(name, ...groups.map(groupSubject))),
+    ...userBindings.map(([name, ...groups]) => bindRole(name, ...groups.map(groupSubject))),
   ];
 }
 
-/** Gives a ClusterRole to somebody, everywhere. */
+/** Creates a ClusterRoleBinding that has the same name as its ClusterRole. */
 export function bindRole(name: string, ...subjects: Subject[]): ClusterRoleBinding {
   return {
     metadata: { name },

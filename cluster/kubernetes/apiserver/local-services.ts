@@ -1,45 +1,45 @@
 import type { APIService, Client } from 'course/kit';
 import { unlessRefused } from '../unless-refused.ts';
 import type { Catalog, GroupVersion } from './catalog/catalog.ts';
-import { createMissing } from './new-cluster.ts';
+import { createIfMissing } from './new-cluster.ts';
 
-const label = 'kube-aggregator.kubernetes.io/automanaged';
+const autoManagedLabel = 'kube-aggregator.kubernetes.io/automanaged';
 
 /**
- * Writes an APIService for each version of an API group that the apiserver serves. Upstream: kube-aggregator
- * pkg/controllers/autoregister/autoregister_controller.go.
+ * Registers an APIService for each API group version that the apiserver serves.
+ * Upstream: kube-aggregator pkg/controllers/autoregister/autoregister_controller.go.
  */
-export class LocalServices {
+export class ApiServiceRegistrar {
   readonly #catalog: Catalog;
   readonly #client: Client;
-  #seen: unknown;
+  #lastServed: unknown;
 
   constructor(catalog: Catalog, client: Client) {
     this.#catalog = catalog;
     this.#client = client;
   }
 
-  /** Those of definitions come and go with them. */
+  /** Creates missing APIServices, and deletes those whose CRD is gone. */
   turn(): void {
     const served = this.#catalog.defined.served();
-    if (served === this.#seen) return;
-    this.#seen = served;
-    const wanted = this.#catalog.groupVersions().map(describeService);
-    for (const each of wanted) createMissing(this.#client, 'apiservices', each);
-    const names = new Set(wanted.map(({ metadata }) => metadata?.name));
+    if (served === this.#lastServed) return;
+    this.#lastServed = served;
+    const desired = this.#catalog.groupVersions().map(buildApiService);
+    for (const apiService of desired) createIfMissing(this.#client, 'apiservices', apiService);
+    const names = new Set(desired.map(({ metadata }) => metadata?.name));
     for (const { metadata } of this.#client.list('apiservices').items)
-      if (metadata.labels?.[label] === 'true' && !names.has(metadata.name))
+      if (metadata.labels?.[autoManagedLabel] === 'true' && !names.has(metadata.name))
         unlessRefused(() => this.#client.delete('apiservices', '', metadata.name));
   }
 }
 
-function describeService({ group, version, resources }: GroupVersion): APIService {
-  const isDefined = resources.some(({ definition }) => definition);
-  const [groupPriorityMinimum, versionPriority] = isDefined ? [1000, 100] : [17_800, 15];
+function buildApiService({ group, version, resources }: GroupVersion): APIService {
+  const isCustom = resources.some(({ definition }) => definition);
+  const [groupPriorityMinimum, versionPriority] = isCustom ? [1000, 100] : [17_800, 15];
   return {
     metadata: {
       name: `${version}.${group}`,
-      labels: { [label]: isDefined ? 'true' : 'onstart' },
+      labels: { [autoManagedLabel]: isCustom ? 'true' : 'onstart' },
     },
     spec: { ...(group && { group }), version, groupPriorityMinimum, versionPriority },
   };

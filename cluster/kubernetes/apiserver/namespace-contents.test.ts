@@ -3,7 +3,7 @@ import { testAccess } from '../../client/fake-access.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import { TestCluster } from '../testing/test-cluster.ts';
 
-it('each namespace has the certificate that holds now, also where an old one was', async () => {
+it('publishes the current CA certificate in a namespace and replaces an outdated one', async () => {
   const { you, cluster } = new TestCluster(await loadReferences(), testAccess);
   const [namespace, name] = ['default', 'kube-root-ca.crt'];
   const published = () => you.get('configmaps', namespace, name);

@@ -1,49 +1,59 @@
 import { type Client, deepEqual, type Namespace, type Stored } from 'course/kit';
 import type { Caches } from '../manager/caches.ts';
-import { createMissing } from './new-cluster.ts';
+import { createIfMissing } from './new-cluster.ts';
 
-const rootCertificate = 'kube-root-ca.crt';
+const rootCaConfigMap = 'kube-root-ca.crt';
 
 /**
- * Puts into each namespace what every real one has: a ServiceAccount for Pods that name none, and the certificate by which
- * they know the apiserver. Two controllers do it there, kubernetes pkg/controller/serviceaccount/serviceaccounts_controller.go
- * and pkg/controller/certificates/rootcacertpublisher.
+ * Ensures that every namespace has a `default` ServiceAccount and the ConfigMap with the
+ * apiserver's CA certificate.
+ * Upstream has two controllers for this: kubernetes
+ * pkg/controller/serviceaccount/serviceaccounts_controller.go and
+ * pkg/controller/certificates/rootcacertpublisher.
  */
-export class NamespaceContents {
+export class NamespaceInitializer {
   readonly #caches: Caches;
   readonly #client: Client;
-  readonly #authority: string | undefined;
+  readonly #caCertificate: string | undefined;
 
-  /** `authority` is the certificate as PEM text; without one, nobody can know the apiserver. */
-  constructor(caches: Caches, client: Client, authority: string | undefined) {
+  /**
+   * `caCertificate` is PEM-encoded. Without it, no ConfigMap is published and Pods can't verify the
+   * apiserver.
+   */
+  constructor(caches: Caches, client: Client, caCertificate: string | undefined) {
     this.#caches = caches;
     this.#client = client;
-    this.#authority = authority;
-    // Named now, they are filled before the first turn.
+    this.#caCertificate = caCertificate;
+    // Register the caches now, so that they're synced before the first `turn`.
     for (const resource of ['namespaces', 'serviceaccounts', 'configmaps'] as const)
       caches.of(resource);
   }
 
   turn(): void {
-    const living = this.#caches.of('namespaces').list().filter(isLiving);
-    for (const { metadata } of living) this.#fill(metadata.name);
+    const activeNamespaces = this.#caches.of('namespaces').list().filter(isActive);
+    for (const { metadata } of activeNamespaces) this.#initialize(metadata.name);
   }
 
-  #fill(namespace: string): void {
+  #initialize(namespace: string): void {
     if (!this.#caches.of('serviceaccounts').get(namespace, 'default'))
-      createMissing(this.#client, 'serviceaccounts', { metadata: { namespace, name: 'default' } });
-    if (this.#authority) this.#publish(namespace, { 'ca.crt': this.#authority });
+      createIfMissing(this.#client, 'serviceaccounts', {
+        metadata: { namespace, name: 'default' },
+      });
+    if (this.#caCertificate) this.#publishRootCa(namespace, { 'ca.crt': this.#caCertificate });
   }
 
-  /** The certificate changes when the old one does not hold any more. */
-  #publish(namespace: string, data: Readonly<Record<string, string>>): void {
-    const before = this.#caches.of('configmaps').get(namespace, rootCertificate);
-    const metadata = { namespace, name: rootCertificate };
-    if (!before) createMissing(this.#client, 'configmaps', { metadata, data });
-    else if (!deepEqual(before.data, data)) this.#client.update('configmaps', { ...before, data });
+  /**
+   * Creates or updates the ConfigMap. The certificate changes when the old one is no longer valid.
+   */
+  #publishRootCa(namespace: string, data: Readonly<Record<string, string>>): void {
+    const existing = this.#caches.of('configmaps').get(namespace, rootCaConfigMap);
+    const metadata = { namespace, name: rootCaConfigMap };
+    if (!existing) createIfMissing(this.#client, 'configmaps', { metadata, data });
+    else if (!deepEqual(existing.data, data))
+      this.#client.update('configmaps', { ...existing, data });
   }
 }
 
-function isLiving({ metadata }: Stored<Namespace>): boolean {
+function isActive({ metadata }: Stored<Namespace>): boolean {
   return !metadata.deletionTimestamp;
 }

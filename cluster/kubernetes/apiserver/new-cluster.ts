@@ -15,36 +15,40 @@ import { ownProvisioner } from '../objects/provisioners.ts';
 import { bootstrapBindings, bootstrapRoles } from './bootstrap-policy.ts';
 import { firstNamespaces } from './defaults-and-validation/namespaces.ts';
 
-/** Writes what a cluster begins with, as far as etcd does not have it from an earlier life. */
-export function fillNewCluster(
+/**
+ * Creates the initial namespaces, ClusterRoles and bindings, unless etcd already has them from an
+ * earlier run.
+ */
+export function bootstrapCluster(
   client: Client,
   components: readonly ComponentFacts[],
   bindings: readonly ClusterRoleBinding[],
 ): void {
-  for (const name of firstNamespaces) createMissing(client, 'namespaces', { metadata: { name } });
-  for (const role of bootstrapRoles(components)) completeRole(client, role);
+  for (const name of firstNamespaces) createIfMissing(client, 'namespaces', { metadata: { name } });
+  for (const role of bootstrapRoles(components)) reconcileRole(client, role);
   for (const binding of [...bootstrapBindings(components), ...bindings])
-    createMissing(client, 'clusterrolebindings', binding);
+    createIfMissing(client, 'clusterrolebindings', binding);
 }
 
 /**
- * A role from an earlier version gets the rules that it lacks; what people have added stays.
+ * Creates a role, or adds the missing rules to one stored by an earlier version. Rules that users
+ * added are preserved.
  * Upstream: kubernetes pkg/registry/rbac/reconciliation/reconcile_role.go.
  */
-function completeRole(client: Client, role: ClusterRole): void {
-  if (createMissing(client, 'clusterroles', role)) return;
+function reconcileRole(client: Client, role: ClusterRole): void {
+  if (createIfMissing(client, 'clusterroles', role)) return;
   const stored = findObject(client, 'clusterroles', '', role.metadata?.name ?? '');
-  // With a learner's part even that can be gone, and the cluster has to start all the same.
+  // Buggy learner code may fail to find the role, and the cluster must still start.
   if (!stored) return;
   const { rules = [] } = stored;
-  const has = (rule: PolicyRule) => rules.some((each) => deepEqual(each, rule));
-  const missing = (role.rules ?? []).filter((rule) => !has(rule));
+  const hasRule = (rule: PolicyRule) => rules.some((each) => deepEqual(each, rule));
+  const missing = (role.rules ?? []).filter((rule) => !hasRule(rule));
   if (missing.length > 0)
     client.update('clusterroles', { ...stored, rules: [...rules, ...missing] });
 }
 
-/** The class of the volumes that nobody has prepared. */
-export const usualStorageClass: StorageClass = {
+/** The default StorageClass, for dynamically provisioned volumes. */
+export const defaultStorageClass: StorageClass = {
   metadata: {
     name: 'standard',
     annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' },
@@ -54,8 +58,8 @@ export const usualStorageClass: StorageClass = {
   volumeBindingMode: 'Immediate',
 };
 
-/** Stores an object unless there is one with that name. True if it is new. */
-export function createMissing<R extends ResourceName>(
+/** Creates an object unless one with that name already exists. Returns true if it was created. */
+export function createIfMissing<R extends ResourceName>(
   client: Client,
   resource: R,
   object: ResourceTypes[R],

@@ -12,7 +12,7 @@ afterEach(() => vi.restoreAllMocks());
 const configMaps = '/api/v1/namespaces/default/configmaps';
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
 
-it('a full cluster takes nothing new, and can still be emptied', async () => {
+it('a full cluster rejects new objects but still allows scaling down and deleting', async () => {
   const cluster = simulateCluster(await loadReferences(), FakeMachine);
   const labels = { app: 'web' };
   const spec = { containers: [{ name: 'web', image: 'web' }] };
@@ -27,7 +27,7 @@ it('a full cluster takes nothing new, and can still be emptied', async () => {
   await cluster.do('POST', configMaps, { metadata: { name: 'a' } });
   await cluster.backend.pass(5);
   vi.spyOn(EtcdCluster.prototype, 'hasRoom', 'get').mockReturnValue(false);
-  const pods = async () => (await cluster.get('/api/v1/namespaces/default/pods')).items.length;
+  const countPods = async () => (await cluster.get('/api/v1/namespaces/default/pods')).items.length;
   await expect(cluster.do('POST', configMaps, { metadata: { name: 'b' } })).rejects.toThrow(
     'configmaps "b" is forbidden: the cluster is full and can\'t accept new objects',
   );
@@ -38,18 +38,18 @@ it('a full cluster takes nothing new, and can still be emptied', async () => {
   await cluster.do('PATCH', `${configMaps}/a`, { data: { a: 'x' } });
   await cluster.do('PATCH', `${deployments}/web/scale`, { spec: { replicas: 1 } });
   await cluster.backend.pass(60);
-  expect(await pods()).toBe(1);
+  expect(await countPods()).toBe(1);
   await cluster.do('DELETE', `${deployments}/web`);
   await cluster.backend.pass(60);
-  expect(await pods()).toBe(0);
+  expect(await countPods()).toBe(0);
   expect(cluster.backend.faults).toEqual([]);
 });
 
-it('a full etcd takes only deletions from its own clients', () => {
+it('a full etcd rejects puts from direct clients but accepts deletes', () => {
   const etcd = newEtcd(manualClock());
   etcd.put('a', 'x');
   vi.spyOn(EtcdCluster.prototype, 'hasRoom', 'get').mockReturnValue(false);
-  const ask = (call: Parameters<typeof handleEtcdCall>[1]) => handleEtcdCall(etcd, call, () => {});
-  expect(ask({ call: 'put', key: 'b', value: 'x' })).toEqual({ refused: 'NoSpace' });
-  expect(ask({ call: 'deleteRange', key: 'a' })).toMatchObject({ value: { deleted: 1 } });
+  const send = (call: Parameters<typeof handleEtcdCall>[1]) => handleEtcdCall(etcd, call, () => {});
+  expect(send({ call: 'put', key: 'b', value: 'x' })).toEqual({ refused: 'NoSpace' });
+  expect(send({ call: 'deleteRange', key: 'a' })).toMatchObject({ value: { deleted: 1 } });
 });

@@ -6,11 +6,14 @@ import {
   type Unstructured,
 } from 'course/kit';
 
-/** An update that adds so many characters counts as small. Without small ones, nobody could scale down or delete a Pod. */
-const fewCharacters = 10_000;
+/**
+ * How much an update may grow an object while etcd is full. Without this allowance, users couldn't
+ * scale down or delete Pods.
+ */
+const maxGrowthChars = 10_000;
 
-/** There is no room for this object. */
-export function isFull(type: ApiResource, name = ''): ApiError {
+/** Returns the 403 error for an object that doesn't fit because etcd is full. */
+export function quotaExceededError(type: ApiResource, name = ''): ApiError {
   return forbidden(
     type,
     name,
@@ -18,26 +21,30 @@ export function isFull(type: ApiResource, name = ''): ApiError {
   );
 }
 
-/** A registry that takes nothing new while etcd has no room. What is there can go on, and go. */
-export function keepRoom(
+/**
+ * Wraps a registry so that it rejects new objects and large updates while etcd is full. Small
+ * updates and deletions still work.
+ */
+export function enforceStorageQuota(
   registry: ResourceRegistry,
   type: ApiResource,
-  hasRoom: () => boolean,
+  hasSpace: () => boolean,
 ): ResourceRegistry {
-  const grows = (object: Unstructured) => {
+  const growsTooMuch = (object: Unstructured) => {
     const { namespace = '', name = '' } = object.metadata ?? {};
-    return measure(object) > measure(registry.get(namespace, name)) + fewCharacters;
+    return jsonLength(object) > jsonLength(registry.get(namespace, name)) + maxGrowthChars;
   };
   return {
     get: (...args) => registry.get(...args),
     list: (...args) => registry.list(...args),
     watch: (...args) => registry.watch(...args),
     create(object) {
-      if (!hasRoom()) throw isFull(type, object.metadata?.name);
+      if (!hasSpace()) throw quotaExceededError(type, object.metadata?.name);
       return registry.create(object);
     },
     update(object) {
-      if (!hasRoom() && grows(object)) throw isFull(type, object.metadata?.name);
+      if (!hasSpace() && growsTooMuch(object))
+        throw quotaExceededError(type, object.metadata?.name);
       return registry.update(object);
     },
     updateStatus: (object) => registry.updateStatus(object),
@@ -45,6 +52,6 @@ export function keepRoom(
   };
 }
 
-function measure(object: object): number {
+function jsonLength(object: object): number {
   return JSON.stringify(object).length;
 }

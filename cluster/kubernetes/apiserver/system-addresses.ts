@@ -1,5 +1,8 @@
-/** By custom, the apiserver has the first address of the Services' network, and the name server the tenth. */
+/**
+ * Returns the ClusterIPs of the apiserver and the DNS server: by convention, the first and tenth
+ * addresses of the Service CIDR.
+ */
 export function systemAddresses(serviceNetwork: string): { apiserver: string; nameServer: string } {
-  const address = (last: number) => serviceNetwork.replace(/0\/\d+$/, String(last));
+  const address = (lastOctet: number) => serviceNetwork.replace(/0\/\d+$/, String(lastOctet));
   return { apiserver: address(1), nameServer: address(10) };
 }

@@ -3,47 +3,49 @@ import { findObject } from '#small-cluster';
 import { unlessRefused } from '../unless-refused.ts';
 import { systemAddresses } from './system-addresses.ts';
 
-/** As long as upstream. An idle cluster costs less if it looks seldom. */
-const pauseMs = 10_000;
+/** The same interval as upstream. Checking rarely keeps an idle cluster cheap. */
+const reconcileIntervalMs = 10_000;
 
 /**
- * Keeps the Services that every cluster has, also after `kubectl delete all --all`. They have no Pods here: at their addresses, the
- * apiserver and the name server themselves answer. Upstream: kubernetes pkg/controlplane/controller/kubernetesservice.
+ * Ensures that the `kubernetes` and `kube-dns` Services exist, even after
+ * `kubectl delete all --all`. No Pods back them here: the apiserver and the DNS server respond
+ * directly at their ClusterIPs.
+ * Upstream: kubernetes pkg/controlplane/controller/kubernetesservice.
  */
 export class SystemServices {
   readonly #client: Client;
   readonly #clock: Clock;
   readonly #services: readonly Service[];
-  #next = 0;
+  #nextReconcileAt = 0;
 
   constructor(client: Client, clock: Clock, network: string) {
     this.#client = client;
     this.#clock = clock;
-    this.#services = listServices(network);
+    this.#services = buildSystemServices(network);
   }
 
   turn(): void {
-    if (this.#clock.now() < this.#next) return;
-    this.#next = this.#clock.now() + pauseMs;
-    for (const each of this.#services) this.#keep(each);
+    if (this.#clock.now() < this.#nextReconcileAt) return;
+    this.#nextReconcileAt = this.#clock.now() + reconcileIntervalMs;
+    for (const service of this.#services) this.#ensure(service);
   }
 
-  #keep(service: Service): void {
+  #ensure(service: Service): void {
     const { namespace = '', name = '' } = service.metadata ?? {};
-    const has = (resource: 'services' | 'endpoints') =>
+    const exists = (resource: 'services' | 'endpoints') =>
       findObject(this.#client, resource, namespace, name) !== undefined;
     const { clusterIP = '', ports = [] } = service.spec ?? {};
     const subsets = [{ addresses: [{ ip: clusterIP }], ports }];
-    // Somebody else may have its address.
+    // Another Service may have taken the ClusterIP.
     unlessRefused(() => {
-      if (!has('services')) this.#client.create('services', service);
-      if (!has('endpoints'))
+      if (!exists('services')) this.#client.create('services', service);
+      if (!exists('endpoints'))
         this.#client.create('endpoints', { metadata: { namespace, name }, subsets });
     });
   }
 }
 
-function listServices(network: string): Service[] {
+function buildSystemServices(network: string): Service[] {
   const { apiserver, nameServer } = systemAddresses(network);
   return [
     {

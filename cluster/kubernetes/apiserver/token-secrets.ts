@@ -4,18 +4,19 @@ import type { Caches } from '../manager/caches.ts';
 import type { Access } from './access.ts';
 import { signToken } from './auth/service-account-tokens.ts';
 
-const tokenType = 'kubernetes.io/service-account-token';
-const accountName = 'kubernetes.io/service-account.name';
-const accountUid = 'kubernetes.io/service-account.uid';
+const tokenSecretType = 'kubernetes.io/service-account-token';
+const accountNameAnnotation = 'kubernetes.io/service-account.name';
+const accountUidAnnotation = 'kubernetes.io/service-account.uid';
 
-/** Such a token has no end in a real cluster. */
-const tokenSeconds = 100 * 365 * 24 * 3600;
+/** Effectively forever: these tokens never expire in a real cluster. */
+const tokenLifetimeSeconds = 100 * 365 * 24 * 3600;
 
 /**
- * Writes tokens into the Secrets that people make for a ServiceAccount, and removes those whose account does not exist.
+ * Populates the token Secrets that users create for a ServiceAccount. Deletes such a Secret if its
+ * ServiceAccount doesn't exist.
  * Upstream: kubernetes pkg/controller/serviceaccount/tokens_controller.go.
  */
-export class TokenSecrets {
+export class TokensController {
   readonly #caches: Caches;
   readonly #client: Client;
   readonly #clock: Clock;
@@ -31,36 +32,41 @@ export class TokenSecrets {
 
   turn(): void {
     for (const secret of this.#caches.of('secrets').list())
-      if (secret.type === tokenType && !secret.data?.token) this.#fill(secret);
+      if (secret.type === tokenSecretType && !secret.data?.token) this.#populate(secret);
   }
 
-  #fill(secret: Stored<Secret>): void {
+  #populate(secret: Stored<Secret>): void {
     const { tokenKey, serverAuthority = '' } = this.#access;
     if (!tokenKey) return;
     const { namespace = '', name, annotations = {} } = secret.metadata;
-    // The cache may not know a new account yet.
+    // Bypass the cache, which may not have seen a new ServiceAccount yet.
     const account = findObject(
       this.#client,
       'serviceaccounts',
       namespace,
-      annotations[accountName] ?? '',
+      annotations[accountNameAnnotation] ?? '',
     );
     if (!account) {
       this.#client.delete('secrets', namespace, name);
       return;
     }
-    const bound = { name, uid: secret.metadata.uid };
-    const wish = { account, now: this.#clock.now(), seconds: tokenSeconds, secret: bound };
-    const texts = {
+    const secretRef = { name, uid: secret.metadata.uid };
+    const tokenOptions = {
+      account,
+      now: this.#clock.now(),
+      seconds: tokenLifetimeSeconds,
+      secret: secretRef,
+    };
+    const plainData = {
       'ca.crt': serverAuthority,
       namespace,
-      token: signToken(wish, tokenKey),
+      token: signToken(tokenOptions, tokenKey),
     };
-    const data = Object.entries(texts).map(([key, text]) => [key, base64(text)]);
-    const told = { ...annotations, [accountUid]: account.metadata.uid };
+    const data = Object.entries(plainData).map(([key, text]) => [key, base64(text)]);
+    const newAnnotations = { ...annotations, [accountUidAnnotation]: account.metadata.uid };
     this.#client.update('secrets', {
       ...secret,
-      metadata: { ...secret.metadata, annotations: told },
+      metadata: { ...secret.metadata, annotations: newAnnotations },
       data: { ...secret.data, ...Object.fromEntries(data) },
     });
   }

@@ -1,31 +1,37 @@
 import type { User } from 'course/kit';
 import type { ComponentFacts } from '../component.ts';
 
-/** Who somebody is to the apiserver. */
+/** The user name and groups that a client authenticates as. */
 export type Identity = Pick<User, 'name' | 'groups'>;
 
-/** People and others who are no component, by their tokens. */
-export type People = Readonly<Record<string, Identity>>;
+/** Users that aren't cluster components, keyed by bearer token. */
+export type UsersByToken = Readonly<Record<string, Identity>>;
 
-/** The token of somebody: in this cluster simply the name, with `-` for blanks: `scheduler`, `deployment-controller`. */
-export function tokenOf(who: string): string {
-  return who.replaceAll(' ', '-');
+/**
+ * Returns the bearer token for a user or component. In this cluster it's just the name, with spaces
+ * replaced by `-`: `scheduler`, `deployment-controller`.
+ */
+export function tokenOf(clientName: string): string {
+  return clientName.replaceAll(' ', '-');
 }
 
-/** Finds the component that speaks under a name. A node's name is that of its kubelet. */
+/** Finds the component that a client name belongs to. A node's name maps to the kubelet. */
 export function findComponent(
   components: readonly ComponentFacts[],
-  who: string,
+  clientName: string,
 ): ComponentFacts | undefined {
-  const name = who.startsWith('node-') ? 'kubelet' : who;
+  const name = clientName.startsWith('node-') ? 'kubelet' : clientName;
   const token = tokenOf(name);
   return components.find((each) => tokenOf(each.name) === token);
 }
 
-/** Gives the user that a component is; `who` is its name, or that of its node. */
-export function identifyComponent({ role }: ComponentFacts, who: string): Identity {
+/**
+ * Returns the identity that a component authenticates as. `clientName` is the name of the component
+ * or its node.
+ */
+export function getComponentIdentity({ role }: ComponentFacts, clientName: string): Identity {
   const { kind, name, namespace } = role.to;
-  if (kind === 'Group') return { name: `system:node:${who}`, groups: [name] };
+  if (kind === 'Group') return { name: `system:node:${clientName}`, groups: [name] };
   if (kind === 'User') return { name, groups: [] };
   const groups = ['system:serviceaccounts', `system:serviceaccounts:${namespace}`];
   return { name: `system:serviceaccount:${namespace}:${name}`, groups };

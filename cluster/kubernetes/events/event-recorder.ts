@@ -10,7 +10,7 @@ import {
   type Stored,
   type Event as StoredEvent,
 } from 'course/kit';
-import { isOnlyEarly } from '../apiserver/admission/outside-calls.ts';
+import { isWebhookPending } from '../apiserver/admission/outside-calls.ts';
 import { tokenOf } from '../apiserver/users.ts';
 import { SpamFilter } from './spam-filter.ts';
 
@@ -51,7 +51,7 @@ export class ClusterEvents implements EventRecorder {
 
   event(object: KubernetesObject, type: Type, reason: string, message: string): void {
     recorderArguments.event(object, type, reason, message);
-    if (isOnlyEarly(message)) return;
+    if (isWebhookPending(message)) return;
     const about = `${object.kind} ${keyOf(object)} ${object.metadata?.uid}`;
     if (!this.#filter.accepts(about)) return;
     const key = [about, type, reason, message].join('\n');

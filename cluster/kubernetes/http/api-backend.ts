@@ -46,7 +46,7 @@ export interface ApiBackend {
   /** The registry of a resource, for somebody whom the guards have let in. What is written is noted under that name. */
   admit(user: User, resource: ApiResource, options?: WriteOptions): ResourceRegistry;
   /** Asks the plugins about what is sent and never stored. */
-  readonly admission: Pick<Admission, 'change' | 'check'>;
+  readonly admission: Pick<Admission, 'mutate' | 'validate'>;
   /** Begins to time a request. */
   measure?(request: WebRequest): FinishRequest | undefined;
   /** What whoever sent the last request should know. */

@@ -1,7 +1,7 @@
 // The messages between the daemon and the core, the sandboxed process that runs the Kubernetes
 // components. In each exchange, the daemon sends a `CoreInput` and gets a `CoreOutput` back.
 import type { MachineCommand, MachineEvent, Write } from '#small-cluster';
-import type { OutsideAnswer, OutsideCall } from '../apiserver/admission/outside-calls.ts';
+import type { ExternalCall, ExternalResponse } from '../apiserver/admission/outside-calls.ts';
 import type { WebAnswer, WebRequest } from '../http/web-request.ts';
 import type { UsageReport } from '../node/metrics/metrics-server.ts';
 import type { PartName } from '../parts.ts';
@@ -12,7 +12,7 @@ export interface WebCall {
   readonly id: number;
   readonly web: WebRequest;
   /** Responses to the external calls, such as webhooks, that this request had to wait for. */
-  readonly externalResponses?: readonly OutsideAnswer[];
+  readonly externalResponses?: readonly ExternalResponse[];
   /** Marks a watch that flow control already admitted in a previous core. */
   readonly isResumed?: true;
 }
@@ -25,7 +25,7 @@ export interface WebCall {
 export type CoreRequest = { readonly id: number } & (
   | WebCall
   /** The response to one of `CoreOutput.calls`. */
-  | { readonly externalResponse: OutsideAnswer }
+  | { readonly externalResponse: ExternalResponse }
   | { readonly etcd: EtcdCall }
   /** Resolves a connection to a Service address to a Pod. */
   | { readonly dial: Dial }
@@ -111,7 +111,7 @@ export type CoreResponse = {
 } /** If `streams` is true, the rest of the body follows in later outputs. */ & (
   | { readonly web: Omit<WebAnswer, 'stream'>; readonly streams: boolean }
   /** The request hasn't run yet. Send it again with the responses to these external calls. */
-  | { readonly awaits: readonly OutsideCall[] }
+  | { readonly awaits: readonly ExternalCall[] }
   | { readonly etcd: EtcdResponse }
   /** The connection's destination, unless it was refused or dropped. */
   | { readonly dial: { readonly address: string; readonly port: number } | 'refused' | 'dropped' }
@@ -168,7 +168,7 @@ export interface CoreOutput {
   readonly chunks: readonly StreamChunk[];
   readonly commands: Readonly<Record<string, readonly MachineCommand[]>>;
   /** External calls that components need the daemon to make. */
-  readonly calls?: readonly OutsideCall[];
+  readonly calls?: readonly ExternalCall[];
   /**
    * The serialized runtime state of each node where it changed, so that the next core can resume
    * from it.

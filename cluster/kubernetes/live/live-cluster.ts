@@ -224,7 +224,7 @@ export class LiveCluster {
     const chunks = streams ? this.#readStreams() : [];
     const commands = this.#nodes.map((node) => [node.name, node.takeCommands()] as const);
     const nonEmptyCommands = commands.filter(([, each]) => each.length > 0);
-    const calls = this.#cluster.apiserver.calls.takeOrdered();
+    const calls = this.#cluster.apiserver.calls.takeQueuedCalls();
     const callCounts = this.#tap.takeWork(isStirred(requests, writes));
     // A node's runtime state only changes with a command, a machine event or a change to its
     // images.

@@ -35,11 +35,11 @@ export class RequestRouter {
     const { cluster, front, streams } = this.#options;
     if ('web' in request) {
       const { calls } = cluster.apiserver;
-      const { answer, awaited } = calls.follow(request.externalResponses ?? [], () =>
+      const { result, pendingCalls } = calls.runRequest(request.externalResponses ?? [], () =>
         front.answer(request.web, caller),
       );
-      if (awaited.length > 0) return { id, awaits: awaited };
-      const { stream, ...web } = answer;
+      if (pendingCalls.length > 0) return { id, awaits: pendingCalls };
+      const { stream, ...web } = result;
       if (stream) streams.add(request, stream);
       return { id, web, streams: stream !== undefined };
     }
@@ -55,7 +55,8 @@ export class RequestRouter {
       const { to, about } = request.question;
       return { id, told: cluster.ask(to, about) ?? null };
     }
-    if ('externalResponse' in request) cluster.apiserver.calls.keep(request.externalResponse);
+    if ('externalResponse' in request)
+      cluster.apiserver.calls.cacheResponse(request.externalResponse);
     else if ('hangUp' in request) streams.hangUp(request.hangUp);
     else this.#interfere(request.deed);
     return { id, done: true };

@@ -1,6 +1,6 @@
 import { ApiError, apiResources, type RequestInfo, type ResourceName, readUrl } from 'course/kit';
 import type { ClientRequest, Relay } from '#small-cluster';
-import type { OutsideCalls } from '../apiserver/admission/outside-calls.ts';
+import type { ExternalCalls } from '../apiserver/admission/outside-calls.ts';
 import type { ApiBackend, FinishRequest } from '../http/api-backend.ts';
 import { findDiscoveryEntry } from '../http/discovery/find-discovery-entry.ts';
 import { isApply } from '../http/objects/apply-object.ts';
@@ -18,7 +18,7 @@ const about = [
   'component',
 ] as const;
 type Labels = Record<(typeof about)[number] | 'dry_run', string>;
-type Door = Pick<ApiBackend, 'requests' | 'catalog'> & { readonly calls: OutsideCalls };
+type Door = Pick<ApiBackend, 'requests' | 'catalog'> & { readonly calls: ExternalCalls };
 
 const verbs: Readonly<Record<string, string>> = {
   get: 'GET',
@@ -68,7 +68,7 @@ export class RequestMetrics {
         ? answer.status < 400 || isServed(info, door)
         : paths.includes(info.path);
       // A request that waits for a webhook comes again.
-      if (!isKnown || door.calls.isAwaited) return answer;
+      if (!isKnown || door.calls.hasPendingCalls) return answer;
       const labels = labelClient(info, request);
       const count = () => this.#count(labels, answer.status, startedAt);
       if (answer.stream) return { ...answer, stream: this.#follow(answer.stream, labels, count) };

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { writeRequest } from '../../client/backend.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
-import type { OutsideAnswer } from '../apiserver/admission/outside-calls.ts';
+import type { ExternalResponse } from '../apiserver/admission/outside-calls.ts';
 import type { Interference } from '../live/exchange.ts';
 import { FakeMachine } from '../node/ordering/fake-machine.ts';
 
@@ -110,7 +110,7 @@ it('a request that waits for a webhook is counted once, and so is the webhook', 
     });
   await backend.pass(1);
   const web = writeRequest('POST', maps, { token: 'you', body: { metadata: { name: 'a' } } });
-  const externalResponses: OutsideAnswer[] = [];
+  const externalResponses: ExternalResponse[] = [];
   for (const seconds of [3, 4]) {
     const { awaits } = await backend.ask({ web, externalResponses }, 'awaits');
     externalResponses.push({ ...awaits[0]!, failed: 'too late', seconds });

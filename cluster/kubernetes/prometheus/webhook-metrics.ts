@@ -1,4 +1,4 @@
-import type { OutsideAnswer } from '../apiserver/admission/outside-calls.ts';
+import type { ExternalResponse } from '../apiserver/admission/outside-calls.ts';
 import type { Meter } from './meter.ts';
 
 /** More answers than waiting requests have at one time. */
@@ -7,7 +7,7 @@ const mostRemembered = 1000;
 /** Hears of a webhook's answer each time that its request is carried out. `type` is `admit` for a mutating one. */
 export type TimeWebhook = (
   labels: Record<'name' | 'type' | 'operation' | 'rejected', string>,
-  answer: OutsideAnswer,
+  answer: ExternalResponse,
 ) => void;
 
 /** Counts each answer once. Upstream: apiserver v0.32, pkg/admission/metrics/metrics.go. */

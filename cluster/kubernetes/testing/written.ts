@@ -13,7 +13,7 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { SmallServer } from '../../../exercises/small-cluster/store/small-server.ts';
-import { ExpressionBook } from '../apiserver/admission/cel/expression-book.ts';
+import { ExpressionCompiler } from '../apiserver/admission/cel/expression-book.ts';
 import { strategyOf } from '../apiserver/defaults-and-validation/strategies.ts';
 import type { ClusterParts } from '../parts.ts';
 
@@ -65,6 +65,6 @@ function strategyAmong(others: Client, resource: ResourceName): ResourceStrategy
     findNamespace: () => namespace,
     clock: manualClock(),
     serviceNetwork: '10.0.0.0/24',
-    book: new ExpressionBook(),
+    book: new ExpressionCompiler(),
   });
 }

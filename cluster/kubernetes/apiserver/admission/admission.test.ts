@@ -20,12 +20,16 @@ beforeEach(() => {
   test.pass(1);
 });
 
-const pods = '/api/v1/namespaces/default/pods';
+const podsUrl = '/api/v1/namespaces/default/pods';
 
-describe('a LimitRange', () => {
-  it('gives containers what is usual, and says so', () => {
-    limit({ type: 'Container', default: { memory: '512Mi' }, defaultRequest: { memory: '256Mi' } });
-    const { spec, metadata } = create('web') as Made;
+describe('LimitRange admission', () => {
+  it('applies default requests and limits, and records them in an annotation', () => {
+    createLimitRange({
+      type: 'Container',
+      default: { memory: '512Mi' },
+      defaultRequest: { memory: '256Mi' },
+    });
+    const { spec, metadata } = createPod('web') as CreatedPod;
     expect(spec.containers[0]?.resources).toEqual({
       limits: { memory: '512Mi' },
       requests: { memory: '256Mi' },
@@ -36,9 +40,9 @@ describe('a LimitRange', () => {
     });
   });
 
-  it('takes a maximum as the usual limit, and the usual limit as the usual request', () => {
-    limit({ type: 'Container', max: { cpu: '800m' }, min: { cpu: '200m' } });
-    const { spec } = create('web') as Made;
+  it('defaults the limit to the maximum, and the request to the default limit', () => {
+    createLimitRange({ type: 'Container', max: { cpu: '800m' }, min: { cpu: '200m' } });
+    const { spec } = createPod('web') as CreatedPod;
     expect(spec.containers[0]?.resources).toEqual({
       limits: { cpu: '800m' },
       requests: { cpu: '800m' },
@@ -54,41 +58,45 @@ describe('a LimitRange', () => {
       { limits: { cpu: '800m' }, requests: { cpu: '100m' } },
       'minimum cpu usage per Container is 200m, but request is 100m',
     ],
-  ])('refuses %o', (resources, why) => {
-    limit({ type: 'Container', max: { cpu: '800m' }, min: { cpu: '200m' } });
-    expect(create('web', resources)).toMatchObject({
+  ])('rejects %o', (resources, message) => {
+    createLimitRange({ type: 'Container', max: { cpu: '800m' }, min: { cpu: '200m' } });
+    expect(createPod('web', resources)).toMatchObject({
       code: 403,
-      message: `pods "web" is forbidden: ${why}`,
+      message: `pods "web" is forbidden: ${message}`,
     });
   });
 
-  it('refuses volumes that are too large', () => {
-    limit({ type: 'PersistentVolumeClaim', max: { storage: '2Gi' }, min: { storage: '1Gi' } });
-    const claim = (storage: string) =>
+  it('rejects a PersistentVolumeClaim that is too large', () => {
+    createLimitRange({
+      type: 'PersistentVolumeClaim',
+      max: { storage: '2Gi' },
+      min: { storage: '1Gi' },
+    });
+    const createClaim = (storage: string) =>
       api.ask('POST', '/api/v1/namespaces/default/persistentvolumeclaims', {
         metadata: { name: `of-${storage.toLowerCase()}` },
         spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } },
       });
-    expect(claim('2Gi').code).toBe(201);
-    expect(claim('5Gi').message).toContain(
+    expect(createClaim('2Gi').code).toBe(201);
+    expect(createClaim('5Gi').message).toContain(
       'maximum storage usage per PersistentVolumeClaim is 2Gi, but request is 5Gi',
     );
   });
 });
 
-describe('a ResourceQuota', () => {
-  const sizes = { limits: { memory: '800Mi' }, requests: { memory: '600Mi' } };
+describe('ResourceQuota admission', () => {
+  const podResources = { limits: { memory: '800Mi' }, requests: { memory: '600Mi' } };
 
-  it('refuses what goes beyond it, and tells what is used', () => {
-    quota({ 'requests.memory': '1Gi', 'limits.memory': '2Gi' });
-    expect(create('one', sizes).code).toBe(201);
+  it('reports usage and rejects a Pod that exceeds the quota', () => {
+    createQuota({ 'requests.memory': '1Gi', 'limits.memory': '2Gi' });
+    expect(createPod('one', podResources).code).toBe(201);
     test.pass(3);
     expect(test.you.get('resourcequotas', 'default', 'quota').status).toEqual({
       hard: { 'limits.memory': '2Gi', 'requests.memory': '1Gi' },
       used: { 'limits.memory': '800Mi', 'requests.memory': '600Mi' },
     });
     expect(
-      create('two', { limits: { memory: '1Gi' }, requests: { memory: '700Mi' } }),
+      createPod('two', { limits: { memory: '1Gi' }, requests: { memory: '700Mi' } }),
     ).toMatchObject({
       code: 403,
       message:
@@ -96,23 +104,23 @@ describe('a ResourceQuota', () => {
     });
   });
 
-  it('wants to know what each container needs', () => {
-    quota({ 'limits.cpu': '2', 'requests.memory': '1Gi' });
-    expect(create('web').message).toBe(
+  it('requires each container to specify the resources that the quota limits', () => {
+    createQuota({ 'limits.cpu': '2', 'requests.memory': '1Gi' });
+    expect(createPod('web').message).toBe(
       'pods "web" is forbidden: failed quota: quota: must specify limits.cpu for: main; requests.memory for: main',
     );
   });
 
-  it('counts objects of any kind, and gives back what is deleted', () => {
-    quota({ pods: '1', 'count/configmaps': '2' });
-    expect(create('one').code).toBe(201);
-    expect(create('two').message).toContain('requested: pods=1, used: pods=1, limited: pods=1');
+  it('limits object counts and releases quota when an object is deleted', () => {
+    createQuota({ pods: '1', 'count/configmaps': '2' });
+    expect(createPod('one').code).toBe(201);
+    expect(createPod('two').message).toContain('requested: pods=1, used: pods=1, limited: pods=1');
     test.you.delete('pods', 'default', 'one', { gracePeriodSeconds: 0 });
-    expect(create('two').code).toBe(201);
+    expect(createPod('two').code).toBe(201);
   });
 
-  it('holds for the Pods of a Deployment, too', () => {
-    quota({ pods: '2' });
+  it('applies to the Pods of a Deployment', () => {
+    createQuota({ pods: '2' });
     test.deploy('web', 3);
     test.pass(10);
     expect(test.pods).toHaveLength(2);
@@ -122,41 +130,41 @@ describe('a ResourceQuota', () => {
     );
   });
 
-  it('costs nothing in a dry run', () => {
-    quota({ pods: '1' });
-    expect(api.ask('POST', `${pods}?dryRun=All`, podOf('one')).code).toBe(201);
-    expect(create('one').code).toBe(201);
-    expect(api.ask('POST', `${pods}?dryRun=All`, podOf('two')).code).toBe(403);
+  it("doesn't charge quota for a dry run", () => {
+    createQuota({ pods: '1' });
+    expect(api.ask('POST', `${podsUrl}?dryRun=All`, buildPod('one')).code).toBe(201);
+    expect(createPod('one').code).toBe(201);
+    expect(api.ask('POST', `${podsUrl}?dryRun=All`, buildPod('two')).code).toBe(403);
   });
 });
 
-describe('what has just been made holds for a request that comes at once:', () => {
-  it('the labels of a namespace', () => {
+describe('the very next request is subject to', () => {
+  it('the labels of a new namespace', () => {
     const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
     api.ask('POST', '/api/v1/namespaces', { metadata: { name: 'new', labels } });
-    const made = api.ask('POST', '/api/v1/namespaces/new/pods', podOf('web'));
-    expect(made.message).toContain('violates PodSecurity "restricted:latest"');
+    const response = api.ask('POST', '/api/v1/namespaces/new/pods', buildPod('web'));
+    expect(response.message).toContain('violates PodSecurity "restricted:latest"');
   });
 
-  it('a LimitRange', () => {
+  it('a new LimitRange', () => {
     const limits = [{ type: 'Container', default: { memory: '512Mi' } }];
     test.you.create('limitranges', { metadata: { name: 'limits' }, spec: { limits } });
-    const { spec } = create('web') as Made;
+    const { spec } = createPod('web') as CreatedPod;
     expect(spec.containers[0]?.resources).toMatchObject({ limits: { memory: '512Mi' } });
   });
 
-  it('a ResourceQuota', () => {
+  it('a new ResourceQuota', () => {
     const spec = { hard: { pods: '0' } };
     test.you.create('resourcequotas', { metadata: { name: 'quota' }, spec });
-    expect(create('web').message).toContain('exceeded quota: quota');
+    expect(createPod('web').message).toContain('exceeded quota: quota');
   });
 });
 
-type Made = Answered & {
+type CreatedPod = Answered & {
   readonly spec: { readonly containers: readonly { readonly resources?: object }[] };
 };
 
-function limit(item: object): void {
+function createLimitRange(item: object): void {
   test.you.create('limitranges', {
     metadata: { name: 'limits' },
     spec: { limits: [item as never] },
@@ -164,16 +172,16 @@ function limit(item: object): void {
   test.pass(1);
 }
 
-function quota(hard: Readonly<Record<string, string>>): void {
+function createQuota(hard: Readonly<Record<string, string>>): void {
   test.you.create('resourcequotas', { metadata: { name: 'quota' }, spec: { hard } });
   test.pass(1);
 }
 
-function podOf(name: string, resources?: object): Unstructured {
+function buildPod(name: string, resources?: object): Unstructured {
   const container = { name: 'main', image: 'web', ...(resources && { resources }) };
   return { metadata: { name }, spec: { containers: [container] } } as Unstructured;
 }
 
-function create(name: string, resources?: object): Answered {
-  return api.ask('POST', pods, podOf(name, resources));
+function createPod(name: string, resources?: object): Answered {
+  return api.ask('POST', podsUrl, buildPod(name, resources));
 }

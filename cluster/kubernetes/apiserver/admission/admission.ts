@@ -11,161 +11,184 @@ import type {
 } from 'course/kit';
 import type { ClientRequest } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
-import type { OutsideCalls } from './outside-calls.ts';
-import { type DetailedRequest, describeSubresource, isNamespace } from './request.ts';
-import { findSide } from './sides.ts';
+import type { ExternalCalls } from './outside-calls.ts';
+import { type DetailedRequest, getSubresourceFields, isNamespace } from './request.ts';
+import { getSubresourceView } from './sides.ts';
 
-/** For whom something is written, and how they have asked for it. */
-export interface Speaker
+/** The user behind a write, and the details of their request. */
+export interface Requester
   extends Pick<DetailedRequest, 'requested' | 'subresource' | 'kind' | 'options'> {
   readonly user: User;
   readonly dryRun: boolean;
-  /** Present for a new object: the name that the client has given it, or ''. */
+  /** Set only on create: the name that the client sent, or '' if it sent none. */
   readonly newName?: string;
-  /** Labels and annotations that come with a status, and are written after it. */
-  readonly notes?: Pick<ObjectMeta, 'labels' | 'annotations'>;
+  /** Labels and annotations sent with a status update. They're written after the status. */
+  readonly statusMetadata?: Pick<ObjectMeta, 'labels' | 'annotations'>;
 }
 
-/** What Admission works with. */
 export interface AdmissionOptions {
   readonly chain: ClusterParts['apiserver/admission'];
-  /** Those that can have a say in a request, in the order in which they are asked. */
+  /** Returns the plugins that may apply to a request, in the order they run. */
   readonly plugins: (request: DetailedRequest) => readonly AdmissionPlugin[];
-  readonly calls: Pick<OutsideCalls, 'keepIdentity'>;
-  /** The registries, without guards. */
+  readonly calls: Pick<ExternalCalls, 'preserveIdentity'>;
+  /** Returns a client that bypasses authentication and authorization. */
   readonly client: () => Client;
-  /** The resource that a Client means by this name. */
-  readonly typeOf: (name: ResourceName) => ApiResource;
+  /** Resolves a resource name, as a Client uses it, to its API resource. */
+  readonly resolveResource: (name: ResourceName) => ApiResource;
 }
 
-/** Has the plugins change and check what people and components write. What the apiserver writes by itself passes. */
+/**
+ * Runs the admission plugins on writes from users and components. The apiserver's own writes skip
+ * admission.
+ */
 export class Admission {
-  readonly #given: AdmissionOptions;
-  #speaker: Speaker | undefined;
+  readonly #options: AdmissionOptions;
+  #requester: Requester | undefined;
 
-  constructor(given: AdmissionOptions) {
-    this.#given = given;
+  constructor(options: AdmissionOptions) {
+    this.#options = options;
   }
 
-  /** All that `write` writes is for this speaker. */
-  speakFor<T>(speaker: Speaker, write: () => T): T {
-    const before = this.#speaker;
-    this.#speaker = speaker;
+  /** Runs `write`, attributing everything it writes to `requester`. */
+  runAs<T>(requester: Requester, write: () => T): T {
+    const previous = this.#requester;
+    this.#requester = requester;
     try {
       return write();
     } finally {
-      this.#speaker = before;
+      this.#requester = previous;
     }
   }
 
-  /** Lets a component's request through. */
-  relay<T>(sender: Speaker, request: ClientRequest, carryOut: () => T): T {
+  /** Runs admission for a request from a cluster component, then executes it. */
+  admitComponentRequest<T>(sender: Requester, request: ClientRequest, execute: () => T): T {
     const { verb, resource: type, namespace = '', name = '', body } = request;
-    if (verb === 'get' || verb === 'list' || verb === 'watch') return carryOut();
-    const resource = this.#given.typeOf(type);
+    if (verb === 'get' || verb === 'list' || verb === 'watch') return execute();
+    const resource = this.#options.resolveResource(type);
     const subresource = verb === 'bind' ? 'binding' : request.subresource;
-    const speaker = { ...sender, ...describeSubresource(resource, subresource) };
+    const requester = { ...sender, ...getSubresourceFields(resource, subresource) };
     if (verb === 'bind') {
-      const object = describeBinding(request);
-      const asked = { ...speaker, operation: 'CREATE', resource, namespace, name, object } as const;
-      this.check({ ...asked, object: this.change(asked) });
+      const object = buildBinding(request);
+      const bindRequest = {
+        ...requester,
+        operation: 'CREATE',
+        resource,
+        namespace,
+        name,
+        object,
+      } as const;
+      this.validate({ ...bindRequest, object: this.mutate(bindRequest) });
     } else if (verb === 'delete') {
-      const old = this.#given.client().get(type, namespace, name) as Stored<Unstructured>;
-      this.checkDeletion({ ...speaker, options: body ?? {} }, resource, old);
+      const old = this.#options.client().get(type, namespace, name) as Stored<Unstructured>;
+      this.validateDelete({ ...requester, options: body ?? {} }, resource, old);
     } else {
-      const creating = verb === 'create' && { newName: name };
-      return this.speakFor({ ...speaker, requested: resource, ...creating }, carryOut);
+      const createFields = verb === 'create' && { newName: name };
+      return this.runAs({ ...requester, requested: resource, ...createFields }, execute);
     }
-    return carryOut();
+    return execute();
   }
 
-  /** The same strategy, with the plugins after its own rules. */
-  respectedBy(strategy: ResourceStrategy): ResourceStrategy {
+  /** Returns a copy of the strategy that runs the admission plugins after its own rules. */
+  wrapStrategy(strategy: ResourceStrategy): ResourceStrategy {
     return {
       ...strategy,
-      default: (given) => {
-        const isNew = this.#speaker?.newName !== undefined;
-        const object = isNew ? this.#given.calls.keepIdentity(given) : given;
+      default: (input) => {
+        const isNew = this.#requester?.newName !== undefined;
+        const object = isNew ? this.#options.calls.preserveIdentity(input) : input;
         return strategy.default?.(object) ?? object;
       },
-      admit: (object, old) => this.#changeStored(strategy, object, old),
+      admit: (object, old) => this.#mutateBeforeStore(strategy, object, old),
       validate: (object, old) => {
         const errors = strategy.validate?.(object, old) ?? [];
-        if (errors.length === 0 && this.#speaker)
-          this.check(describeWrite(this.#speaker, strategy.resource, object, old));
+        if (errors.length === 0 && this.#requester)
+          this.validate(buildWriteRequest(this.#requester, strategy.resource, object, old));
         return errors;
       },
     };
   }
 
-  /** Throws ApiError if a plugin does not want this object to be deleted. */
-  checkDeletion(speaker: Speaker, resource: ApiResource, oldObject: Stored<Unstructured>): void {
-    const place = findPlace(resource, oldObject);
-    this.check({ ...speaker, ...place, operation: 'DELETE', resource, oldObject });
+  /** Throws ApiError if a plugin rejects the deletion. */
+  validateDelete(
+    requester: Requester,
+    resource: ApiResource,
+    oldObject: Stored<Unstructured>,
+  ): void {
+    const objectKey = getObjectKey(resource, oldObject);
+    this.validate({ ...requester, ...objectKey, operation: 'DELETE', resource, oldObject });
   }
 
-  /** The object of a request as the plugins want it. `first` are asked before them. Throws ApiError. */
-  change(request: ObjectRequest, first: readonly AdmissionPlugin[] = []): Unstructured {
-    const plugins = [...first, ...this.#given.plugins(request)];
-    return plugins.length > 0 ? this.#given.chain.changeObject(plugins, request) : request.object;
+  /**
+   * Runs the mutating plugins and returns the resulting object. `leadingPlugins` run first. Throws
+   * ApiError if a plugin rejects the request.
+   */
+  mutate(request: ObjectRequest, leadingPlugins: readonly AdmissionPlugin[] = []): Unstructured {
+    const plugins = [...leadingPlugins, ...this.#options.plugins(request)];
+    return plugins.length > 0 ? this.#options.chain.changeObject(plugins, request) : request.object;
   }
 
-  /** Throws ApiError if a plugin refuses the request. */
-  check(request: DetailedRequest): void {
-    const plugins = this.#given.plugins(request);
-    if (plugins.length > 0) this.#given.chain.checkObject(plugins, request);
+  /** Runs the validating plugins. Throws ApiError if one rejects the request. */
+  validate(request: DetailedRequest): void {
+    const plugins = this.#options.plugins(request);
+    if (plugins.length > 0) this.#options.chain.checkObject(plugins, request);
   }
 
-  #changeStored(strategy: ResourceStrategy, object: Unstructured, old?: Stored<Unstructured>) {
-    const speaker = this.#speaker;
-    const fill = (each: Unstructured) => strategy.admit?.(each, old) ?? each;
-    if (!speaker) return fill(object);
+  #mutateBeforeStore(strategy: ResourceStrategy, object: Unstructured, old?: Stored<Unstructured>) {
+    const requester = this.#requester;
+    const admitByStrategy = (input: Unstructured) => strategy.admit?.(input, old) ?? input;
+    if (!requester) return admitByStrategy(object);
     const { resource } = strategy;
-    const { requested = resource, subresource, newName } = speaker;
-    const complete = (each: Unstructured) => strategy.default?.(each) ?? each;
-    const request = describeWrite(speaker, resource, object, old);
+    const { requested = resource, subresource, newName } = requester;
+    const applyDefaults = (input: Unstructured) => strategy.default?.(input) ?? input;
+    const request = buildWriteRequest(requester, resource, object, old);
     if (subresource) {
-      const changed = this.change(request);
-      if (changed === request.object) return fill(object);
-      return fill(complete(findSide(requested, subresource).take(object, changed)));
+      const changed = this.mutate(request);
+      if (changed === request.object) return admitByStrategy(object);
+      return admitByStrategy(
+        applyDefaults(getSubresourceView(requested, subresource).merge(object, changed)),
+      );
     }
-    // The rules of the resource itself are the first plugin: others can change what they have filled in.
-    const own: AdmissionPlugin = {
+    // The strategy's own `admit` runs as the first plugin, so later plugins can override what it
+    // sets.
+    const strategyPlugin: AdmissionPlugin = {
       name: resource.kind,
       handles: () => true,
-      change: ({ object: now = object }) => fill(now),
+      change: ({ object: current = object }) => admitByStrategy(current),
       reinvocationPolicy: 'IfNeeded',
     };
-    // The real apiserver generates a name only after these plugins.
-    return complete(this.change({ ...request, name: newName ?? request.name }, [own]));
+    // The real apiserver only generates a name after the mutating plugins have run.
+    return applyDefaults(
+      this.mutate({ ...request, name: newName ?? request.name }, [strategyPlugin]),
+    );
   }
 }
 
 type ObjectRequest = DetailedRequest & { readonly object: Unstructured };
 
-function describeWrite(
-  { newName: _, notes, ...speaker }: Speaker,
+function buildWriteRequest(
+  { newName: _, statusMetadata, ...requester }: Requester,
   resource: ApiResource,
   object: Unstructured,
   old: Stored<Unstructured> | undefined,
 ): ObjectRequest {
-  const { show } = findSide(speaker.requested ?? resource, speaker.subresource);
+  const { project } = getSubresourceView(requester.requested ?? resource, requester.subresource);
   return {
-    ...speaker,
-    ...findPlace(resource, object),
+    ...requester,
+    ...getObjectKey(resource, object),
     operation: old ? 'UPDATE' : 'CREATE',
     resource,
-    object: show(notes ? { ...object, metadata: { ...object.metadata, ...notes } } : object),
-    ...(old && { oldObject: show(old) as Stored<Unstructured> }),
+    object: project(
+      statusMetadata ? { ...object, metadata: { ...object.metadata, ...statusMetadata } } : object,
+    ),
+    ...(old && { oldObject: project(old) as Stored<Unstructured> }),
   };
 }
 
-function findPlace(resource: ApiResource, { metadata }: Unstructured) {
+function getObjectKey(resource: ApiResource, { metadata }: Unstructured) {
   const { namespace = '', name = '' } = metadata ?? {};
   return { namespace: isNamespace(resource) ? name : namespace, name };
 }
 
-function describeBinding({ namespace, name, body: node }: ClientRequest): Unstructured {
+function buildBinding({ namespace, name, body: node }: ClientRequest): Unstructured {
   const target = { kind: 'Node', name: node };
   return {
     kind: 'Binding',

@@ -3,11 +3,11 @@ import type { Caches } from '../../manager/caches.ts';
 import { objectWarnings } from '../defaults-and-validation/object-warnings.ts';
 import { podWarnings } from '../defaults-and-validation/pods/pod-warnings.ts';
 import { certificateRequester } from './accounts/certificate-requester.ts';
-import { requireAccount } from './accounts/require-account.ts';
+import { serviceAccountPlugin } from './accounts/require-account.ts';
 import { limitRanger } from './limits/limit-ranger.ts';
-import type { ParamSurroundings } from './policies/find-params.ts';
+import type { ParamContext } from './policies/find-params.ts';
 import { policyPlugin } from './policies/policy-plugin.ts';
-import { quotaGuard } from './quotas/quota-guard.ts';
+import { resourceQuotaPlugin } from './quotas/quota-guard.ts';
 import type { DetailedRequest } from './request.ts';
 import { podSecurity } from './security/pod-security.ts';
 import {
@@ -16,58 +16,59 @@ import {
   type WebhookSurroundings,
 } from './webhooks/webhook-plugins.ts';
 
-/** What the plugins know of the cluster. */
-export interface PluginSurroundings
+/** The cluster state and services that admission plugins depend on. */
+export interface PluginContext
   extends Pick<
       WebhookSurroundings,
       'calls' | 'newUid' | 'warn' | 'book' | 'guards' | 'catalog' | 'timeWebhook'
     >,
-    Pick<ParamSurroundings, 'findKind'> {
+    Pick<ParamContext, 'findKind'> {
   readonly caches: Caches;
-  /** The registries, without guards. */
+  /** Returns a client that bypasses authentication and authorization. */
   readonly client: () => Client;
-  /** Whether Pods are somebody to the apiserver. */
+  /** Whether Pods have a ServiceAccount identity in this cluster. */
   readonly hasAccounts: boolean;
-  /** Whether they get a token to prove it. */
+  /** Whether Pods get a token for their ServiceAccount. */
   readonly hasTokens: boolean;
 }
 
 /**
- * All plugins, in their order: what is built in, then webhooks, and the quota last, because what is refused costs nothing.
+ * Returns a function that lists the plugins for a request, in order: built-in plugins, then
+ * webhooks and policies. Quota runs last, so that rejected requests aren't charged.
  * Upstream: kubernetes pkg/kubeapiserver/options/plugins.go, AllOrderedPlugins.
  */
-export function listPlugins(
-  surroundings: PluginSurroundings,
+export function createPluginLister(
+  options: PluginContext,
 ): (request: DetailedRequest) => AdmissionPlugin[] {
-  const { caches, client, hasAccounts, hasTokens, ...given } = surroundings;
-  const around = {
-    ...given,
+  const { caches, client, hasAccounts, hasTokens, ...shared } = options;
+  const context = {
+    ...shared,
     namespaces: caches.latest('namespaces'),
     services: caches.of('services'),
     client,
   };
-  const [changing, checking] = [
+  const [mutatingConfigs, validatingConfigs] = [
     caches.of('mutatingwebhookconfigurations'),
     caches.of('validatingwebhookconfigurations'),
   ];
   const limits = limitRanger(caches.latest('limitranges'));
-  const warnings = [objectWarnings(given.warn), podWarnings(given.warn)];
-  const security = podSecurity(around);
+  const warnings = [objectWarnings(shared.warn), podWarnings(shared.warn)];
+  const security = podSecurity(context);
   const accounts = hasAccounts
-    ? [requireAccount({ accounts: caches.latest('serviceaccounts'), hasTokens })]
+    ? [serviceAccountPlugin({ accounts: caches.latest('serviceaccounts'), hasTokens })]
     : [];
-  const quota = quotaGuard(caches.latest('resourcequotas'), client);
+  const quota = resourceQuotaPlugin(caches.latest('resourcequotas'), client);
   const bindings = caches.of('validatingadmissionpolicybindings');
   const policies = policyPlugin({
-    ...around,
+    ...context,
     policies: caches.of('validatingadmissionpolicies'),
     bindings,
   });
   return (request) => {
     const configured = [
-      ...listMutating(changing, request, around),
+      ...listMutating(mutatingConfigs, request, context),
       ...(bindings.list().length > 0 ? [policies] : []),
-      ...listValidating(checking, around),
+      ...listValidating(validatingConfigs, context),
     ];
     if (!request.subresource)
       return [

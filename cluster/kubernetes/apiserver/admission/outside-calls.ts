@@ -6,134 +6,158 @@ import {
   type Unstructured,
 } from 'course/kit';
 
-/** What a new object gets by chance and by the clock. */
-type Identity = Pick<ObjectMeta, 'uid' | 'name' | 'creationTimestamp'>;
+/** The metadata of a new object that depends on randomness or the clock. */
+type GeneratedMetadata = Pick<ObjectMeta, 'uid' | 'name' | 'creationTimestamp'>;
 
-/** A question to a program outside of the cluster's process, which has no sockets. */
-export interface OutsideCall {
-  /** The same for the same question: by it, the answer is found when the request is carried out again. */
+/**
+ * An HTTP call to a webhook. The cluster's process has no sockets, so the daemon makes the call for
+ * it.
+ */
+export interface ExternalCall {
+  /** Identical for identical calls. Used to find the response when the API request is replayed. */
   readonly key: string;
-  /** What the answer must repeat. */
+  /** The uid that the response must echo. */
   readonly uid: string;
   readonly url: string;
-  /** Where a Service is to be reached; absent: where the URL says. */
+  /** The address of the webhook's Service. If absent, the URL's host is used. */
   readonly service?: { readonly address: string; readonly port: number };
-  /** The certificate that vouches for the program, as PEM text; absent: those that this computer trusts. */
+  /** The PEM-encoded CA certificate for the webhook. If absent, the host's trusted CAs are used. */
   readonly authority?: string;
   readonly body: string;
   readonly timeoutMs: number;
-  /** That of the object which the request creates. It comes back with the answer. */
-  readonly identity?: Identity | undefined;
+  /** The generated metadata of the object being created. It's passed back with the response. */
+  readonly identity?: GeneratedMetadata | undefined;
 }
 
-/** What came of it: a body, or why there is none. */
-export type OutsideAnswer = Pick<OutsideCall, 'key' | 'uid' | 'identity'> & {
-  /** How long it took. */
+/** The result of a call: the response body, or the reason it failed. */
+export type ExternalResponse = Pick<ExternalCall, 'key' | 'uid' | 'identity'> & {
+  /** How long the call took. */
   readonly seconds?: number;
 } & ({ readonly body: string } | { readonly failed: string });
 
-/** So long an answer serves the components of the cluster, which ask again by themselves. */
-const keptMs = 10_000;
+/** How long a response stays cached for cluster components, which retry on their own. */
+const responseTtlMs = 10_000;
 
-const notYet = "a webhook hasn't responded yet";
+const pendingMessage = "a webhook hasn't responded yet";
 
-/** True for the message of a refusal that only means: ask again in a moment. */
-export function isOnlyEarly(message: string): boolean {
-  return message.includes(notYet);
+/**
+ * Returns true if an error message only means that a webhook call is still pending, so the request
+ * can be retried shortly.
+ */
+export function isWebhookPending(message: string): boolean {
+  return message.includes(pendingMessage);
 }
 
 /**
- * Lets a request wait for answers from outside, while others go on. Nothing stands still for it: the request ends without a
- * write, and is carried out anew when the answer is there.
+ * Lets an API request wait for webhooks without blocking other requests. The request is aborted
+ * before it writes anything, and replayed once the responses have arrived.
  */
-export class OutsideCalls {
+export class ExternalCalls {
   readonly #clock: Clock;
-  /** Answers for the request that is carried out. Absent: a component asks, and has no way to wait. */
-  #heard: readonly OutsideAnswer[] | undefined;
-  readonly #awaited = new Map<string, OutsideCall>();
-  #identity: Identity | undefined;
-  /** Those for components. */
-  readonly #kept = new Map<string, { readonly answer: OutsideAnswer; readonly until: number }>();
-  readonly #ordered = new Map<string, OutsideCall>();
-  /** Until when an answer can come to what components have asked. */
-  readonly #pending = new Map<string, number>();
+  /**
+   * The responses received so far for the current request. Undefined if the request comes from a
+   * component, which can't wait.
+   */
+  #responses: readonly ExternalResponse[] | undefined;
+  readonly #pendingCalls = new Map<string, ExternalCall>();
+  #identity: GeneratedMetadata | undefined;
+  /** Cached responses for components. */
+  readonly #cache = new Map<
+    string,
+    { readonly response: ExternalResponse; readonly expiresAt: number }
+  >();
+  readonly #queued = new Map<string, ExternalCall>();
+  /** The deadline of each call made for a component, by key. */
+  readonly #deadlines = new Map<string, number>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Carries a request out with the answers that it has. Gives what it still has to wait for, all of which can be asked at once. */
-  follow<T>(
-    heard: readonly OutsideAnswer[],
-    carryOut: () => T,
-  ): { answer: T; awaited: OutsideCall[] } {
-    this.#heard = heard;
+  /**
+   * Executes a request with the responses received so far. Also returns the calls that it still
+   * needs, which can all be made in parallel.
+   */
+  runRequest<T>(
+    responses: readonly ExternalResponse[],
+    execute: () => T,
+  ): { result: T; pendingCalls: ExternalCall[] } {
+    this.#responses = responses;
     try {
-      const answer = carryOut();
-      return { answer, awaited: [...this.#awaited.values()] };
+      const result = execute();
+      return { result, pendingCalls: [...this.#pendingCalls.values()] };
     } finally {
-      this.#heard = undefined;
+      this.#responses = undefined;
       this.#identity = undefined;
-      this.#awaited.clear();
+      this.#pendingCalls.clear();
     }
   }
 
-  /** Whether the request that is carried out has to wait, and will come again. */
-  get isAwaited(): boolean {
-    return this.#awaited.size > 0;
+  /** Whether the current request is waiting for a call and will be replayed. */
+  get hasPendingCalls(): boolean {
+    return this.#pendingCalls.size > 0;
   }
 
-  /** A new object with the uid, name and time that it had when its request was carried out before. So webhooks see what is stored. */
-  keepIdentity(object: Unstructured): Unstructured {
-    if (!this.#heard) return object;
+  /**
+   * Restores the uid, name and creation time that a new object got on the request's previous
+   * attempt, so that the stored object matches what webhooks saw.
+   */
+  preserveIdentity(object: Unstructured): Unstructured {
+    if (!this.#responses) return object;
     const { uid, name, creationTimestamp } = object.metadata ?? {};
-    const known = this.#heard.find(({ identity }) => identity)?.identity;
-    this.#identity = known ?? ({ uid, name, creationTimestamp } as Identity);
-    return known ? { ...object, metadata: { ...object.metadata, ...known } } : object;
+    const previous = this.#responses.find(({ identity }) => identity)?.identity;
+    this.#identity = previous ?? ({ uid, name, creationTimestamp } as GeneratedMetadata);
+    return previous ? { ...object, metadata: { ...object.metadata, ...previous } } : object;
   }
 
-  /** The answer to a call. Throws NoAnswerError if there will be none, and ApiError 504 if it is not there yet. */
-  ask(
-    call: OutsideCall,
-    hear?: (answer: OutsideAnswer) => void,
+  /**
+   * Returns the response to a call. Throws NoAnswerError if the call failed, or ApiError 504 if
+   * it's still pending.
+   */
+  getResponse(
+    call: ExternalCall,
+    onResponse?: (response: ExternalResponse) => void,
   ): { readonly uid: string; readonly body: string } {
-    const answer = this.#heard
-      ? this.#heard.find(({ key }) => key === call.key)
-      : this.#findKept(call.key);
-    if (!answer) {
-      if (this.#heard) this.#awaited.set(call.key, { ...call, identity: this.#identity });
-      else this.#order(call);
-      throw new ApiError({ code: 504, reason: 'Timeout', message: notYet });
+    const response = this.#responses
+      ? this.#responses.find(({ key }) => key === call.key)
+      : this.#findCached(call.key);
+    if (!response) {
+      if (this.#responses) this.#pendingCalls.set(call.key, { ...call, identity: this.#identity });
+      else this.#enqueue(call);
+      throw new ApiError({ code: 504, reason: 'Timeout', message: pendingMessage });
     }
-    hear?.(answer);
-    if ('failed' in answer) throw new NoAnswerError(answer.failed);
-    return answer;
+    onResponse?.(response);
+    if ('failed' in response) throw new NoAnswerError(response.failed);
+    return response;
   }
 
-  /** What components have to know, and nobody has asked yet. */
-  takeOrdered(): OutsideCall[] {
-    const calls = [...this.#ordered.values()];
-    this.#ordered.clear();
+  /** Returns and clears the calls that components need and that haven't been sent yet. */
+  takeQueuedCalls(): ExternalCall[] {
+    const calls = [...this.#queued.values()];
+    this.#queued.clear();
     return calls;
   }
 
-  /** The answer to what `takeOrdered` gave. */
-  keep(answer: OutsideAnswer): void {
-    this.#pending.delete(answer.key);
-    this.#kept.set(answer.key, { answer, until: this.#clock.now() + keptMs });
+  /** Caches the response to a call from `takeQueuedCalls`. */
+  cacheResponse(response: ExternalResponse): void {
+    this.#deadlines.delete(response.key);
+    this.#cache.set(response.key, { response, expiresAt: this.#clock.now() + responseTtlMs });
   }
 
-  /** A component tries again and again while the answer is on its way. */
-  #order(call: OutsideCall): void {
+  /**
+   * Queues a call unless it's already in flight, since a component keeps retrying while it waits.
+   */
+  #enqueue(call: ExternalCall): void {
     const now = this.#clock.now();
-    if ((this.#pending.get(call.key) ?? 0) > now) return;
-    this.#pending.set(call.key, now + call.timeoutMs + 1000);
-    this.#ordered.set(call.key, call);
+    if ((this.#deadlines.get(call.key) ?? 0) > now) return;
+    this.#deadlines.set(call.key, now + call.timeoutMs + 1000);
+    this.#queued.set(call.key, call);
   }
 
-  #findKept(key: string): OutsideAnswer | undefined {
+  #findCached(key: string): ExternalResponse | undefined {
     const now = this.#clock.now();
-    for (const [each, { until }] of this.#kept) if (until < now) this.#kept.delete(each);
-    return this.#kept.get(key)?.answer;
+    for (const [cachedKey, { expiresAt }] of this.#cache)
+      if (expiresAt < now) this.#cache.delete(cachedKey);
+    return this.#cache.get(key)?.response;
   }
 }

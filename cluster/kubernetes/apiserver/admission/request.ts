@@ -1,18 +1,21 @@
 import type { AdmissionRequest, ApiResource } from 'course/kit';
 import type { ServedResource, Subresource } from '../catalog/served-resource.ts';
 
-/** A request with what only webhooks and policies hear of it. The chain hands these fields on without knowing them. */
+/**
+ * An admission request with extra fields that only webhooks and policies use. The admission chain
+ * passes them through unchanged.
+ */
 export interface DetailedRequest extends AdmissionRequest {
-  /** The version that the client has asked for. Absent: that of `resource`. */
+  /** The resource version that the client requested. Defaults to `resource`. */
   readonly requested?: ApiResource;
-  /** The kind of the objects, where it is not that of the resource: `Scale`. */
+  /** The kind of the objects if it differs from the resource's, such as `Scale`. */
   readonly kind?: Subresource['type'];
-  /** What the client says besides the object: `fieldManager`, `gracePeriodSeconds`. */
+  /** The request's options, such as `fieldManager` or `gracePeriodSeconds`. */
   readonly options?: object;
 }
 
-/** The fields of a request that name a subresource. None for ''. */
-export function describeSubresource(
+/** Returns the request fields that identify a subresource, or no fields for ''. */
+export function getSubresourceFields(
   { subresources = [] }: Partial<ServedResource>,
   subresource = '',
 ): Pick<DetailedRequest, 'subresource' | 'kind'> {
@@ -20,7 +23,7 @@ export function describeSubresource(
   return { ...(subresource && { subresource }), ...(kind && { kind }) };
 }
 
-/** True for a request about a Namespace. */
+/** Returns true for the core `namespaces` resource. */
 export function isNamespace({ group, resource }: ApiResource): boolean {
   return group === '' && resource === 'namespaces';
 }

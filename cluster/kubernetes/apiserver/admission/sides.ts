@@ -2,25 +2,35 @@ import type { Stored, Unstructured } from 'course/kit';
 import { showScale, withScale } from '../catalog/scale.ts';
 import type { ServedResource } from '../catalog/served-resource.ts';
 
-/** What plugins see of an object that is written through a subresource, and what they can change. */
-export interface Side {
-  show(object: Unstructured): Unstructured;
-  /** The object with what plugins have made of what they saw. */
-  take(object: Unstructured, changed: Unstructured): Unstructured;
+/**
+ * How plugins see an object that's written through a subresource, and which part of it they can
+ * change.
+ */
+export interface SubresourceView {
+  project(object: Unstructured): Unstructured;
+  /** Returns the object with the plugins' changes to the view applied. */
+  merge(object: Unstructured, changed: Unstructured): Unstructured;
 }
 
-/** The subresources through which the status is written. */
+/** The subresources that write an object's status. */
 export const statusSubresources: readonly string[] = ['status', 'approval'];
 
-const whole: Side = { show: (object) => object, take: (_, changed) => changed };
-const ofStatus: Side = { ...whole, take: (object, { status }) => ({ ...object, status }) };
+const fullView: SubresourceView = { project: (object) => object, merge: (_, changed) => changed };
+const statusView: SubresourceView = {
+  ...fullView,
+  merge: (object, { status }) => ({ ...object, status }),
+};
 
-/** The side of a resource that a subresource means; '' is the object itself. */
-export function findSide({ definition }: Partial<ServedResource>, subresource = ''): Side {
-  if (subresource !== 'scale') return statusSubresources.includes(subresource) ? ofStatus : whole;
+/** Returns the view for a subresource. '' selects the whole object. */
+export function getSubresourceView(
+  { definition }: Partial<ServedResource>,
+  subresource = '',
+): SubresourceView {
+  if (subresource !== 'scale')
+    return statusSubresources.includes(subresource) ? statusView : fullView;
   const paths = definition?.subresources?.scale;
   return {
-    show: (object) => showScale(object as Stored<Unstructured>, paths),
-    take: (object, scale) => withScale(object, scale, paths),
+    project: (object) => showScale(object as Stored<Unstructured>, paths),
+    merge: (object, scale) => withScale(object, scale, paths),
   };
 }

@@ -1,3 +1,5 @@
+// Runs each scenario against our apiserver and compares the results with a recording of the real
+// one.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { writeRequest } from '../../../client/backend.ts';
@@ -5,28 +7,28 @@ import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
 import { ApiFront } from '../../http/api-front.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
-import type { OutsideAnswer } from './outside-calls.ts';
+import type { ExternalResponse } from './outside-calls.ts';
 import { recordedSpace, stories } from './testing/stories.ts';
 import { answerReview, type Server, tellStory } from './testing/story.ts';
 
 const parts = await loadReferences();
 
-for (const [name, story] of Object.entries(stories)) {
-  const steps = story(recordedSpace, (path) => ({ url: `https://localhost${path}` }));
-  const ours = await tellStory(steps, startServer());
+for (const [name, scenario] of Object.entries(stories)) {
+  const steps = scenario(recordedSpace, (path) => ({ url: `https://localhost${path}` }));
+  const actual = await tellStory(steps, startServer());
   const recording = readFileSync(new URL(`testing/${name}.jsonl`, import.meta.url), 'utf8');
-  const real = Object.fromEntries(
+  const expected = Object.fromEntries(
     recording
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line)),
   );
-  describe(`${name} are as with the real apiserver`, () => {
-    it.each(Object.keys(ours))('%s', (title) => expect(ours[title]).toEqual(real[title]));
+  describe(`${name} match the real apiserver`, () => {
+    it.each(Object.keys(actual))('%s', (title) => expect(actual[title]).toEqual(expected[title]));
   });
 }
 
-/** No controllers run, as beside the real apiserver. */
+/** Starts our apiserver without controllers, which is how the real one was recorded. */
 function startServer(): Server {
   const { cluster, clock } = new TestCluster(parts, testAccess);
   const { apiserver } = cluster;
@@ -40,16 +42,18 @@ function startServer(): Server {
     },
     async send(method, url, body) {
       const request = writeRequest(method, url, { token: 'you', body });
-      const [heard, asked]: [OutsideAnswer[], [string, string][]] = [[], []];
+      const [responses, webhookCalls]: [ExternalResponse[], [string, string][]] = [[], []];
       for (;;) {
-        const { answer, awaited } = apiserver.calls.follow(heard, () => front.answer(request));
-        const { status: code, headers } = answer;
-        if (awaited.length === 0)
-          return { code, body: answer.body, warning: headers.warning ?? '', asked };
-        for (const call of awaited) {
+        const { result, pendingCalls } = apiserver.calls.runRequest(responses, () =>
+          front.answer(request),
+        );
+        const { status: code, headers } = result;
+        if (pendingCalls.length === 0)
+          return { code, body: result.body, warning: headers.warning ?? '', asked: webhookCalls };
+        for (const call of pendingCalls) {
           const { pathname } = new URL(call.url);
-          asked.push([pathname, call.body]);
-          heard.push({ ...call, body: answerReview(pathname, call.body) });
+          webhookCalls.push([pathname, call.body]);
+          responses.push({ ...call, body: answerReview(pathname, call.body) });
         }
       }
     },

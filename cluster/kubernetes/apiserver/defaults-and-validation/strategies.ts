@@ -10,7 +10,7 @@ import {
 import { findResourceType } from '#apimachinery';
 import { checkObject } from '../../objects/decoding/check-object.ts';
 import type { ClusterParts } from '../../parts.ts';
-import type { ExpressionBook } from '../admission/cel/expression-book.ts';
+import type { ExpressionCompiler } from '../admission/cel/expression-book.ts';
 import { hasHabit } from '../catalog/habits.ts';
 import { bindingStrategy, roleStrategy } from './access.ts';
 import { apiServiceStrategy } from './api-services.ts';
@@ -73,7 +73,7 @@ export interface StrategySurroundings {
   /** Where the addresses of Services are taken from: `10.96.0.0/16`. */
   readonly serviceNetwork: string;
   /** Reads the expressions that objects have. */
-  readonly book: ExpressionBook;
+  readonly book: ExpressionCompiler;
 }
 
 /** What is special about a resource, as far as this cluster needs it. */

@@ -11,7 +11,7 @@ import {
   validateEnum,
   validateString,
 } from '#apimachinery';
-import type { ExpressionBook } from '../admission/cel/expression-book.ts';
+import type { ExpressionCompiler } from '../admission/cel/expression-book.ts';
 import { requestVariables } from '../admission/cel/request-values.ts';
 import { reviewVersions } from '../admission/webhooks/admission-review.ts';
 import { checkSelector } from './fields/selectors.ts';
@@ -21,7 +21,7 @@ import { validateMatchConditions } from './policies/validate-expression.ts';
 import { checkClientConfig } from './webhook-address.ts';
 
 /** Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go. */
-export const webhookStrategy = (book: ExpressionBook): Partial<ResourceStrategy> => ({
+export const webhookStrategy = (book: ExpressionCompiler): Partial<ResourceStrategy> => ({
   default(object) {
     const { webhooks = [], ...configuration } = object as MutatingWebhookConfiguration;
     const isMutating = object.kind === 'MutatingWebhookConfiguration';

@@ -17,8 +17,8 @@ import { createObjectMatcher, createPatcher } from '#apimachinery';
 import { findObject, propagateDeletion } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
 import type { Admission } from '../admission/admission.ts';
-import type { ExpressionBook } from '../admission/cel/expression-book.ts';
-import type { OutsideCalls } from '../admission/outside-calls.ts';
+import type { ExpressionCompiler } from '../admission/cel/expression-book.ts';
+import type { ExternalCalls } from '../admission/outside-calls.ts';
 import { definitions } from '../catalog/built-in.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import { findNamedType, nameDefined } from '../catalog/resource-names.ts';
@@ -55,13 +55,13 @@ export interface RegistrySurroundings {
   readonly newUid: () => string;
   readonly catalog: Catalog;
   /** Has the admission plugins change and check what is written. */
-  readonly admission: Pick<Admission, 'respectedBy'>;
+  readonly admission: Pick<Admission, 'wrapStrategy'>;
   /** Reads the expressions that objects have. */
-  readonly book: ExpressionBook;
+  readonly book: ExpressionCompiler;
   /** Tells the client of the request something. */
   readonly warn: (text: string) => void;
   /** Reaches the webhooks that convert objects. */
-  readonly calls: Pick<OutsideCalls, 'ask'>;
+  readonly calls: Pick<ExternalCalls, 'getResponse'>;
   /** Where the addresses of Services are taken from; `10.96.0.0/16` by default. */
   readonly serviceNetwork?: string;
 }
@@ -125,7 +125,7 @@ export class Registries {
   #open(type: ApiResource, store: KeyValueStore): ResourceRegistry {
     const { parts, clock, random, newUid, catalog } = this.#given;
     const options = { store, clock, random, newUid, matches: this.#matcherOf(type) };
-    const strategy = this.#given.admission.respectedBy(this.#strategyOf(type));
+    const strategy = this.#given.admission.wrapStrategy(this.#strategyOf(type));
     const open = (rules: ResourceStrategy) =>
       new parts['apiserver/registry'].Registry(rules, options);
     const isOfNamespaces = isBuiltIn(type) && type.resource === 'namespaces';

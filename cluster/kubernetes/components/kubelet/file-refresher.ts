@@ -1,7 +1,7 @@
 import type { Clock, Pod, Stored } from 'course/kit';
 import type { ContainerPreparer, ContainerRuntime } from '#small-cluster';
 import { type NodeOptions, withAddresses } from '#small-cluster';
-import { accountVolume } from '../../apiserver/admission/accounts/mount-account.ts';
+import { tokenVolumePrefix } from '../../apiserver/admission/accounts/mount-account.ts';
 
 /** A real kubelet takes up to a minute. */
 const everyMs = 5000;
@@ -59,6 +59,6 @@ export class FileRefresher {
 function hasFiles({ spec }: Stored<Pod>): boolean {
   return (spec?.volumes ?? []).some(
     ({ name, configMap, secret, projected, downwardAPI }) =>
-      !name.startsWith(accountVolume) && (configMap ?? secret ?? projected ?? downwardAPI),
+      !name.startsWith(tokenVolumePrefix) && (configMap ?? secret ?? projected ?? downwardAPI),
   );
 }

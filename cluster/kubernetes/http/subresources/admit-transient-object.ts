@@ -1,5 +1,5 @@
 import type { Unstructured } from 'course/kit';
-import { describeSubresource } from '../../apiserver/admission/request.ts';
+import { getSubresourceFields } from '../../apiserver/admission/request.ts';
 import type { ApiCall } from '../api-call.ts';
 
 interface AdmitOptions {
@@ -18,7 +18,7 @@ export function admitTransientObject(
   sent: Unstructured,
   { operation = 'CREATE', complete = (object) => object }: AdmitOptions = {},
 ): Unstructured {
-  const subresourceInfo = describeSubresource(resource, info.subresource);
+  const subresourceInfo = getSubresourceFields(resource, info.subresource);
   const { group, version, kind } = subresourceInfo.kind ?? resource;
   const object = { ...sent, kind, apiVersion: group ? `${group}/${version}` : version };
   const { dryRun = false, options = {} } = writeOptions;
@@ -33,7 +33,7 @@ export function admitTransientObject(
     options,
     object,
   };
-  const mutated = complete(door.admission.change(request));
-  door.admission.check({ ...request, object: mutated });
+  const mutated = complete(door.admission.mutate(request));
+  door.admission.validate({ ...request, object: mutated });
   return mutated;
 }

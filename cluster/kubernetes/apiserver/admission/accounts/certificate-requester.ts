@@ -7,10 +7,11 @@ import {
 import { readSigningRequest } from '../../../objects/certificates/signing-request.ts';
 
 const clientSigner = 'kubernetes.io/kube-apiserver-client';
-const allPowerful = 'system:masters';
+const superuserGroup = 'system:masters';
 
 /**
- * Notes in a request for a certificate who asks, whatever they say of themselves. Nobody can ask for the group that may do anything.
+ * Records the authenticated user in a CertificateSigningRequest, overwriting whatever the client
+ * sent. Rejects client certificates for `system:masters`.
  * Upstream: kubernetes pkg/registry/certificates/certificates/strategy.go, PrepareForCreate, and
  * plugin/pkg/admission/certificates/subjectrestriction/admission.go.
  */
@@ -21,25 +22,29 @@ export const certificateRequester: AdmissionPlugin = {
   change({ object, user: { name: username, uid, groups, extra } }) {
     const { spec, ...rest } = object as unknown as CertificateSigningRequest;
     const { request, signerName, usages, expirationSeconds } = spec ?? {};
-    const asked = {
+    const requestFields = {
       request,
       signerName,
       usages,
       ...(expirationSeconds !== undefined && { expirationSeconds }),
     };
-    const asking = {
+    const userFields = {
       username,
       groups,
       ...(uid && { uid }),
       ...(Object.keys(extra).length > 0 && { extra }),
     };
-    return { ...rest, spec: { ...asked, ...asking }, status: {} } as unknown as Unstructured;
+    return {
+      ...rest,
+      spec: { ...requestFields, ...userFields },
+      status: {},
+    } as unknown as Unstructured;
   },
   check({ resource, name, object }) {
     const { spec } = object as unknown as CertificateSigningRequest;
     if (spec.signerName !== clientSigner) return;
-    if (!readSigningRequest(spec.request).organizations.includes(allPowerful)) return;
-    const why = `use of ${clientSigner} signer with ${allPowerful} group is not allowed`;
-    throw forbidden(resource, name, why);
+    if (!readSigningRequest(spec.request).organizations.includes(superuserGroup)) return;
+    const message = `use of ${clientSigner} signer with ${superuserGroup} group is not allowed`;
+    throw forbidden(resource, name, message);
   },
 };

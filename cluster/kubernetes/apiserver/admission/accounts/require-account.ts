@@ -5,41 +5,45 @@ import {
   type Pod,
   type ServiceAccount,
 } from 'course/kit';
-import { mountAccount } from './mount-account.ts';
+import { mountServiceAccountToken } from './mount-account.ts';
 
-/** What a plugin knows of the accounts. */
-interface KnownAccounts {
+interface ServiceAccountPluginOptions {
   readonly accounts: Lister<ServiceAccount>;
-  /** Whether there are tokens for them. */
+  /** Whether the cluster issues ServiceAccount tokens. */
   readonly hasTokens: boolean;
 }
 
 /**
- * Refuses Pods that want to be somebody who does not exist, and gives the others a token.
+ * Creates the plugin that rejects Pods whose ServiceAccount doesn't exist, and mounts a token into
+ * the others.
  * Upstream: kubernetes plugin/pkg/admission/serviceaccount/admission.go.
  */
-export function requireAccount({ accounts, hasTokens }: KnownAccounts): AdmissionPlugin {
+export function serviceAccountPlugin({
+  accounts,
+  hasTokens,
+}: ServiceAccountPluginOptions): AdmissionPlugin {
   return {
     name: 'ServiceAccount',
     reinvocationPolicy: 'IfNeeded',
     handles: ({ operation, resource }) => operation === 'CREATE' && resource.resource === 'pods',
     change({ resource, name, namespace, object }) {
       const pod = object as Pod;
-      const { serviceAccountName = 'default', automountServiceAccountToken: isAsked } =
+      const { serviceAccountName = 'default', automountServiceAccountToken: podAutomount } =
         pod.spec ?? {};
       const account = accounts.get(namespace, serviceAccountName);
-      // Each namespace gets this one, and a Pod can be faster.
+      // Every namespace gets a `default` ServiceAccount, but a Pod may be created before it exists.
       if (!account && serviceAccountName !== 'default') {
-        const why = `error looking up service account ${namespace}/${serviceAccountName}: serviceaccount "${serviceAccountName}" not found`;
-        throw forbidden(resource, name || (pod.metadata?.generateName ?? ''), why);
+        const message = `error looking up service account ${namespace}/${serviceAccountName}: serviceaccount "${serviceAccountName}" not found`;
+        throw forbidden(resource, name || (pod.metadata?.generateName ?? ''), message);
       }
-      const isWanted = hasTokens && (isAsked ?? account?.automountServiceAccountToken ?? true);
-      return { ...addPullSecrets(isWanted ? mountAccount(pod) : pod, account) };
+      const shouldMount =
+        hasTokens && (podAutomount ?? account?.automountServiceAccountToken ?? true);
+      return { ...addPullSecrets(shouldMount ? mountServiceAccountToken(pod) : pod, account) };
     },
   };
 }
 
-/** A Pod that names no Secrets for its images gets those of its account. */
+/** Copies the ServiceAccount's image pull Secrets to a Pod that has none of its own. */
 function addPullSecrets(pod: Pod, { imagePullSecrets = [] }: ServiceAccount = {}): Pod {
   if (!pod.spec || pod.spec.imagePullSecrets?.length || imagePullSecrets.length === 0) return pod;
   return { ...pod, spec: { ...pod.spec, imagePullSecrets } };

@@ -1,48 +1,48 @@
 import type { Expression, Expressions, VariableTypes } from '../../cel/cel.ts';
 import type { Schema } from '../../crd/schema.ts';
 
-/** More expressions than that are not in use at once. */
-const most = 1000;
+/** More than are ever in use at once. The cache is cleared when it reaches this size. */
+const maxCachedExpressions = 1000;
 
-/** What an expression can use, and what it must give. */
-export interface Reading {
+/** The variables that an expression can use, and the types that it may return. */
+export interface ExpressionSignature {
   readonly variables: VariableTypes;
-  /** `bool`, `string`. */
+  /** CEL type names, such as `bool` or `string`. */
   readonly results: readonly string[];
 }
 
-/** Reads each expression once. The language is loaded with the first one. */
-export class ExpressionBook {
+/** Compiles CEL expressions and caches them. The CEL implementation is loaded on first use. */
+export class ExpressionCompiler {
   readonly #load: (() => Expressions) | undefined;
-  readonly #known = new Map<string, Expression>();
-  #language: Expressions | undefined;
+  readonly #cache = new Map<string, Expression>();
+  #cel: Expressions | undefined;
 
-  /** Without `load`, no expression makes sense. */
+  /** Without `load`, compiling any expression throws. */
   constructor(load?: () => Expressions) {
     this.#load = load;
   }
 
-  read(text: string, { variables }: Pick<Reading, 'variables'>): Expression {
-    const id = JSON.stringify([text, variables]);
-    const known = this.#known.get(id) ?? this.#open().compile(text, variables);
-    if (this.#known.size >= most) this.#known.clear();
-    this.#known.set(id, known);
-    return known;
+  compile(source: string, { variables }: Pick<ExpressionSignature, 'variables'>): Expression {
+    const cacheKey = JSON.stringify([source, variables]);
+    const expression = this.#cache.get(cacheKey) ?? this.#getCel().compile(source, variables);
+    if (this.#cache.size >= maxCachedExpressions) this.#cache.clear();
+    this.#cache.set(cacheKey, expression);
+    return expression;
   }
 
-  /** What seems wrong by the types of the variables. */
-  findTypeMistakes(text: string, variables: VariableTypes): readonly string[] {
-    return this.#open().compile(text, variables).mistakes;
+  /** Returns the errors from type-checking an expression against the variables' types. */
+  findTypeErrors(source: string, variables: VariableTypes): readonly string[] {
+    return this.#getCel().compile(source, variables).mistakes;
   }
 
-  /** An expression of a definition, about values of this schema. The caller keeps it. */
-  readRule(text: string, schema: Schema, isOldOptional: boolean): Expression {
-    return this.#open().compileRule(text, schema, isOldOptional);
+  /** Compiles a CRD validation rule for values of this schema. The caller caches the result. */
+  compileRule(source: string, schema: Schema, isOldOptional: boolean): Expression {
+    return this.#getCel().compileRule(source, schema, isOldOptional);
   }
 
-  #open(): Expressions {
+  #getCel(): Expressions {
     if (!this.#load) throw new Error("this cluster doesn't support CEL expressions");
-    this.#language ??= this.#load();
-    return this.#language;
+    this.#cel ??= this.#load();
+    return this.#cel;
   }
 }

@@ -1,50 +1,52 @@
 import type { Values, VariableTypes } from '../../cel/cel.ts';
-import type { ExpressionBook, Reading } from './expression-book.ts';
+import type { ExpressionCompiler, ExpressionSignature } from './expression-book.ts';
 
-/** A condition that a request must meet. */
+/** A CEL condition that a request must meet for a webhook or policy to apply. */
 export interface MatchCondition {
   readonly name: string;
   readonly expression: string;
 }
 
 /**
- * Whether all conditions are true. One that is false decides, whatever is wrong with others. Throws Error if one of them cannot be
- * evaluated. Upstream: apiserver pkg/admission/plugin/webhook/matchconditions/matcher.go.
+ * Returns true if all conditions are true. A false condition takes precedence over errors in the
+ * others; otherwise, an evaluation error is thrown.
+ * Upstream: apiserver pkg/admission/plugin/webhook/matchconditions/matcher.go.
  */
 export function meetsConditions(
   conditions: readonly MatchCondition[],
   {
-    book,
+    compiler,
     variables,
     values,
   }: {
-    readonly book: ExpressionBook;
+    readonly compiler: ExpressionCompiler;
     readonly variables: VariableTypes;
     readonly values: Values;
   },
 ): boolean {
-  const problems: string[] = [];
+  const errors: string[] = [];
   for (const { expression } of conditions)
     try {
-      if (!evaluateText(book, expression, { variables, results: ['bool'] }, values)) return false;
+      if (!evaluateExpression(compiler, expression, { variables, results: ['bool'] }, values))
+        return false;
     } catch (error) {
-      problems.push((error as Error).message);
+      errors.push((error as Error).message);
     }
-  if (problems.length === 0) return true;
-  throw new Error(problems.length > 1 ? `[${problems.join(', ')}]` : problems[0]);
+  if (errors.length === 0) return true;
+  throw new Error(errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]);
 }
 
-/** The result of an expression. Throws Error with the text of the real server. */
-export function evaluateText(
-  book: ExpressionBook,
-  text: string,
-  reading: Reading,
+/** Compiles and evaluates an expression. Errors use the real apiserver's wording. */
+export function evaluateExpression(
+  compiler: ExpressionCompiler,
+  source: string,
+  signature: ExpressionSignature,
   values: Values,
 ): unknown {
-  const expression = book.read(text, reading);
+  const expression = compiler.compile(source, signature);
   try {
     return expression.evaluate(values);
   } catch (error) {
-    throw new Error(`expression '${text}' resulted in error: ${(error as Error).message}`);
+    throw new Error(`expression '${source}' resulted in error: ${(error as Error).message}`);
   }
 }

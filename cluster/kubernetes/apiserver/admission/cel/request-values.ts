@@ -4,13 +4,16 @@ import type { AskedAccess, Budget, Values, VariableTypes } from '../../cel/cel.t
 import { isNamespace } from '../request.ts';
 import { describeReview } from '../webhooks/admission-review.ts';
 
-/** What expressions about requests have to know of the cluster. */
-export interface ExpressionSurroundings {
+/** The cluster state that admission expressions need. */
+export interface ExpressionContext {
   readonly namespaces: Lister<Namespace>;
   readonly guards: () => Pick<Auth, 'authorize'>;
 }
 
-/** What every expression about a request can use. Upstream: apiserver pkg/admission/plugin/cel/compile.go. */
+/**
+ * The variables available to every admission expression.
+ * Upstream: apiserver pkg/admission/plugin/cel/compile.go.
+ */
 export const requestVariables: VariableTypes = {
   object: 'dyn',
   oldObject: 'dyn',
@@ -32,34 +35,42 @@ export const requestVariables: VariableTypes = {
   authorizer: 'dyn',
 };
 
-/** The values of these variables for a request. */
-export function describeValues(
-  asked: AdmissionRequest,
-  { namespaces, guards }: ExpressionSurroundings,
+/** Builds the values of `requestVariables` for a request. */
+export function buildRequestValues(
+  admissionRequest: AdmissionRequest,
+  { namespaces, guards }: ExpressionContext,
   budget: Budget,
 ): Values {
-  const { object = null, oldObject = null, resource, user, namespace, name, subresource } = asked;
-  const { object: _, oldObject: __, ...request } = describeReview(asked);
-  const around = isNamespace(resource) ? undefined : namespaces.get('', namespace);
+  const {
+    object = null,
+    oldObject = null,
+    resource,
+    user,
+    namespace,
+    name,
+    subresource,
+  } = admissionRequest;
+  const { object: _, oldObject: __, ...request } = describeReview(admissionRequest);
+  const namespaceObject = isNamespace(resource) ? undefined : namespaces.get('', namespace);
   const { group } = resource;
   return {
     variables: {
       object,
       oldObject,
       request,
-      namespaceObject: around ?? null,
+      namespaceObject: namespaceObject ?? null,
       authorizer: { group, resource: resource.resource, subresource, namespace, name },
     },
-    authorize: (access) => guards().authorize(describeAccess(access, user)),
+    authorize: (access) => guards().authorize(toRequestAttributes(access, user)),
     budget,
   };
 }
 
-function describeAccess(asked: AskedAccess, sender: User): RequestAttributes {
-  const { verb, path = '', group = '', resource = '', subresource = '' } = asked;
-  const { namespace = '', name = '', serviceAccount } = asked;
+function toRequestAttributes(check: AskedAccess, requester: User): RequestAttributes {
+  const { verb, path = '', group = '', resource = '', subresource = '' } = check;
+  const { namespace = '', name = '', serviceAccount } = check;
   return {
-    user: serviceAccount === undefined ? sender : describeAccount(serviceAccount),
+    user: serviceAccount === undefined ? requester : serviceAccountUser(serviceAccount),
     isResourceRequest: resource !== '',
     path,
     verb,
@@ -73,7 +84,7 @@ function describeAccess(asked: AskedAccess, sender: User): RequestAttributes {
   };
 }
 
-function describeAccount(account: string): User {
+function serviceAccountUser(account: string): User {
   const [namespace] = account.split(':');
   const groups = [
     'system:serviceaccounts',

@@ -1,99 +1,131 @@
 import type { ValidatingAdmissionPolicy } from 'course/kit';
 import type { Values, VariableTypes } from '../../cel/cel.ts';
-import type { ExpressionBook } from '../cel/expression-book.ts';
-import { evaluateText, meetsConditions } from '../cel/match-conditions.ts';
+import type { ExpressionCompiler } from '../cel/expression-book.ts';
+import { evaluateExpression, meetsConditions } from '../cel/match-conditions.ts';
 import { requestVariables } from '../cel/request-values.ts';
 
-/** Why a policy refuses a request. */
-export interface Refusal {
+/** A reason why a policy rejects a request. */
+export interface PolicyViolation {
   readonly message: string;
   readonly reason?: string;
 }
 
-type Spec = NonNullable<ValidatingAdmissionPolicy['spec']>;
-type Validation = NonNullable<Spec['validations']>[number];
+type PolicySpec = NonNullable<ValidatingAdmissionPolicy['spec']>;
+type Validation = NonNullable<PolicySpec['validations']>[number];
 
-/** Longer messages are not told. */
-const longestMessage = 5 * 1024;
+/** A longer result of a `messageExpression` is ignored. */
+const maxMessageLength = 5 * 1024;
 
-/** What the expressions of a policy can use. Each variable can use those before it. */
-export function listVariables({ paramKind }: Spec, names: readonly string[]): VariableTypes {
+/**
+ * Returns the CEL variables available to a policy. `names` are its `spec.variables` in scope: each
+ * of those can only use the ones before it.
+ */
+export function getPolicyVariableTypes(
+  { paramKind }: PolicySpec,
+  names: readonly string[],
+): VariableTypes {
   return { ...requestVariables, ...(paramKind && { params: 'dyn' }), variables: names };
 }
 
-/** All that a policy has against a request. Upstream: apiserver pkg/admission/plugin/policy/validating/validator.go. */
-export function evaluatePolicy(book: ExpressionBook, spec: Spec, values: Values): Refusal[] {
+/**
+ * Evaluates a policy against a request and returns all violations.
+ * Upstream: apiserver pkg/admission/plugin/policy/validating/validator.go.
+ */
+export function evaluatePolicy(
+  compiler: ExpressionCompiler,
+  spec: PolicySpec,
+  values: Values,
+): PolicyViolation[] {
   const { matchConditions = [], validations = [], variables = [], failurePolicy } = spec;
-  const fail = (error: unknown): Refusal[] =>
+  const fail = (error: unknown): PolicyViolation[] =>
     failurePolicy === 'Ignore' ? [] : [{ message: (error as Error).message }];
   try {
-    const known = listVariables(spec, []);
-    if (!meetsConditions(matchConditions, { book, variables: known, values })) return [];
+    const variableTypes = getPolicyVariableTypes(spec, []);
+    if (!meetsConditions(matchConditions, { compiler, variables: variableTypes, values }))
+      return [];
   } catch (error) {
     return fail(error);
   }
   const names = variables.map(({ name }) => name);
-  const known = listVariables(spec, names);
-  const all = {
+  const variableTypes = getPolicyVariableTypes(spec, names);
+  const allValues = {
     ...values,
-    variables: { ...values.variables, variables: makeLazy(book, spec, values) },
+    variables: { ...values.variables, variables: createLazyVariables(compiler, spec, values) },
   };
   return validations.flatMap((validation) => {
     try {
-      const reading = { variables: known, results: ['bool'] };
-      if (evaluateText(book, validation.expression, reading, all) === true) return [];
+      const signature = { variables: variableTypes, results: ['bool'] };
+      if (evaluateExpression(compiler, validation.expression, signature, allValues) === true)
+        return [];
     } catch (error) {
       return fail(error);
     }
     const { reason } = validation;
-    const message = tellMessage(validation, (text) =>
-      evaluateText(book, text, { variables: known, results: ['string'] }, all),
+    const message = getViolationMessage(validation, (text) =>
+      evaluateExpression(
+        compiler,
+        text,
+        { variables: variableTypes, results: ['string'] },
+        allValues,
+      ),
     );
     return [{ message, ...(reason && { reason }) }];
   });
 }
 
-/** Each variable is evaluated when it is first looked at, and only once. */
-function makeLazy(book: ExpressionBook, spec: Spec, values: Values): Record<string, () => unknown> {
-  const made: Record<string, () => unknown> = {};
+/** Returns a getter for each of `spec.variables`, which evaluates it once, on first use. */
+function createLazyVariables(
+  compiler: ExpressionCompiler,
+  spec: PolicySpec,
+  values: Values,
+): Record<string, () => unknown> {
+  const getters: Record<string, () => unknown> = {};
   for (const { name, expression } of spec.variables ?? []) {
-    const before = { ...made };
-    const variables = listVariables(spec, Object.keys(before));
-    made[name] = once(() => {
-      const own = { ...values, variables: { ...values.variables, variables: before } };
-      return evaluateText(book, expression, { variables, results: ['dyn'] }, own);
+    const earlier = { ...getters };
+    const variables = getPolicyVariableTypes(spec, Object.keys(earlier));
+    getters[name] = once(() => {
+      const scopedValues = { ...values, variables: { ...values.variables, variables: earlier } };
+      return evaluateExpression(
+        compiler,
+        expression,
+        { variables, results: ['dyn'] },
+        scopedValues,
+      );
     });
   }
-  return made;
+  return getters;
 }
 
-function once(make: () => unknown): () => unknown {
-  let made: { readonly value: unknown } | { readonly error: unknown } | undefined;
+function once(compute: () => unknown): () => unknown {
+  let outcome: { readonly value: unknown } | { readonly error: unknown } | undefined;
   return () => {
     try {
-      made ??= { value: make() };
+      outcome ??= { value: compute() };
     } catch (error) {
-      made = { error };
+      outcome = { error };
     }
-    if ('error' in made) throw made.error;
-    return made.value;
+    if ('error' in outcome) throw outcome.error;
+    return outcome.value;
   };
 }
 
-function tellMessage(
+function getViolationMessage(
   { expression, message, messageExpression }: Validation,
   evaluate: (text: string) => unknown,
 ): string {
-  const own = messageExpression ? readMessage(() => evaluate(messageExpression)) : '';
-  return own || message?.trim() || `failed expression: ${expression.trim()}`;
+  const computed = messageExpression ? evaluateMessage(() => evaluate(messageExpression)) : '';
+  return computed || message?.trim() || `failed expression: ${expression.trim()}`;
 }
 
-/** An expression that fails, or gives no good message, counts as if it were not there. */
-function readMessage(evaluate: () => unknown): string {
+/**
+ * Returns '' if the expression fails or its result isn't a usable message, so that the caller falls
+ * back to `message`.
+ */
+function evaluateMessage(evaluate: () => unknown): string {
   try {
     const text = evaluate();
     const trimmed = typeof text === 'string' ? text.trim() : '';
-    return trimmed.length > longestMessage || trimmed.includes('\n') ? '' : trimmed;
+    return trimmed.length > maxMessageLength || trimmed.includes('\n') ? '' : trimmed;
   } catch {
     return '';
   }

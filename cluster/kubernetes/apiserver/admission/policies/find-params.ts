@@ -10,51 +10,55 @@ import {
 } from 'course/kit';
 import { nameForClient } from '../../catalog/resource-names.ts';
 
-/** What parameters are looked for with. */
-export interface ParamSurroundings {
-  /** The registries, without guards. */
+/** The dependencies for looking up a policy's parameter objects. */
+export interface ParamContext {
+  /** Returns a client that bypasses authentication and authorization. */
   readonly client: () => Client;
-  /** The resource with this kind; undefined if there is none. */
+  /** Returns the resource for a kind, or undefined if there is none. */
   readonly findKind: (apiVersion: string, kind: string) => ApiResource | undefined;
 }
 
-/** A policy asks for something that there is not. */
-export class PolicyMistake extends Error {}
+/**
+ * A policy or its binding is misconfigured, for example because it refers to something that doesn't
+ * exist.
+ */
+export class PolicyConfigError extends Error {}
 
 /**
- * The parameters with which a policy is evaluated, once for each. Null: it has none. Throws PolicyMistake.
+ * Returns the parameter objects for a binding. The policy is evaluated once for each, or once with
+ * null if it has no parameters. Throws PolicyConfigError.
  * Upstream: apiserver pkg/admission/plugin/policy/generic/policy_dispatcher.go, CollectParams.
  */
-export function findParams(
+export function collectParams(
   { spec }: ValidatingAdmissionPolicy,
-  { spec: bound }: ValidatingAdmissionPolicyBinding,
+  { spec: bindingSpec }: ValidatingAdmissionPolicyBinding,
   namespace: string,
-  { client, findKind }: ParamSurroundings,
+  { client, findKind }: ParamContext,
 ): readonly (Unstructured | null)[] {
   const { paramKind } = spec ?? {};
-  const { paramRef } = bound ?? {};
+  const { paramRef } = bindingSpec ?? {};
   if (!paramKind || !paramRef) return [null];
   const { apiVersion = '', kind = '' } = paramKind;
   const type = findKind(apiVersion, kind);
   if (!type)
-    throw new PolicyMistake(
+    throw new PolicyConfigError(
       `failed to find resource referenced by paramKind: '${apiVersion}, Kind=${kind}'`,
     );
   if (!type.namespaced && paramRef.namespace)
-    throw new PolicyMistake(
+    throw new PolicyConfigError(
       'paramRef.namespace must not be provided for a cluster-scoped `paramKind`',
     );
-  const place = type.namespaced ? paramRef.namespace || namespace : '';
-  if (type.namespaced && !place)
-    throw new PolicyMistake(
+  const paramNamespace = type.namespaced ? paramRef.namespace || namespace : '';
+  if (type.namespaced && !paramNamespace)
+    throw new PolicyConfigError(
       'cannot use namespaced paramRef in policy binding that matches cluster-scoped resources',
     );
-  const found = listParams(client(), type, place, paramRef);
-  if (found.length === 0 && paramRef.parameterNotFoundAction === 'Deny')
-    throw new PolicyMistake(
+  const params = listParams(client(), type, paramNamespace, paramRef);
+  if (params.length === 0 && paramRef.parameterNotFoundAction === 'Deny')
+    throw new PolicyConfigError(
       'no params found for policy binding with `Deny` parameterNotFoundAction',
     );
-  return found;
+  return params;
 }
 
 type ParamRef = NonNullable<NonNullable<ValidatingAdmissionPolicyBinding['spec']>['paramRef']>;

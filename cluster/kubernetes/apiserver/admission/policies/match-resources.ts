@@ -7,23 +7,29 @@ import {
 } from '../webhooks/matches-webhook.ts';
 
 /**
- * The version in which a policy or its binding wants to see a request; undefined if it has no say in it. A binding without rules has
- * a say wherever its policy does. Upstream: apiserver pkg/admission/plugin/policy/matching/matching.go.
+ * Returns the resource version in which a policy or binding matches a request, or undefined if it
+ * doesn't match. A binding without rules matches everything that its policy does.
+ * Upstream: apiserver pkg/admission/plugin/policy/matching/matching.go.
  */
 export function matchResources(
   { resourceRules = [], excludeResourceRules = [], ...selectors }: MatchResources,
   request: DetailedRequest,
-  given: MatchSurroundings,
+  context: MatchSurroundings,
 ): ApiResource | undefined {
-  const match = (all: MatchResources['resourceRules'] = []) => {
-    const rules = all.filter(
+  const match = (candidates: MatchResources['resourceRules'] = []) => {
+    const rules = candidates.filter(
       ({ resourceNames = [] }) =>
         resourceNames.length === 0 || resourceNames.includes(request.name),
     );
-    return matchWebhook({ ...selectors, rules } as Matching, request, given);
+    return matchWebhook({ ...selectors, rules } as Matching, request, context);
   };
   if (excludeResourceRules.length > 0 && match(excludeResourceRules)) return undefined;
-  return match(resourceRules.length > 0 ? resourceRules : [everything]);
+  return match(resourceRules.length > 0 ? resourceRules : [matchAllRule]);
 }
 
-const everything = { operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*/*'] };
+const matchAllRule = {
+  operations: ['*'],
+  apiGroups: ['*'],
+  apiVersions: ['*'],
+  resources: ['*/*'],
+};

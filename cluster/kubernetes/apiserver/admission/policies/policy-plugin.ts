@@ -8,104 +8,110 @@ import {
   type ValidatingAdmissionPolicy,
   type ValidatingAdmissionPolicyBinding,
 } from 'course/kit';
-import type { ExpressionBook } from '../cel/expression-book.ts';
-import { describeValues, type ExpressionSurroundings } from '../cel/request-values.ts';
+import type { ExpressionCompiler } from '../cel/expression-book.ts';
+import { buildRequestValues, type ExpressionContext } from '../cel/request-values.ts';
 import { inVersion, type VersionSurroundings } from '../webhooks/versions.ts';
-import { evaluatePolicy, type Refusal } from './evaluate-policy.ts';
-import { findParams, type ParamSurroundings, PolicyMistake } from './find-params.ts';
+import { evaluatePolicy, type PolicyViolation } from './evaluate-policy.ts';
+import { collectParams, type ParamContext, PolicyConfigError } from './find-params.ts';
 import { matchResources } from './match-resources.ts';
 
-/** What policies are evaluated with. */
-export interface PolicySurroundings
-  extends ExpressionSurroundings,
-    ParamSurroundings,
-    VersionSurroundings {
-  readonly book: ExpressionBook;
+/** The dependencies for evaluating ValidatingAdmissionPolicies. */
+export interface PolicyContext extends ExpressionContext, ParamContext, VersionSurroundings {
+  readonly compiler: ExpressionCompiler;
   readonly policies: Lister<ValidatingAdmissionPolicy>;
   readonly bindings: Lister<ValidatingAdmissionPolicyBinding>;
   readonly warn: (text: string) => void;
 }
 
-/** So much work may all expressions of a policy make for a request. */
-const policyBudget = 200_000;
+/** The CEL cost budget that all of a policy's expressions share for one request. */
+const policyCostBudget = 200_000;
 
-const codes: Readonly<Record<string, number>> = {
+const statusCodesByReason: Readonly<Record<string, number>> = {
   Unauthorized: 401,
   Forbidden: 403,
   RequestEntityTooLarge: 413,
 };
 
-/** What a binding has against a request. */
-interface Denial extends Refusal {
+/** A violation, with the policy and binding that it came from. */
+interface Denial extends PolicyViolation {
   readonly policy: string;
   readonly binding: string;
 }
 
-/** All ValidatingAdmissionPolicies as one plugin. Upstream: apiserver pkg/admission/plugin/policy/validating/dispatcher.go. */
-export function policyPlugin(given: PolicySurroundings): AdmissionPlugin {
+/**
+ * Creates a single plugin that enforces all ValidatingAdmissionPolicies.
+ * Upstream: apiserver pkg/admission/plugin/policy/validating/dispatcher.go.
+ */
+export function policyPlugin(context: PolicyContext): AdmissionPlugin {
   return {
     name: 'ValidatingAdmissionPolicy',
     handles: () => true,
     check(request) {
-      const [first] = given.policies
+      const [first] = context.policies
         .list()
         .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))
-        .flatMap((policy) => judge(policy, request, given));
-      if (first) throw refuse(request, first);
+        .flatMap((policy) => findPolicyDenials(policy, request, context));
+      if (first) throw denialError(request, first);
     },
   };
 }
 
-function judge(
+function findPolicyDenials(
   policy: Stored<ValidatingAdmissionPolicy>,
   request: AdmissionRequest,
-  given: PolicySurroundings,
+  context: PolicyContext,
 ): Denial[] {
   const { spec, metadata } = policy;
-  const version = spec?.matchConstraints && matchResources(spec.matchConstraints, request, given);
+  const version = spec?.matchConstraints && matchResources(spec.matchConstraints, request, context);
   if (!version) return [];
-  return given.bindings
+  return context.bindings
     .list()
-    .filter(({ spec: bound }) => bound?.policyName === metadata.name)
-    .filter(({ spec: bound }) => matchResources(bound?.matchResources ?? {}, request, given))
-    .flatMap((binding) => judgeWith(policy, binding, inVersion(request, version, given), given));
+    .filter(({ spec: bindingSpec }) => bindingSpec?.policyName === metadata.name)
+    .filter(({ spec: bindingSpec }) =>
+      matchResources(bindingSpec?.matchResources ?? {}, request, context),
+    )
+    .flatMap((binding) =>
+      findBindingDenials(policy, binding, inVersion(request, version, context), context),
+    );
 }
 
-function judgeWith(
+function findBindingDenials(
   policy: Stored<ValidatingAdmissionPolicy>,
   binding: Stored<ValidatingAdmissionPolicyBinding>,
   request: AdmissionRequest,
-  given: PolicySurroundings,
+  context: PolicyContext,
 ): Denial[] {
   const spec = policy.spec!;
   const names = { policy: policy.metadata.name, binding: binding.metadata.name };
   const { validationActions = [] } = binding.spec ?? {};
   try {
-    const refusals = findParams(policy, binding, request.namespace, given).flatMap((params) => {
-      const values = describeValues(request, given, { left: policyBudget });
-      const variables = { ...values.variables, params };
-      return evaluatePolicy(given.book, spec, { ...values, variables });
-    });
-    const start = `Validation failed for ValidatingAdmissionPolicy '${names.policy}' with binding '${names.binding}'`;
+    const violations = collectParams(policy, binding, request.namespace, context).flatMap(
+      (params) => {
+        const values = buildRequestValues(request, context, { left: policyCostBudget });
+        const variables = { ...values.variables, params };
+        return evaluatePolicy(context.compiler, spec, { ...values, variables });
+      },
+    );
+    const prefix = `Validation failed for ValidatingAdmissionPolicy '${names.policy}' with binding '${names.binding}'`;
     if (validationActions.includes('Warn'))
-      for (const { message } of refusals) given.warn(`${start}: ${message}`);
+      for (const { message } of violations) context.warn(`${prefix}: ${message}`);
     return validationActions.includes('Deny')
-      ? refusals.map((each) => ({ ...each, ...names }))
+      ? violations.map((each) => ({ ...each, ...names }))
       : [];
   } catch (error) {
-    if (!(error instanceof PolicyMistake)) throw error;
+    if (!(error instanceof PolicyConfigError)) throw error;
     if (spec.failurePolicy === 'Ignore') return [];
     return [{ ...names, message: `failed to configure binding: ${error.message}` }];
   }
 }
 
-function refuse(
+function denialError(
   { resource, name }: AdmissionRequest,
-  { policy, binding, ...refusal }: Denial,
+  { policy, binding, ...violation }: Denial,
 ): ApiError {
-  const { message, reason = 'Invalid' } = refusal;
-  const why = `ValidatingAdmissionPolicy '${policy}' with binding '${binding}' denied request: ${message}`;
-  const { status } = forbidden(resource, name, why);
-  const details = { ...status.details, causes: [{ message: why }] };
-  return new ApiError({ ...status, reason, code: codes[reason] ?? 422, details });
+  const { message, reason = 'Invalid' } = violation;
+  const description = `ValidatingAdmissionPolicy '${policy}' with binding '${binding}' denied request: ${message}`;
+  const { status } = forbidden(resource, name, description);
+  const details = { ...status.details, causes: [{ message: description }] };
+  return new ApiError({ ...status, reason, code: statusCodesByReason[reason] ?? 422, details });
 }

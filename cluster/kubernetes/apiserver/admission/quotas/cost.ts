@@ -13,13 +13,16 @@ import {
   type Unstructured,
 } from 'course/kit';
 
-/** Amounts by the names that a quota can limit: `pods`, `requests.cpu`. */
-export type Costs = Readonly<Record<string, Amount>>;
+/** Amounts keyed by quota resource name, such as `pods` or `requests.cpu`. */
+export type QuotaUsage = Readonly<Record<string, Amount>>;
 
 const one = parseQuantity('1');
 
-/** What is counted under its own name. Everything can be counted as `count/<resource>.<group>`. */
-const counted = [
+/**
+ * Resources that a quota can count by their plain name. Any resource can be counted as
+ * `count/<resource>.<group>`.
+ */
+const legacyCountedResources = [
   'configmaps',
   'persistentvolumeclaims',
   'replicationcontrollers',
@@ -28,106 +31,126 @@ const counted = [
   'services',
 ];
 
-/** What an object takes of a quota. Upstream: kubernetes pkg/quota/v1/evaluator/core. */
-export function costOf({ group, resource }: ApiResource, object: Unstructured): Costs {
-  const costs: Record<string, Amount> = { [countName({ group, resource })]: one };
-  if (group !== '') return costs;
-  if (counted.includes(resource)) costs[resource] = one;
-  if (resource === 'pods') return { ...costs, ...costOfPod(object as Pod) };
-  if (resource === 'services') return { ...costs, ...costOfService(object as Service) };
+/**
+ * Returns how much quota an object uses.
+ * Upstream: kubernetes pkg/quota/v1/evaluator/core.
+ */
+export function getQuotaUsage({ group, resource }: ApiResource, object: Unstructured): QuotaUsage {
+  const usage: Record<string, Amount> = { [objectCountQuotaName({ group, resource })]: one };
+  if (group !== '') return usage;
+  if (legacyCountedResources.includes(resource)) usage[resource] = one;
+  if (resource === 'pods') return { ...usage, ...getPodUsage(object as Pod) };
+  if (resource === 'services') return { ...usage, ...getServiceUsage(object as Service) };
   if (resource === 'persistentvolumeclaims')
-    return { ...costs, ...costOfClaim(object as PersistentVolumeClaim) };
-  return costs;
+    return { ...usage, ...getClaimUsage(object as PersistentVolumeClaim) };
+  return usage;
 }
 
-/** `count/pods`, `count/deployments.apps`. */
-export function countName({ group, resource }: Pick<ApiResource, 'group' | 'resource'>): string {
+/**
+ * Returns the name of a resource's object count quota, such as `count/pods` or
+ * `count/deployments.apps`.
+ */
+export function objectCountQuotaName({
+  group,
+  resource,
+}: Pick<ApiResource, 'group' | 'resource'>): string {
   return `count/${resource}${group && `.${group}`}`;
 }
 
-/** A Pod that has ended takes nothing. */
-function costOfPod({ spec, status }: Pod): Costs {
+/** A terminated Pod uses no quota. */
+function getPodUsage({ spec, status }: Pod): QuotaUsage {
   if (status?.phase === 'Succeeded' || status?.phase === 'Failed') return {};
-  const total = (which: 'requests' | 'limits') =>
-    addAll([spec ? sumOfPod(spec, which) : {}, spec?.overhead ?? {}]);
-  return { pods: one, ...nameSizes({ requests: total('requests'), limits: total('limits') }) };
+  const total = (field: 'requests' | 'limits') =>
+    sumResources([spec ? getPodResources(spec, field) : {}, spec?.overhead ?? {}]);
+  return {
+    pods: one,
+    ...toQuotaResources({ requests: total('requests'), limits: total('limits') }),
+  };
 }
 
-/** The most that the containers of a Pod have at one time. Init containers run one after the other, but sidecars go on. */
-export function sumOfPod(
+/**
+ * Returns a Pod's peak requests or limits. Init containers run one at a time, but sidecars keep
+ * running.
+ */
+export function getPodResources(
   { containers = [], initContainers = [] }: PodSpec,
-  which: 'requests' | 'limits',
-): Sums {
-  let [sidecars, most]: [Sums, Sums] = [{}, {}];
+  field: 'requests' | 'limits',
+): ResourceAmounts {
+  let [sidecars, peak]: [ResourceAmounts, ResourceAmounts] = [{}, {}];
   for (const { resources, restartPolicy } of initContainers) {
-    const now = addAll([sidecars, resources?.[which] ?? {}]);
-    if (restartPolicy === 'Always') sidecars = now;
-    most = takeLarger(most, now);
+    const current = sumResources([sidecars, resources?.[field] ?? {}]);
+    if (restartPolicy === 'Always') sidecars = current;
+    peak = maxResources(peak, current);
   }
-  const running = addAll([
+  const running = sumResources([
     sidecars,
-    ...containers.map(({ resources }) => resources?.[which] ?? {}),
+    ...containers.map(({ resources }) => resources?.[field] ?? {}),
   ]);
-  return takeLarger(running, most);
+  return maxResources(running, peak);
 }
 
-/** The names under which a quota limits requests and limits. */
-export function nameSizes({ requests = {}, limits = {} }: Sizes): Costs {
-  const plain = ['cpu', 'memory', 'ephemeral-storage'];
+/** Maps requests and limits to their quota resource names. */
+export function toQuotaResources({ requests = {}, limits = {} }: Resources): QuotaUsage {
+  const unprefixedResources = ['cpu', 'memory', 'ephemeral-storage'];
   return Object.fromEntries([
     ...Object.entries(requests).flatMap(([name, value]) => [
-      [`requests.${name}`, read(value)],
-      ...(plain.includes(name) ? [[name, read(value)]] : []),
+      [`requests.${name}`, toAmount(value)],
+      ...(unprefixedResources.includes(name) ? [[name, toAmount(value)]] : []),
     ]),
-    ...Object.entries(limits).map(([name, value]) => [`limits.${name}`, read(value)]),
+    ...Object.entries(limits).map(([name, value]) => [`limits.${name}`, toAmount(value)]),
   ]);
 }
 
-interface Sizes {
+interface Resources {
   readonly requests?: Readonly<Record<string, Quantity | Amount>> | undefined;
   readonly limits?: ResourceRequirements['limits'] | Readonly<Record<string, Amount>> | undefined;
 }
 
-function costOfService({ spec }: Service): Costs {
-  const hasPorts = spec?.type === 'NodePort' || spec?.type === 'LoadBalancer';
-  // A load balancer can do without them, but for those that somebody has chosen.
-  const hasAll = spec?.type === 'NodePort' || spec?.allocateLoadBalancerNodePorts !== false;
-  const ports = (spec?.ports ?? []).filter(({ nodePort }) => hasPorts && (hasAll || nodePort));
+function getServiceUsage({ spec }: Service): QuotaUsage {
+  const usesNodePorts = spec?.type === 'NodePort' || spec?.type === 'LoadBalancer';
+  // A load balancer can opt out of node ports, but explicitly chosen ones still count.
+  const allocatesAllPorts =
+    spec?.type === 'NodePort' || spec?.allocateLoadBalancerNodePorts !== false;
+  const ports = (spec?.ports ?? []).filter(
+    ({ nodePort }) => usesNodePorts && (allocatesAllPorts || nodePort),
+  );
   return {
     'services.nodeports': parseQuantity(String(ports.length)),
     'services.loadbalancers': parseQuantity(spec?.type === 'LoadBalancer' ? '1' : '0'),
   };
 }
 
-function costOfClaim({ spec }: PersistentVolumeClaim): Costs {
+function getClaimUsage({ spec }: PersistentVolumeClaim): QuotaUsage {
   const storage = parseQuantity(spec?.resources?.requests?.storage ?? '0');
-  const ofClass = `${spec?.storageClassName}.storageclass.storage.k8s.io`;
+  const classPrefix = `${spec?.storageClassName}.storageclass.storage.k8s.io`;
   return {
     'requests.storage': storage,
     ...(spec?.storageClassName && {
-      [`${ofClass}/requests.storage`]: storage,
-      [`${ofClass}/persistentvolumeclaims`]: one,
+      [`${classPrefix}/requests.storage`]: storage,
+      [`${classPrefix}/persistentvolumeclaims`]: one,
     }),
   };
 }
 
-type Sums = Readonly<Record<string, Amount>>;
+type ResourceAmounts = Readonly<Record<string, Amount>>;
 
-export function addAll(all: readonly Readonly<Record<string, Quantity | Amount>>[]): Sums {
+export function sumResources(
+  lists: readonly Readonly<Record<string, Quantity | Amount>>[],
+): ResourceAmounts {
   const sums: Record<string, Amount> = {};
-  for (const each of all)
-    for (const [name, value] of Object.entries(each))
+  for (const list of lists)
+    for (const [name, value] of Object.entries(list))
       sums[name] = addQuantities(sums[name] ?? '0', value);
   return sums;
 }
 
-function takeLarger(largest: Sums, other: Sums): Sums {
+function maxResources(largest: ResourceAmounts, other: ResourceAmounts): ResourceAmounts {
   const isLarger = ([name, value]: [string, Amount]) =>
     compareQuantities(value, largest[name] ?? '0') > 0;
   const changes = Object.entries(other).filter(isLarger);
   return { ...largest, ...Object.fromEntries(changes) };
 }
 
-function read(value: Quantity | Amount): Amount {
+function toAmount(value: Quantity | Amount): Amount {
   return typeof value === 'object' ? value : parseQuantity(value);
 }

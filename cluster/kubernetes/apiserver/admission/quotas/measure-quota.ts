@@ -10,21 +10,27 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { nameForClient } from '../../catalog/resource-names.ts';
-import { addAll, type Costs, costOf, countName } from './cost.ts';
+import { getQuotaUsage, objectCountQuotaName, type QuotaUsage, sumResources } from './cost.ts';
 import { isInScope } from './scopes.ts';
 
-/** What objects of one resource take of a quota now. They are counted anew, so that nothing is too early or too late. */
-export function measureUse(client: Client, quota: ResourceQuota, type: ApiResource): Costs {
+/**
+ * Returns how much of a quota the objects of one resource currently use. Recounts them on every
+ * call, so the result is never stale.
+ */
+export function measureUsage(client: Client, quota: ResourceQuota, type: ApiResource): QuotaUsage {
   const { items } = client.list(nameForClient(type), quota.metadata?.namespace);
-  const costs = (items as unknown as Unstructured[])
+  const usages = (items as unknown as Unstructured[])
     .filter((object) =>
       isInScope(quota.spec, type.resource === 'pods' ? (object as Pod) : undefined),
     )
-    .map((object) => costOf(type, object));
-  return addAll(costs);
+    .map((object) => getQuotaUsage(type, object));
+  return sumResources(usages);
 }
 
-/** The status of a quota: what it allows, and what is used. `types` are all resources that can be counted. */
+/**
+ * Computes a quota's status: its hard limits and current usage. `types` lists all countable
+ * resources.
+ */
 export function measureQuota(
   client: Client,
   quota: ResourceQuota,
@@ -32,14 +38,14 @@ export function measureQuota(
 ): Required<Pick<NonNullable<ResourceQuota['status']>, 'hard' | 'used'>> {
   const { hard = {} } = quota.spec ?? {};
   const names = Object.keys(hard);
-  const counted = types.filter((type) => names.some((name) => isAbout(name, type)));
-  const used = addAll(counted.map((type) => measureUse(client, quota, type)));
-  return { hard, used: Object.fromEntries(names.map((name) => [name, write(used[name])])) };
+  const counted = types.filter((type) => names.some((name) => countsTowardQuota(name, type)));
+  const used = sumResources(counted.map((type) => measureUsage(client, quota, type)));
+  return { hard, used: Object.fromEntries(names.map((name) => [name, formatAmount(used[name])])) };
 }
 
-/** Whether objects of a resource can take something of what a quota limits under this name. */
-export function isAbout(name: string, { group, resource }: ApiResource): boolean {
-  if (name.startsWith('count/')) return name === countName({ group, resource });
+/** Returns true if objects of this resource can count toward the quota resource `name`. */
+export function countsTowardQuota(name: string, { group, resource }: ApiResource): boolean {
+  if (name.startsWith('count/')) return name === objectCountQuotaName({ group, resource });
   if (group !== '') return false;
   if (name === 'requests.storage' || name.includes('.storageclass.storage.k8s.io/'))
     return resource === 'persistentvolumeclaims';
@@ -47,6 +53,6 @@ export function isAbout(name: string, { group, resource }: ApiResource): boolean
   return name.split('.')[0] === resource;
 }
 
-export function write(amount: Amount | undefined): Quantity {
+export function formatAmount(amount: Amount | undefined): Quantity {
   return formatQuantity(amount ?? parseQuantity('0'));
 }

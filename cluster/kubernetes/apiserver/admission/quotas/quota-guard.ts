@@ -9,12 +9,15 @@ import {
   type ResourceQuota,
   subtractQuantities,
 } from 'course/kit';
-import { addAll, type Costs, costOf, nameSizes } from './cost.ts';
-import { isAbout, measureUse, write } from './measure-quota.ts';
+import { getQuotaUsage, type QuotaUsage, sumResources, toQuotaResources } from './cost.ts';
+import { countsTowardQuota, formatAmount, measureUsage } from './measure-quota.ts';
 import { isInScope } from './scopes.ts';
 
-/** If a quota limits one of these, each container has to say what it wants. For others, that would have been a mistake, too. */
-const mustBeNamed = [
+/**
+ * If a quota limits one of these, every container must specify it. This is a legacy rule that
+ * deliberately doesn't extend to other resources.
+ */
+const requiredResources = [
   'cpu',
   'memory',
   'requests.cpu',
@@ -24,16 +27,20 @@ const mustBeNamed = [
 ];
 
 /**
- * Refuses what would go beyond a ResourceQuota of its namespace. Requests are carried out one after the other, and what is used is
- * counted for each, so two at once cannot share the last place.
+ * Creates the plugin that rejects requests that would exceed a ResourceQuota in their namespace.
+ * Requests run one at a time and usage is recounted for each, so two of them can't both take the
+ * last slot.
  * Upstream: apiserver pkg/admission/plugin/resourcequota/controller.go, CheckRequest.
  */
-export function quotaGuard(quotas: Lister<ResourceQuota>, client: () => Client): AdmissionPlugin {
+export function resourceQuotaPlugin(
+  quotas: Lister<ResourceQuota>,
+  client: () => Client,
+): AdmissionPlugin {
   return {
     name: 'ResourceQuota',
     handles: ({ operation, resource, namespace }) =>
       namespace !== '' &&
-      // A Pod is charged when it is created. What an update can change costs nothing.
+      // A Pod is charged when it's created. The fields that an update can change use no quota.
       (operation === 'CREATE' || (operation === 'UPDATE' && resource.resource !== 'pods')) &&
       quotas.list(namespace).length > 0,
     check(request) {
@@ -46,52 +53,62 @@ function checkQuota(quota: ResourceQuota, request: AdmissionRequest, client: Cli
   const { resource, name, object = {}, oldObject } = request;
   const { hard = {} } = quota.spec ?? {};
   const pod = resource.resource === 'pods' && resource.group === '' ? (object as Pod) : undefined;
-  const names = Object.keys(hard).filter((each) => isAbout(each, resource));
+  const names = Object.keys(hard).filter((each) => countsTowardQuota(each, resource));
   if (names.length === 0 || !isInScope(quota.spec, pod)) return;
   const quotaName = quota.metadata?.name;
-  const missing = pod ? findUnnamed(pod, names) : [];
+  const missing = pod ? findUnspecified(pod, names) : [];
   if (missing.length > 0)
     throw forbidden(
       resource,
       name,
       `failed quota: ${quotaName}: must specify ${missing.join('; ')}`,
     );
-  const added = findAdded(costOf(resource, object), oldObject && costOf(resource, oldObject));
-  const wanted = names.filter((each) => compareQuantities(added[each] ?? '0', '0') > 0);
-  if (wanted.length === 0) return;
-  const used = measureUse(client, quota, resource);
-  const after = addAll([used, added]);
-  const exceeded = wanted.filter((each) => compareQuantities(after[each]!, hard[each]!) > 0).sort();
+  const delta = getUsageDelta(
+    getQuotaUsage(resource, object),
+    oldObject && getQuotaUsage(resource, oldObject),
+  );
+  const requested = names.filter((each) => compareQuantities(delta[each] ?? '0', '0') > 0);
+  if (requested.length === 0) return;
+  const used = measureUsage(client, quota, resource);
+  const newUsage = sumResources([used, delta]);
+  const exceeded = requested
+    .filter((each) => compareQuantities(newUsage[each]!, hard[each]!) > 0)
+    .sort();
   if (exceeded.length === 0) return;
-  const tell = (amounts: Costs) =>
-    exceeded.map((each) => `${each}=${write(amounts[each])}`).join(',');
-  const limits = addAll([hard]);
+  const format = (amounts: QuotaUsage) =>
+    exceeded.map((each) => `${each}=${formatAmount(amounts[each])}`).join(',');
+  const limits = sumResources([hard]);
   throw forbidden(
     resource,
     name,
-    `exceeded quota: ${quotaName}, requested: ${tell(added)}, used: ${tell(used)}, limited: ${tell(limits)}`,
+    `exceeded quota: ${quotaName}, requested: ${format(delta)}, used: ${format(used)}, limited: ${format(limits)}`,
   );
 }
 
-/** `limits.cpu for: web,proxy` */
-function findUnnamed({ spec }: Pod, names: readonly string[]): string[] {
+/**
+ * Lists the required resources that containers leave unspecified, as in
+ * `limits.cpu for: web,proxy`.
+ */
+function findUnspecified({ spec }: Pod, names: readonly string[]): string[] {
   const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
   return names
-    .filter((name) => mustBeNamed.includes(name))
+    .filter((name) => requiredResources.includes(name))
     .sort()
     .flatMap((name) => {
-      const silent = containers.filter(({ resources = {} }) => !(name in nameSizes(resources)));
-      const who = silent.map((each) => each.name).sort();
-      return who.length > 0 ? [`${name} for: ${who.join(',')}`] : [];
+      const unspecified = containers.filter(
+        ({ resources = {} }) => !(name in toQuotaResources(resources)),
+      );
+      const containerNames = unspecified.map((each) => each.name).sort();
+      return containerNames.length > 0 ? [`${name} for: ${containerNames.join(',')}`] : [];
     });
 }
 
-function findAdded(costs: Costs, before: Costs | undefined): Costs {
-  if (!before) return costs;
+function getUsageDelta(usage: QuotaUsage, oldUsage: QuotaUsage | undefined): QuotaUsage {
+  if (!oldUsage) return usage;
   return Object.fromEntries(
-    Object.entries(costs).map(([name, cost]) => [
+    Object.entries(usage).map(([name, amount]) => [
       name,
-      subtractQuantities(cost, before[name] ?? '0'),
+      subtractQuantities(amount, oldUsage[name] ?? '0'),
     ]),
   );
 }

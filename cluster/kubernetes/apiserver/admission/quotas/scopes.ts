@@ -7,19 +7,20 @@ import {
 } from 'course/kit';
 
 /**
- * Whether a quota is about this object. One with scopes is only about some of the Pods.
+ * Returns true if a quota applies to an object. A quota with scopes only applies to matching Pods;
+ * `pod` is undefined for other kinds.
  * Upstream: kubernetes pkg/quota/v1/evaluator/core/pods.go, podMatchesScopeFunc.
  */
 export function isInScope(spec: ResourceQuotaSpec | undefined, pod: Pod | undefined): boolean {
   const { scopes = [], scopeSelector } = spec ?? {};
-  const wanted: ScopedResourceSelectorRequirement[] = [
+  const requirements: ScopedResourceSelectorRequirement[] = [
     ...scopes.map((scopeName) => ({ scopeName, operator: 'Exists' }) as const),
     ...(scopeSelector?.matchExpressions ?? []),
   ];
-  return wanted.every((each) => pod !== undefined && fits(each, pod));
+  return requirements.every((each) => pod !== undefined && podMatchesScope(each, pod));
 }
 
-function fits(
+function podMatchesScope(
   { scopeName, operator, values }: ScopedResourceSelectorRequirement,
   pod: Pod,
 ): boolean {

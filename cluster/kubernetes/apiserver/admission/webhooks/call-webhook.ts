@@ -7,12 +7,12 @@ import {
   utf8,
   type Webhook,
 } from 'course/kit';
-import type { OutsideAnswer, OutsideCall, OutsideCalls } from '../outside-calls.ts';
+import type { ExternalCall, ExternalCalls, ExternalResponse } from '../outside-calls.ts';
 import { keyOfReview } from './admission-review.ts';
 
 /** What webhooks are reached with. */
 export interface CallSurroundings {
-  readonly calls: Pick<OutsideCalls, 'ask'>;
+  readonly calls: Pick<ExternalCalls, 'getResponse'>;
   readonly services: Pick<Lister<Service>, 'get'>;
   readonly newUid: () => string;
 }
@@ -25,7 +25,7 @@ export interface Question {
   readonly known: object;
   readonly body: (uid: string) => object;
   /** Hears the answer as it came, also that there is none. */
-  readonly hear?: (answer: OutsideAnswer) => void;
+  readonly hear?: (answer: ExternalResponse) => void;
 }
 
 /** The body of a webhook's answer, and the uid that it must repeat. Throws NoAnswerError, and ApiError 504 if it is not there yet. */
@@ -44,14 +44,14 @@ export function callWebhook(
     body: JSON.stringify(body(uid)),
     timeoutMs: timeoutSeconds * 1000,
   };
-  return calls.ask(call, hear);
+  return calls.getResponse(call, hear);
 }
 
 /** Where the webhook is. Throws NoAnswerError if its Service is not there. */
 function findPlace(
   { url, service }: Webhook['clientConfig'],
   services: CallSurroundings['services'],
-): Pick<OutsideCall, 'url' | 'service'> {
+): Pick<ExternalCall, 'url' | 'service'> {
   if (!service) {
     if (!url) throw new ApiError({ code: 500, message: 'the webhook has neither url nor service' });
     return { url };

@@ -11,14 +11,14 @@ import {
 } from 'course/kit';
 import { keepEmptyFields } from '../../../objects/empty-fields.ts';
 import type { TimeWebhook } from '../../../prometheus/webhook-metrics.ts';
-import type { ExpressionBook } from '../cel/expression-book.ts';
+import type { ExpressionCompiler } from '../cel/expression-book.ts';
 import { meetsConditions } from '../cel/match-conditions.ts';
 import {
-  describeValues,
-  type ExpressionSurroundings,
+  buildRequestValues,
+  type ExpressionContext,
   requestVariables,
 } from '../cel/request-values.ts';
-import { isOnlyEarly, type OutsideAnswer } from '../outside-calls.ts';
+import { type ExternalResponse, isWebhookPending } from '../outside-calls.ts';
 import type { DetailedRequest } from '../request.ts';
 import {
   applyReview,
@@ -35,8 +35,8 @@ import { matchWebhook } from './matches-webhook.ts';
 import { convertObject, inVersion, type VersionSurroundings } from './versions.ts';
 
 /** What webhooks are asked with. */
-export interface WebhookSurroundings extends ExpressionSurroundings, VersionSurroundings {
-  readonly book: ExpressionBook;
+export interface WebhookSurroundings extends ExpressionContext, VersionSurroundings {
+  readonly book: ExpressionCompiler;
   /** Tells whoever sends the request what the webhook wants them to know. */
   readonly warn: (text: string) => void;
   readonly timeWebhook?: TimeWebhook | undefined;
@@ -82,7 +82,7 @@ function askAtOnce(plugins: readonly AdmissionPlugin[], request: DetailedRequest
       plugin.check?.(request);
     } catch (error) {
       if (!(error instanceof ApiError || error instanceof NoAnswerError)) throw error;
-      if (isOnlyEarly(error.message)) early = error;
+      if (isWebhookPending(error.message)) early = error;
     }
   if (early) throw early;
 }
@@ -126,10 +126,10 @@ function meets(
   given: WebhookSurroundings,
 ): boolean {
   if (matchConditions.length === 0) return true;
-  const values = describeValues(request, given, { left: conditionsBudget });
+  const values = buildRequestValues(request, given, { left: conditionsBudget });
   try {
-    const { book } = given;
-    return meetsConditions(matchConditions, { book, variables: requestVariables, values });
+    const { book: compiler } = given;
+    return meetsConditions(matchConditions, { compiler, variables: requestVariables, values });
   } catch (error) {
     if (failurePolicy === 'Ignore') return false;
     throw forbidden(request.resource, request.name, (error as Error).message);
@@ -153,9 +153,9 @@ function ask(
   });
   const { operation, object = {} } = request;
   const known = withoutChance({ isMutating, review }, operation === 'CREATE' ? [object] : []);
-  let heard: OutsideAnswer | undefined;
+  let heard: ExternalResponse | undefined;
   let isRejected = failurePolicy !== 'Ignore';
-  const hear = (answer: OutsideAnswer) => {
+  const hear = (answer: ExternalResponse) => {
     heard = answer;
   };
   try {

@@ -6,7 +6,7 @@ import { ApiFront } from '../../../http/api-front.ts';
 import type { WebAnswer } from '../../../http/web-request.ts';
 import type { ClusterParts } from '../../../parts.ts';
 import { TestCluster } from '../../../testing/test-cluster.ts';
-import type { OutsideAnswer, OutsideCall } from '../outside-calls.ts';
+import type { ExternalCall, ExternalResponse } from '../outside-calls.ts';
 
 let parts: ClusterParts;
 let test: TestCluster;
@@ -58,7 +58,7 @@ describe('a webhook', () => {
   it('lets others go on while it thinks', () => {
     configure('validatingwebhookconfigurations', 'check');
     const slow = start('POST', maps, { metadata: { name: 'slow' } });
-    expect(slow.awaited[0]?.url).toBe('https://localhost/check');
+    expect(slow.pendingCalls[0]?.url).toBe('https://localhost/check');
     expect(test.you.list('configmaps').items.map(({ metadata }) => metadata.name)).not.toContain(
       'slow',
     );
@@ -71,14 +71,15 @@ describe('a webhook', () => {
     configure('validatingwebhookconfigurations', 'first');
     configure('validatingwebhookconfigurations', 'second');
     const object = { metadata: { generateName: 'one-' } };
-    const { awaited } = start('POST', maps, object);
-    expect(awaited.map(({ url }) => url)).toEqual([
+    const { pendingCalls } = start('POST', maps, object);
+    expect(pendingCalls.map(({ url }) => url)).toEqual([
       'https://localhost/first',
       'https://localhost/second',
     ]);
     test.pass(2);
-    const { name, uid, creationTimestamp } = JSON.parse(awaited[0]!.body).request.object.metadata;
-    const { body } = start('POST', maps, object, awaited.map(answer)).answer;
+    const { name, uid, creationTimestamp } = JSON.parse(pendingCalls[0]!.body).request.object
+      .metadata;
+    const { body } = start('POST', maps, object, pendingCalls.map(answer)).result;
     expect(JSON.parse(body).metadata).toMatchObject({ name, uid, creationTimestamp });
   });
 
@@ -88,7 +89,7 @@ describe('a webhook', () => {
     for (let second = 0; second < 30; second++) {
       test.pass(1);
       const { calls } = test.cluster.apiserver;
-      for (const call of calls.takeOrdered()) calls.keep(answer(call));
+      for (const call of calls.takeQueuedCalls()) calls.cacheResponse(answer(call));
     }
     expect(test.pods.map(({ status }) => status?.phase)).toEqual(['Running']);
     expect(asked.join()).toMatch(/CREATE web-.*CREATE binding web-.*UPDATE status web-/);
@@ -115,7 +116,7 @@ describe('a webhook', () => {
     for (let second = 0; second < 10; second++) {
       test.pass(1);
       const { calls } = test.cluster.apiserver;
-      for (const call of calls.takeOrdered()) calls.keep(answer(call));
+      for (const call of calls.takeQueuedCalls()) calls.cacheResponse(answer(call));
     }
     expect(test.pods.map(({ metadata }) => metadata.labels?.hooked)).toEqual(['yes', 'yes']);
     const reasons = test.you.list('events').items.map(({ reason }) => reason);
@@ -141,24 +142,24 @@ function configure(resource: keyof typeof apiResources, name: string, of = 'conf
   test.pass(1);
 }
 
-function start(method: string, url: string, object?: object, heard: OutsideAnswer[] = []) {
+function start(method: string, url: string, object?: object, heard: ExternalResponse[] = []) {
   const headers = { authorization: ['Bearer you'], 'content-type': ['application/json'] };
   const body = object ? JSON.stringify(object) : '';
   const { calls } = test.cluster.apiserver;
-  return calls.follow(heard, () => front.answer({ method, url, headers, body }));
+  return calls.runRequest(heard, () => front.answer({ method, url, headers, body }));
 }
 
 /** As the daemon does it: asks the webhook, and sends the request again. */
 function send(method: string, url: string, object?: object): WebAnswer {
-  const heard: OutsideAnswer[] = [];
+  const heard: ExternalResponse[] = [];
   for (;;) {
-    const { answer: given, awaited } = start(method, url, object, heard);
-    if (awaited.length === 0) return given;
-    heard.push(...awaited.map(answer));
+    const { result: given, pendingCalls } = start(method, url, object, heard);
+    if (pendingCalls.length === 0) return given;
+    heard.push(...pendingCalls.map(answer));
   }
 }
 
-function answer({ key, uid, identity, url, body }: OutsideCall): OutsideAnswer {
+function answer({ key, uid, identity, url, body }: ExternalCall): ExternalResponse {
   const { request, ...type } = JSON.parse(body);
   const { pathname } = new URL(url);
   asked.push(

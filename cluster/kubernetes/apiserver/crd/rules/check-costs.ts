@@ -1,6 +1,6 @@
 import type { FieldError } from 'course/kit';
 import { forbiddenValue } from '#apimachinery';
-import type { ExpressionBook } from '../../admission/cel/expression-book.ts';
+import type { ExpressionCompiler } from '../../admission/cel/expression-book.ts';
 import type { Schema } from '../schema.ts';
 import { compileRule, listInnerSchemas } from './compile-rule.ts';
 import { mostValues } from './sizes.ts';
@@ -15,7 +15,7 @@ const contributed =
   'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema';
 
 /** Rules that could make too much work. Upstream: apiextensions-apiserver pkg/apis/apiextensions/validation/validation.go. */
-export function checkCosts(field: string, schema: Schema, book: ExpressionBook): FieldError[] {
+export function checkCosts(field: string, schema: Schema, book: ExpressionCompiler): FieldError[] {
   const costs = listCosts(field, schema, book, 1);
   const errors = costs
     .filter(({ cost }) => cost > ruleLimit)
@@ -37,7 +37,7 @@ export function checkCosts(field: string, schema: Schema, book: ExpressionBook):
 }
 
 /** `count` says how often an object can have such a value; NaN: the lists around it do not say. */
-function listCosts(field: string, schema: Schema, book: ExpressionBook, count: number): Cost[] {
+function listCosts(field: string, schema: Schema, book: ExpressionCompiler, count: number): Cost[] {
   const { items, maxItems, additionalProperties: others, maxProperties } = schema;
   const entries = items ? maxItems : typeof others === 'object' ? maxProperties : 1;
   return [

@@ -1,10 +1,10 @@
-import type { ExpressionBook } from '../../admission/cel/expression-book.ts';
+import type { ExpressionCompiler } from '../../admission/cel/expression-book.ts';
 import type { Expression } from '../../cel/cel.ts';
 import type { Rule, Schema } from '../schema.ts';
 
 /** What the rules of definitions need. */
 export interface RuleSurroundings {
-  readonly book: ExpressionBook;
+  readonly book: ExpressionCompiler;
   /** Tells the client of the request something. */
   readonly warn: (text: string) => void;
 }
@@ -18,8 +18,8 @@ export interface CompiledRule {
 const compiled = new WeakMap<Rule, CompiledRule>();
 
 /** `schema` is the one that has the rule. */
-export function compileRule(rule: Rule, schema: Schema, book: ExpressionBook): CompiledRule {
-  const read = (text = '') => book.readRule(text, schema, rule.optionalOldSelf === true);
+export function compileRule(rule: Rule, schema: Schema, book: ExpressionCompiler): CompiledRule {
+  const read = (text = '') => book.compileRule(text, schema, rule.optionalOldSelf === true);
   const known = compiled.get(rule) ?? {
     rule: read(rule.rule),
     ...(rule.messageExpression && { messageExpression: read(rule.messageExpression) }),

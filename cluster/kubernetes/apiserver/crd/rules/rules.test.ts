@@ -1,13 +1,13 @@
 import { fieldErrorText, type Unstructured } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { ExpressionBook } from '../../admission/cel/expression-book.ts';
+import { ExpressionCompiler } from '../../admission/cel/expression-book.ts';
 import { expressions } from '../../cel/compile.ts';
 import type { DefinedVersion, StoredDefinition } from '../definition.ts';
 import type { Schema } from '../schema.ts';
 import { validateObject } from '../validate-object.ts';
 import { checkDefinition } from '../validation/check-definition.ts';
 
-const book = new ExpressionBook(() => expressions);
+const book = new ExpressionCompiler(() => expressions);
 const ruled = (rule: string, schema: Schema): Schema => ({
   ...schema,
   'x-kubernetes-validations': [{ rule }],

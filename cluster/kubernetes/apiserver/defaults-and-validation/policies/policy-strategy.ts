@@ -6,8 +6,8 @@ import {
   validateEnum,
   validateString,
 } from '#apimachinery';
-import type { ExpressionBook } from '../../admission/cel/expression-book.ts';
-import { listVariables } from '../../admission/policies/evaluate-policy.ts';
+import type { ExpressionCompiler } from '../../admission/cel/expression-book.ts';
+import { getPolicyVariableTypes } from '../../admission/policies/evaluate-policy.ts';
 import { kindName } from '../fields/kind-name.ts';
 import { checkRequiredText } from '../fields/rule-lists.ts';
 import { dnsSubdomain, letterDnsLabel, qualifiedName } from '../fields/text-formats.ts';
@@ -22,7 +22,7 @@ type Validation = NonNullable<Spec['validations']>[number];
  * Defaults and validates ValidatingAdmissionPolicies, including their CEL expressions.
  * Upstream: kubernetes pkg/apis/admissionregistration/v1/defaults.go and validation/validation.go.
  */
-export function policyStrategy(celCompiler: ExpressionBook): Partial<ResourceStrategy> {
+export function policyStrategy(celCompiler: ExpressionCompiler): Partial<ResourceStrategy> {
   return {
     default(object) {
       const { spec = {}, ...policy } = object as ValidatingAdmissionPolicy;
@@ -50,13 +50,13 @@ export function policyStrategy(celCompiler: ExpressionBook): Partial<ResourceStr
 }
 
 function validatePolicy(
-  celCompiler: ExpressionBook,
+  celCompiler: ExpressionCompiler,
   { metadata, spec = {} }: ValidatingAdmissionPolicy,
 ): FieldError[] {
   const { paramKind, matchConstraints, validations = [], auditAnnotations = [] } = spec;
   const { matchConditions, variables = [] } = spec;
   const names = variables.map(({ name }) => name);
-  const variableTypes = listVariables(
+  const variableTypes = getPolicyVariableTypes(
     spec,
     variables.filter(({ expression }) => expression).map(({ name }) => name),
   );
@@ -69,12 +69,12 @@ function validatePolicy(
       celCompiler,
       'spec.matchConditions',
       matchConditions,
-      listVariables(spec, []),
+      getPolicyVariableTypes(spec, []),
     ),
     ...variables.flatMap(({ name, expression }, i) => [
       ...validateVariableName(`spec.variables[${i}].name`, name),
       ...validateExpression(celCompiler, `spec.variables[${i}].expression`, expression, {
-        variables: listVariables(spec, names.slice(0, i)),
+        variables: getPolicyVariableTypes(spec, names.slice(0, i)),
         results: ['dyn'],
       }),
     ]),

@@ -5,8 +5,8 @@ import {
   type ValidatingAdmissionPolicy,
 } from 'course/kit';
 import { findKindType } from '#apimachinery';
-import type { ExpressionBook } from '../../admission/cel/expression-book.ts';
-import { listVariables } from '../../admission/policies/evaluate-policy.ts';
+import type { ExpressionCompiler } from '../../admission/cel/expression-book.ts';
+import { getPolicyVariableTypes } from '../../admission/policies/evaluate-policy.ts';
 
 type Spec = NonNullable<ValidatingAdmissionPolicy['spec']>;
 type TypeChecking = NonNullable<NonNullable<ValidatingAdmissionPolicy['status']>['typeChecking']>;
@@ -19,7 +19,7 @@ const maxKindsToCheck = 10;
  * warnings, so the policy still applies.
  * Upstream: apiserver pkg/admission/plugin/policy/validating/typechecking.go.
  */
-export function typeCheckPolicy(celCompiler: ExpressionBook, spec: Spec): TypeChecking {
+export function typeCheckPolicy(celCompiler: ExpressionCompiler, spec: Spec): TypeChecking {
   const kinds = listKinds(spec).slice(0, maxKindsToCheck);
   const variableNames = (spec.variables ?? []).map(({ name }) => name);
   const getWarnings = (expression: string | undefined) =>
@@ -37,7 +37,7 @@ export function typeCheckPolicy(celCompiler: ExpressionBook, spec: Spec): TypeCh
 }
 
 function findTypeErrors(
-  celCompiler: ExpressionBook,
+  celCompiler: ExpressionCompiler,
   spec: Spec,
   variableNames: readonly string[],
   { apiVersion, kind }: ApiResource,
@@ -45,8 +45,12 @@ function findTypeErrors(
 ): string[] {
   const type = findKindType(apiVersion, kind);
   if (!type) return [];
-  const variables = { ...listVariables(spec, variableNames), object: type, oldObject: type };
-  const errors = celCompiler.findTypeMistakes(expression, variables);
+  const variables = {
+    ...getPolicyVariableTypes(spec, variableNames),
+    object: type,
+    oldObject: type,
+  };
+  const errors = celCompiler.findTypeErrors(expression, variables);
   return errors.length > 0 ? [`${apiVersion}, Kind=${kind}: ${errors.join('\n')}`] : [];
 }
 

@@ -1,6 +1,9 @@
 import type { FieldError } from 'course/kit';
 import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
-import type { ExpressionBook, Reading } from '../../admission/cel/expression-book.ts';
+import type {
+  ExpressionCompiler,
+  ExpressionSignature,
+} from '../../admission/cel/expression-book.ts';
 import type { MatchCondition } from '../../admission/cel/match-conditions.ts';
 import type { VariableTypes } from '../../cel/cel.ts';
 import { checkRequiredText } from '../fields/rule-lists.ts';
@@ -10,13 +13,13 @@ import { qualifiedName } from '../fields/text-formats.ts';
  * Validates that a CEL expression is present, compiles, and has one of the allowed result types.
  */
 export function validateExpression(
-  celCompiler: ExpressionBook,
+  celCompiler: ExpressionCompiler,
   field: string,
   text: string | undefined,
-  options: Reading,
+  options: ExpressionSignature,
 ): FieldError[] {
   if (!text?.trim()) return [requiredValue(field, `${field.split('.').at(-1)} is not specified`)];
-  const { mistakes, gives, type } = celCompiler.read(text, options);
+  const { mistakes, gives, type } = celCompiler.compile(text, options);
   if (mistakes.length > 0)
     return [invalidValue(field, text, `compilation failed: ${mistakes.join('\n')}`)];
   const { results } = options;
@@ -28,7 +31,7 @@ export function validateExpression(
 
 /** Validates the names and expressions of a policy's or webhook's match conditions. */
 export function validateMatchConditions(
-  celCompiler: ExpressionBook,
+  celCompiler: ExpressionCompiler,
   field: string,
   conditions: readonly MatchCondition[] = [],
   variables: VariableTypes,
