@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import type {
   ExternalCall,
   ExternalResponse,
-} from '../kubernetes/apiserver/admission/outside-calls.ts';
+} from '../kubernetes/apiserver/admission/external-calls.ts';
 import { startTls } from '../runtime/network/start-tls.ts';
 
 /** Connects with a Service of the cluster. */

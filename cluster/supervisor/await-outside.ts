@@ -1,7 +1,7 @@
 import type {
   ExternalCall,
   ExternalResponse,
-} from '../kubernetes/apiserver/admission/outside-calls.ts';
+} from '../kubernetes/apiserver/admission/external-calls.ts';
 import type { CoreResponse } from '../kubernetes/live/exchange.ts';
 import type { NewRequest } from './request-queue.ts';
 

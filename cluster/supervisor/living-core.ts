@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MachineEvent } from '#small-cluster';
-import type { ExternalCall } from '../kubernetes/apiserver/admission/outside-calls.ts';
+import type { ExternalCall } from '../kubernetes/apiserver/admission/external-calls.ts';
 import type { CoreInput, CoreOutput, Interference } from '../kubernetes/live/exchange.ts';
 import type { ComponentParts } from '../kubernetes/live/live-cluster.ts';
 import { findAsked, tellRequest } from '../kubernetes/live/tell-request.ts';

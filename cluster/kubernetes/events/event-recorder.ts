@@ -10,7 +10,7 @@ import {
   type Stored,
   type Event as StoredEvent,
 } from 'course/kit';
-import { isWebhookPending } from '../apiserver/admission/outside-calls.ts';
+import { isWebhookPending } from '../apiserver/admission/external-calls.ts';
 import { tokenOf } from '../apiserver/users.ts';
 import { SpamFilter } from './spam-filter.ts';
 

@@ -1,7 +1,7 @@
 // The messages between the daemon and the core, the sandboxed process that runs the Kubernetes
 // components. In each exchange, the daemon sends a `CoreInput` and gets a `CoreOutput` back.
 import type { MachineCommand, MachineEvent, Write } from '#small-cluster';
-import type { ExternalCall, ExternalResponse } from '../apiserver/admission/outside-calls.ts';
+import type { ExternalCall, ExternalResponse } from '../apiserver/admission/external-calls.ts';
 import type { WebAnswer, WebRequest } from '../http/web-request.ts';
 import type { UsageReport } from '../node/metrics/metrics-server.ts';
 import type { PartName } from '../parts.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { writeRequest } from '../../client/backend.ts';
 import { loadReferences } from '../../client/load-references.ts';
 import { simulateCluster } from '../../client/simulate-cluster.ts';
-import type { ExternalResponse } from '../apiserver/admission/outside-calls.ts';
+import type { ExternalResponse } from '../apiserver/admission/external-calls.ts';
 import type { Interference } from '../live/exchange.ts';
 import { FakeMachine } from '../node/ordering/fake-machine.ts';
 

@@ -1,4 +1,4 @@
-import type { ExternalResponse } from '../apiserver/admission/outside-calls.ts';
+import type { ExternalResponse } from '../apiserver/admission/external-calls.ts';
 import type { Meter } from './meter.ts';
 
 /** More answers than waiting requests have at one time. */

@@ -13,7 +13,7 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { SmallServer } from '../../../exercises/small-cluster/store/small-server.ts';
-import { ExpressionCompiler } from '../apiserver/admission/cel/expression-book.ts';
+import { ExpressionCompiler } from '../apiserver/admission/cel/expression-compiler.ts';
 import { strategyOf } from '../apiserver/defaults-and-validation/strategies.ts';
 import type { ClusterParts } from '../parts.ts';
 

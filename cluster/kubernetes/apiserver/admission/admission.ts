@@ -11,9 +11,9 @@ import type {
 } from 'course/kit';
 import type { ClientRequest } from '#small-cluster';
 import type { ClusterParts } from '../../parts.ts';
-import type { ExternalCalls } from './outside-calls.ts';
+import type { ExternalCalls } from './external-calls.ts';
 import { type DetailedRequest, getSubresourceFields, isNamespace } from './request.ts';
-import { getSubresourceView } from './sides.ts';
+import { getSubresourceView } from './subresource-view.ts';
 
 /** The user behind a write, and the details of their request. */
 export interface Requester

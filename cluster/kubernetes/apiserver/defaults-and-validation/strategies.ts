@@ -10,7 +10,7 @@ import {
 import { findResourceType } from '#apimachinery';
 import { checkObject } from '../../objects/decoding/check-object.ts';
 import type { ClusterParts } from '../../parts.ts';
-import type { ExpressionCompiler } from '../admission/cel/expression-book.ts';
+import type { ExpressionCompiler } from '../admission/cel/expression-compiler.ts';
 import { hasHabit } from '../catalog/habits.ts';
 import { bindingStrategy, roleStrategy } from './access.ts';
 import { apiServiceStrategy } from './api-services.ts';

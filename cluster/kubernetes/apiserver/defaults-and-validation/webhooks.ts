@@ -11,7 +11,7 @@ import {
   validateEnum,
   validateString,
 } from '#apimachinery';
-import type { ExpressionCompiler } from '../admission/cel/expression-book.ts';
+import type { ExpressionCompiler } from '../admission/cel/expression-compiler.ts';
 import { requestVariables } from '../admission/cel/request-values.ts';
 import { reviewVersions } from '../admission/webhooks/admission-review.ts';
 import { checkSelector } from './fields/selectors.ts';

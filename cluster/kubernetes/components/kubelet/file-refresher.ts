@@ -1,7 +1,7 @@
 import type { Clock, Pod, Stored } from 'course/kit';
 import type { ContainerPreparer, ContainerRuntime } from '#small-cluster';
 import { type NodeOptions, withAddresses } from '#small-cluster';
-import { tokenVolumePrefix } from '../../apiserver/admission/accounts/mount-account.ts';
+import { tokenVolumePrefix } from '../../apiserver/admission/accounts/mount-service-account-token.ts';
 
 /** A real kubelet takes up to a minute. */
 const everyMs = 5000;

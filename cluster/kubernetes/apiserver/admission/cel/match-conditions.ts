@@ -1,5 +1,5 @@
 import type { Values, VariableTypes } from '../../cel/cel.ts';
-import type { ExpressionCompiler, ExpressionSignature } from './expression-book.ts';
+import type { ExpressionCompiler, ExpressionSignature } from './expression-compiler.ts';
 
 /** A CEL condition that a request must meet for a webhook or policy to apply. */
 export interface MatchCondition {

@@ -11,8 +11,8 @@ import {
   type Pod,
   type Unstructured,
 } from 'course/kit';
-import { getPodResources } from '../quotas/cost.ts';
-import { findLimitViolations } from './check-limits.ts';
+import { getPodResources } from '../quotas/quota-usage.ts';
+import { findLimitViolations } from './limit-violations.ts';
 
 /** The Pod annotation that records which defaults were applied. */
 const annotation = 'kubernetes.io/limit-ranger';

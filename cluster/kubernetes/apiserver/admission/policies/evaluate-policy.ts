@@ -1,6 +1,6 @@
 import type { ValidatingAdmissionPolicy } from 'course/kit';
 import type { Values, VariableTypes } from '../../cel/cel.ts';
-import type { ExpressionCompiler } from '../cel/expression-book.ts';
+import type { ExpressionCompiler } from '../cel/expression-compiler.ts';
 import { evaluateExpression, meetsConditions } from '../cel/match-conditions.ts';
 import { requestVariables } from '../cel/request-values.ts';
 

@@ -8,11 +8,11 @@ import {
   type ValidatingAdmissionPolicy,
   type ValidatingAdmissionPolicyBinding,
 } from 'course/kit';
-import type { ExpressionCompiler } from '../cel/expression-book.ts';
+import type { ExpressionCompiler } from '../cel/expression-compiler.ts';
 import { buildRequestValues, type ExpressionContext } from '../cel/request-values.ts';
 import { inVersion, type VersionSurroundings } from '../webhooks/versions.ts';
+import { collectParams, type ParamContext, PolicyConfigError } from './collect-params.ts';
 import { evaluatePolicy, type PolicyViolation } from './evaluate-policy.ts';
-import { collectParams, type ParamContext, PolicyConfigError } from './find-params.ts';
 import { matchResources } from './match-resources.ts';
 
 /** The dependencies for evaluating ValidatingAdmissionPolicies. */

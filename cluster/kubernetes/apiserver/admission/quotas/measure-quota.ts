@@ -10,7 +10,12 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { nameForClient } from '../../catalog/resource-names.ts';
-import { getQuotaUsage, objectCountQuotaName, type QuotaUsage, sumResources } from './cost.ts';
+import {
+  getQuotaUsage,
+  objectCountQuotaName,
+  type QuotaUsage,
+  sumResources,
+} from './quota-usage.ts';
 import { isInScope } from './scopes.ts';
 
 /**

@@ -7,7 +7,7 @@ import {
   utf8,
   type Webhook,
 } from 'course/kit';
-import type { ExternalCall, ExternalCalls, ExternalResponse } from '../outside-calls.ts';
+import type { ExternalCall, ExternalCalls, ExternalResponse } from '../external-calls.ts';
 import { keyOfReview } from './admission-review.ts';
 
 /** What webhooks are reached with. */

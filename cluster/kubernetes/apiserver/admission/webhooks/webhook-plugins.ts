@@ -11,14 +11,14 @@ import {
 } from 'course/kit';
 import { keepEmptyFields } from '../../../objects/empty-fields.ts';
 import type { TimeWebhook } from '../../../prometheus/webhook-metrics.ts';
-import type { ExpressionCompiler } from '../cel/expression-book.ts';
+import type { ExpressionCompiler } from '../cel/expression-compiler.ts';
 import { meetsConditions } from '../cel/match-conditions.ts';
 import {
   buildRequestValues,
   type ExpressionContext,
   requestVariables,
 } from '../cel/request-values.ts';
-import { type ExternalResponse, isWebhookPending } from '../outside-calls.ts';
+import { type ExternalResponse, isWebhookPending } from '../external-calls.ts';
 import type { DetailedRequest } from '../request.ts';
 import {
   applyReview,

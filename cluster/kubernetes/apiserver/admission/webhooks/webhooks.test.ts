@@ -6,7 +6,7 @@ import { ApiFront } from '../../../http/api-front.ts';
 import type { WebAnswer } from '../../../http/web-request.ts';
 import type { ClusterParts } from '../../../parts.ts';
 import { TestCluster } from '../../../testing/test-cluster.ts';
-import type { ExternalCall, ExternalResponse } from '../outside-calls.ts';
+import type { ExternalCall, ExternalResponse } from '../external-calls.ts';
 
 let parts: ClusterParts;
 let test: TestCluster;

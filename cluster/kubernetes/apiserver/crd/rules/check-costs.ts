@@ -1,6 +1,6 @@
 import type { FieldError } from 'course/kit';
 import { forbiddenValue } from '#apimachinery';
-import type { ExpressionCompiler } from '../../admission/cel/expression-book.ts';
+import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import type { Schema } from '../schema.ts';
 import { compileRule, listInnerSchemas } from './compile-rule.ts';
 import { mostValues } from './sizes.ts';

@@ -1,4 +1,4 @@
-import type { ExpressionCompiler } from '../../admission/cel/expression-book.ts';
+import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import type { Expression } from '../../cel/cel.ts';
 import type { Rule, Schema } from '../schema.ts';
 

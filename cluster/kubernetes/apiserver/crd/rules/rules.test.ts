@@ -1,6 +1,6 @@
 import { fieldErrorText, type Unstructured } from 'course/kit';
 import { describe, expect, it } from 'vitest';
-import { ExpressionCompiler } from '../../admission/cel/expression-book.ts';
+import { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import { expressions } from '../../cel/compile.ts';
 import type { DefinedVersion, StoredDefinition } from '../definition.ts';
 import type { Schema } from '../schema.ts';

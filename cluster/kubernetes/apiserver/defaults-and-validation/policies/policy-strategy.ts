@@ -6,7 +6,7 @@ import {
   validateEnum,
   validateString,
 } from '#apimachinery';
-import type { ExpressionCompiler } from '../../admission/cel/expression-book.ts';
+import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import { getPolicyVariableTypes } from '../../admission/policies/evaluate-policy.ts';
 import { kindName } from '../fields/kind-name.ts';
 import { checkRequiredText } from '../fields/rule-lists.ts';

@@ -5,7 +5,7 @@ import {
   type ValidatingAdmissionPolicy,
 } from 'course/kit';
 import { findKindType } from '#apimachinery';
-import type { ExpressionCompiler } from '../../admission/cel/expression-book.ts';
+import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import { getPolicyVariableTypes } from '../../admission/policies/evaluate-policy.ts';
 
 type Spec = NonNullable<ValidatingAdmissionPolicy['spec']>;

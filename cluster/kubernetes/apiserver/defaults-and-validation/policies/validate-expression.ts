@@ -3,7 +3,7 @@ import { duplicateValue, invalidValue, requiredValue } from '#apimachinery';
 import type {
   ExpressionCompiler,
   ExpressionSignature,
-} from '../../admission/cel/expression-book.ts';
+} from '../../admission/cel/expression-compiler.ts';
 import type { MatchCondition } from '../../admission/cel/match-conditions.ts';
 import type { VariableTypes } from '../../cel/cel.ts';
 import { checkRequiredText } from '../fields/rule-lists.ts';

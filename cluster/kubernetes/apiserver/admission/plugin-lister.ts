@@ -3,11 +3,11 @@ import type { Caches } from '../../manager/caches.ts';
 import { objectWarnings } from '../defaults-and-validation/object-warnings.ts';
 import { podWarnings } from '../defaults-and-validation/pods/pod-warnings.ts';
 import { certificateRequester } from './accounts/certificate-requester.ts';
-import { serviceAccountPlugin } from './accounts/require-account.ts';
+import { serviceAccountPlugin } from './accounts/service-account-plugin.ts';
 import { limitRanger } from './limits/limit-ranger.ts';
-import type { ParamContext } from './policies/find-params.ts';
+import type { ParamContext } from './policies/collect-params.ts';
 import { policyPlugin } from './policies/policy-plugin.ts';
-import { resourceQuotaPlugin } from './quotas/quota-guard.ts';
+import { resourceQuotaPlugin } from './quotas/resource-quota-plugin.ts';
 import type { DetailedRequest } from './request.ts';
 import { podSecurity } from './security/pod-security.ts';
 import {

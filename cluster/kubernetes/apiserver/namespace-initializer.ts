@@ -1,6 +1,6 @@
 import { type Client, deepEqual, type Namespace, type Stored } from 'course/kit';
 import type { Caches } from '../manager/caches.ts';
-import { createIfMissing } from './new-cluster.ts';
+import { createIfMissing } from './bootstrap-cluster.ts';
 
 const rootCaConfigMap = 'kube-root-ca.crt';
 

@@ -7,7 +7,7 @@ import { testAccess } from '../../../client/fake-access.ts';
 import { loadReferences } from '../../../client/load-references.ts';
 import { ApiFront } from '../../http/api-front.ts';
 import { TestCluster } from '../../testing/test-cluster.ts';
-import type { ExternalResponse } from './outside-calls.ts';
+import type { ExternalResponse } from './external-calls.ts';
 import { recordedSpace, stories } from './testing/stories.ts';
 import { answerReview, type Server, tellStory } from './testing/story.ts';
 

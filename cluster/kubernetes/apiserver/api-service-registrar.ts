@@ -1,7 +1,7 @@
 import type { APIService, Client } from 'course/kit';
 import { unlessRefused } from '../unless-refused.ts';
+import { createIfMissing } from './bootstrap-cluster.ts';
 import type { Catalog, GroupVersion } from './catalog/catalog.ts';
-import { createIfMissing } from './new-cluster.ts';
 
 const autoManagedLabel = 'kube-aggregator.kubernetes.io/automanaged';
 

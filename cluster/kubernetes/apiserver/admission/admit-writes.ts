@@ -1,6 +1,6 @@
 import type { ApiResource, ResourceRegistry } from 'course/kit';
 import type { Admission, Requester } from './admission.ts';
-import { statusSubresources } from './sides.ts';
+import { statusSubresources } from './subresource-view.ts';
 
 /**
  * For these subresources, admission runs on the object that the client sends, not on the writes it

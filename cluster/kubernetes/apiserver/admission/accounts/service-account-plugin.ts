@@ -5,7 +5,7 @@ import {
   type Pod,
   type ServiceAccount,
 } from 'course/kit';
-import { mountServiceAccountToken } from './mount-account.ts';
+import { mountServiceAccountToken } from './mount-service-account-token.ts';
 
 interface ServiceAccountPluginOptions {
   readonly accounts: Lister<ServiceAccount>;

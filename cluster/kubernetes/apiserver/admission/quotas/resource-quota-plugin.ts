@@ -9,8 +9,8 @@ import {
   type ResourceQuota,
   subtractQuantities,
 } from 'course/kit';
-import { getQuotaUsage, type QuotaUsage, sumResources, toQuotaResources } from './cost.ts';
 import { countsTowardQuota, formatAmount, measureUsage } from './measure-quota.ts';
+import { getQuotaUsage, type QuotaUsage, sumResources, toQuotaResources } from './quota-usage.ts';
 import { isInScope } from './scopes.ts';
 
 /**
