@@ -1,6 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { chooseLearner, type LearnerNames } from '../matching/choose-learner.ts';
+import { type LearnerNames, resolveLearner } from '../matching/choose-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { findLearnerRow } from './find-learner-row.ts';
 
@@ -35,7 +35,7 @@ export function listExcused(
   const listed = new Map(roster?.map((one) => [one.id, one]));
   return excused.map((typed) => {
     try {
-      return chooseLearner(learners, (one) => listed.get(one.id) ?? one, typed).id;
+      return resolveLearner(learners, (one) => listed.get(one.id) ?? one, typed).id;
     } catch (error) {
       const { message, fix } = error as ClassInputError;
       throw new ClassInputError(`The assignment excuses "${typed}". ${message}`, fix);

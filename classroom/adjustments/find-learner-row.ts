@@ -3,7 +3,7 @@ import { readKnownNames } from '../export/lms-table/known-names.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { chooseLearner } from '../matching/choose-learner.ts';
+import { resolveLearner } from '../matching/choose-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
 
 /**
@@ -17,7 +17,7 @@ export async function findLearnerRow(
 ): Promise<GradebookRow> {
   const rows = candidates ?? (await course.gradebook()).rows;
   const getNames = readKnownNames(await course.store.book.fact('names'));
-  return chooseLearner(rows, (row) => ({ ...row.learner, ...getNames(row.learner) }), learner);
+  return resolveLearner(rows, (row) => ({ ...row.learner, ...getNames(row.learner) }), learner);
 }
 
 interface FoundCell {

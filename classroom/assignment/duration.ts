@@ -1,4 +1,4 @@
-import { foldLetters } from '../matching/fold.ts';
+import { normalizeLetters } from '../matching/fold.ts';
 import type { Extension } from './late-policy.ts';
 
 /** Each unit's names (lowercase, without accents) and its length in hours. */
@@ -32,7 +32,7 @@ export interface FoundDuration {
  * number only counts if `unit` is set.
  */
 export function findDuration(text: string, unit?: DurationUnit): FoundDuration | null {
-  let rest = foldLetters(text)
+  let rest = normalizeLetters(text)
     .replace(/^(\d+):(\d\d):(\d\d)$/, '$1h $2min $3sec')
     .replace(/(?<=\dh ?\d+)m\b/, 'min')
     .replace(/^(\d+):(\d\d)$/, unit ? '$1h $2min' : '$&')
@@ -52,6 +52,6 @@ export function findDuration(text: string, unit?: DurationUnit): FoundDuration |
 
 /** Finds the unit in a header such as "Extension (days)". */
 export function findDurationUnit(label: string): DurationUnit | undefined {
-  const words = foldLetters(label.replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' '));
+  const words = normalizeLetters(label.replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' '));
   return patterns.find(({ word }) => word.test(words))?.unit;
 }

@@ -1,4 +1,4 @@
-import { foldLetters } from '../matching/fold.ts';
+import { normalizeLetters } from '../matching/fold.ts';
 
 /** The languages in which learning platforms spell out month names. */
 const languages = [
@@ -67,5 +67,5 @@ function buildMonthMap(): Map<string, number> {
 }
 
 function normalizeWord(word: string): string {
-  return foldLetters(word).replace(/\.$/, '');
+  return normalizeLetters(word).replace(/\.$/, '');
 }

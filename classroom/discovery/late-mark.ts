@@ -1,5 +1,5 @@
 import { readLateMark } from '../assignment/vocabulary.ts';
-import { foldId } from '../matching/fold.ts';
+import { normalizeId } from '../matching/fold.ts';
 import type { Seat } from '../matching/seat-learners.ts';
 import type { ReadAttempt } from './arrival.ts';
 
@@ -25,7 +25,7 @@ export function markLate(attempt: ReadAttempt, seat: Seat): ReadAttempt {
 /** A learner can be called Tarde. */
 function withoutOwnName(name: string, { person, inRoster }: Seat): string {
   const own = inRoster
-    ? foldId(`${person.name} ${person.id} ${person.group}`).split(/\P{L}+/u)
+    ? normalizeId(`${person.name} ${person.id} ${person.group}`).split(/\P{L}+/u)
     : [];
-  return name.replace(/[\p{L}\p{M}]+/gu, (word) => (own.includes(foldId(word)) ? '' : word));
+  return name.replace(/[\p{L}\p{M}]+/gu, (word) => (own.includes(normalizeId(word)) ? '' : word));
 }

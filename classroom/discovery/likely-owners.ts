@@ -1,4 +1,4 @@
-import { foldId, foldName } from '../matching/fold.ts';
+import { listNameVariants, normalizeId } from '../matching/fold.ts';
 import type { Seat } from '../matching/seat-learners.ts';
 import { namesIn } from '../matching/shared-name.ts';
 import type { Arrival, ReadAttempt } from './arrival.ts';
@@ -39,7 +39,7 @@ function listAliases({ person, handIns }: Seat): string[] {
   const entries = handIns.flatMap(({ names, isShared }) => (isShared ? [] : names.map(stemOf)));
   const names = [
     ...[...ids, ...entries].map((id) => wordsOf(id).join('')),
-    ...foldName(person.name),
+    ...listNameVariants(person.name),
   ];
   // A short number is that of a week or a copy.
   return names.filter((name) => !/^\d{0,3}$/.test(name));
@@ -60,7 +60,7 @@ function stemOf(name: string): string {
 }
 
 function wordsOf(text: string): string[] {
-  return foldId(text).match(/\p{L}+|\p{N}+/gu) ?? [];
+  return normalizeId(text).match(/\p{L}+|\p{N}+/gu) ?? [];
 }
 
 /** All runs of neighbouring words, joined. A number goes on with the word before it only as a whole: `s10` is not in `s101`. */

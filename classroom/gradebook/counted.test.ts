@@ -9,7 +9,7 @@ import { madeRecord, madeTest } from '../../grader/verdict/testing/made-record.t
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
-import { viewWork } from '../marking/marking-view.ts';
+import { getWorkView } from '../marking/marking-view.ts';
 import { writeFiles } from '../testing/made-archives.ts';
 import { sumPoints } from './points.ts';
 
@@ -114,7 +114,7 @@ it('all that is read has the scale of the assignment, and a group is stored on i
   expect(read('feedback/ada.md')).toMatch(/9 of 10 points.*\| 2 of 3 \| 2 of 3 \|/s);
   expect(read('index.html')).toContain('B: Manually set to 1.5: talk');
   expect((await course.exportAs('csv', {})).data).toContain('B: Manually set to 1.5: talk');
-  expect(await viewWork(course, 'ada', exercise)).toMatchObject({
+  expect(await getWorkView(course, 'ada', exercise)).toMatchObject({
     groups: [{ worth: 2 }, { earned: 2, worth: 3, override: { points: 1.5 } }, { worth: 5 }],
     history: [{ text: 'set the points for "B" to 1.5: talk' }],
   });

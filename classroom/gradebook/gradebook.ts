@@ -1,5 +1,5 @@
 import { groupBy } from '../../platform/index.ts';
-import { foldId } from '../matching/fold.ts';
+import { normalizeId } from '../matching/fold.ts';
 import type { Decision, Override } from '../store/by-hand.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';
 import { type Cell, isDecided, latenessOf, makeCell, type ShareOf, shareByTests } from './cell.ts';
@@ -173,7 +173,7 @@ export function hasGrade({ excused, undecided }: GradebookRow): boolean {
 }
 
 function isExcused({ id, excused }: StoredLearner, rules: GradingRules): boolean {
-  return Boolean(excused || rules.excused?.some((named) => foldId(named) === foldId(id)));
+  return Boolean(excused || rules.excused?.some((named) => normalizeId(named) === normalizeId(id)));
 }
 
 function makeRow(

@@ -7,7 +7,7 @@ import { extendLearner } from '../adjustments/extend-learner.ts';
 import { setPoints } from '../adjustments/set-points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { DecidedMeanwhile } from '../store/by-hand.ts';
-import { type GivenByHand, viewWork, type WorkView } from './marking-view.ts';
+import { getWorkView, type ManualPoints, type WorkView } from './marking-view.ts';
 
 const text = v.pipe(v.string(), v.maxLength(10_000, 'Text is limited to 10,000 characters.'));
 const points = v.nullable(v.pipe(v.number(), v.finite(), v.minValue(0)));
@@ -81,13 +81,13 @@ export async function markWork(
   mark: Mark,
 ): Promise<{ readonly kept: boolean; readonly work: WorkView }> {
   for (let attempt = 1; ; attempt++) {
-    const before = await viewWork(course, mark.learner, mark.exercise);
+    const before = await getWorkView(course, mark.learner, mark.exercise);
     const known = [mark.was, ...('sent' in mark && mark.sent !== undefined ? [mark.sent] : [])];
     if (!known.includes(readValue(before, mark)) || hasOtherReason(before, mark))
       return { kept: false, work: before };
     try {
       await carryOut(course, { ...mark, learner: before.learner }, before.version);
-      return { kept: true, work: await viewWork(course, mark.learner, mark.exercise) };
+      return { kept: true, work: await getWorkView(course, mark.learner, mark.exercise) };
     } catch (error) {
       if (!(error instanceof DecidedMeanwhile) || attempt === tries) throw error;
     }
@@ -119,7 +119,7 @@ function hasOtherReason(view: WorkView, mark: Mark): boolean {
   return mark.wasReason !== (findGiven(view, mark.group)?.reason ?? '');
 }
 
-function findGiven(view: WorkView, group: string | null): GivenByHand | null {
+function findGiven(view: WorkView, group: string | null): ManualPoints | null {
   return (
     (group === null ? view : view.groups.find((each) => each.group === group))?.override ?? null
   );

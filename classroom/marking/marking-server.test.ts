@@ -8,7 +8,7 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { CourseClass } from '../class.ts';
 import { MarkingServer } from './marking-server.ts';
-import { viewWork } from './marking-view.ts';
+import { getWorkView } from './marking-view.ts';
 
 const database = join(import.meta.dirname, '../store/testing/class-of-december.db.gz');
 const out = mkdtempSync(join(tmpdir(), 'marking '));
@@ -115,7 +115,7 @@ it('answers what it cannot read with 400, and goes on', async () => {
 });
 
 it('tells why work has no grade', async () => {
-  const work = await viewWork(course, 'cleo', exercise);
+  const work = await getWorkView(course, 'cleo', exercise);
   expect(work).toMatchObject({ isDecided: false, status: 'could not be graded' });
   expect(work.causes).toEqual([expect.stringMatching(/^The upload couldn't be read: \w/)]);
 });
@@ -130,7 +130,7 @@ it('calls a learner marked when all their work is, and no longer after a new upl
   for (const { exercise, status } of (await readRow()).cells) {
     if (status === 'not-submitted') continue;
     expect((await readRow()).marked).toBeUndefined();
-    expect(await send(exercise, (await viewWork(course, 'ada', exercise)).upload)).toBe(200);
+    expect(await send(exercise, (await getWorkView(course, 'ada', exercise)).upload)).toBe(200);
   }
   expect((await readRow()).marked).toBe(true);
   const { book } = course.store;

@@ -9,7 +9,7 @@ import type { CourseClass } from '../class.ts';
 import type { ClassPages } from '../class-pages.ts';
 import { type Mark, markSchema, markWork } from './mark-work.ts';
 import { markingPage } from './marking-page.ts';
-import { viewClass, viewWork } from './marking-view.ts';
+import { getClassView, getWorkView } from './marking-view.ts';
 
 /** A comment is short, and nobody sends a file. */
 const mostBytes = 100_000;
@@ -87,9 +87,9 @@ export class MarkingServer {
       ] as const;
       if (pathname === '/version')
         return { status: 200, body: { version: await this.#course.store.book.byHand.count() } };
-      if (pathname === '/class') return { status: 200, body: await viewClass(this.#course) };
+      if (pathname === '/class') return { status: 200, body: await getClassView(this.#course) };
       if (pathname === '/work')
-        return { status: 200, body: await viewWork(this.#course, ...asked) };
+        return { status: 200, body: await getWorkView(this.#course, ...asked) };
       if (pathname !== '/mark' || request.method !== 'POST')
         return { status: 404, body: { problem: 'There is no such page.' } };
       const mark = parseMark(await readBody(request));

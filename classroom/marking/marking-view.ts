@@ -16,53 +16,53 @@ import type { OpenedClass } from '../opened-class.ts';
 import { chooseRecord, generalNotes, partNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
 import type { LineComment } from '../store/by-hand.ts';
-import { tellCauses } from './tell-causes.ts';
-import { markTypedLines } from './typed-lines.ts';
+import { describeCauses } from './tell-causes.ts';
+import { findStudentLines } from './typed-lines.ts';
 
-/** An exercise of a learner in the list. */
-export interface MarkedCell {
+/** Summary of one student's exercise, for the student list on the marking page. */
+export interface CellSummary {
   readonly exercise: string;
   readonly needsMarking: boolean;
   readonly marked: boolean;
-  /** Why the tests gave no verdict, in a few words; empty where they did. */
+  /** A short reason why there's no test verdict. Empty if there is one. */
   readonly trouble: string;
   readonly points: number;
   readonly of: number;
   readonly isDecided: boolean;
   readonly comments: number;
-  /** Points by hand, for it or for one of its groups. */
+  /** Whether the exercise or any of its test groups has manual points. */
   readonly byHand: boolean;
 }
 
-/** What the page shows of everybody. */
+/** The class overview that the server sends to the marking page. */
 export interface ClassView {
   readonly title: string;
   readonly exercises: readonly { readonly id: string; readonly title: string }[];
   readonly learners: readonly {
     readonly id: string;
     readonly name: string;
-    /** Their group, where the roster names no section. */
+    /** Falls back to the student's group if the roster has no section for them. */
     readonly section: string;
     readonly excused: boolean;
     readonly total: number;
-    readonly cells: readonly MarkedCell[];
+    readonly cells: readonly CellSummary[];
   }[];
   readonly of: number;
-  /** Texts of comments, the most used ones first. */
+  /** Earlier comments that can be reused, most frequent first. */
   readonly phrases: readonly string[];
-  /** Changes with every decision. */
+  /** Increases with every manual adjustment. */
   readonly version: number;
 }
 
-/** Points by hand. */
-export interface GivenByHand {
+/** Manually awarded points, which override the test results. */
+export interface ManualPoints {
   readonly points: number;
   readonly reason: string;
-  /** Nothing is taken off them for lateness. */
+  /** Whether the late penalty is waived. */
   readonly isFinal: boolean;
 }
 
-/** One learner's one exercise, to be marked. */
+/** Everything the marking page shows for one student's exercise. */
 export interface WorkView {
   readonly learner: string;
   readonly name: string;
@@ -72,31 +72,31 @@ export interface WorkView {
   readonly of: number;
   readonly isDecided: boolean;
   readonly percentOff: number;
-  /** Why there is no grade, why no test ran, or why points do not count. */
+  /** Explains a missing grade, tests that didn't run, or points that are ignored. */
   readonly causes: readonly string[];
-  /** Names the work that counts. */
+  /** Identifies the submission that counts. */
   readonly upload: string;
   readonly marked: boolean;
-  /** The comment on all that the learner handed in. */
+  /** The comment on the student's submission as a whole. */
   readonly overall: string | null;
   readonly history: readonly HistoryEntry[];
-  /** What the teacher has not answered yet about this learner. */
+  /** Questions about this student that the teacher hasn't answered yet. */
   readonly questions: readonly string[];
-  /** Points for the whole by hand. */
-  readonly override: GivenByHand | null;
+  /** Manual points for the whole exercise. */
+  readonly override: ManualPoints | null;
   readonly excused: boolean;
-  /** The learner's own, in words; null where the assignment has none. */
+  /** The student's own deadline, formatted. Null if the assignment has none. */
   readonly deadline: string | null;
-  /** The extension by hand, as it was written. */
+  /** The manual extension, as it was typed. */
   readonly extended: string | null;
   readonly attempt: number | null;
-  /** Numbers of the learner's attempts. */
+  /** The student's attempt numbers. */
   readonly attempts: readonly number[];
-  /** The attempt that was chosen by hand. */
+  /** The attempt that the teacher chose, if any. */
   readonly chosen: number | null;
   readonly notes: readonly string[];
   readonly code: readonly string[];
-  /** For each line: false if it came with the stub. */
+  /** One flag per line: true if the student wrote it, false if it's from the stub. */
   readonly own: readonly boolean[];
   readonly comments: Readonly<Record<number, string>>;
   readonly groups: readonly {
@@ -105,30 +105,30 @@ export interface WorkView {
     readonly all: number;
     readonly earned: number;
     readonly worth: number;
-    readonly override: GivenByHand | null;
+    readonly override: ManualPoints | null;
   }[];
-  /** In full, whatever the learner sees of them. */
+  /** Failed tests with full details, even those hidden from the student. */
   readonly failures: readonly { readonly title: string; readonly text: string }[];
   readonly version: number;
 }
 
-const mostPhrases = 30;
+const maxPhrases = 30;
 
-/** Everybody with their points. */
-export async function viewClass(course: OpenedClass): Promise<ClassView> {
+/** Builds the overview of all students and their points. */
+export async function getClassView(course: OpenedClass): Promise<ClassView> {
   const { byHand } = course.store.book;
   const version = await byHand.count();
   const grades = await course.gradebook();
   const { rules, rows, of } = grades;
   const comments = await CommentedFiles.read(course);
-  const placed = new Map<string, number>();
+  const commentCounts = new Map<string, number>();
   for (const { learner, cells } of rows)
     for (const cell of cells)
-      placed.set(
+      commentCounts.set(
         `${learner.id}\n${cell.exercise}`,
         (await comments.place(learner.id, cell)).length,
       );
-  const known = readKnownNames(await course.store.book.fact('names'));
+  const knownNamesOf = readKnownNames(await course.store.book.fact('names'));
   const stopped = await course.listStopped(grades);
   return {
     title: rules.title,
@@ -136,7 +136,7 @@ export async function viewClass(course: OpenedClass): Promise<ClassView> {
     learners: rows.map((row) => ({
       id: row.learner.id,
       name: row.learner.name,
-      section: known(row.learner).section || (known(row.learner).group ?? ''),
+      section: knownNamesOf(row.learner).section || (knownNamesOf(row.learner).group ?? ''),
       excused: row.excused,
       total: row.total,
       cells: row.cells.map((cell) => ({
@@ -144,25 +144,28 @@ export async function viewClass(course: OpenedClass): Promise<ClassView> {
         needsMarking: needsMarking(row, cell),
         marked: cell.marked ?? false,
         trouble:
-          tellTrouble(cell) ||
+          describeProblem(cell) ||
           (stopped.some((one) => one.learner === row.learner && one.exercise === cell.exercise)
             ? 'no tests ran'
             : ''),
         points: cell.points,
         of: cell.of,
         isDecided: isDecided(cell),
-        comments: placed.get(`${row.learner.id}\n${cell.exercise}`)!,
+        comments: commentCounts.get(`${row.learner.id}\n${cell.exercise}`)!,
         byHand: cell.override !== null || cell.groups.length > 0,
       })),
     })),
     of,
-    phrases: countPhrases(await byHand.comments()),
+    phrases: listCommonPhrases(await byHand.comments()),
     version,
   };
 }
 
-/** A learner's exercise with its code. Throws ClassInputError for an unknown name. */
-export async function viewWork(
+/**
+ * Builds the view of one student's exercise, including the code. Throws ClassInputError for an
+ * unknown student or exercise.
+ */
+export async function getWorkView(
   course: OpenedClass,
   learner: string,
   exercise: string,
@@ -170,8 +173,8 @@ export async function viewWork(
   const version = await course.store.book.byHand.count();
   const { row, cell, questions } = await findLearnerCell(course, learner, exercise);
   const comments = await (await CommentedFiles.read(course)).place(row.learner.id, cell);
-  const whole = cell.job === null ? null : await course.store.book.recordOf(cell.job);
-  const part = { exercise: course.exercise(exercise), cell, record: whole };
+  const fullRecord = cell.job === null ? null : await course.store.book.recordOf(cell.job);
+  const part = { exercise: course.exercise(exercise), cell, record: fullRecord };
   const stub = readFileSync(join(part.exercise.dir, publicFiles.stub), 'utf8');
   const history = await readHistory(course, row.learner.id);
   const record = chooseRecord(part);
@@ -180,15 +183,15 @@ export async function viewWork(
     learner: row.learner.id,
     name: row.learner.name,
     exercise,
-    status: tellTrouble(cell) || words.status[cell.status],
+    status: describeProblem(cell) || words.status[cell.status],
     points: cell.points,
     of: cell.of,
     isDecided: isDecided(cell),
     percentOff: cell.percentOff,
     causes: [
-      ...tellCauses(row, cell, whole),
-      ...(code ? [] : [codeIsGone]),
-      ...(cell.override && cell.groups.length > 0 ? [groupsDoNotCount] : []),
+      ...describeCauses(row, cell, fullRecord),
+      ...(code ? [] : [codeMissingMessage]),
+      ...(cell.override && cell.groups.length > 0 ? [groupPointsIgnoredMessage] : []),
     ],
     upload: nameUpload(row, cell),
     marked: cell.marked ?? false,
@@ -208,14 +211,18 @@ export async function viewWork(
     chosen: row.choice?.value ?? null,
     notes: [...generalNotes(row), ...partNotes(row, part)],
     code: code ?? [],
-    own: markTypedLines(linesOf(stub), code ?? []),
+    own: findStudentLines(linesOf(stub), code ?? []),
     comments: Object.fromEntries(comments.map(({ line, text }) => [line, text])),
     groups: record
       ? getGroupRows({ ...part, record }).map(
           ({ group, passedCount, testCount, earned, worth }) => {
-            const given = cell.groups.find((each) => each.group === group);
-            const override = given
-              ? { points: scalePoints(given.points, cell.of), reason: given.reason, isFinal: false }
+            const groupOverride = cell.groups.find((each) => each.group === group);
+            const override = groupOverride
+              ? {
+                  points: scalePoints(groupOverride.points, cell.of),
+                  reason: groupOverride.reason,
+                  isFinal: false,
+                }
               : null;
             return { group, good: passedCount, all: testCount, earned, worth, override };
           },
@@ -229,13 +236,13 @@ export async function viewWork(
   };
 }
 
-const groupsDoNotCount =
+const groupPointsIgnoredMessage =
   'Points for test groups are ignored while the whole exercise has manual points.';
 
-const codeIsGone =
+const codeMissingMessage =
   'The code is missing: the submissions folder was deleted from the class’s folder, or wasn’t copied with it.';
 
-/** The lines of a file that was handed in; undefined where it was deleted since. */
+/** Reads the lines of a submitted file. Returns undefined if the file has been deleted. */
 async function readCode(course: OpenedClass, job: string): Promise<string[] | undefined> {
   try {
     return linesOf(await course.readHandedIn(job));
@@ -245,20 +252,23 @@ async function readCode(course: OpenedClass, job: string): Promise<string[] | un
   }
 }
 
-function tellTrouble({ status, held, open }: Cell): string {
+function describeProblem({ status, held, open }: Cell): string {
   if (held || open) return 'waiting for your answer';
   return status === 'passed' || status === 'failed' ? '' : words.status[status];
 }
 
-/** Of each line only what stands there at last: the others were changed, or not written to their end. */
-function countPhrases(comments: readonly LineComment[]): string[] {
-  const last = new Map(
+/**
+ * Returns the most used comments. Only the last version on each line counts, since earlier ones
+ * were edited or half typed.
+ */
+function listCommonPhrases(comments: readonly LineComment[]): string[] {
+  const latestByLine = new Map(
     comments.map((each) => [`${each.learner}\n${each.job}\n${each.line}`, each.text]),
   );
   const counts = new Map<string, number>();
-  for (const text of last.values()) if (text) counts.set(text, (counts.get(text) ?? 0) + 1);
+  for (const text of latestByLine.values()) if (text) counts.set(text, (counts.get(text) ?? 0) + 1);
   return [...counts]
-    .sort(([, one], [, other]) => other - one)
-    .slice(0, mostPhrases)
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, maxPhrases)
     .map(([text]) => text);
 }

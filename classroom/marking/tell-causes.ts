@@ -3,8 +3,11 @@ import { wording as reportWords } from '../../grader/index.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 
-/** Why a work has no grade, or why its tests did not run, in words for the marker. `record` is the whole one. */
-export function tellCauses(
+/**
+ * Explains to the marker why an exercise has no grade or why its tests didn't run. `record` must be
+ * the full record.
+ */
+export function describeCauses(
   { learner }: GradebookRow,
   cell: Cell,
   record: ResultRecord | null,

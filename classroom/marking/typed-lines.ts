@@ -1,18 +1,27 @@
 import { diffArrays } from 'diff';
 
-/** The time to compare grows with the square of the differences. A file with more has next to nothing of the stub. */
-const mostDifferences = 3000;
+/**
+ * Diffing is quadratic in the number of edits. A file with more edits than this has almost nothing
+ * left of the stub.
+ */
+const maxEdits = 3000;
 
-/** For each line of a learner's file: true if they wrote or changed it, false if it came with the stub. Indentation does not count. */
-export function markTypedLines(stub: readonly string[], code: readonly string[]): boolean[] {
-  const parts = diffArrays(stub.map(foldLine), code.map(foldLine), {
-    maxEditLength: mostDifferences,
+/**
+ * Returns one flag per line of a student's file: true if they wrote or changed it, false if it's
+ * from the stub. Ignores indentation.
+ */
+export function findStudentLines(stub: readonly string[], code: readonly string[]): boolean[] {
+  const parts = diffArrays(stub.map(normalizeLine), code.map(normalizeLine), {
+    maxEditLength: maxEdits,
   });
   if (!parts) return code.map(() => true);
   return parts.flatMap(({ added, removed, value }) => (removed ? [] : value.map(() => added)));
 }
 
-/** A bracket that closes a function is another line than one that closes a block in it. */
-function foldLine(line: string): string {
+/**
+ * Trims a line, but keeps an indented closing bracket distinct from the one that closes the
+ * function.
+ */
+function normalizeLine(line: string): string {
   return line.replace(/^\s+(?=[})\]])/, '\0').trim();
 }

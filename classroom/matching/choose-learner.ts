@@ -1,7 +1,7 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { foldId, foldName } from './fold.ts';
+import { listNameVariants, normalizeId } from './fold.ts';
 
-/** What a teacher can call a learner. */
+/** The ways a teacher can refer to a student. */
 export interface LearnerNames {
   readonly id: string;
   readonly name: string;
@@ -9,32 +9,35 @@ export interface LearnerNames {
   readonly logins?: readonly string[] | undefined;
 }
 
-/** A looser way counts only where the stricter ones find nobody. */
-const ways: readonly ((learner: LearnerNames, typed: string) => boolean)[] = [
-  ({ id }, typed) => id === typed,
-  ({ id }, typed) => foldId(id) === foldId(typed),
-  ({ name, email, logins = [] }, typed) =>
-    [name, email, ...logins].some((one) => one !== '' && foldId(one) === foldId(typed)),
-  ({ name }, typed) => foldName(name).includes(foldName(typed)[0]!),
+/** Ordered from strict to loose. A matcher is only used if the ones before it find no one. */
+const matchers: readonly ((learner: LearnerNames, query: string) => boolean)[] = [
+  ({ id }, query) => id === query,
+  ({ id }, query) => normalizeId(id) === normalizeId(query),
+  ({ name, email, logins = [] }, query) =>
+    [name, email, ...logins].some((one) => one !== '' && normalizeId(one) === normalizeId(query)),
+  ({ name }, query) => listNameVariants(name).includes(listNameVariants(query)[0]!),
 ];
 
-/** The learner whom a teacher means by an id, a whole name, an e-mail address or a login. Throws ClassInputError unless just one fits. */
-export function chooseLearner<T>(
-  all: readonly T[],
+/**
+ * Finds the student that a teacher means by an id, full name, email address or login. Throws
+ * ClassInputError unless exactly one matches.
+ */
+export function resolveLearner<T>(
+  learners: readonly T[],
   namesOf: (one: T) => LearnerNames,
-  typed: string,
+  query: string,
 ): T {
-  for (const fits of ways) {
-    const found = all.filter((one) => fits(namesOf(one), typed));
-    if (found.length === 1) return found[0]!;
-    if (found.length > 1)
+  for (const matches of matchers) {
+    const candidates = learners.filter((one) => matches(namesOf(one), query));
+    if (candidates.length === 1) return candidates[0]!;
+    if (candidates.length > 1)
       throw new ClassInputError(
-        `"${typed}" matches several students.`,
-        `Use one of their ids: ${found.map((one) => namesOf(one).id).join(', ')}.`,
+        `"${query}" matches several students.`,
+        `Use one of their ids: ${candidates.map((one) => namesOf(one).id).join(', ')}.`,
       );
   }
   throw new ClassInputError(
-    `The class has no student "${typed}".`,
+    `The class has no student "${query}".`,
     'Use the id, full name or email address as it appears in the roster.',
   );
 }

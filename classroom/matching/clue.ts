@@ -1,7 +1,10 @@
 import type { People } from './roster-index.ts';
 
-/** How a learner was recognised, the surest way first. */
-export const ways = [
+/**
+ * The ways to identify a student, most reliable first. `inner-id` is an id inside a longer text,
+ * and `said` is a signature in the submission or a row in an accompanying list.
+ */
+export const matchMethods = [
   'entry',
   'like-entry',
   'id',
@@ -14,16 +17,19 @@ export const ways = [
   'group',
 ] as const;
 
-export type Way = (typeof ways)[number];
+export type MatchMethod = (typeof matchMethods)[number];
 
-/** Something in the name of an entry that fits learners of the roster. */
+/** A piece of evidence that links a submitted file or folder to students on the roster. */
 export interface Clue {
-  readonly way: Way;
-  readonly people: People;
-  /** What fits: a text for people. */
-  readonly why: string;
-  /** The name that stands beside it, or nothing. If it is another person's, the rest fits by accident. */
-  readonly beside: string;
-  /** Why it is not enough alone. */
-  readonly but?: string | undefined;
+  readonly method: MatchMethod;
+  readonly learners: People;
+  /** A human-readable description of what matched. */
+  readonly reason: string;
+  /**
+   * The name that appears next to the clue, or an empty string. If it's someone else's, the clue is
+   * a coincidence.
+   */
+  readonly adjacentName: string;
+  /** Why this clue isn't enough on its own. */
+  readonly caveat?: string | undefined;
 }

@@ -9,10 +9,17 @@ import { RosterIndex } from './roster-index.ts';
 import { isThing, namesIn } from './shared-name.ts';
 import { TextReader } from './text-reader.ts';
 
-/** Tells of a single entry whose it is, before all entries are known. A group's entry can also hold one for each member. */
-export function learnerFinder(roster: readonly RosterLearner[] | null, title = ''): FindLearner {
+/**
+ * Creates a function that finds the student a single file or folder belongs to, before all entries
+ * are known. Group matches don't count, because a group's folder may contain an entry for each
+ * member.
+ */
+export function createLearnerFinder(
+  roster: readonly RosterLearner[] | null,
+  title = '',
+): FindLearner {
   const index = new RosterIndex(roster ?? []);
-  const alone = new TextReader(index, title);
+  const defaultReader = new TextReader(index, title);
   const readers = new WeakMap<readonly ClassEntry[], TextReader>();
   const readerOf = (entries: readonly ClassEntry[]) => {
     const reader =
@@ -28,12 +35,13 @@ export function learnerFinder(roster: readonly RosterLearner[] | null, title = '
   const find = (entry: ClassEntry, reader: TextReader) => {
     const [label] = labelEntries([entry], { dir: '', timeZone: null });
     const match = matchOwner(index, label!.owners[0]!, [entry.name], reader);
-    return match?.clear && match.way !== 'group' ? match.learners[0]!.id : undefined;
+    return match?.isCertain && match.method !== 'group' ? match.learners[0]!.id : undefined;
   };
-  return (entry, beside) => find(entry, alone) ?? (beside && find(entry, readerOf(beside)));
+  return (entry, siblings) =>
+    find(entry, defaultReader) ?? (siblings && find(entry, readerOf(siblings)));
 }
 
-/** Everything that helps to tell learners' entries from the folders around them. */
+/** Creates the checks that distinguish students' entries from the folders that contain them. */
 export function createNameClues(
   roster: readonly RosterLearner[] | null,
   title: string,
@@ -43,7 +51,7 @@ export function createNameClues(
   const parts = new Set(catalog.flatMap(({ file }) => file.split('/').map(bareName)));
   return {
     hasRoster: roster !== null,
-    findLearner: learnerFinder(roster, title),
+    findLearner: createLearnerFinder(roster, title),
     isGeneric: (name) =>
       /\p{L}{2}/u.test(name) &&
       namesIn(name).every((word) => titleWords.has(word) || isThing(word)),

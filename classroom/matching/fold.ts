@@ -1,5 +1,5 @@
-/** Letters that Unicode does not take apart, as people type them on an English keyboard. */
-const plainLetters: Readonly<Record<string, string>> = {
+/** ASCII spellings of letters that Unicode normalization doesn't decompose. */
+const asciiSpellings: Readonly<Record<string, string>> = {
   ı: 'i',
   ł: 'l',
   ø: 'o',
@@ -8,26 +8,29 @@ const plainLetters: Readonly<Record<string, string>> = {
   æ: 'ae',
 };
 
-/** A text in lower case and without accents. */
-export function foldLetters(text: string): string {
+/** Lowercases a string and strips its accents. */
+export function normalizeLetters(text: string): string {
   return text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 }
 
-/** An id, login or address as people compare it: capitals, accents, spaces around it and zeros before a number do not count. */
-export function foldId(text: string): string {
-  return foldLetters(text)
-    .replace(/[^ -~]/g, (letter) => plainLetters[letter] ?? letter)
+/**
+ * Normalizes an id, login or email address for comparison, ignoring case, accents, surrounding
+ * spaces and a number's leading zeros.
+ */
+export function normalizeId(text: string): string {
+  return normalizeLetters(text)
+    .replace(/[^ -~]/g, (letter) => asciiSpellings[letter] ?? letter)
     .trim()
     .replace(/\s+/g, ' ')
     .replace(/^0+(?=\d+$)/, '');
 }
 
 /**
- * All ways in which systems write a person's name, without spaces and signs: `Example, Ann Marie` and `Ann Marie Example` share
- * `exampleannmarie`, which is what Canvas puts into the names of files.
+ * Returns every rotation of a name's words, without spaces or punctuation. `Example, Ann Marie` and
+ * `Ann Marie Example` both yield `exampleannmarie`, which is what Canvas uses in file names.
  */
-export function foldName(name: string): string[] {
-  const words = foldId(name)
+export function listNameVariants(name: string): string[] {
+  const words = normalizeId(name)
     .split(/[^\p{L}\p{N}]+/u)
     .filter(Boolean);
   return words.map((_, start) => [...words.slice(start), ...words.slice(0, start)].join(''));

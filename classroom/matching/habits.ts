@@ -1,122 +1,154 @@
 import { isCalendarDay, looksLikeDate } from './dates.ts';
-import { areApart, type Mention, type Word } from './find-mentions.ts';
+import { areIndependent, type Mention, type Word } from './find-mentions.ts';
 
-/** A text in words, with what it mentions. */
-export interface ReadText {
+/** A string split into words, with the roster mentions found in it. */
+export interface ParsedText {
   readonly words: readonly Word[];
   readonly mentions: readonly Mention[];
 }
 
-/** How most texts of one kind are built. A clue that stands where the others have theirs does not fit by accident. */
-export class Habits {
-  /** Signs with which most texts join the parts of a name. */
-  readonly joins: readonly string[];
-  readonly #places: ReadonlySet<string>;
-  readonly #slots: ReadonlySet<string>;
+/**
+ * The conventions shared by most of a set of strings, such as a download's file names. A clue in
+ * the same position as in the others isn't a coincidence.
+ */
+export class NamingPatterns {
+  /** The characters that most strings use between the parts of a name. */
+  readonly nameSeparators: readonly string[];
+  readonly #positions: ReadonlySet<string>;
+  readonly #loginSlots: ReadonlySet<string>;
 
-  /** `isPlain` tells the words that are no clues. */
+  /** `isNoise` identifies words that can't be clues. */
   constructor(
-    texts: readonly ReadText[],
-    private readonly isPlain: (word: Word) => boolean,
+    texts: readonly ParsedText[],
+    private readonly isNoise: (word: Word) => boolean,
   ) {
-    this.joins = listCommon(
-      texts.map(({ mentions }) => mentions.filter(isName).flatMap(innerGaps)),
+    this.nameSeparators = listCommon(
+      texts.map(({ mentions }) => mentions.filter(isName).flatMap(innerSeparators)),
     );
-    this.#places = this.#listPlaces(texts);
-    this.#slots = new Set(listCommon(texts.map(listSlots)));
+    this.#positions = this.#findUsualPositions(texts);
+    this.#loginSlots = new Set(listCommon(texts.map(listLoginSlots)));
   }
 
-  /** Whether most texts that have this place have somebody of the roster there. */
-  hasPlace(mention: Mention, words: readonly Word[]): boolean {
-    return this.#places.has(this.#placeOf(mention.words[0]!, words));
+  /** Checks whether most strings with this position have a roster match there. */
+  isUsualPosition(mention: Mention, words: readonly Word[]): boolean {
+    return this.#positions.has(this.#positionOf(mention.words[0]!, words));
   }
 
-  /** Whether most texts have a name and a login in just this way. */
-  hasSlot(login: Mention, name: Mention, words: readonly Word[]): boolean {
-    return this.#slots.has(slotOf(login, name, words));
+  /** Checks whether most strings arrange a name and a login this way. */
+  isUsualLoginSlot(login: Mention, name: Mention, words: readonly Word[]): boolean {
+    return this.#loginSlots.has(loginSlotOf(login, name, words));
   }
 
-  /** Whether a name of three words or more begins or ends where most texts have a login. */
-  coversSlot(name: Mention, words: readonly Word[]): boolean {
-    const own = name.words;
+  /**
+   * Checks whether a name of three or more words starts or ends where most strings have a login.
+   */
+  overlapsLoginSlot(name: Mention, words: readonly Word[]): boolean {
+    const nameWords = name.words;
     const isLogin = (word: Word) =>
-      this.hasSlot({ ...name, words: [word] }, { ...name, words: own.slice(1, -1) }, words);
-    return own.length > 2 && [own[0]!, own.at(-1)!].some(isLogin);
+      this.isUsualLoginSlot(
+        { ...name, words: [word] },
+        { ...name, words: nameWords.slice(1, -1) },
+        words,
+      );
+    return nameWords.length > 2 && [nameWords[0]!, nameWords.at(-1)!].some(isLogin);
   }
 
-  /** A number is placed by its length and order: the second one of eight digits. A word is placed by its neighbours. */
-  #placeOf(word: Word, words: readonly Word[]): string {
-    const isLike = ({ text }: Word) => /^\d+$/.test(text) && text.length === word.text.length;
-    if (isLike(word)) return `${word.text.length} digits ${words.filter(isLike).indexOf(word)}`;
-    const tell = (one: Word | undefined) => {
-      if (!one) return 'nothing';
-      return this.isPlain(one) ? `"${one.text}"` : /^\d+$/.test(one.text) ? 'number' : 'word';
+  /**
+   * Returns a key for a word's position. A number is identified by length and order ("the second
+   * eight-digit number"), and any other word by its neighbors.
+   */
+  #positionOf(word: Word, words: readonly Word[]): string {
+    const isSameLengthNumber = ({ text }: Word) =>
+      /^\d+$/.test(text) && text.length === word.text.length;
+    if (isSameLengthNumber(word))
+      return `${word.text.length} digits ${words.filter(isSameLengthNumber).indexOf(word)}`;
+    const describeNeighbor = (neighbor: Word | undefined) => {
+      if (!neighbor) return 'nothing';
+      return this.isNoise(neighbor)
+        ? `"${neighbor.text}"`
+        : /^\d+$/.test(neighbor.text)
+          ? 'number'
+          : 'word';
     };
-    const at = words.indexOf(word);
-    return `between ${tell(words[at - 1])} and ${tell(words[at + 1])}`;
+    const index = words.indexOf(word);
+    return `between ${describeNeighbor(words[index - 1])} and ${describeNeighbor(words[index + 1])}`;
   }
 
-  #listPlaces(texts: readonly ReadText[]): Set<string> {
-    const places = countTexts(
-      texts.map(({ words }) => words.map((one) => this.#placeOf(one, words))),
+  #findUsualPositions(texts: readonly ParsedText[]): Set<string> {
+    const positionCounts = countOccurrences(
+      texts.map(({ words }) => words.map((one) => this.#positionOf(one, words))),
     );
-    const fits = new Map<string, Set<string>>();
+    const matchesByPosition = new Map<string, Set<string>>();
     for (const { words, mentions } of texts)
       for (const one of mentions.filter((each) => !isName(each))) {
-        const place = this.#placeOf(one.words[0]!, words);
-        fits.set(place, (fits.get(place) ?? new Set()).add(one.text));
+        const position = this.#positionOf(one.words[0]!, words);
+        matchesByPosition.set(
+          position,
+          (matchesByPosition.get(position) ?? new Set()).add(one.text),
+        );
       }
-    const habits = [...fits].filter(
-      ([place, found]) =>
-        isTelling([...found], texts.length) && found.size > places.get(place)! / 2,
+    const usual = [...matchesByPosition].filter(
+      ([position, matches]) =>
+        isSignificant([...matches], texts.length) &&
+        matches.size > positionCounts.get(position)! / 2,
     );
-    return new Set(habits.map(([place]) => place));
+    return new Set(usual.map(([position]) => position));
   }
 }
 
-/** What more than half of some texts have, and at least two. Each text is a list of what it has. */
-export function listCommon(texts: readonly (readonly string[])[]): string[] {
-  const common = [...countTexts(texts)].filter(
-    ([, count]) => count > 1 && count > texts.length / 2,
+/** Returns the items that occur in more than half of the lists, and in at least two. */
+export function listCommon(lists: readonly (readonly string[])[]): string[] {
+  const common = [...countOccurrences(lists)].filter(
+    ([, count]) => count > 1 && count > lists.length / 2,
   );
   return common.map(([item]) => item);
 }
 
-function countTexts(texts: readonly (readonly string[])[]): Map<string, number> {
+function countOccurrences(lists: readonly (readonly string[])[]): Map<string, number> {
   const counts = new Map<string, number>();
-  for (const item of texts.flatMap((items) => [...new Set(items)]))
+  for (const item of lists.flatMap((items) => [...new Set(items)]))
     counts.set(item, (counts.get(item) ?? 0) + 1);
   return counts;
 }
 
-/** Days follow each other as student numbers do, so several of them can fit by one accident. */
-function isTelling(found: readonly string[], texts: number): boolean {
-  if (found.length > 1) return !found.every(isCalendarDay);
-  return texts === 1 && /\d{5}/.test(found[0]!) && !looksLikeDate(found[0]!);
+/**
+ * Checks whether the matches are evidence of a pattern. Dates are consecutive like student numbers,
+ * so one coincidence can make several of them match.
+ */
+function isSignificant(matches: readonly string[], textCount: number): boolean {
+  if (matches.length > 1) return !matches.every(isCalendarDay);
+  return textCount === 1 && /\d{5}/.test(matches[0]!) && !looksLikeDate(matches[0]!);
 }
 
-function listSlots({ words, mentions }: ReadText): string[] {
+function listLoginSlots({ words, mentions }: ParsedText): string[] {
   const logins = mentions.filter(({ kind }) => kind === 'id' || kind === 'word');
   return mentions
     .filter(isName)
     .flatMap((name) =>
-      logins.filter((one) => areApart(one, name)).map((one) => slotOf(one, name, words)),
+      logins.filter((one) => areIndependent(one, name)).map((one) => loginSlotOf(one, name, words)),
     );
 }
 
-/** Names differ in length, so a login is counted from the end of the text that lies away from the name. */
-function slotOf({ words: own }: Mention, name: Mention, words: readonly Word[]): string {
-  const [first, last] = [words.indexOf(own[0]!), words.indexOf(own.at(-1)!)];
+/**
+ * Returns a key for a login's position. Names vary in length, so it counts from the end of the
+ * string that's away from the name.
+ */
+function loginSlotOf(
+  { words: loginWords }: Mention,
+  name: Mention,
+  words: readonly Word[],
+): string {
+  const [first, last] = [words.indexOf(loginWords[0]!), words.indexOf(loginWords.at(-1)!)];
   return first < words.indexOf(name.words[0]!)
     ? `${first} from the start, before "${words[last + 1]!.gap}"`
-    : `${words.length - last} from the end, after "${own[0]!.gap}"`;
+    : `${words.length - last} from the end, after "${loginWords[0]!.gap}"`;
 }
 
 function isName({ kind }: Mention): boolean {
   return kind === 'name';
 }
 
-/** The signs that stand for a space inside a mention. */
-export function innerGaps({ words }: Mention): string[] {
+/** Returns the characters used in place of spaces inside a mention. */
+export function innerSeparators({ words }: Mention): string[] {
   return words.slice(1).flatMap(({ gap }) => (/^[._+]$/.test(gap) ? [gap] : []));
 }

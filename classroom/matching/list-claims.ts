@@ -8,38 +8,49 @@ import { settleAccounts } from './settle-accounts.ts';
 import { TextReader } from './text-reader.ts';
 import { type Statement, weighStatement } from './weigh-statement.ts';
 
-/** One owner of a hand-in, and who that is by all clues. */
+/** One owner of a submission and the roster match for that owner, based on all clues. */
 export interface Claim {
-  readonly handIn: HandIn;
+  readonly submission: HandIn;
   readonly owner: Owner;
   readonly match: Match | null;
 }
 
-/** Matches the owners of all hand-ins. Words of `title` are no clues. */
-export function listClaims(index: RosterIndex, handIns: readonly HandIn[], title: string): Claim[] {
-  const owners = handIns.flatMap((one) => one.owners);
-  const settle = settleAccounts(index, owners);
+/**
+ * Matches the owners of all submissions against the roster. Words in the assignment's `title` don't
+ * count as clues.
+ */
+export function listClaims(
+  index: RosterIndex,
+  submissions: readonly HandIn[],
+  title: string,
+): Claim[] {
+  const owners = submissions.flatMap((one) => one.owners);
+  const resolveOwner = settleAccounts(index, owners);
   const reader = new TextReader(
     index,
     title,
-    // Several documents from one learner would make that name look like a common word.
-    handIns.flatMap((one) => (one.isDocument ? [] : one.owners)).map((one) => settle(one).name),
+    // Several documents from one student would make that name look like a common word.
+    submissions
+      .flatMap((one) => (one.isDocument ? [] : one.owners))
+      .map((one) => resolveOwner(one).name),
   );
-  const listStatements = statementReader(index, handIns, title);
-  return handIns.flatMap((handIn) => {
-    const members = handIn.owners.flatMap((one) => listMembers(index, one, handIn));
-    const matches = members.map((one) => matchOwner(index, settle(one), handIn.names, reader));
+  const listStatements = createStatementReader(index, submissions, title);
+  return submissions.flatMap((submission) => {
+    const members = submission.owners.flatMap((one) => listMembers(index, one, submission));
+    const matches = members.map((one) =>
+      matchOwner(index, resolveOwner(one), submission.names, reader),
+    );
     const partners = matches.length > 1 ? matches.flatMap((one) => one?.learners ?? []) : [];
-    const statements = listStatements(handIn);
-    return members.map((owner, at): Claim => {
-      const names = reader.findNames(settle(owner).name || owner.ids.join(' '));
-      // One signature does not tell which of several owners is which.
-      const own = matches.length > 1 && !matches[at] ? [] : statements;
-      const match = own.reduce(
-        (sofar, said) => weighStatement(sofar, said, { names, partners }),
-        matches[at] ?? null,
+    const statements = listStatements(submission);
+    return members.map((owner, position): Claim => {
+      const names = reader.findNames(resolveOwner(owner).name || owner.ids.join(' '));
+      // With several owners, a signature can't tell us which one an unmatched owner is.
+      const applicable = matches.length > 1 && !matches[position] ? [] : statements;
+      const match = applicable.reduce(
+        (current, statement) => weighStatement(current, statement, { names, partners }),
+        matches[position] ?? null,
       );
-      return { handIn, owner, match };
+      return { submission, owner, match };
     });
   });
 }
@@ -54,25 +65,28 @@ function listMembers(index: RosterIndex, owner: Owner, { names }: HandIn): Owner
   return members.map(({ text }) => ({ ids: [], name: text }));
 }
 
-function statementReader(
+function createStatementReader(
   index: RosterIndex,
-  handIns: readonly HandIn[],
+  submissions: readonly HandIn[],
   title: string,
-): (handIn: HandIn) => Statement[] {
-  const allRows = handIns.flatMap(({ rows = [] }) => rows);
-  const [ofRows, ofSignatures] = [new TextReader(index, title, allRows), new TextReader(index)];
+): (submission: HandIn) => Statement[] {
+  const allRows = submissions.flatMap(({ rows = [] }) => rows);
+  const [rowReader, signatureReader] = [
+    new TextReader(index, title, allRows),
+    new TextReader(index),
+  ];
   const match = (text: string, reader: TextReader) =>
     matchOwner(index, { ids: [text], name: text }, [], reader);
   return ({ rows = [], signatures = [] }) => [
     ...rows.map((row) => ({
       why: `an accompanying list says "${row}"`,
-      match: match(row, ofRows),
+      match: match(row, rowReader),
       names: '',
     })),
     ...signatures.map((text) => ({
       why: `the submission says it's from "${text}"`,
-      match: match(text, ofSignatures),
-      names: ofSignatures.findNames(text),
+      match: match(text, signatureReader),
+      names: signatureReader.findNames(text),
     })),
   ];
 }

@@ -1,11 +1,12 @@
 import type { Account } from '../assignment/account.ts';
 import type { Owner } from '../intake/downloads/label.ts';
-import type { Clue, Way } from './clue.ts';
+import type { Clue, MatchMethod } from './clue.ts';
 import type { People, RosterIndex } from './roster-index.ts';
 import type { TextReader } from './text-reader.ts';
 
 /**
- * All that tells who an owner is, the surest first. `entries` are the names of what they handed in.
+ * Lists the clues to an owner's identity, most reliable first. `entries` are the names of the files
+ * or folders they submitted.
  */
 export function listClues(
   index: RosterIndex,
@@ -15,61 +16,68 @@ export function listClues(
 ): Clue[] {
   const names = [...entries, ...entries.map((entry) => entry.replace(/(?:\.tar)?\.\w+$/, ''))];
   const named = names.flatMap((text) =>
-    clueOf('entry', index.entries.find(text), 'the roster lists this entry'),
+    toClues('entry', index.entries.find(text), 'the roster lists this entry'),
   );
   if (named.length > 0) return named;
   const clues = [
-    ...names.flatMap((text) => findLikeEntry(index, text)),
+    ...names.flatMap((text) => findSimilarEntry(index, text)),
     ...(owner.ids.includes(owner.name)
-      ? readPlain(index, owner.name, reader)
-      : readTold(index, owner)),
+      ? cluesFromEntryName(index, owner.name, reader)
+      : cluesFromPlatform(index, owner)),
   ];
   return clues.length > 0 ? clues : reader.read(owner.name);
 }
 
-/** Where the name of an entry is all that there is, it can be an id, a login, a name or a group's. */
-function readPlain(index: RosterIndex, text: string, reader: TextReader): Clue[] {
+/**
+ * Finds clues when there's only the entry's name, which may be an id, a login, a student's name or
+ * a group's name.
+ */
+function cluesFromEntryName(index: RosterIndex, text: string, reader: TextReader): Clue[] {
   const named = findName(index, text);
-  const own = [...findId(index, text), ...findMailbox(index, text), ...named];
-  // A login, or a name without spaces, can be another learner's first name. Alone, a first name tells nobody.
-  const word = own.length > 0 && /^\p{L}+$/u.test(text) ? text : '';
+  const directClues = [...findId(index, text), ...findMailbox(index, text), ...named];
+  // A login or a name without spaces may be another student's first name. A first name alone
+  // identifies no one.
+  const word = directClues.length > 0 && /^\p{L}+$/u.test(text) ? text : '';
   return [
-    ...own,
-    ...clueOf('name', index.words.find(word), `"${text}" is part of a name`),
-    // One learner's whole name can be another one's name and login.
+    ...directClues,
+    ...toClues('name', index.words.find(word), `"${text}" is part of a name`),
+    // One student's full name may be another's name followed by their login.
     ...(named.length > 0 ? reader.read(text) : []),
     ...findGroup(index, text),
   ];
 }
 
-/** What a platform tells: what the school calls them, what itself does, and their name or their group's. */
-function readTold(index: RosterIndex, { ids, name, accounts = [] }: Owner): Clue[] {
-  const [whole, group] = [findName(index, name), findGroup(index, name)];
-  // A group's number can be the same as a learner's.
-  if (whole.length === 0 && group.length > 0) return group;
+/**
+ * Finds clues in a platform's metadata: the school's ids, the platform's own accounts, and the
+ * student's or group's name.
+ */
+function cluesFromPlatform(index: RosterIndex, { ids, name, accounts = [] }: Owner): Clue[] {
+  const [nameClues, group] = [findName(index, name), findGroup(index, name)];
+  // A group's number may equal a student's.
+  if (nameClues.length === 0 && group.length > 0) return group;
   return [
     ...[...ids, ...accounts.map((one) => one.name)].flatMap((text) =>
-      findLikeEntry(index, text, name),
+      findSimilarEntry(index, text, name),
     ),
-    ...firstFound(accounts.map((account) => findAccount(index, account, name))),
-    ...ids.flatMap((id) => firstFound([findId(index, id, name), findMailbox(index, id, name)])),
-    ...whole,
+    ...firstNonEmpty(accounts.map((account) => findAccount(index, account, name))),
+    ...ids.flatMap((id) => firstNonEmpty([findId(index, id, name), findMailbox(index, id, name)])),
+    ...nameClues,
   ];
 }
 
-function findLikeEntry(index: RosterIndex, text: string, beside = ''): Clue[] {
-  return clueOf('like-entry', index.likeEntries.find(text), `the roster lists "${text}"`, beside);
+function findSimilarEntry(index: RosterIndex, text: string, beside = ''): Clue[] {
+  return toClues('like-entry', index.likeEntries.find(text), `the roster lists "${text}"`, beside);
 }
 
 function findAccount(index: RosterIndex, account: Account, beside: string): Clue[] {
   const why = `"${account.name}" is their ${account.platform} account`;
-  return clueOf('id', index.findAccount(account), why, beside);
+  return toClues('id', index.findAccount(account), why, beside);
 }
 
 function findId(index: RosterIndex, id: string, beside = ''): Clue[] {
-  return firstFound([
-    clueOf('id', index.ids.find(id), `"${id}" is in the roster`, beside),
-    clueOf(
+  return firstNonEmpty([
+    toClues('id', index.ids.find(id), `"${id}" is in the roster`, beside),
+    toClues(
       'like-id',
       index.likeIds.find(id),
       `"${id}" matches, ignoring case, accents or zeros`,
@@ -79,7 +87,7 @@ function findId(index: RosterIndex, id: string, beside = ''): Clue[] {
 }
 
 function findMailbox(index: RosterIndex, id: string, beside = ''): Clue[] {
-  return clueOf(
+  return toClues(
     'mailbox',
     index.mailboxes.find(id),
     `"${id}" is the start of an email address`,
@@ -88,17 +96,17 @@ function findMailbox(index: RosterIndex, id: string, beside = ''): Clue[] {
 }
 
 function findName(index: RosterIndex, name: string): Clue[] {
-  return clueOf('name', index.findName(name), `it has the name "${name}"`);
+  return toClues('name', index.findName(name), `it has the name "${name}"`);
 }
 
 function findGroup(index: RosterIndex, name: string): Clue[] {
-  return clueOf('group', index.findGroup(name), `it has the group name "${name}"`);
+  return toClues('group', index.findGroup(name), `it has the group name "${name}"`);
 }
 
-function clueOf(way: Way, people: People, why: string, beside = ''): Clue[] {
-  return people.size === 0 ? [] : [{ way, people, why, beside }];
+function toClues(method: MatchMethod, learners: People, reason: string, adjacentName = ''): Clue[] {
+  return learners.size === 0 ? [] : [{ method, learners, reason, adjacentName }];
 }
 
-function firstFound(found: readonly Clue[][]): Clue[] {
-  return found.find((clues) => clues.length > 0) ?? [];
+function firstNonEmpty(lists: readonly Clue[][]): Clue[] {
+  return lists.find((clues) => clues.length > 0) ?? [];
 }

@@ -1,26 +1,30 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Owner } from '../intake/downloads/label.ts';
-import type { Clue, Way } from './clue.ts';
+import type { Clue, MatchMethod } from './clue.ts';
 import { listClues } from './list-clues.ts';
 import type { RosterIndex } from './roster-index.ts';
 import { canBeOnePerson } from './shared-name.ts';
 import type { TextReader } from './text-reader.ts';
 
-/** Who an owner is by the roster. */
+/** The result of looking up a submission's owner in the roster. */
 export interface Match {
-  /** One when it is clear, several when it is not. All members where it names a group. */
+  /**
+   * One student if the match is certain, otherwise the candidates. For a group, all of its members.
+   */
   readonly learners: readonly RosterLearner[];
-  readonly clear: boolean;
-  /** Not clear, but nothing contradicts: one more clue can settle it. */
-  readonly open?: boolean;
-  readonly way: Way;
-  /** What was compared: a text for people. */
-  readonly why: string;
+  readonly isCertain: boolean;
+  /**
+   * True if the match is uncertain but nothing contradicts it, so one more clue could confirm it.
+   */
+  readonly canBeConfirmed?: boolean;
+  readonly method: MatchMethod;
+  /** A human-readable description of what was compared. */
+  readonly reason: string;
 }
 
 /**
- * Finds who handed something in, as `listClues` does; null where nobody fits. All clues must agree, because a number or a login can be right by
- * accident. Where two contradict each other, the match is not clear.
+ * Identifies a submission's owner from the result of `listClues`. Returns null if no one matches. A
+ * number or login can match by coincidence, so the match is only certain if all clues agree.
  */
 export function matchOwner(
   index: RosterIndex,
@@ -29,31 +33,57 @@ export function matchOwner(
   reader: TextReader,
 ): Match | null {
   const [first, ...others] = listClues(index, owner, entries, reader);
-  if (!first) return guessByNumber(index, owner);
-  let { people } = first;
+  if (!first) return guessByPlatformId(index, owner);
+  let { learners: candidates } = first;
   for (const clue of others) {
-    const common = new Set([...people].filter((one) => clue.people.has(one)));
-    if (common.size === 0) return doubt(first, [...people, ...clue.people], clue.why);
-    people = common;
+    const common = new Set([...candidates].filter((one) => clue.learners.has(one)));
+    if (common.size === 0)
+      return uncertainMatch(first, [...candidates, ...clue.learners], clue.reason);
+    candidates = common;
   }
-  if (![...people].some(({ name }) => canBeOnePerson(first.beside, name)))
-    return doubt(first, [...people], `"${first.beside.trim()}" doesn't match their name`);
-  if (first.but) return { ...doubt(first, [...people], first.but), open: true };
-  const clear = people.size === 1 || first.way === 'group';
-  return { learners: [...people], clear, open: !clear, way: first.way, why: first.why };
+  if (![...candidates].some(({ name }) => canBeOnePerson(first.adjacentName, name)))
+    return uncertainMatch(
+      first,
+      [...candidates],
+      `"${first.adjacentName.trim()}" doesn't match their name`,
+    );
+  if (first.caveat)
+    return { ...uncertainMatch(first, [...candidates], first.caveat), canBeConfirmed: true };
+  const isCertain = candidates.size === 1 || first.method === 'group';
+  return {
+    learners: [...candidates],
+    isCertain,
+    canBeConfirmed: !isCertain,
+    method: first.method,
+    reason: first.reason,
+  };
 }
 
-/** Where a roster has no names, its ids can be a platform's own. That must be said, because a student number can be the same. */
-function guessByNumber(index: RosterIndex, { accounts = [] }: Owner): Match | null {
+/**
+ * If a roster has no names, its ids may be a platform's internal ids. The teacher has to confirm
+ * this, because a student number could be the same.
+ */
+function guessByPlatformId(index: RosterIndex, { accounts = [] }: Owner): Match | null {
   const [account] = accounts;
-  const alike = [...index.likeIds.find(account?.name ?? '')].filter(({ id, name }) => id === name);
-  if (!account || alike.length === 0) return null;
+  const candidates = [...index.likeIds.find(account?.name ?? '')].filter(
+    ({ id, name }) => id === name,
+  );
+  if (!account || candidates.length === 0) return null;
   const { platform, name } = account;
-  const why = `"${name}" is an internal ${platform} id. If the roster uses these ids, name their column "${platform} ID"`;
-  return { learners: alike, clear: false, way: 'id', why };
+  const reason = `"${name}" is an internal ${platform} id. If the roster uses these ids, name their column "${platform} ID"`;
+  return { learners: candidates, isCertain: false, method: 'id', reason };
 }
 
-/** The learners whom the clues fit, when not all clues fit the same. */
-function doubt({ way, why }: Clue, people: readonly RosterLearner[], but: string): Match {
-  return { learners: [...new Set(people)], clear: false, way, why: `${why}, but ${but}` };
+/** Creates an uncertain match for clues that don't all point to the same student. */
+function uncertainMatch(
+  { method, reason }: Clue,
+  candidates: readonly RosterLearner[],
+  caveat: string,
+): Match {
+  return {
+    learners: [...new Set(candidates)],
+    isCertain: false,
+    method,
+    reason: `${reason}, but ${caveat}`,
+  };
 }

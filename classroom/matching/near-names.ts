@@ -1,7 +1,7 @@
 import { distance } from 'fastest-levenshtein';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Owner } from '../intake/downloads/label.ts';
-import { foldId, foldName } from './fold.ts';
+import { listNameVariants, normalizeId } from './fold.ts';
 
 /** A name made ready to be compared with many. */
 interface NameShape {
@@ -31,10 +31,10 @@ function shapesOf(learner: RosterLearner): readonly NameShape[] {
 }
 
 function shapeOf(name: string): NameShape {
-  const words = foldId(name)
+  const words = normalizeId(name)
     .split(/[^\p{L}]+/u)
     .filter((word) => word.length > 1);
-  return { words, orders: foldName(name), digits: name.replace(/\D/g, '') };
+  return { words, orders: listNameVariants(name), digits: name.replace(/\D/g, '') };
 }
 
 function isNear(name: NameShape, known: NameShape): boolean {

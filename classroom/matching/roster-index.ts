@@ -1,6 +1,6 @@
 import type { Account } from '../assignment/account.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { foldId, foldName } from './fold.ts';
+import { listNameVariants, normalizeId } from './fold.ts';
 import { namesIn } from './shared-name.ts';
 
 export type People = ReadonlySet<RosterLearner>;
@@ -11,7 +11,7 @@ const nobody: People = new Set();
 class PeopleBy {
   readonly #people = new Map<string, Set<RosterLearner>>();
 
-  constructor(private readonly fold: (text: string) => string = foldId) {}
+  constructor(private readonly fold: (text: string) => string = normalizeId) {}
 
   add(learner: RosterLearner, ...texts: readonly string[]): void {
     for (const key of new Set(texts.map(this.fold)))
@@ -53,12 +53,12 @@ export class RosterIndex {
 
   /** Somebody's whole name, however a system writes it. */
   findName(name: string): People {
-    return this.names.find(foldName(name)[0] ?? '');
+    return this.names.find(listNameVariants(name)[0] ?? '');
   }
 
   findGroup(name: string): People {
     const members = this.groups.find(name);
-    return members.size > 0 ? members : this.groups.find(foldName(name)[0] ?? '');
+    return members.size > 0 ? members : this.groups.find(listNameVariants(name)[0] ?? '');
   }
 
   #add(learner: RosterLearner): void {
@@ -70,9 +70,9 @@ export class RosterIndex {
     this.likeIds.add(learner, ...ids);
     const mailboxes = ids.filter((one) => one.includes('@')).map(mailboxOf);
     this.mailboxes.add(learner, ...mailboxes);
-    this.names.add(learner, ...foldName(name));
+    this.names.add(learner, ...listNameVariants(name));
     this.words.add(learner, ...namesIn(name));
-    this.groups.add(learner, group, ...foldName(group));
+    this.groups.add(learner, group, ...listNameVariants(group));
     this.#accounts.add(learner, ...accounts.map(tellAccount));
     // Many schools use their own logins on GitHub.
     if (accounts.every(({ platform }) => platform !== 'GitHub'))
@@ -86,5 +86,5 @@ function mailboxOf(address: string): string {
 }
 
 function tellAccount({ platform, name }: Account): string {
-  return `${platform} ${foldId(name)}`;
+  return `${platform} ${normalizeId(name)}`;
 }

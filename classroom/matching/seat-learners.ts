@@ -2,7 +2,7 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { idOfOwner, keyOfOwner, type Owner } from '../intake/downloads/label.ts';
 import type { HandIn } from '../intake/hand-in.ts';
 import { nameSome } from '../pages/name-some.ts';
-import { ways } from './clue.ts';
+import { matchMethods } from './clue.ts';
 import { findMentions, splitWords } from './find-mentions.ts';
 import { type Claim, listClaims } from './list-claims.ts';
 import { findNearNames } from './near-names.ts';
@@ -47,9 +47,11 @@ export function seatLearners(
     return {
       person,
       inRoster: true,
-      handIns: [...new Set(mine.map(({ handIn }) => handIn))],
-      own: own.get(person)!.map(({ handIn }) => handIn),
-      why: [...new Set(mine.map(({ handIn, match }) => `${handIn.names[0]}: ${match!.why}`))],
+      handIns: [...new Set(mine.map(({ submission }) => submission))],
+      own: own.get(person)!.map(({ submission }) => submission),
+      why: [
+        ...new Set(mine.map(({ submission, match }) => `${submission.names[0]}: ${match!.reason}`)),
+      ],
       perhaps:
         mine.length > 0
           ? []
@@ -61,14 +63,14 @@ export function seatLearners(
 
 /** What is a learner's for sure: the surest way decides, and by a less sure one than an id only one owner can be right. */
 function ownClaims(person: RosterLearner, claims: readonly Claim[]): Claim[] {
-  const mine = claims.filter(({ match }) => match?.clear && match.learners.includes(person));
-  const ofGroup = mine.filter(({ match }) => match!.way === 'group');
-  const others = mine.filter(({ match }) => match!.way !== 'group');
+  const mine = claims.filter(({ match }) => match?.isCertain && match.learners.includes(person));
+  const ofGroup = mine.filter(({ match }) => match!.method === 'group');
+  const others = mine.filter(({ match }) => match!.method !== 'group');
   // A document never competes with the learner's work.
-  const documents = others.filter(({ handIn }) => handIn.isDocument);
-  const personal = others.filter(({ handIn }) => !handIn.isDocument);
-  const surest = ways.find((way) => personal.some(({ match }) => match!.way === way));
-  const best = personal.filter(({ match }) => match!.way === surest);
+  const documents = others.filter(({ submission }) => submission.isDocument);
+  const personal = others.filter(({ submission }) => !submission.isDocument);
+  const surest = matchMethods.find((way) => personal.some(({ match }) => match!.method === way));
+  const best = personal.filter(({ match }) => match!.method === surest);
   const isSure = surest === 'entry' || surest === 'id' || surest === 'inner-id' || best.length <= 1;
   return isSure ? [...ofGroup, ...best, ...documents] : ofGroup;
 }
@@ -86,14 +88,14 @@ interface Doubt {
 
 /** An unmatched entry may hold the work of many learners, who must not get a zero because of it. */
 function doubtOfCollection(
-  { handIn: { names, files, isDocument }, match }: Claim,
+  { submission: { names, files, isDocument }, match }: Claim,
   index: RosterIndex,
   without: readonly RosterLearner[],
   isOnlyEntry: boolean,
 ): Doubt | undefined {
   if (match || isDocument || !files || files.length === 1 || without.length === 0) return undefined;
   const mentions = files.flatMap((path) => findMentions(index, splitWords(path)));
-  const named = new Set(mentions.flatMap(({ people }) => [...people]));
+  const named = new Set(mentions.flatMap(({ learners }) => [...learners]));
   const learners = without.filter((one) => isOnlyEntry || (named.size > 1 && named.has(one)));
   if (learners.length === 0) return undefined;
   const people = nameSome(learners.map(({ name }) => name));
@@ -102,9 +104,9 @@ function doubtOfCollection(
 }
 
 /** Why an entry was given to nobody. `without` are the learners who have nothing. */
-function doubtOf({ handIn, owner, match }: Claim, without: readonly RosterLearner[]): Doubt {
-  const [entry] = handIn.names;
-  const near = match?.clear ? [] : findNearNames(owner, without);
+function doubtOf({ submission, owner, match }: Claim, without: readonly RosterLearner[]): Doubt {
+  const [entry] = submission.names;
+  const near = match?.isCertain ? [] : findNearNames(owner, without);
   const learners = [...new Set([...(match?.learners ?? []), ...near])];
   const people = learners.map(({ name, id }) => (name === id ? id : `${name} (${id})`));
   if (!match)
@@ -112,10 +114,13 @@ function doubtOf({ handIn, owner, match }: Claim, without: readonly RosterLearne
       learners,
       text: `${entry} could be from ${people.join(' or ')}: the names are very similar`,
     };
-  if (!match.clear)
-    return { learners, text: `${entry} could be from ${people.join(' or ')}: ${match.why}` };
+  if (!match.isCertain)
+    return { learners, text: `${entry} could be from ${people.join(' or ')}: ${match.reason}` };
   return without.some((person) => learners.includes(person))
-    ? { learners, text: `${entry} is one of several that match ${people.join(', ')}: ${match.why}` }
+    ? {
+        learners,
+        text: `${entry} is one of several that match ${people.join(', ')}: ${match.reason}`,
+      }
     : { learners, text: `${entry} also matches ${people.join(', ')}, who has a better match` };
 }
 
@@ -127,17 +132,17 @@ function seatStrangers(
 ): Seat[] {
   const taken = new Set(roster?.map(({ id }) => id));
   const seats = new Map<string, Seat>();
-  left.forEach(({ handIn, owner }, index) => {
+  left.forEach(({ submission, owner }, index) => {
     const key = keyOfOwner(owner);
     const known = seats.get(key);
     const plain = idOfOwner(owner);
-    const id = known?.person.id ?? (taken.has(plain) ? `${plain} (${handIn.names[0]})` : plain);
+    const id = known?.person.id ?? (taken.has(plain) ? `${plain} (${submission.names[0]})` : plain);
     taken.add(id);
     const { text, learners } = doubts[index]!;
     seats.set(key, {
-      person: strangerOf(id, owner, handIn),
+      person: strangerOf(id, owner, submission),
       inRoster: false,
-      handIns: [...(known?.handIns ?? []), handIn],
+      handIns: [...(known?.handIns ?? []), submission],
       why: [],
       perhaps: learners.length > 0 ? [...(known?.perhaps ?? []), text] : (known?.perhaps ?? []),
     });

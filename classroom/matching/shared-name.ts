@@ -1,5 +1,5 @@
 import { distance } from 'fastest-levenshtein';
-import { foldId } from './fold.ts';
+import { normalizeId } from './fold.ts';
 
 /** Words that tell what was handed in, not by whom. */
 const things =
@@ -26,7 +26,7 @@ export function canBeOnePerson(one: string, other: string): boolean {
 
 /** The words of a text that can be a person's names, in lower case and without accents. */
 export function namesIn(text: string): string[] {
-  return foldId(text)
+  return normalizeId(text)
     .split(/[^\p{L}]+/u)
     .filter((word) => (word.length > 1 || !isLatin(word)) && !things.test(word));
 }

@@ -1,7 +1,13 @@
 import type { Clue } from './clue.ts';
 import { isYearOfDate, looksLikeDate } from './dates.ts';
-import { areApart, findMentions, type Mention, splitWords, type Word } from './find-mentions.ts';
-import { Habits, innerGaps, listCommon } from './habits.ts';
+import {
+  areIndependent,
+  findMentions,
+  type Mention,
+  splitWords,
+  type Word,
+} from './find-mentions.ts';
+import { innerSeparators, listCommon, NamingPatterns } from './habits.ts';
 import type { RosterIndex } from './roster-index.ts';
 import { isThing } from './shared-name.ts';
 
@@ -12,7 +18,7 @@ import { isThing } from './shared-name.ts';
 export class TextReader {
   /** Words of the assignment, and those that most texts have. They tell nobody apart. */
   readonly #usual: ReadonlySet<string>;
-  readonly #habits: Habits | null;
+  readonly #habits: NamingPatterns | null;
 
   /** Without `texts`, each text is taken to be meant as somebody's name. */
   constructor(
@@ -33,7 +39,7 @@ export class TextReader {
       words,
       mentions: findMentions(index, words).filter((one) => !this.#isUsual(one)),
     }));
-    this.#habits = texts && new Habits(read, (word) => this.#isPlain(word));
+    this.#habits = texts && new NamingPatterns(read, (word) => this.#isPlain(word));
   }
 
   /** The clues in a text, the surest first. */
@@ -44,15 +50,21 @@ export class TextReader {
     const mentions = own.length > 0 ? own : all.filter(({ kind }) => kind === 'name');
     const rest = this.#listRest(words, mentions);
     const isNamed = mentions.some(({ kind }) => kind === 'name');
-    const beside = isNamed ? '' : rest.map((one) => one.text).join(' ');
-    const but = this.#doubtAll(mentions, words, rest);
+    const adjacentName = isNamed ? '' : rest.map((one) => one.text).join(' ');
+    const caveat = this.#doubtAll(mentions, words, rest);
     const clues = mentions.map((mention): Clue => {
       const isSure = mention.kind === 'id' || mention.kind === 'number';
-      const why = `"${mention.text}" is in "${text}"`;
-      return { way: isSure ? 'inner-id' : 'part', people: mention.people, why, beside, but };
+      const reason = `"${mention.text}" is in "${text}"`;
+      return {
+        method: isSure ? 'inner-id' : 'part',
+        learners: mention.learners,
+        reason,
+        adjacentName,
+        caveat,
+      };
     });
     return [
-      ...clues.sort((a, b) => Number(a.way === 'part') - Number(b.way === 'part')),
+      ...clues.sort((a, b) => Number(a.method === 'part') - Number(b.method === 'part')),
       ...(hasTwoClues(mentions) ? [] : mentions.flatMap((one) => this.#findNamesakes(one))),
     ];
   }
@@ -100,27 +112,27 @@ export class TextReader {
 
   /** `Ann Lee-Ott` need not be Ann Lee with her login `ott`. Who is asked for a name and a login puts a comma between them. */
   #canBelongTo(login: Mention, name: Mention, words: readonly Word[]): boolean {
-    if (name.kind !== 'name' || login.kind !== 'word' || !areApart(login, name)) return false;
+    if (name.kind !== 'name' || login.kind !== 'word' || !areIndependent(login, name)) return false;
     if (/\d/.test(login.text) || /[a-z]/.test(login.text) !== /[a-z]/.test(name.text)) return false;
-    return !(this.#habits?.hasSlot(login, name, words) ?? login.words[0]!.gap === ', ');
+    return !(this.#habits?.isUsualLoginSlot(login, name, words) ?? login.words[0]!.gap === ', ');
   }
 
   #isDate(mention: Mention, words: readonly Word[]): boolean {
     if (isYearOfDate(mention.words[0]!, words)) return true;
-    return looksLikeDate(mention.text) && this.#habits?.hasPlace(mention, words) === false;
+    return looksLikeDate(mention.text) && this.#habits?.isUsualPosition(mention, words) === false;
   }
 
   #findDoubt(mention: Mention, words: readonly Word[], rest: readonly Word[]): string | undefined {
     if (this.#isUsual(mention)) return "that doesn't distinguish the entries";
     if (this.#isDate(mention, words)) return 'that number could be a date';
-    const isLonger = goesOn(mention, words, rest, this.#habits?.joins ?? []);
+    const isLonger = goesOn(mention, words, rest, this.#habits?.nameSeparators ?? []);
     const longer = isLonger ? 'it could be part of a longer name' : undefined;
     if (mention.kind === 'name')
       return mention.words.some((one) => this.#isPlain(one)) ||
-        this.#habits?.coversSlot(mention, words)
+        this.#habits?.overlapsLoginSlot(mention, words)
         ? 'part of it could mean something else there'
         : longer;
-    const isPlaced = this.#habits?.hasPlace(mention, words);
+    const isPlaced = this.#habits?.isUsualPosition(mention, words);
     // `Paula Abel` need not be Paul Abel with his login `paula`.
     if (mention.kind === 'id') return isPlaced || /[\d@]/.test(mention.text) ? undefined : longer;
     const isAmongWords = mention.kind === 'word' && rest.length > 0;
@@ -130,14 +142,14 @@ export class TextReader {
 
   /** A login can be another learner's first name, and so can a name without spaces: `Lina` need not be Li Na. */
   #findNamesakes({ text }: Mention): Clue[] {
-    const people = this.index.words.find(text);
-    if (people.size === 0) return [];
-    return [{ way: 'part', people, why: `"${text}" is part of a name`, beside: '' }];
+    const learners = this.index.words.find(text);
+    if (learners.size === 0) return [];
+    return [{ method: 'part', learners, reason: `"${text}" is part of a name`, adjacentName: '' }];
   }
 }
 
 function hasTwoClues(mentions: readonly Mention[]): boolean {
-  return mentions.some((one) => mentions.some((other) => areApart(one, other)));
+  return mentions.some((one) => mentions.some((other) => areIndependent(one, other)));
 }
 
 /** The words of a text, with each whole name as one: a family name that many learners have is no word of the assignment. */
@@ -157,7 +169,7 @@ function goesOn(
   unknown: readonly Word[],
   joins: readonly string[],
 ): boolean {
-  const spaces = [...joins, ...innerGaps(mention)];
+  const spaces = [...joins, ...innerSeparators(mention)];
   const isJoined = ({ gap }: Word) =>
     nameGap.test(gap.replace(/.$/, (sign) => (spaces.includes(sign) ? ' ' : sign)));
   const [first, last] = [mention.words[0]!, mention.words.at(-1)!];

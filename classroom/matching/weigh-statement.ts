@@ -26,23 +26,29 @@ export function weighStatement(
   said: Statement,
   entry: EntryFacts,
 ): Match | null {
-  if (match?.way === 'entry' || match?.way === 'like-entry') return match;
+  if (match?.method === 'entry' || match?.method === 'like-entry') return match;
   if (!match) return said.match && takeStatement(said.match, said.why, entry.names);
   const meant = said.match?.learners ?? [];
   const common = match.learners.filter((one) => meant.includes(one));
-  const why = `${match.why}, and ${said.why}`;
-  if (match.open && said.match?.clear && common.length === 1)
-    return { learners: common, clear: true, way: match.way, why };
+  const reason = `${match.reason}, and ${said.why}`;
+  if (match.canBeConfirmed && said.match?.isCertain && common.length === 1)
+    return { learners: common, isCertain: true, method: match.method, reason };
   if (agrees([...match.learners, ...entry.partners], said)) return match;
   const learners = [...new Set([...match.learners, ...meant])];
-  return { learners, clear: false, way: match.way, why: `${match.why}, but ${said.why}` };
+  return {
+    learners,
+    isCertain: false,
+    method: match.method,
+    reason: `${match.reason}, but ${said.why}`,
+  };
 }
 
-function takeStatement(match: Match, why: string, names: string): Match {
-  const way = match.way === 'group' ? 'group' : 'said';
-  if (match.learners.some(({ name }) => canBeOnePerson(names, name))) return { ...match, way, why };
+function takeStatement(match: Match, reason: string, names: string): Match {
+  const method = match.method === 'group' ? 'group' : 'said';
+  if (match.learners.some(({ name }) => canBeOnePerson(names, name)))
+    return { ...match, method, reason };
   const but = `"${names}" doesn't match their name`;
-  return { learners: match.learners, clear: false, way, why: `${why}, but ${but}` };
+  return { learners: match.learners, isCertain: false, method, reason: `${reason}, but ${but}` };
 }
 
 function agrees(owners: readonly RosterLearner[], { match, names }: Statement): boolean {

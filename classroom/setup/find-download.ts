@@ -6,7 +6,7 @@ import { checkSubmissionCount } from '../intake/download-limits.ts';
 import { countOwners } from '../intake/downloads/label-entries.ts';
 import { type ClassEntry, listNames, readClassFolder } from '../intake/entry.ts';
 import { decodeName } from '../intake/file-name.ts';
-import { learnerFinder } from '../matching/find-learner.ts';
+import { createLearnerFinder } from '../matching/find-learner.ts';
 import { isArchive, readEntries } from './archive-entries.ts';
 
 /** So many downloads can lie side by side. More archives are those of learners, and are not opened here. */
@@ -21,7 +21,7 @@ export async function findDownload(
   checkSubmissionCount(dir, listNames(dir));
   const { entries } = readClassFolder(dir, known);
   if (entries.length > mostDownloads || !entries.every(({ name }) => isArchive(name))) return;
-  const findLearner = learnerFinder(roster);
+  const findLearner = createLearnerFinder(roster);
   const found: ClassEntry[] = [];
   for (const entry of entries) {
     if (findLearner(entry) || countOwners([entry.name]) > 0) return;

@@ -1,4 +1,4 @@
-import { foldId } from '../matching/fold.ts';
+import { normalizeId } from '../matching/fold.ts';
 import { kindOfColumn } from './column-kinds.ts';
 
 /** A title in two parts, such as `Week 5: Where a Pod fits`. */
@@ -18,7 +18,7 @@ const otherWork =
 /** Whether two names differ only in case, punctuation and leading zeros. `Week 1.1` is not `Week 11`. */
 export function isSameTitle(a: string, b: string): boolean {
   const normalize = (text: string) =>
-    foldId(text)
+    normalizeId(text)
       .match(/\p{L}|\d+/gu)
       ?.map((token) => (/\d/.test(token) ? `${Number(token)} ` : token))
       .join('');
@@ -28,7 +28,8 @@ export function isSameTitle(a: string, b: string): boolean {
 /** Undefined if the first part has no number, or if the second continues the numbering, as in `Week 5 - 6`. */
 function splitTitle(title: string): SplitTitle | undefined {
   const [, label, topic] =
-    /^([^:]*?\d[^\s:]*?)(?: ?[:–—] ?| [-|·] |[.,] | ?\()(\P{N}.*?)\)?$/u.exec(foldId(title)) ?? [];
+    /^([^:]*?\d[^\s:]*?)(?: ?[:–—] ?| [-|·] |[.,] | ?\()(\P{N}.*?)\)?$/u.exec(normalizeId(title)) ??
+    [];
   if (!label || !topic || /^ ?\d/.test(topic)) return undefined;
   const letters = (text: string) => text.replace(/\P{L}/gu, '');
   return letters(label) === letters(topic) ? undefined : { label, topic };
@@ -48,5 +49,5 @@ export function addsTopic(column: string, title: string): boolean {
 
 /** Whether a column such as `Week 5: Quiz` is probably for other work than this title. It takes `--column` to choose it. */
 export function isOtherWork(column: string, title: string): boolean {
-  return otherWork.test(foldId(column)) && !otherWork.test(foldId(title));
+  return otherWork.test(normalizeId(column)) && !otherWork.test(normalizeId(title));
 }

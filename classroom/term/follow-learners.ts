@@ -1,7 +1,7 @@
 import { groupBy } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-import { foldId } from '../matching/fold.ts';
+import { normalizeId } from '../matching/fold.ts';
 import { canBeOnePerson } from '../matching/shared-name.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
 import type { Week } from './week.ts';
@@ -14,8 +14,8 @@ type Rows = Map<Week, GradebookRow>;
 /** What tells that two weeks mean the same person; the surest comes first. */
 const keys: readonly ((learner: StoredLearner) => string)[] = [
   ({ id }) => id,
-  ({ id }) => foldId(id),
-  ({ email }) => foldId(email),
+  ({ id }) => normalizeId(id),
+  ({ email }) => normalizeId(email),
 ];
 
 /** Finds each learner in all weeks. Throws ClassInputError where one id stands for two people. */
@@ -62,7 +62,7 @@ function seatKnown(
 
 function requireSamePerson(key: string, ...both: readonly [Week, GradebookRow][]): void {
   const [one, other] = both.map(([, { learner }]) => learner) as [StoredLearner, StoredLearner];
-  const hasSameEmail = one.email !== '' && foldId(one.email) === foldId(other.email);
+  const hasSameEmail = one.email !== '' && normalizeId(one.email) === normalizeId(other.email);
   const isNameless = one.name === one.id || other.name === other.id;
   if (hasSameEmail || isNameless || canBeOnePerson(one.name, other.name)) return;
   const where = both.map(([{ folder }, { learner }]) => `${learner.name} in ${folder}`);

@@ -9,7 +9,7 @@ import { isHarmlessField, mentions } from '../assignment/vocabulary.ts';
 import { type Arrival, type Arrivals, hasWork, type ReadAttempt } from '../discovery/arrival.ts';
 import { keyOfAttempt } from '../discovery/name-learner.ts';
 import { isExpected, type SideFile } from '../intake/side-file.ts';
-import { foldId } from '../matching/fold.ts';
+import { normalizeId } from '../matching/fold.ts';
 import type { NameSearch } from '../matching/name-search.ts';
 import { listUngraded } from './beside-zero.ts';
 import { kindOfName } from './kind-of-file.ts';
@@ -206,7 +206,7 @@ function listNames({ place, upload, work, found }: ReadAttempt, { person }: Arri
   const paths = [place, work.wrapper, upload, ...found.files.values()];
   return [...new Set(paths.flatMap((path) => path.split('/')))].map((name) =>
     name.replace(/\d{5,}/g, (number) =>
-      logins.some((login) => login.includes(foldId(number))) ? '' : number,
+      logins.some((login) => login.includes(normalizeId(number))) ? '' : number,
     ),
   );
 }

@@ -9,7 +9,7 @@ import { decodeText } from '../intake/find-work/decode-text.ts';
 import { stubOf } from '../intake/find-work/stubs.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import { splitWords } from '../matching/find-mentions.ts';
-import { foldId } from '../matching/fold.ts';
+import { normalizeId } from '../matching/fold.ts';
 import type { NameSearch } from '../matching/name-search.ts';
 import { kindOfColumn } from '../tables/column-kinds.ts';
 import { askOnce, type Doubt } from './doubts.ts';
@@ -93,7 +93,7 @@ function listComments({ attempts }: Arrival, { exercises }: Assignment, trees: s
 }
 
 function listWords({ person: { id, name, email, logins = [] } }: Arrival): string[] {
-  const text = [id, name, foldId(name).replaceAll(' ', ''), email, ...logins].join(' ');
+  const text = [id, name, normalizeId(name).replaceAll(' ', ''), email, ...logins].join(' ');
   return splitWords(text.replace(/@\S+/g, '')).map((word) => word.text);
 }
 

@@ -1,7 +1,7 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { parseParticipantNumber } from '../../assignment/roster-cells.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
-import { foldName } from '../../matching/fold.ts';
+import { listNameVariants } from '../../matching/fold.ts';
 import { feedbackPage } from '../../pages/feedback-page.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
 import { readTable } from '../../tables/table.ts';
@@ -53,8 +53,8 @@ function deliver({ account, readers }: Mailbox): Delivery {
 }
 
 function isOfTeam({ readers, uploads }: Mailbox): boolean {
-  const [name] = foldName(uploads[0]!.name);
-  return readers.length > 1 || foldName(readers[0]!.learner.group).includes(name!);
+  const [name] = listNameVariants(uploads[0]!.name);
+  return readers.length > 1 || listNameVariants(readers[0]!.learner.group).includes(name!);
 }
 
 function overlap(one: Mailbox, other: Mailbox): boolean {

@@ -5,7 +5,7 @@ import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { labelCanvas } from '../../intake/downloads/canvas.ts';
 import { labelMoodle } from '../../intake/downloads/moodle.ts';
 import type { ClassEntry } from '../../intake/entry.ts';
-import { foldName } from '../../matching/fold.ts';
+import { listNameVariants } from '../../matching/fold.ts';
 import { canBeOnePerson } from '../../matching/shared-name.ts';
 
 /** An entry of a platform's download: the way back to those who uploaded it. */
@@ -89,9 +89,9 @@ function readUploads(platform: Platform, names: readonly string[]): [string, Upl
  * the team's, where all of them read. A teacher can also give an entry to a learner who did not upload it.
  */
 function chooseReaders(name: string, sharing: readonly GradebookRow[]): readonly GradebookRow[] {
-  const spellings = foldName(name);
+  const spellings = listNameVariants(name);
   const named = sharing.filter(({ learner }) =>
-    foldName(learner.name).some((spelling) => spellings.includes(spelling)),
+    listNameVariants(learner.name).some((spelling) => spellings.includes(spelling)),
   );
   if (named.length === 1) return named;
   if (sharing.length > 1) return sharing;

@@ -3,7 +3,7 @@ import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { parseId, stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import type { RosterLearner } from '../../assignment/roster-learner.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
-import { foldId } from '../../matching/fold.ts';
+import { normalizeId } from '../../matching/fold.ts';
 import { RosterIndex } from '../../matching/roster-index.ts';
 import { canBeOnePerson } from '../../matching/shared-name.ts';
 import { findColumn, identities, kindOfColumn } from '../../tables/column-kinds.ts';
@@ -73,7 +73,9 @@ function readRow(clues: readonly Clue[], place: number, section: string) {
   const found = filled.filter(({ people }) => people[place]!.length > 0);
   const all = [...new Set(found.flatMap(({ people }) => people[place]!))];
   const agreed = all.filter((one) => found.every(({ people }) => people[place]!.includes(one)));
-  const inSection = agreed.filter((one) => section && foldId(one.section!) === foldId(section));
+  const inSection = agreed.filter(
+    (one) => section && normalizeId(one.section!) === normalizeId(section),
+  );
   const people = [inSection, agreed].find(({ length }) => length > 0) ?? all;
   // A name beside a foreign id can be a namesake's, and an id beside a foreign name can be another system's number.
   const isContradicted = filled.some(({ kind, texts }) =>

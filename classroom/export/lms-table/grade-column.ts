@@ -1,5 +1,5 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { foldId } from '../../matching/fold.ts';
+import { normalizeId } from '../../matching/fold.ts';
 import { addsTopic, isOtherWork, isPartOfTitle } from '../../tables/assignment-title.ts';
 import { findColumn } from '../../tables/column-kinds.ts';
 import { parseNumber } from '../../tables/numbers.ts';
@@ -37,11 +37,11 @@ const doubtful =
 const fullPoints =
   /^(?:points possible|possible points|(?:max(?:imum|\.)? ?|total )?(?:points|score|marks)|max(?:imum|\.)?|out of|(?:max(?:\.|imale)? |mogliche )?punkt(?:e|zahl)|bareme|puntos|满分)\s*:?$/;
 
-const plain = (text: string) => foldId(text).replace(/[^\p{L}\p{N}]+|(?<!\d)0+(?=\d)/gu, '');
+const plain = (text: string) => normalizeId(text).replace(/[^\p{L}\p{N}]+|(?<!\d)0+(?=\d)/gu, '');
 
 /** The header without each of its decorations in turn. */
 function undecorate(header: string): string[] {
-  let rest = foldId(header);
+  let rest = normalizeId(header);
   return decorations.map((decoration) => {
     rest = rest.replace(decoration, '').trim();
     return rest;
@@ -101,7 +101,7 @@ export interface Scale {
 
 /** The label of a row that tells the full points of the columns; undefined for other rows. */
 export function findScaleLabel(cells: readonly string[]): string | undefined {
-  return cells.find((cell) => fullPoints.test(foldId(cell)));
+  return cells.find((cell) => fullPoints.test(normalizeId(cell)));
 }
 
 /** All that a table says about the scale of a column. `places`: the rows of the class's learners. */
@@ -129,11 +129,11 @@ export function listScales(
   });
   const told = [...below, ...beside]
     .map(({ text, source }) => ({
-      outOf: parseNumber(onlyPoints.exec(foldId(text))?.[1] ?? ''),
+      outOf: parseNumber(onlyPoints.exec(normalizeId(text))?.[1] ?? ''),
       source,
     }))
     .filter(({ outOf }) => outOf > 0);
-  const name = foldId(header[column]!).replace(foldId(title), '');
+  const name = normalizeId(header[column]!).replace(normalizeId(title), '');
   const found = (told.length > 0 ? scales.slice(0, -1) : scales).map((one) => one.exec(name)?.[1]);
   const outOf = percent.test(name) ? 100 : parseNumber(found.find(Boolean) ?? '');
   return outOf > 0 ? [{ outOf, source: 'its name' }, ...told] : told;
@@ -141,6 +141,6 @@ export function listScales(
 
 /** Whether a header speaks of something that can be a scale, and can be something else. */
 export function isDoubtful(header: string, title: string): boolean {
-  const name = foldId(header).replace(foldId(title), '');
+  const name = normalizeId(header).replace(normalizeId(title), '');
   return doubtful.test(name) && !percent.test(name);
 }

@@ -1,22 +1,26 @@
 import hljs from 'highlight.js/lib/core';
 import typescript from 'highlight.js/lib/languages/typescript';
-import { make } from './dom.ts';
+import { createElement } from './dom.ts';
 
 hljs.registerLanguage('typescript', typescript);
 
-/** To colour a longer file would stop the page for seconds. */
-const mostCharacters = 200_000;
+/** Highlighting a longer file would freeze the page for seconds. */
+const maxCharacters = 200_000;
 
-/** A piece of a line, and the highlighter's class for it. */
+/** A piece of a line and its highlight.js class. */
 export type Token = readonly [text: string, kind: string];
 
-/** The tokens of each line. A comment or a string can go over several lines, so the file is read as a whole. */
-export function colourCode(code: readonly string[]): Token[][] {
+/**
+ * Returns the tokens of each line. Highlights the whole file at once, because comments and strings
+ * can span lines.
+ */
+export function highlightCode(code: readonly string[]): Token[][] {
   const text = code.join('\n');
-  if (text.length > mostCharacters) return code.map((line) => [[line, '']]);
-  // The highlighter escapes the code, nothing in a template runs, and only text is taken out of it.
+  if (text.length > maxCharacters) return code.map((line) => [[line, '']]);
+  // This is safe: highlight.js escapes the code, nothing in a template element runs, and we only
+  // read text from it.
   const { value } = hljs.highlight(text, { language: 'typescript', ignoreIllegals: true });
-  const { content } = make('template', { innerHTML: value });
+  const { content } = createElement('template', { innerHTML: value });
   const walker = document.createTreeWalker(content, NodeFilter.SHOW_TEXT);
   const lines: Token[][] = [[]];
   for (let node = walker.nextNode(); node; node = walker.nextNode())

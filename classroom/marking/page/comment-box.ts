@@ -1,79 +1,92 @@
-import { make } from './dom.ts';
-import { pauseMs } from './server.ts';
+import { createElement } from './dom.ts';
+import { autosaveDelayMs } from './server.ts';
 
-/** Text that is being written. */
+/** An input whose content may not be saved yet. */
 export interface Draft {
-  /** Whether the marker was told why it is not kept. */
-  readonly isRefused: boolean;
-  /** Keeps it now; resolves with false when it is not kept. */
+  /** Whether the input is showing a save error. */
+  readonly hasError: boolean;
+  /** Saves immediately. Resolves to false on failure. */
   save(): Promise<boolean>;
 }
 
 /**
- * Keeps a comment; null takes it back. `sent` went before and has no answer yet. Gives what stands there if somebody else was
- * quicker, why it failed, or undefined when it was kept.
+ * Saves a comment, or deletes it if `text` is null. `was` is the last saved text the marker saw,
+ * and `sent` is an earlier save that's still in flight.
+ * Resolves to undefined on success, the current text if someone else changed it first, or an Error.
  */
-export type KeepComment = (
+export type SaveComment = (
   text: string | null,
   was: string | null,
   sent?: string | null,
 ) => Promise<string | null | undefined | Error>;
 
-/** A field whose text is kept while it is typed. It throws text away only when the marker was shown another person's text, and presses Esc. */
+/**
+ * A comment field that autosaves as the marker types. Text is only discarded if the marker presses
+ * Esc after being shown someone else's conflicting edit.
+ */
 export class CommentBox implements Draft {
-  readonly field = make('textarea');
-  readonly warning = make('p', { className: 'warn', aria: { live: 'polite' } });
-  readonly #keepComment: KeepComment;
-  readonly #saved: () => void;
-  #was: string | null;
-  #isContested = false;
-  #sending: { readonly text: string | null; readonly done: Promise<boolean> } | undefined;
-  #resting: ReturnType<typeof setTimeout> | undefined;
+  readonly field = createElement('textarea');
+  readonly warning = createElement('p', { className: 'warn', aria: { live: 'polite' } });
+  readonly #saveComment: SaveComment;
+  readonly #onSaved: () => void;
+  #savedText: string | null;
+  #hasConflict = false;
+  #inFlight: { readonly text: string | null; readonly done: Promise<boolean> } | undefined;
+  #autosaveTimer: ReturnType<typeof setTimeout> | undefined;
 
-  /** `saved` hears when `save` has kept all that the field holds. */
-  constructor(label: string, was: string | null, keep: KeepComment, saved: () => void = () => {}) {
-    this.#keepComment = keep;
-    this.#saved = saved;
-    this.#was = was;
-    this.field.value = was ?? '';
+  /** `onSaved` is called once `save` has stored the field's entire content. */
+  constructor(
+    label: string,
+    savedText: string | null,
+    saveComment: SaveComment,
+    onSaved: () => void = () => {},
+  ) {
+    this.#saveComment = saveComment;
+    this.#onSaved = onSaved;
+    this.#savedText = savedText;
+    this.field.value = savedText ?? '';
     this.field.ariaLabel = label;
     this.field.oninput = () => {
-      clearTimeout(this.#resting);
-      // Who was told of another text decides alone whether to replace it.
-      if (!this.#isContested) this.#resting = setTimeout(() => void this.#keep(), pauseMs);
+      clearTimeout(this.#autosaveTimer);
+      // Don't autosave during a conflict: only the marker can decide to overwrite the other text.
+      if (!this.#hasConflict)
+        this.#autosaveTimer = setTimeout(() => void this.#flush(), autosaveDelayMs);
     };
     this.field.onkeydown = (event) => {
-      if (event.key === 'Escape' && this.#isContested) this.field.value = this.#was ?? '';
-      if (leavesField(event)) void this.#leave();
+      if (event.key === 'Escape' && this.#hasConflict) this.field.value = this.#savedText ?? '';
+      if (isLeaveFieldKey(event)) void this.#leave();
     };
   }
 
-  get isRefused(): boolean {
+  get hasError(): boolean {
     return this.warning.textContent !== '';
   }
 
-  /** Whether the field holds something that the class does not. */
-  get isChanged(): boolean {
-    return this.#sending !== undefined || this.#read() !== this.#was;
+  /** Whether the field has unsaved changes. */
+  get isDirty(): boolean {
+    return this.#inFlight !== undefined || this.#read() !== this.#savedText;
   }
 
   async save(): Promise<boolean> {
     const text = this.field.value;
-    if (!(await this.#keep())) return false;
+    if (!(await this.#flush())) return false;
     if (this.field.value !== text) return this.save();
-    this.#accept();
-    this.#saved();
+    this.#clearError();
+    this.#onSaved();
     return true;
   }
 
-  /** Shows what is kept now, unless the marker is writing here. */
-  take(text: string | null): void {
-    if (this.isChanged || this.field === document.activeElement) return;
-    this.#was = text;
+  /** Shows the latest saved text, unless the marker is editing this field. */
+  update(text: string | null): void {
+    if (this.isDirty || this.field === document.activeElement) return;
+    this.#savedText = text;
     this.field.value = text ?? '';
   }
 
-  /** The focus leaves at once, and comes back if the text is not kept and the marker writes nowhere else. */
+  /**
+   * Saves as the focus leaves. If that fails, refocuses the field unless the marker is typing
+   * somewhere else.
+   */
   async #leave(): Promise<void> {
     if (!(await this.save()) && !document.activeElement?.matches('input, textarea'))
       this.field.focus();
@@ -83,45 +96,46 @@ export class CommentBox implements Draft {
     return this.field.value.trim() || null;
   }
 
-  /** Resolves with true when the text is kept. */
-  #keep(): Promise<boolean> {
-    clearTimeout(this.#resting);
+  /** Sends the current text if it has changed. Resolves to true once it's saved. */
+  #flush(): Promise<boolean> {
+    clearTimeout(this.#autosaveTimer);
     const text = this.#read();
-    if (this.#sending?.text === text) return this.#sending.done;
-    if (!this.isChanged) return Promise.resolve(true);
-    const own = { text, done: this.#send(text, this.#sending?.text) };
-    this.#sending = own;
-    return own.done.finally(() => {
-      if (this.#sending === own) this.#sending = undefined;
+    if (this.#inFlight?.text === text) return this.#inFlight.done;
+    if (!this.isDirty) return Promise.resolve(true);
+    const request = { text, done: this.#send(text, this.#inFlight?.text) };
+    this.#inFlight = request;
+    return request.done.finally(() => {
+      if (this.#inFlight === request) this.#inFlight = undefined;
     });
   }
 
   async #send(text: string | null, sent?: string | null): Promise<boolean> {
-    const now = await this.#keepComment(text, this.#was, sent);
-    if (now instanceof Error) return this.#refuse(`Your text hasn't been saved. ${now.message}`);
-    // A later text was faster.
-    if (now !== undefined && this.#sending && this.#sending.text !== text) return true;
-    this.#was = now === undefined ? text : now;
-    if (now === undefined) return this.#accept();
-    this.#isContested = true;
-    return this.#refuse(
-      `Someone else changed this in the meantime: “${now ?? '(deleted)'}”. Your text hasn't been saved. Press Ctrl+Enter to overwrite theirs, or Esc to keep theirs.`,
+    const result = await this.#saveComment(text, this.#savedText, sent);
+    if (result instanceof Error)
+      return this.#showError(`Your text hasn't been saved. ${result.message}`);
+    // A later save overtook this one.
+    if (result !== undefined && this.#inFlight && this.#inFlight.text !== text) return true;
+    this.#savedText = result === undefined ? text : result;
+    if (result === undefined) return this.#clearError();
+    this.#hasConflict = true;
+    return this.#showError(
+      `Someone else changed this in the meantime: “${result ?? '(deleted)'}”. Your text hasn't been saved. Press Ctrl+Enter to overwrite theirs, or Esc to keep theirs.`,
     );
   }
 
-  #accept(): true {
-    this.#isContested = false;
+  #clearError(): true {
+    this.#hasConflict = false;
     this.warning.replaceChildren();
     return true;
   }
 
-  #refuse(text: string): false {
+  #showError(text: string): false {
     this.warning.textContent = text;
     return false;
   }
 }
 
-/** Esc and Ctrl+Enter end the writing in a field. */
-export function leavesField({ key, ctrlKey, metaKey }: KeyboardEvent): boolean {
+/** Checks for Esc or Ctrl+Enter, which finish editing a field. */
+export function isLeaveFieldKey({ key, ctrlKey, metaKey }: KeyboardEvent): boolean {
   return key === 'Escape' || (key === 'Enter' && (ctrlKey || metaKey));
 }

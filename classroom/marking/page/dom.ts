@@ -3,20 +3,22 @@
 
 type Child = Node | string | false | null;
 
-/** An element with properties and children. What learners wrote comes as text, and stays text. */
-export function make<Tag extends keyof HTMLElementTagNameMap>(
+/**
+ * Creates an element with properties and children. String children become text nodes, so student
+ * input is never parsed as HTML.
+ */
+export function createElement<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   properties: Partial<HTMLElementTagNameMap[Tag]> & { readonly aria?: Record<string, string> } = {},
   ...children: readonly Child[]
 ): HTMLElementTagNameMap[Tag] {
-  const { aria = {}, ...own } = properties;
-  const element = Object.assign(document.createElement(tag), own);
+  const { aria = {}, ...rest } = properties;
+  const element = Object.assign(document.createElement(tag), rest);
   for (const [name, value] of Object.entries(aria)) element.setAttribute(`aria-${name}`, value);
   element.append(...children.filter((child) => child !== null && child !== false));
   return element as HTMLElementTagNameMap[Tag];
 }
 
-/** A button that does something. */
-export function makeButton(label: string, press: () => void, title = ''): HTMLButtonElement {
-  return make('button', { type: 'button', textContent: label, title, onclick: press });
+export function createButton(label: string, onClick: () => void, title = ''): HTMLButtonElement {
+  return createElement('button', { type: 'button', textContent: label, title, onclick: onClick });
 }

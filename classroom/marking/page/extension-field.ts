@@ -1,56 +1,59 @@
 import type { WorkView } from '../marking-view.ts';
-import { type Draft, leavesField } from './comment-box.ts';
-import { make } from './dom.ts';
-import type { Decide } from './server.ts';
+import { type Draft, isLeaveFieldKey } from './comment-box.ts';
+import { createElement } from './dom.ts';
+import type { SaveDecision } from './server.ts';
 
-/** A learner's extension by hand. It is kept when the marker leaves the field, because half of a date means something else. */
+/**
+ * The input for a student's deadline extension. It isn't autosaved during typing, because a
+ * half-typed date means something else.
+ */
 export class ExtensionField implements Draft {
   readonly element: HTMLElement;
-  readonly #field = make('input', {
+  readonly #field = createElement('input', {
     placeholder: '48h, 2d or a date',
     aria: { label: 'Extension' },
   });
-  readonly #deadline = make('span', { className: 'quiet' });
-  readonly #warning = make('p', { className: 'warn', aria: { live: 'polite' } });
-  readonly #decide: Decide;
-  #was: string | null = null;
-  #sending: Promise<boolean> | undefined;
+  readonly #deadline = createElement('span', { className: 'quiet' });
+  readonly #warning = createElement('p', { className: 'warn', aria: { live: 'polite' } });
+  readonly #saveDecision: SaveDecision;
+  #savedText: string | null = null;
+  #inFlight: Promise<boolean> | undefined;
 
-  constructor(heading: HTMLElement, decide: Decide) {
-    this.#decide = decide;
-    const line = make('div', { className: 'extension' }, this.#field, this.#deadline);
-    this.element = make('div', {}, heading, line, this.#warning);
+  constructor(heading: HTMLElement, saveDecision: SaveDecision) {
+    this.#saveDecision = saveDecision;
+    const line = createElement('div', { className: 'extension' }, this.#field, this.#deadline);
+    this.element = createElement('div', {}, heading, line, this.#warning);
     this.#field.onchange = () => void this.save();
     this.#field.onkeydown = (event) => {
-      if (event.key === 'Escape' && this.isRefused) this.#field.value = this.#was ?? '';
-      if (leavesField(event) || event.key === 'Enter') void this.save();
+      if (event.key === 'Escape' && this.hasError) this.#field.value = this.#savedText ?? '';
+      if (isLeaveFieldKey(event) || event.key === 'Enter') void this.save();
     };
   }
 
-  get isRefused(): boolean {
+  get hasError(): boolean {
     return this.#warning.textContent !== '';
   }
 
-  get isChanged(): boolean {
-    return this.#read() !== this.#was;
+  get isDirty(): boolean {
+    return this.#read() !== this.#savedText;
   }
 
   async save(): Promise<boolean> {
-    while (this.#sending) await this.#sending;
+    while (this.#inFlight) await this.#inFlight;
     this.#warning.replaceChildren();
-    if (!this.isChanged) return true;
-    this.#sending = this.#send().finally(() => {
-      this.#sending = undefined;
+    if (!this.isDirty) return true;
+    this.#inFlight = this.#send().finally(() => {
+      this.#inFlight = undefined;
     });
-    return this.#sending;
+    return this.#inFlight;
   }
 
-  /** Shows what is kept now, unless the marker is writing here. */
-  take({ deadline, extended }: WorkView): void {
+  /** Shows the latest saved extension, unless the marker is editing it. */
+  update({ deadline, extended }: WorkView): void {
     this.element.hidden = deadline === null;
     this.#deadline.textContent = `Due ${deadline}`;
-    if (this.isChanged) return;
-    this.#was = extended;
+    if (this.isDirty) return;
+    this.#savedText = extended;
     this.#field.value = extended ?? '';
   }
 
@@ -60,14 +63,18 @@ export class ExtensionField implements Draft {
   }
 
   async #send(): Promise<boolean> {
-    const answer = await this.#decide({ do: 'extend', text: this.#read(), was: this.#was });
-    if (answer instanceof Error) {
-      this.#warning.textContent = answer.message;
+    const result = await this.#saveDecision({
+      do: 'extend',
+      text: this.#read(),
+      was: this.#savedText,
+    });
+    if (result instanceof Error) {
+      this.#warning.textContent = result.message;
       return false;
     }
-    this.#was = answer.work.extended;
-    if (!answer.kept)
-      this.#warning.textContent = `Someone else set this to “${this.#was ?? 'none'}” in the meantime. Press Enter to overwrite it, or Esc to keep it.`;
-    return answer.kept;
+    this.#savedText = result.work.extended;
+    if (!result.saved)
+      this.#warning.textContent = `Someone else set this to “${this.#savedText ?? 'none'}” in the meantime. Press Enter to overwrite it, or Esc to keep it.`;
+    return result.saved;
   }
 }

@@ -1,72 +1,83 @@
-import { leavesField } from './comment-box.ts';
+import { isLeaveFieldKey } from './comment-box.ts';
 
-/** A key of the page. */
+/** A keyboard shortcut of the marking page. */
 export interface Binding {
-  /** As `KeyboardEvent.key` names them. */
+  /** Values of `KeyboardEvent.key`. */
   readonly keys: readonly string[];
   readonly help: string;
-  /** Gets the place in `keys` of the one that was pressed. */
-  act(index: number): void;
+  /** Receives the index in `keys` of the key that was pressed. */
+  run(index: number): void;
 }
 
-const fields = 'input, textarea, select';
+const fieldSelector = 'input, textarea, select';
 
-/** The keys of the page. What is typed while the next work is on its way waits for it: it is neither lost nor given to the last one. */
+/**
+ * Handles the page's shortcuts. Keys pressed while the next submission loads are buffered, so
+ * they're neither lost nor applied to the previous one.
+ */
 export class Keyboard {
   readonly #bindings: readonly Binding[];
   readonly #leaveField: () => void;
-  #holders = 0;
-  #held: KeyboardEvent[] = [];
+  #pendingTasks = 0;
+  #buffered: KeyboardEvent[] = [];
 
   constructor(bindings: readonly Binding[], leaveField: () => void) {
     this.#bindings = bindings;
     this.#leaveField = leaveField;
-    document.addEventListener('keydown', (event) => this.#press(event));
+    document.addEventListener('keydown', (event) => this.#handleKey(event));
   }
 
-  /** Keys wait until `work` is done. */
-  async holdDuring(work: () => Promise<void>): Promise<void> {
-    this.#holders += 1;
+  /** Buffers keys until `task` finishes, then replays them. */
+  async bufferDuring(task: () => Promise<void>): Promise<void> {
+    this.#pendingTasks += 1;
     try {
-      await work();
+      await task();
     } finally {
-      this.#holders -= 1;
-      if (this.#holders === 0) for (const event of this.#held.splice(0)) repeat(event);
+      this.#pendingTasks -= 1;
+      if (this.#pendingTasks === 0) for (const event of this.#buffered.splice(0)) replayKey(event);
     }
   }
 
-  #press(event: KeyboardEvent): void {
-    if ((event.target as Element).matches(fields)) {
-      if (!leavesField(event)) return;
+  #handleKey(event: KeyboardEvent): void {
+    if ((event.target as Element).matches(fieldSelector)) {
+      if (!isLeaveFieldKey(event)) return;
       event.preventDefault();
       this.#leaveField();
       return;
     }
-    if (isShortcut(event) && !leavesField(event)) return;
+    if (hasModifier(event) && !isLeaveFieldKey(event)) return;
     const binding = this.#bindings.find(({ keys }) => keys.includes(event.key));
-    if (binding || this.#holders > 0) event.preventDefault();
-    if (this.#holders > 0) this.#held.push(event);
-    else binding?.act(binding.keys.indexOf(event.key));
+    if (binding || this.#pendingTasks > 0) event.preventDefault();
+    if (this.#pendingTasks > 0) this.#buffered.push(event);
+    else binding?.run(binding.keys.indexOf(event.key));
   }
 }
 
-/** Many keyboards need AltGr for a bracket, which some systems report as Ctrl and Alt. */
-function isShortcut(event: KeyboardEvent): boolean {
+/**
+ * Checks for Ctrl, Meta or Alt, but not AltGr. Many layouts need AltGr for brackets, and some
+ * systems report it as Ctrl+Alt.
+ */
+function hasModifier(event: KeyboardEvent): boolean {
   return (event.ctrlKey || event.metaKey || event.altKey) && !event.getModifierState('AltGraph');
 }
 
-/** Presses a key again, where the focus is now. A browser types nothing for a key that a script sends. */
-function repeat(event: KeyboardEvent): void {
+/**
+ * Replays a key press on the focused element. Browsers ignore the default action of synthetic
+ * events, so this emulates it.
+ */
+function replayKey(event: KeyboardEvent): void {
   const { key } = event;
   const target = document.activeElement ?? document.body;
   if (!target.dispatchEvent(new KeyboardEvent('keydown', event))) return;
-  if (!target.matches(fields)) {
-    if (key === 'Enter' && !isShortcut(event)) (target as HTMLElement).click();
+  if (!target.matches(fieldSelector)) {
+    if (key === 'Enter' && !hasModifier(event)) (target as HTMLElement).click();
   } else if (key === 'Tab') {
-    const all = [...document.querySelectorAll<HTMLElement>(fields)].filter(
+    const visibleFields = [...document.querySelectorAll<HTMLElement>(fieldSelector)].filter(
       (one) => one.offsetParent,
     );
-    all[all.indexOf(target as HTMLElement) + (event.shiftKey ? -1 : 1)]?.focus();
+    visibleFields[
+      visibleFields.indexOf(target as HTMLElement) + (event.shiftKey ? -1 : 1)
+    ]?.focus();
   } else if (key === 'Backspace') document.execCommand('delete');
   else if (key === 'Enter') document.execCommand('insertLineBreak');
   else if ([...key].length === 1) document.execCommand('insertText', false, key);

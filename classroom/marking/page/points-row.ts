@@ -1,119 +1,125 @@
-import type { GivenByHand } from '../marking-view.ts';
-import { make, makeButton } from './dom.ts';
-import { type Decide, pauseMs } from './server.ts';
+import type { ManualPoints } from '../marking-view.ts';
+import { createButton, createElement } from './dom.ts';
+import { autosaveDelayMs, type SaveDecision } from './server.ts';
 
-/** The whole exercise, or a group of its tests, as the class has it. */
+/** The saved state of one row in the points table: the whole exercise or one test group. */
 export interface RowView {
   readonly group: string | null;
-  /** What the tests give, in words. */
+  /** The test results, formatted. */
   readonly computed: string;
   readonly most: number;
-  /** Percent that lateness costs; 0 for a group. */
+  /** The late penalty in percent. Always 0 for a group. */
   readonly percentOff: number;
-  readonly override: GivenByHand | null;
+  readonly override: ManualPoints | null;
 }
 
-const decimal = /^(?:\d+[.,]?\d{0,2}|[.,]\d{1,2})$/;
+const decimalPattern = /^(?:\d+[.,]?\d{0,2}|[.,]\d{1,2})$/;
 
-/** Points by hand with their reason. The fields stay while the class changes, so that nothing that is being typed gets lost. */
+/**
+ * The inputs for manual points and their reason. The elements are reused across updates, so typed
+ * text isn't lost.
+ */
 export class PointsRow {
   readonly element: HTMLElement;
-  readonly #points = make('input', { inputMode: 'decimal', placeholder: '–' });
-  readonly #reason = make('input', {
+  readonly #points = createElement('input', { inputMode: 'decimal', placeholder: '–' });
+  readonly #reason = createElement('input', {
     placeholder: 'Reason (shown to the student)',
     className: 'wide',
   });
-  readonly #waived = make('input', { type: 'checkbox' });
-  readonly #penalty = make('span');
-  readonly #late = make('label', {}, this.#waived, this.#penalty);
-  readonly #computed = make('td');
-  readonly #warning = make('p', { className: 'warn', aria: { live: 'polite' } });
-  readonly #decide: Decide;
+  readonly #waived = createElement('input', { type: 'checkbox' });
+  readonly #penalty = createElement('span');
+  readonly #late = createElement('label', {}, this.#waived, this.#penalty);
+  readonly #computed = createElement('td');
+  readonly #warning = createElement('p', { className: 'warn', aria: { live: 'polite' } });
+  readonly #saveDecision: SaveDecision;
   #view: RowView;
-  /** More than full points that the marker has confirmed. */
-  #bonus: number | null = null;
-  #sending:
+  /** A value above the maximum that the marker has confirmed. */
+  #confirmedBonus: number | null = null;
+  #inFlight:
     | { readonly points: number | null; readonly fields: string; readonly done: Promise<boolean> }
     | undefined;
-  #resting: ReturnType<typeof setTimeout> | undefined;
+  #autosaveTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(view: RowView, decide: Decide) {
+  constructor(view: RowView, saveDecision: SaveDecision) {
     this.#view = view;
-    this.#decide = decide;
+    this.#saveDecision = saveDecision;
     const name = view.group ?? 'Whole exercise';
     this.#points.ariaLabel = `Manual points for ${name}`;
     this.#reason.ariaLabel = `Reason for manual points for ${name}`;
     this.#showPenalty(view);
-    this.element = make(
+    this.element = createElement(
       'tbody',
       {},
-      make(
+      createElement(
         'tr',
         {},
-        make('td', { textContent: name }),
+        createElement('td', { textContent: name }),
         this.#computed,
-        make('td', {}, this.#points),
+        createElement('td', {}, this.#points),
       ),
-      make(
+      createElement(
         'tr',
         { className: 'reason' },
-        make('td', { colSpan: 3 }, this.#reason, this.#late, this.#warning),
+        createElement('td', { colSpan: 3 }, this.#reason, this.#late, this.#warning),
       ),
     );
     for (const field of [this.#points, this.#reason, this.#waived])
       field.onchange = () => void this.save();
-    // Points are not kept while they are typed: 6 is on the way to 60.
+    // Don't autosave points: "6" may be the start of "60".
     this.#points.oninput = () => this.#warning.replaceChildren();
     this.#reason.oninput = () => {
-      clearTimeout(this.#resting);
-      if (!this.isRefused) this.#resting = setTimeout(() => void this.save(), pauseMs);
+      clearTimeout(this.#autosaveTimer);
+      if (!this.hasError) this.#autosaveTimer = setTimeout(() => void this.save(), autosaveDelayMs);
     };
-    // A field that ends with the text it began with sends no `change`.
-    this.#points.onblur = () => void (this.isRefused || this.save());
+    // No `change` event fires if the field ends up with its original text.
+    this.#points.onblur = () => void (this.hasError || this.save());
     this.element.onkeydown = ({ key }) => {
-      if (key === 'Escape' && this.isRefused) this.#fill();
+      if (key === 'Escape' && this.hasError) this.#resetFields();
     };
-    this.#fill();
+    this.#resetFields();
   }
 
-  /** Whether the fields hold something that the class does not. */
-  get isChanged(): boolean {
-    return this.#describeFields() !== describe(this.#view.override);
+  /** Whether the fields have unsaved changes. */
+  get isDirty(): boolean {
+    return this.#serializeFields() !== serializeOverride(this.#view.override);
   }
 
-  /** Whether the marker was told why the fields are not kept. */
-  get isRefused(): boolean {
+  /** Whether the row is showing a save error. */
+  get hasError(): boolean {
     return this.#warning.textContent !== '';
   }
 
-  /** Shows what is kept now. A row that is being changed keeps what its marker saw, so that they replace nothing unseen. */
-  take(view: RowView): void {
+  /**
+   * Shows the latest saved state. A row that's being edited keeps the state the marker saw, so they
+   * can't overwrite a change unknowingly.
+   */
+  update(view: RowView): void {
     this.#showPenalty(view);
-    if (this.isChanged || this.#sending) return;
+    if (this.isDirty || this.#inFlight) return;
     this.#view = view;
-    if (this.isChanged) this.#fill();
+    if (this.isDirty) this.#resetFields();
     this.#computed.textContent = view.computed;
   }
 
-  /** Keeps the fields. Resolves with false when they are not kept: the row says why. */
+  /** Saves the fields. On failure, shows the error in the row and resolves to false. */
   save(): Promise<boolean> {
-    clearTimeout(this.#resting);
-    const fields = this.#describeFields();
-    if (this.#sending?.fields === fields) return this.#sending.done;
-    const problem = this.#findProblem();
+    clearTimeout(this.#autosaveTimer);
+    const fields = this.#serializeFields();
+    if (this.#inFlight?.fields === fields) return this.#inFlight.done;
+    const problem = this.#validate();
     this.#warning.replaceChildren(...(problem ?? []));
     if (problem) return Promise.resolve(false);
-    if (!this.#sending && !this.isChanged) return Promise.resolve(true);
-    const done = this.#send(fields, this.#sending?.points);
-    this.#sending = { points: this.#readPoints(), fields, done };
+    if (!this.#inFlight && !this.isDirty) return Promise.resolve(true);
+    const done = this.#send(fields, this.#inFlight?.points);
+    this.#inFlight = { points: this.#readPoints(), fields, done };
     return done;
   }
 
-  /** `sent` is what went before and has no answer yet. */
+  /** `sent` is the value of an earlier save that's still in flight. */
   async #send(fields: string, sent?: number | null): Promise<boolean> {
     const { group, override, most } = this.#view;
     const points = this.#readPoints();
-    const answer = await this.#decide({
+    const result = await this.#saveDecision({
       do: 'points',
       group,
       points,
@@ -123,51 +129,51 @@ export class PointsRow {
       was: override?.points ?? null,
       ...(sent === undefined ? { wasReason: override?.reason ?? '' } : { sent }),
     });
-    // Later fields are on their way.
-    if (this.#sending?.fields !== fields) return this.#sending?.done ?? !this.isChanged;
-    this.#sending = undefined;
-    if (answer instanceof Error) return this.#refuse(`Not saved: ${answer.message}`);
-    const now =
-      (group === null ? answer.work : answer.work.groups.find((each) => each.group === group))
+    // A later save has superseded this one.
+    if (this.#inFlight?.fields !== fields) return this.#inFlight?.done ?? !this.isDirty;
+    this.#inFlight = undefined;
+    if (result instanceof Error) return this.#showError(`Not saved: ${result.message}`);
+    const current =
+      (group === null ? result.work : result.work.groups.find((each) => each.group === group))
         ?.override ?? null;
-    this.#view = { ...this.#view, override: now };
-    // The reason goes with the points that are taken back.
-    if (answer.kept && !now && this.#describeFields() === fields) this.#fill();
-    if (answer.kept) return true;
-    const theirs = now ? `${now.points} points, “${now.reason}”` : 'no manual points';
-    return this.#refuse(
+    this.#view = { ...this.#view, override: current };
+    // Removing the points also clears the reason.
+    if (result.saved && !current && this.#serializeFields() === fields) this.#resetFields();
+    if (result.saved) return true;
+    const theirs = current ? `${current.points} points, “${current.reason}”` : 'no manual points';
+    return this.#showError(
       `Not saved: someone else just changed this to ${theirs}. Press Esc to keep theirs.`,
     );
   }
 
-  #refuse(text: string): false {
+  #showError(text: string): false {
     this.#warning.replaceChildren(
       `${text} `,
-      makeButton('Save again', () => void this.save()),
+      createButton('Save again', () => void this.save()),
     );
     return false;
   }
 
-  /** Why the fields cannot be kept; null when they can. */
-  #findProblem(): (string | Node)[] | null {
+  /** Returns the validation error to show, or null if the fields are valid. */
+  #validate(): (string | Node)[] | null {
     const { most, override } = this.#view;
     const points = this.#readPoints();
     if (points === null) {
       const reason = this.#reason.value.trim();
-      if (reason === '' || reason === oneLine(override?.reason ?? '')) return null;
+      if (reason === '' || reason === toSingleLine(override?.reason ?? '')) return null;
       return ['Not saved yet: a reason needs points. Enter them, or press Esc.'];
     }
     if (points === override?.points) return null;
-    if (!decimal.test(this.#points.value.trim()))
+    if (!decimalPattern.test(this.#points.value.trim()))
       return [`Not saved: “${this.#points.value}” is not a number from 0 to ${most}, such as 0.5.`];
-    if (points <= most || points === this.#bonus) return null;
+    if (points <= most || points === this.#confirmedBonus) return null;
     const confirm = () => {
-      this.#bonus = points;
+      this.#confirmedBonus = points;
       void this.save();
     };
     return [
       `Not saved: ${points} points is more than the maximum of ${most}. `,
-      makeButton(`Award ${points} as a bonus`, confirm),
+      createButton(`Award ${points} as a bonus`, confirm),
     ];
   }
 
@@ -176,34 +182,37 @@ export class PointsRow {
     return text === '' ? null : Number(text.replace(',', '.'));
   }
 
-  #describeFields(): string {
+  #serializeFields(): string {
     const points = this.#readPoints();
     const reason = this.#reason.value.trim();
-    if (points === null) return reason === '' ? describe(null) : `no points: ${reason}`;
-    return describe({ points, reason, isFinal: this.#waived.checked });
+    if (points === null) return reason === '' ? serializeOverride(null) : `no points: ${reason}`;
+    return serializeOverride({ points, reason, isFinal: this.#waived.checked });
   }
 
-  /** An extension or another attempt changes it. */
+  /** An extension or a different attempt can change the penalty. */
   #showPenalty({ percentOff }: RowView): void {
     this.#late.hidden = percentOff === 0;
     this.#penalty.textContent = ` Waive the ${percentOff}% late penalty`;
   }
 
-  #fill(): void {
+  #resetFields(): void {
     const { override, computed } = this.#view;
     this.#points.value = String(override?.points ?? '');
-    this.#reason.value = oneLine(override?.reason ?? '');
+    this.#reason.value = toSingleLine(override?.reason ?? '');
     this.#waived.checked = override?.isFinal ?? false;
     this.#computed.textContent = computed;
     this.#warning.replaceChildren();
   }
 }
 
-function describe(given: GivenByHand | null): string {
-  return given ? `${given.points} ${given.isFinal} ${oneLine(given.reason)}` : '';
+function serializeOverride(override: ManualPoints | null): string {
+  return override ? `${override.points} ${override.isFinal} ${toSingleLine(override.reason)}` : '';
 }
 
-/** A reason from the command line can have several lines, and a field has one. */
-function oneLine(text: string): string {
+/**
+ * Collapses line breaks. A reason entered on the command line may have several lines, but the input
+ * has only one.
+ */
+function toSingleLine(text: string): string {
   return text.replace(/[\r\n]+/g, ' ').trim();
 }

@@ -1,58 +1,59 @@
+// The marking page's client for the HTTP API of `class mark`.
 import type { Mark } from '../mark-work.ts';
 import type { ClassView, WorkView } from '../marking-view.ts';
 
-/** A decision about the work that is shown. */
+/** A change to the submission on screen, such as points or a comment. */
 export type Decision = Mark extends infer Each
   ? Each extends Mark
     ? Omit<Each, 'learner' | 'exercise'>
     : never
   : never;
 
-/** `kept` is false if somebody else has changed the same meanwhile. */
-export interface Answer {
-  readonly kept: boolean;
+/** `saved` is false if someone else changed the same value first. */
+export interface SaveResult {
+  readonly saved: boolean;
   readonly work: WorkView;
 }
 
-/** Keeps a decision. Resolves with an Error where the command refuses it, or does not answer. */
-export type Decide = (decision: Decision) => Promise<Answer | Error>;
+/** Saves a decision. Resolves to an Error if the server rejects it or doesn't respond. */
+export type SaveDecision = (decision: Decision) => Promise<SaveResult | Error>;
 
-/** After such a pause, what was typed until then is kept: a page can be closed at any moment. */
-export const pauseMs = 700;
+/** How long typing must pause before it's autosaved, since the page can be closed at any time. */
+export const autosaveDelayMs = 700;
 
-/** The key that only the address of this page tells. */
-const key = location.hash.slice(1);
+/** The access key, which is only available from the page's URL. */
+const accessKey = location.hash.slice(1);
 
-async function ask(path: string, options: RequestInit = {}): Promise<Response> {
-  return fetch(path, { ...options, headers: { 'x-course-key': key } }).catch((cause) => {
+async function request(path: string, options: RequestInit = {}): Promise<Response> {
+  return fetch(path, { ...options, headers: { 'x-course-key': accessKey } }).catch((cause) => {
     throw new Error("`class mark` isn't responding. Is it still running?", { cause });
   });
 }
 
-async function read<Result>(response: Response): Promise<Result> {
-  const answer = await response.json();
-  if (response.ok || response.status === 409) return answer;
-  throw new Error(answer.problem);
+async function parseResponse<Result>(response: Response): Promise<Result> {
+  const body = await response.json();
+  if (response.ok || response.status === 409) return body;
+  throw new Error(body.problem);
 }
 
 export async function fetchClass(): Promise<ClassView> {
-  return read(await ask('/class'));
+  return parseResponse(await request('/class'));
 }
 
 export async function fetchVersion(): Promise<number> {
-  return (await read<{ version: number }>(await ask('/version'))).version;
+  return (await parseResponse<{ version: number }>(await request('/version'))).version;
 }
 
 export async function fetchWork(learner: string, exercise: string): Promise<WorkView> {
-  return read(await ask(`/work?${new URLSearchParams({ learner, exercise })}`));
+  return parseResponse(await request(`/work?${new URLSearchParams({ learner, exercise })}`));
 }
 
-/** Keeps a decision, also if the page is closed right after. */
-export async function sendMark(mark: Mark): Promise<Answer> {
-  const response = await ask('/mark', {
+/** Saves a decision. The request completes even if the page is closed right away. */
+export async function sendMark(mark: Mark): Promise<SaveResult> {
+  const response = await request('/mark', {
     method: 'POST',
     body: JSON.stringify(mark),
     keepalive: true,
   });
-  return { kept: response.status !== 409, work: await read(response) };
+  return { saved: response.status !== 409, work: await parseResponse(response) };
 }

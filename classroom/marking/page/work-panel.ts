@@ -1,153 +1,180 @@
 import type { WorkView } from '../marking-view.ts';
 import { CommentBox } from './comment-box.ts';
-import { make, makeButton } from './dom.ts';
+import { createButton, createElement } from './dom.ts';
 import { ExtensionField } from './extension-field.ts';
 import { PointsRow, type RowView } from './points-row.ts';
-import type { Decide } from './server.ts';
+import type { SaveDecision } from './server.ts';
 
-/** Points, the overall comment, the verdict and the history beside the code of one work. */
+/** The panel next to the code, with points, the overall comment, the verdict and the history. */
 export class WorkPanel {
   readonly element: HTMLElement;
   readonly overall: CommentBox;
   readonly #rows: readonly PointsRow[];
   readonly #extension: ExtensionField;
-  readonly #head = make('div');
-  readonly #notes = make('div');
-  readonly #choices = make('div');
-  readonly #decide: Decide;
-  #choicesShown = '';
+  readonly #head = createElement('div');
+  readonly #notes = createElement('div');
+  readonly #choices = createElement('div');
+  readonly #saveDecision: SaveDecision;
+  #renderedChoices = '';
 
-  constructor(work: WorkView, decide: Decide) {
-    this.#decide = decide;
-    this.#rows = listRows(work).map((row) => new PointsRow(row, decide));
+  constructor(work: WorkView, saveDecision: SaveDecision) {
+    this.#saveDecision = saveDecision;
+    this.#rows = listRows(work).map((row) => new PointsRow(row, saveDecision));
     this.overall = new CommentBox('Overall comment', work.overall, async (text, was, sent) => {
-      const answer = await decide({ do: 'overall', text, was, sent });
-      if (answer instanceof Error) return answer;
-      return answer.kept ? undefined : answer.work.overall;
+      const result = await saveDecision({ do: 'overall', text, was, sent });
+      if (result instanceof Error) return result;
+      return result.saved ? undefined : result.work.overall;
     });
-    this.#extension = new ExtensionField(drawHeading('Extension', 'for all exercises'), decide);
-    this.element = make(
+    this.#extension = new ExtensionField(
+      renderHeading('Extension', 'for all exercises'),
+      saveDecision,
+    );
+    this.element = createElement(
       'div',
       {},
       this.#head,
-      make('table', {}, ...this.#rows.map(({ element }) => element)),
-      drawHeading('Overall comment', 'for all exercises; shown to the student'),
+      createElement('table', {}, ...this.#rows.map(({ element }) => element)),
+      renderHeading('Overall comment', 'for all exercises; shown to the student'),
       this.overall.field,
       this.overall.warning,
-      ...drawFailures(work),
+      ...renderFailures(work),
       this.#extension.element,
       this.#notes,
       this.#choices,
     );
-    this.take(work);
+    this.update(work);
   }
 
-  /** All fields that can hold something which is not kept yet. */
+  /** All inputs that can hold unsaved changes. */
   get drafts(): (PointsRow | CommentBox | ExtensionField)[] {
     return [...this.#rows, this.overall, this.#extension];
   }
 
-  /** Shows what is kept now, without touching what is being written. */
-  take(work: WorkView): void {
+  /** Shows the latest saved state without disturbing edits in progress. */
+  update(work: WorkView): void {
     this.#head.replaceChildren(
-      make('h2', { textContent: tellPoints(work) }),
-      make('p', { className: work.isDecided ? 'quiet' : 'warn', textContent: work.status }),
+      createElement('h2', { textContent: formatPoints(work) }),
+      createElement('p', {
+        className: work.isDecided ? 'quiet' : 'warn',
+        textContent: work.status,
+      }),
       ...[...work.causes, ...work.questions].map((text) =>
-        make('pre', { className: 'cause', textContent: text }),
+        createElement('pre', { className: 'cause', textContent: text }),
       ),
     );
-    for (const [index, row] of listRows(work).entries()) this.#rows[index]?.take(row);
-    this.overall.take(work.overall);
-    this.#extension.take(work);
-    // Drawn again only when they change: a button that is replaced under the mouse loses its click.
+    for (const [index, row] of listRows(work).entries()) this.#rows[index]?.update(row);
+    this.overall.update(work.overall);
+    this.#extension.update(work);
+    // Re-render only on a change, because replacing a button under the pointer swallows the click.
     const choices = `${work.chosen} ${work.excused}`;
-    if (choices !== this.#choicesShown)
+    if (choices !== this.#renderedChoices)
       this.#choices.replaceChildren(
-        drawAttempts(work, this.#decide),
-        drawExcuse(work, this.#decide),
+        renderAttemptPicker(work, this.#saveDecision),
+        renderExcuseButton(work, this.#saveDecision),
       );
-    this.#choicesShown = choices;
-    this.#notes.replaceChildren(...drawNotes(work), ...drawHistory(work));
+    this.#renderedChoices = choices;
+    this.#notes.replaceChildren(...renderNotes(work), ...renderHistory(work));
   }
 }
 
-function drawHeading(title: string, hint = ''): HTMLElement {
-  return make('h3', {}, `${title} `, make('small', { className: 'quiet', textContent: hint }));
+function renderHeading(title: string, hint = ''): HTMLElement {
+  return createElement(
+    'h3',
+    {},
+    `${title} `,
+    createElement('small', { className: 'quiet', textContent: hint }),
+  );
 }
 
-function drawFailures({ failures }: WorkView): HTMLElement[] {
+function renderFailures({ failures }: WorkView): HTMLElement[] {
   if (failures.length === 0) return [];
   const details = failures.map(({ title, text }, index) =>
-    make('details', { open: index === 0 }, make('summary', {}, title), make('pre', {}, text)),
+    createElement(
+      'details',
+      { open: index === 0 },
+      createElement('summary', {}, title),
+      createElement('pre', {}, text),
+    ),
   );
-  return [drawHeading(`Failed tests: ${failures.length}`, 'with full details for you'), ...details];
-}
-
-function drawNotes({ notes }: WorkView): HTMLElement[] {
-  if (notes.length === 0) return [];
   return [
-    drawHeading('Notes', 'as shown to the student'),
-    ...notes.map((note) => make('p', { className: 'quiet' }, note)),
+    renderHeading(`Failed tests: ${failures.length}`, 'with full details for you'),
+    ...details,
   ];
 }
 
-function drawHistory({ history }: WorkView): HTMLElement[] {
-  if (history.length === 0) return [];
-  const entries = history.map(({ when, author, text }) =>
-    make('li', {}, make('small', { className: 'quiet' }, `${when}, ${author}`), text),
-  );
-  return [drawHeading('History', 'visible only to teachers'), make('ol', {}, ...entries.reverse())];
+function renderNotes({ notes }: WorkView): HTMLElement[] {
+  if (notes.length === 0) return [];
+  return [
+    renderHeading('Notes', 'as shown to the student'),
+    ...notes.map((note) => createElement('p', { className: 'quiet' }, note)),
+  ];
 }
 
-function tellPoints({ excused, isDecided, points, of }: WorkView): string {
+function renderHistory({ history }: WorkView): HTMLElement[] {
+  if (history.length === 0) return [];
+  const entries = history.map(({ when, author, text }) =>
+    createElement(
+      'li',
+      {},
+      createElement('small', { className: 'quiet' }, `${when}, ${author}`),
+      text,
+    ),
+  );
+  return [
+    renderHeading('History', 'visible only to teachers'),
+    createElement('ol', {}, ...entries.reverse()),
+  ];
+}
+
+function formatPoints({ excused, isDecided, points, of }: WorkView): string {
   if (excused) return 'No grade: excused';
   return isDecided ? `${points} of ${of} points` : 'No grade yet';
 }
 
-/** One row for the whole exercise, and one for each group of tests. */
+/** Returns one row for the whole exercise and one for each test group. */
 function listRows({ of, percentOff, override, groups }: WorkView): RowView[] {
   return [
     { group: null, computed: `of ${of}`, most: of, percentOff, override },
-    ...groups.map(({ group, good, all, earned, worth, override: own }) => ({
+    ...groups.map(({ group, good, all, earned, worth, override: groupOverride }) => ({
       group,
       computed: `${good}/${all} tests, ${earned} of ${worth}`,
       most: worth,
       percentOff: 0,
-      override: own,
+      override: groupOverride,
     })),
   ];
 }
 
-function drawAttempts(work: WorkView, decide: Decide): HTMLElement | string {
+function renderAttemptPicker(work: WorkView, saveDecision: SaveDecision): HTMLElement | string {
   if (work.attempts.length < 2) return '';
-  const choice = make(
+  const choice = createElement(
     'select',
     {
       onchange: () =>
-        void decide({
+        void saveDecision({
           do: 'attempt',
           attempt: choice.value === '' ? null : Number(choice.value),
           reason: '',
           was: work.chosen,
         }),
     },
-    make('option', { value: '', textContent: "follow the assignment's rule" }),
+    createElement('option', { value: '', textContent: "follow the assignment's rule" }),
     ...work.attempts.map((number) =>
-      make('option', { value: String(number), textContent: `attempt ${number}` }),
+      createElement('option', { value: String(number), textContent: `attempt ${number}` }),
     ),
   );
   choice.value = String(work.chosen ?? '');
-  return make('p', {}, make('label', {}, 'Attempt that counts: ', choice));
+  return createElement('p', {}, createElement('label', {}, 'Attempt that counts: ', choice));
 }
 
-function drawExcuse(work: WorkView, decide: Decide): HTMLElement {
-  const word = work.excused ? 'Restore grade' : 'Excuse (no grade)';
-  const press = () => {
+function renderExcuseButton(work: WorkView, saveDecision: SaveDecision): HTMLElement {
+  const label = work.excused ? 'Restore grade' : 'Excuse (no grade)';
+  const onClick = () => {
     const reason = work.excused
       ? ''
       : prompt('Why is this student excused? Only you will see the reason.');
     if (reason !== null)
-      void decide({ do: 'excuse', excused: !work.excused, reason, was: work.excused });
+      void saveDecision({ do: 'excuse', excused: !work.excused, reason, was: work.excused });
   };
-  return make('p', {}, makeButton(word, press));
+  return createElement('p', {}, createButton(label, onClick));
 }
