@@ -1,6 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { type LearnerNames, resolveLearner } from '../matching/choose-learner.ts';
+import { type LearnerNames, resolveLearner } from '../matching/resolve-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { findLearnerRow } from './find-learner-row.ts';
 

@@ -3,7 +3,7 @@ import { readKnownNames } from '../export/lms-table/known-names.ts';
 import type { Cell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { resolveLearner } from '../matching/choose-learner.ts';
+import { resolveLearner } from '../matching/resolve-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { normalizeLetters } from '../matching/fold.ts';
+import { normalizeLetters } from '../matching/normalize.ts';
 import type { Extension } from './late-policy.ts';
 
 /** Each unit's names (lowercase, without accents) and its length in hours. */

@@ -1,4 +1,4 @@
-import { normalizeLetters } from '../matching/fold.ts';
+import { normalizeLetters } from '../matching/normalize.ts';
 
 /** The languages in which learning platforms spell out month names. */
 const languages = [

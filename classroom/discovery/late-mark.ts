@@ -1,5 +1,5 @@
 import { readLateMark } from '../assignment/vocabulary.ts';
-import { normalizeId } from '../matching/fold.ts';
+import { normalizeId } from '../matching/normalize.ts';
 import type { Seat } from '../matching/seat-learners.ts';
 import type { ReadAttempt } from './arrival.ts';
 

@@ -1,4 +1,4 @@
-import { listNameVariants, normalizeId } from '../matching/fold.ts';
+import { listNameVariants, normalizeId } from '../matching/normalize.ts';
 import type { Seat } from '../matching/seat-learners.ts';
 import { namesIn } from '../matching/shared-name.ts';
 import type { Arrival, ReadAttempt } from './arrival.ts';

@@ -1,5 +1,5 @@
 import { groupBy } from '../../platform/index.ts';
-import { normalizeId } from '../matching/fold.ts';
+import { normalizeId } from '../matching/normalize.ts';
 import type { Decision, Override } from '../store/by-hand.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/read-rows.ts';
 import { type Cell, isDecided, latenessOf, makeCell, type ShareOf, shareByTests } from './cell.ts';

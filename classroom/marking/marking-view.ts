@@ -16,8 +16,8 @@ import type { OpenedClass } from '../opened-class.ts';
 import { chooseRecord, generalNotes, partNotes } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
 import type { LineComment } from '../store/by-hand.ts';
-import { describeCauses } from './tell-causes.ts';
-import { findStudentLines } from './typed-lines.ts';
+import { describeCauses } from './describe-causes.ts';
+import { findStudentLines } from './student-lines.ts';
 
 /** Summary of one student's exercise, for the student list on the marking page. */
 export interface CellSummary {

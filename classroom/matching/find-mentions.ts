@@ -1,5 +1,5 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { normalizeId } from './fold.ts';
+import { normalizeId } from './normalize.ts';
 import type { People, RosterIndex } from './roster-index.ts';
 import { namesIn } from './shared-name.ts';
 

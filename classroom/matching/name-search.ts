@@ -3,7 +3,7 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import type { HandIn } from '../intake/hand-in.ts';
 import { findMentions, type Mention, splitWords } from './find-mentions.ts';
-import { normalizeId } from './fold.ts';
+import { normalizeId } from './normalize.ts';
 import { RosterIndex } from './roster-index.ts';
 import { namesIn } from './shared-name.ts';
 

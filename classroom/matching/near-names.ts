@@ -1,7 +1,7 @@
 import { distance } from 'fastest-levenshtein';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Owner } from '../intake/downloads/label.ts';
-import { listNameVariants, normalizeId } from './fold.ts';
+import { listNameVariants, normalizeId } from './normalize.ts';
 
 /** A name made ready to be compared with many. */
 interface NameShape {

@@ -1,6 +1,6 @@
 import type { Account } from '../assignment/account.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { listNameVariants, normalizeId } from './fold.ts';
+import { listNameVariants, normalizeId } from './normalize.ts';
 import { namesIn } from './shared-name.ts';
 
 export type People = ReadonlySet<RosterLearner>;

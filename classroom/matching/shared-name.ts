@@ -1,5 +1,5 @@
 import { distance } from 'fastest-levenshtein';
-import { normalizeId } from './fold.ts';
+import { normalizeId } from './normalize.ts';
 
 /** Words that tell what was handed in, not by whom. */
 const things =

@@ -7,7 +7,7 @@ import {
   splitWords,
   type Word,
 } from './find-mentions.ts';
-import { innerSeparators, listCommon, NamingPatterns } from './habits.ts';
+import { innerSeparators, listCommon, NamingPatterns } from './naming-patterns.ts';
 import type { RosterIndex } from './roster-index.ts';
 import { isThing } from './shared-name.ts';
 

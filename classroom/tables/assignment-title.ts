@@ -1,4 +1,4 @@
-import { normalizeId } from '../matching/fold.ts';
+import { normalizeId } from '../matching/normalize.ts';
 import { kindOfColumn } from './column-kinds.ts';
 
 /** A title in two parts, such as `Week 5: Where a Pod fits`. */

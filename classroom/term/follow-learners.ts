@@ -1,7 +1,7 @@
 import { groupBy } from '../../platform/index.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-import { normalizeId } from '../matching/fold.ts';
+import { normalizeId } from '../matching/normalize.ts';
 import { canBeOnePerson } from '../matching/shared-name.ts';
 import type { StoredLearner } from '../store/read-rows.ts';
 import type { Week } from './week.ts';

@@ -1,5 +1,5 @@
 import type { Arrival } from '../discovery/arrival.ts';
-import { normalizeId } from '../matching/fold.ts';
+import { normalizeId } from '../matching/normalize.ts';
 
 /** What the files of one kind have in common, whoever has them: `Ann_Lee_17_receipt.txt` is `*_receipt.txt`. */
 export function kindOfName(path: string, owners: readonly Arrival[] = []): string {

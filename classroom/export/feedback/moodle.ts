@@ -1,7 +1,7 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { parseParticipantNumber } from '../../assignment/roster-cells.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
-import { listNameVariants } from '../../matching/fold.ts';
+import { listNameVariants } from '../../matching/normalize.ts';
 import { feedbackPage } from '../../pages/feedback-page.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
 import { readTable } from '../../tables/table.ts';

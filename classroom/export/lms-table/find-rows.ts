@@ -3,7 +3,7 @@ import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { parseId, stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import type { RosterLearner } from '../../assignment/roster-learner.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
-import { normalizeId } from '../../matching/fold.ts';
+import { normalizeId } from '../../matching/normalize.ts';
 import { RosterIndex } from '../../matching/roster-index.ts';
 import { canBeOnePerson } from '../../matching/shared-name.ts';
 import { findColumn, identities, kindOfColumn } from '../../tables/column-kinds.ts';

@@ -1,5 +1,5 @@
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { normalizeId } from '../../matching/fold.ts';
+import { normalizeId } from '../../matching/normalize.ts';
 import { addsTopic, isOtherWork, isPartOfTitle } from '../../tables/assignment-title.ts';
 import { findColumn } from '../../tables/column-kinds.ts';
 import { parseNumber } from '../../tables/numbers.ts';

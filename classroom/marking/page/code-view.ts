@@ -1,7 +1,7 @@
 import type { WorkView } from '../marking-view.ts';
-import { highlightCode, type Token } from './colour-code.ts';
 import { CommentBox, type Draft, type SaveComment } from './comment-box.ts';
 import { createButton, createElement } from './dom.ts';
+import { highlightCode, type Token } from './highlight-code.ts';
 
 /** Callbacks that the page provides to the code view. */
 export interface CodeActions {

@@ -1,5 +1,5 @@
+import { autosaveDelayMs } from './api-client.ts';
 import { createElement } from './dom.ts';
-import { autosaveDelayMs } from './server.ts';
 
 /** An input whose content may not be saved yet. */
 export interface Draft {

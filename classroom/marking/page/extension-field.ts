@@ -1,7 +1,7 @@
 import type { WorkView } from '../marking-view.ts';
+import type { SaveDecision } from './api-client.ts';
 import { type Draft, isLeaveFieldKey } from './comment-box.ts';
 import { createElement } from './dom.ts';
-import type { SaveDecision } from './server.ts';
 
 /**
  * The input for a student's deadline extension. It isn't autosaved during typing, because a

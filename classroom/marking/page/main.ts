@@ -1,11 +1,6 @@
 // Entry point of the browser page on which teachers mark a class. It stores nothing locally: every
 // decision goes straight to the server.
 import type { ClassView, WorkView } from '../marking-view.ts';
-import { CodeView } from './code-view.ts';
-import type { Draft } from './comment-box.ts';
-import { createButton, createElement } from './dom.ts';
-import { type Binding, Keyboard } from './keyboard.ts';
-import { LearnerList } from './learner-list.ts';
 import {
   type Decision,
   fetchClass,
@@ -13,7 +8,12 @@ import {
   fetchWork,
   type SaveResult,
   sendMark,
-} from './server.ts';
+} from './api-client.ts';
+import { CodeView } from './code-view.ts';
+import type { Draft } from './comment-box.ts';
+import { createButton, createElement } from './dom.ts';
+import { type Binding, Keyboard } from './keyboard.ts';
+import { LearnerList } from './learner-list.ts';
 import { WorkPanel } from './work-panel.ts';
 
 /** How often to poll for other markers' changes. */

@@ -1,6 +1,6 @@
 import type { ManualPoints } from '../marking-view.ts';
+import { autosaveDelayMs, type SaveDecision } from './api-client.ts';
 import { createButton, createElement } from './dom.ts';
-import { autosaveDelayMs, type SaveDecision } from './server.ts';
 
 /** The saved state of one row in the points table: the whole exercise or one test group. */
 export interface RowView {

@@ -1,9 +1,9 @@
 import type { WorkView } from '../marking-view.ts';
+import type { SaveDecision } from './api-client.ts';
 import { CommentBox } from './comment-box.ts';
 import { createButton, createElement } from './dom.ts';
 import { ExtensionField } from './extension-field.ts';
 import { PointsRow, type RowView } from './points-row.ts';
-import type { SaveDecision } from './server.ts';
 
 /** The panel next to the code, with points, the overall comment, the verdict and the history. */
 export class WorkPanel {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findStudentLines } from './typed-lines.ts';
+import { findStudentLines } from './student-lines.ts';
 
 const stub = ['function f() {', '  todo();', '}'];
 

@@ -1,5 +1,5 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
-import { listNameVariants, normalizeId } from './fold.ts';
+import { listNameVariants, normalizeId } from './normalize.ts';
 
 /** The ways a teacher can refer to a student. */
 export interface LearnerNames {
