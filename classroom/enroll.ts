@@ -4,8 +4,12 @@ import type { Exercise } from '../exercises/index.ts';
 import { loadSuiteCode } from '../grader/hosting.ts';
 import { courseVersion } from '../grader/index.ts';
 import type { Assignment } from './assignment/assignment.ts';
-import type { Arrival, ReadAttempt } from './discovery/arrival.ts';
-import { type FileOrNot, findFiles, missesAll } from './discovery/find-file.ts';
+import type { LearnerSubmissions, LoadedAttempt } from './discovery/arrival.ts';
+import {
+  type ExerciseFileResult,
+  findExerciseFiles,
+  hasOnlyUnrelatedFiles,
+} from './discovery/find-file.ts';
 import { type Findings, listFindings } from './discovery/findings.ts';
 import { type ArrivalsInput, readArrivals } from './discovery/read-arrivals.ts';
 import { type KnownTime, listUnsureTimes, settleTimes } from './discovery/settle-times.ts';
@@ -53,8 +57,10 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   const works: StoredWork[] = [];
   const jobs = new Map<string, NewJob>();
   for (const learner of arrivals.learners) {
-    const files = new Map(learner.attempts.map((attempt) => [attempt, findFiles(attempt, ids)]));
-    const isLost = missesAll(learner.attempts, ids);
+    const files = new Map(
+      learner.attempts.map((attempt) => [attempt, findExerciseFiles(attempt, ids)]),
+    );
+    const isLost = hasOnlyUnrelatedFiles(learner.attempts, ids);
     for (const exercise of exercises) {
       const kit = { trees, files, isLost, suite: suites.get(exercise.id)! };
       for (const [work, job] of worksOf(learner, exercise, kit)) {
@@ -79,7 +85,7 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
 }
 
 /** Feedback goes back by the numbers in these names. */
-function listEntries({ person, handIns }: Arrival): [id: string, names: string[]] {
+function listEntries({ person, handIns }: LearnerSubmissions): [id: string, names: string[]] {
   return [person.id, handIns.flatMap(({ names }) => names)];
 }
 
@@ -97,9 +103,9 @@ async function readKnownTimes(book: ClassBook): Promise<KnownTime> {
     (await book.works()).map((work) => [`${work.learner}\n${numberOf(work)}`, work]),
   );
   const evidence = parseEvidence(await book.fact('evidence'));
-  return (id, { number, work }) => {
+  return (id, { number, contents }) => {
     const learner = learners.get(id);
-    if (!learner || learner.tree !== work.tree) return null;
+    if (!learner || learner.tree !== contents.tree) return null;
     const stored = works.get(`${id}\n${number}`) ?? {};
     const { ms, source } = findSubmissionTime(stored, learner, evidence.get(id));
     // A time that the teacher supplied is gone once they take it back.
@@ -108,7 +114,7 @@ async function readKnownTimes(book: ClassBook): Promise<KnownTime> {
 }
 
 function describeLearner(
-  { person, inRoster, attempts, perhaps }: Arrival,
+  { person, inRoster, attempts, perhaps }: LearnerSubmissions,
   exercises: readonly string[],
 ): StoredLearner {
   const { id, name, email, group, extension, excused } = person;
@@ -123,27 +129,29 @@ function describeLearner(
     inRoster,
     entry: last?.path ?? null,
     kind: last?.kind ?? null,
-    tree: last?.work.tree || null,
+    tree: last?.contents.tree || null,
     submittedMs: last?.time?.ms ?? null,
     problem: problemOf(attempts, inRoster && perhaps.length > 0),
     // Learners read these: they name nobody else.
     remarks: [
       ...new Set([
         ...attempts.flatMap((attempt) => [
-          ...attempt.work.remarks,
-          ...(attempt.work.problem === null ? tellAttempt(attempt, exercises) : []),
+          ...attempt.contents.remarks,
+          ...(attempt.contents.problem === null ? tellAttempt(attempt, exercises) : []),
         ]),
-        ...(last && missesAll(attempts, exercises) ? [tellInstead(last, exercises)] : []),
+        ...(last && hasOnlyUnrelatedFiles(attempts, exercises)
+          ? [tellInstead(last, exercises)]
+          : []),
       ]),
     ],
   };
 }
 
 /** Why nothing of a learner's can be graded; null when something can, or when there is nothing. */
-function problemOf(attempts: readonly ReadAttempt[], inDoubt: boolean): string | null {
+function problemOf(attempts: readonly LoadedAttempt[], inDoubt: boolean): string | null {
   if (inDoubt) return "it's unclear which submission is theirs";
-  return attempts.every(({ work }) => work.problem !== null)
-    ? (attempts.at(-1)?.work.problem ?? null)
+  return attempts.every(({ contents }) => contents.problem !== null)
+    ? (attempts.at(-1)?.contents.problem ?? null)
     : null;
 }
 
@@ -151,14 +159,14 @@ interface WorkKit {
   readonly trees: string;
   readonly suite: string;
   /** What each attempt has for each exercise. */
-  readonly files: ReadonlyMap<ReadAttempt, ReadonlyMap<string, FileOrNot>>;
+  readonly files: ReadonlyMap<LoadedAttempt, ReadonlyMap<string, ExerciseFileResult>>;
   /** The learner handed in something, but nothing that counts. */
   readonly isLost: boolean;
 }
 
 /** A learner's works on an exercise, one for each attempt, each with the job that it needs. */
 function worksOf(
-  { person, attempts, perhaps }: Arrival,
+  { person, attempts, perhaps }: LearnerSubmissions,
   exercise: Exercise,
   kit: WorkKit,
 ): [StoredWork, NewJob | null][] {
@@ -175,7 +183,7 @@ function worksOf(
       const missing = kit.isLost ? 'not-gradable' : found.missing;
       return [{ ...one, job: null, missing }, null];
     }
-    const job = newJob(exercise, attempt.work, found.file, kit);
+    const job = newJob(exercise, attempt.contents, found.file, kit);
     return [{ ...one, job: job.id, missing: null }, job];
   });
 }

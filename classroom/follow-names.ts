@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { Arrival } from './discovery/arrival.ts';
+import type { LearnerSubmissions } from './discovery/arrival.ts';
 import type { ByHand } from './store/by-hand.ts';
 
 const archives = /\.(?:tar\.gz|tgz|tar|zip|bundle|git)$/i;
@@ -8,7 +8,10 @@ const archives = /\.(?:tar\.gz|tgz|tar|zip|bundle|git)$/i;
  * Without a roster, a learner was once called by the whole name of their entry, and is now by the name that the download gives
  * them. With one from Brightspace, ids had a `#` before them. What a teacher had decided for a learner follows.
  */
-export async function followNames(arrivals: readonly Arrival[], byHand: ByHand): Promise<void> {
+export async function followNames(
+  arrivals: readonly LearnerSubmissions[],
+  byHand: ByHand,
+): Promise<void> {
   const made = [
     ...(await byHand.overrides()),
     ...(await byHand.decisions()),

@@ -4,7 +4,7 @@ export type { Assignment } from './assignment/assignment.ts';
 export { readAssignmentFile } from './assignment/assignment-file.ts';
 export { ClassInputError } from './assignment/class-input-error.ts';
 export type { RosterLearner } from './assignment/roster-learner.ts';
-export { tellMoment } from './assignment/tell-moment.ts';
+export { formatDateTime } from './assignment/tell-moment.ts';
 export type { CourseClass } from './class.ts';
 export type { Findings } from './discovery/findings.ts';
 export type { Preview } from './discovery/preview.ts';

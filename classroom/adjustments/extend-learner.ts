@@ -1,7 +1,7 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
 import { parseExtensionCell } from '../assignment/roster-cells.ts';
-import { tellMoment } from '../assignment/tell-moment.ts';
+import { formatDateTime } from '../assignment/tell-moment.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { OpenedClass } from '../opened-class.ts';
@@ -31,7 +31,7 @@ export async function extendLearner(
 /** A learner's own deadline in words; null where the assignment has none. */
 export function tellDeadline({ learner }: GradebookRow, rules: GradingRules): string | null {
   const dueMs = getExtendedDueMs(rules.dueMs, learner.extension, rules.timeZone);
-  return dueMs === null ? null : tellMoment(dueMs, rules);
+  return dueMs === null ? null : formatDateTime(dueMs, rules);
 }
 
 function parseExtension(text: string, rules: GradingRules): Extension {
@@ -49,7 +49,7 @@ function parseExtension(text: string, rules: GradingRules): Extension {
     );
   if ('untilMs' in extension! && dueMs === rules.dueMs)
     throw new ClassInputError(
-      `${text} is not after the deadline, which is ${tellMoment(rules.dueMs, rules)}.`,
+      `${text} is not after the deadline, which is ${formatDateTime(rules.dueMs, rules)}.`,
       'Use a later date, or a duration such as 48h or 2d.',
     );
   return extension!;

@@ -1,4 +1,4 @@
-import { tellMoment } from '../assignment/tell-moment.ts';
+import { formatDateTime } from '../assignment/tell-moment.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
@@ -50,7 +50,7 @@ export async function readHistory(course: OpenedClass, learner?: string): Promis
       return {
         learner: change.learner,
         exercise: 'exercise' in change ? change.exercise : null,
-        when: tellMoment(change.atMs, course.rules()),
+        when: formatDateTime(change.atMs, course.rules()),
         author: change.author ?? 'name not recorded',
         text: change.reason ? `${description}: ${change.reason}` : description,
       };

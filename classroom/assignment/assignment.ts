@@ -5,8 +5,8 @@ import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { type Count, counts } from '../../grader/index.ts';
 import { ClassInputError } from './class-input-error.ts';
 import { formatDidYouMean, parseValidatedJson } from './parse-validated-json.ts';
-import { isTimeZone, zoneOfDue } from './time-zone.ts';
-import { parseWhen } from './when.ts';
+import { inferZoneFromDeadline, isTimeZone } from './time-zone.ts';
+import { parseDateTime } from './when.ts';
 
 /** The title of an assignment that doesn't set one. */
 export const defaultTitle = 'course';
@@ -146,9 +146,9 @@ export function parseAssignment(
     ),
     lessons: config.lessons,
     goals: config.goals,
-    dueMs: config.due === undefined ? null : parseWhen(config.due, `${path}: due`, timeZone),
+    dueMs: config.due === undefined ? null : parseDateTime(config.due, `${path}: due`, timeZone),
     timeZone,
-    clockZone: timeZone ?? zoneOfDue(config.due ?? ''),
+    clockZone: timeZone ?? inferZoneFromDeadline(config.due ?? ''),
     late: config.late ?? null,
     feedback: config.feedback,
     attempts: config.attempts,

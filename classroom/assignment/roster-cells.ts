@@ -1,7 +1,7 @@
 import { ClassInputError } from './class-input-error.ts';
 import { findDuration } from './duration.ts';
 import type { Extension } from './late-policy.ts';
-import { parseWhen } from './when.ts';
+import { parseDateTime } from './when.ts';
 
 /**
  * Parses an id, undoing the changes that spreadsheets make to it. Throws ClassInputError if digits
@@ -94,7 +94,7 @@ export function parseExtensionCell(
   if (isBlankValue(text)) return null;
   const duration = findDuration(text);
   if (duration?.isEntireText) return duration.length;
-  return { untilMs: parseWhen(text, `${where}: extension`, timeZone) };
+  return { untilMs: parseDateTime(text, `${where}: extension`, timeZone) };
 }
 
 /** Returns whether a cell is empty or has a placeholder such as `-`, `n/a`, `no` or `0`. */

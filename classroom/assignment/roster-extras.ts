@@ -5,7 +5,7 @@ import type { CellAnnotation, Sheet } from '../tables/workbook.ts';
 import type { Answers } from './answers.ts';
 import { isIdOrNameColumn, readRosterTable } from './roster-header.ts';
 import type { RosterLearner, RosterNote } from './roster-learner.ts';
-import { isHarmlessField } from './vocabulary.ts';
+import { isIrrelevantField } from './vocabulary.ts';
 
 /** The contents of a roster file other than its main table. */
 export interface RosterExtras {
@@ -66,7 +66,7 @@ export function attachRosterExtras(
       const ids = personal.trim() ? search.inCell(personal, true) : search.inProse(cells);
       const entries = dataColumns.flatMap((index): [string, string][] => {
         const column = `${sheet.name}: ${header[index] || `column ${index + 1}`}`;
-        const isRelevant = answers.has(column) || !isHarmlessField(header[index]!, cells[index]);
+        const isRelevant = answers.has(column) || !isIrrelevantField(header[index]!, cells[index]);
         return cells[index] && isRelevant ? [[column, cells[index]]] : [];
       });
       if (dataColumns.length === 0) entries.push([sheet.name, 'listed']);
@@ -102,7 +102,7 @@ function collectRowNotes(
     const column = header[cell.column] ?? '';
     if (cell === struckName) return [{ kind: 'struck-row', text }];
     if (kind === 'comment') return [{ kind, text }];
-    if (isIdOrNameColumn(column) || isHarmlessField(column)) return [];
+    if (isIdOrNameColumn(column) || isIrrelevantField(column)) return [];
     if (struckName && kind === 'struck-through') return [];
     return [{ kind, column, text: `${column} in cell ${address}`.trim() }];
   });

@@ -5,7 +5,7 @@ import type { Answers } from './answers.ts';
 import type { WorksheetRow } from './moodle-worksheet.ts';
 import { isNoGroup } from './roster-cells.ts';
 import type { RosterLearner } from './roster-learner.ts';
-import { isHarmlessField, mentions } from './vocabulary.ts';
+import { isIrrelevantField, mentions } from './vocabulary.ts';
 
 interface RosterColumn {
   /** The header text in the file. */
@@ -107,7 +107,7 @@ export class RosterRow {
         if (isAnswered) return [[name, text]];
         if (lacksDeadline(index)) return [[name, 'no deadline']];
         if (text === '' || isUsed || isHandled(index)) return [];
-        if (isHarmlessField(title, text)) return [];
+        if (isIrrelevantField(title, text)) return [];
         if (kind === 'grade') return /\p{L}{3}/u.test(text) ? [[name, text]] : [];
         return kind && kind !== 'group' && text === this.get(kind) ? [] : [[name, text]];
       },

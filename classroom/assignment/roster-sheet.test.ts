@@ -5,14 +5,15 @@ import { parseRoster } from './roster.ts';
 import type { RosterLearner } from './roster-learner.ts';
 import { findRosterSheet } from './roster-sheet.ts';
 
-/** `days` is a number that is formatted as a date. */
+/** `days` is a serial number in a cell that is formatted as a date. */
 type Cell = string | number | { readonly days: number };
 type Rows = readonly (readonly Cell[])[];
 
-function cellXml(cell: Cell, place: string): string {
-  if (typeof cell === 'string') return `<c r="${place}" t="inlineStr"><is><t>${cell}</t></is></c>`;
-  if (typeof cell === 'number') return `<c r="${place}"><v>${cell.toExponential()}</v></c>`;
-  return `<c r="${place}" s="1"><v>${cell.days}</v></c>`;
+function cellXml(cell: Cell, address: string): string {
+  if (typeof cell === 'string')
+    return `<c r="${address}" t="inlineStr"><is><t>${cell}</t></is></c>`;
+  if (typeof cell === 'number') return `<c r="${address}"><v>${cell.toExponential()}</v></c>`;
+  return `<c r="${address}" s="1"><v>${cell.days}</v></c>`;
 }
 
 function sheetXml(rows: Rows, merged: readonly string[]): string {
@@ -24,7 +25,7 @@ function sheetXml(rows: Rows, merged: readonly string[]): string {
   return `<worksheet><sheetData>${lines.join('')}</sheetData><mergeCells>${ranges}</mergeCells></worksheet>`;
 }
 
-function workbook(
+function createWorkbook(
   sheets: Readonly<Record<string, Rows>>,
   merged: readonly string[] = [],
 ): Promise<Buffer> {
@@ -50,7 +51,7 @@ function workbook(
   return buffer(zip.outputStream);
 }
 
-async function read(
+async function parseLearners(
   bytes: Uint8Array | Promise<Uint8Array>,
   sheet?: string,
 ): Promise<RosterLearner[]> {
@@ -62,8 +63,8 @@ async function read(
   return parseRoster(text, path, 'Europe/Berlin', undefined, null, { sheets });
 }
 
-describe('a workbook', () => {
-  it('gives ids, dates and lengths of time as its cells show them', async () => {
+describe('a roster workbook', () => {
+  it('reads ids, dates and durations as the cells display them', async () => {
     const A = [
       ['Week 1'],
       [],
@@ -71,7 +72,7 @@ describe('a workbook', () => {
       [10254700431, 'Lee, "Ann"', { days: 46356.99930555555 }, { days: 2 }],
       ['007', 'Émile'],
     ];
-    expect(await read(workbook({ A }))).toMatchObject([
+    expect(await parseLearners(createWorkbook({ A }))).toMatchObject([
       {
         id: '10254700431',
         name: 'Lee, "Ann"',
@@ -88,20 +89,22 @@ describe('a workbook', () => {
       ['ann', { days: 46356 }],
       /line 3: extension is "2026-11-30", which is not a date with a time/,
     ],
-  ])('is not guessed at where a cell says too little', async (row, message) => {
-    await expect(read(workbook({ A: [['id', 'extension'], [], row] }))).rejects.toThrow(message);
+  ])('rejects a cell with incomplete data instead of guessing', async (row, message) => {
+    await expect(
+      parseLearners(createWorkbook({ A: [['id', 'extension'], [], row] })),
+    ).rejects.toThrow(message);
   });
 
-  it('with several sheets gives the one that lists learners, or the one that is named', async () => {
-    const one = { Notes: [['Room 5']], Empty: [], A: [['id'], ['ann']] };
-    const two = await workbook({ ...one, B: [['id'], ['ben']] });
-    expect(await read(workbook(one))).toMatchObject([{ id: 'ann' }]);
-    expect(await read(two, 'B')).toMatchObject([{ id: 'ben' }]);
-    await expect(read(two)).rejects.toThrow('several sheets: "A", "B"');
-    await expect(read(two, 'C')).rejects.toThrow('has no sheet "C"');
+  it('uses the requested sheet, or else the only one that lists students', async () => {
+    const oneList = { Notes: [['Room 5']], Empty: [], A: [['id'], ['ann']] };
+    const twoLists = await createWorkbook({ ...oneList, B: [['id'], ['ben']] });
+    expect(await parseLearners(createWorkbook(oneList))).toMatchObject([{ id: 'ann' }]);
+    expect(await parseLearners(twoLists, 'B')).toMatchObject([{ id: 'ben' }]);
+    await expect(parseLearners(twoLists)).rejects.toThrow('several sheets: "A", "B"');
+    await expect(parseLearners(twoLists, 'C')).rejects.toThrow('has no sheet "C"');
   });
 
-  it('gives a merged cell to each of its rows, also in a header of two rows', async () => {
+  it('applies a merged cell to each of its rows, including in a two-row header', async () => {
     const A = [
       [],
       ['group', 'id', 'Name'],
@@ -110,21 +113,23 @@ describe('a workbook', () => {
       ['', 2, 'Ott', 'Ben'],
       ['', 3, 'Doe', 'Cy'],
     ];
-    expect(await read(workbook({ A }, ['A2:A3', 'B2:B3', 'C2:D2', 'A4:A5']))).toMatchObject([
+    expect(
+      await parseLearners(createWorkbook({ A }, ['A2:A3', 'B2:B3', 'C2:D2', 'A4:A5'])),
+    ).toMatchObject([
       { name: 'Ann Lee', group: 'Red' },
       { name: 'Ben Ott', group: 'Red' },
       { name: 'Cy Doe', group: '' },
     ]);
   });
 
-  it('keeps what another sheet says of a learner, so that the course can ask', async () => {
+  it("keeps a student's data from other sheets as unparsed cells", async () => {
     const A = [
       ['id', 'name'],
       ['ann', 'Ann Lee'],
       ['ben', 'Ben Ott'],
     ];
-    const learners = await read(
-      workbook({
+    const learners = await parseLearners(
+      createWorkbook({
         A,
         More: [
           ['Name', 'Days'],
@@ -138,32 +143,34 @@ describe('a workbook', () => {
     ]);
   });
 
-  it('that is cut off is refused', async () => {
-    const whole = await workbook({ A: [['id'], ['ann']] });
-    await expect(read(whole.subarray(0, 300))).rejects.toThrow(/Can't read .* as a workbook/);
+  it('rejects a truncated file', async () => {
+    const bytes = await createWorkbook({ A: [['id'], ['ann']] });
+    await expect(parseLearners(bytes.subarray(0, 300))).rejects.toThrow(
+      /Can't read .* as a workbook/,
+    );
   });
 });
 
 it.each([
-  ['a title, and two names for a column', '第一周作业,,\n学号/工号,学生姓名,分数\n7,Ada Abel,'],
+  ['a title row and a column with two names', '第一周作业,,\n学号/工号,学生姓名,分数\n7,Ada Abel,'],
   [
-    'two languages',
+    'bilingual headers',
     'Matrikelnummer / Student ID;Vorname / First name;Nachname / Surname\n7;Ada;Abel',
   ],
   [
-    'rows about columns',
+    'column metadata rows',
     'Last Name,First Name,ID,Week 1\nDate,,,20-Dec-26\nPoints,,,10\nAbel,Ada,7,\nClass average,,,9',
   ],
-  ['such a row in the column of ids', 'id,name,Week 1\nMax points,,10\n7,Ada Abel,'],
-  ['the header on each page', 'id,name\n7,Ada Abel\nid,name'],
-  ["a school's own id", 'First Name,Last Name,Unique User ID\nAda,Abel,7'],
-])('a roster with %s has its learner and no other', async (_, text) => {
-  expect(await read(Buffer.from(text))).toMatchObject([{ id: '7', name: 'Ada Abel' }]);
+  ['a metadata label in the id column', 'id,name,Week 1\nMax points,,10\n7,Ada Abel,'],
+  ['a repeated header', 'id,name\n7,Ada Abel\nid,name'],
+  ['a school-specific id column', 'First Name,Last Name,Unique User ID\nAda,Abel,7'],
+])('finds only the real student in a roster with %s', async (_, text) => {
+  expect(await parseLearners(Buffer.from(text))).toMatchObject([{ id: '7', name: 'Ada Abel' }]);
 });
 
-it("a learner can be called Date, and a school's own id does not replace the address as id", async () => {
+it('accepts a student named Date, and prefers the email address to a school-specific id', async () => {
   const text = 'Last Name,First Name,Unique User ID,Email\nDate,Kimiko,7,k@x.org';
-  expect(await read(Buffer.from(text))).toMatchObject([
+  expect(await parseLearners(Buffer.from(text))).toMatchObject([
     { id: 'k@x.org', logins: ['k@x.org', '7'] },
   ]);
 });

@@ -3,22 +3,25 @@ import type { Answers } from './answers.ts';
 import { isNoGroup } from './roster-cells.ts';
 import type { RosterLearner } from './roster-learner.ts';
 
-/** Forms the teams that the answers `team` and `partner` describe. This can't wait, because teams decide who gets which work. */
+/**
+ * Groups students into teams according to the `team` and `partner` answers. Unlike other answers,
+ * these apply while the roster is parsed, because teams determine who gets which submission.
+ */
 export function formTeams(learners: readonly RosterLearner[], answers: Answers): RosterLearner[] {
-  const cells = ({ unparsedCells = {} }: RosterLearner, meaning: string) =>
+  const getCellsMeaning = ({ unparsedCells = {} }: RosterLearner, meaning: string) =>
     Object.entries(unparsedCells).flatMap(([column, text]) =>
       answers.listForValue(column, text)[0]?.meaning === meaning && !isNoGroup(text) ? text : [],
     );
   const search = new NameSearch(learners.map((person) => ({ person })));
   const partners = new Map(learners.map(({ id }) => [id, [id]]));
   for (const learner of learners) {
-    const named = cells(learner, 'partner').flatMap((text) => search.inCell(text, true));
+    const named = getCellsMeaning(learner, 'partner').flatMap((text) => search.inCell(text, true));
     const team = [...new Set([learner.id, ...named].flatMap((id) => partners.get(id)!))].sort();
     for (const id of team) partners.set(id, team);
   }
   return learners.map((learner) => {
     const ids = partners.get(learner.id)!;
-    const group = ids.length > 1 ? ids.join(' + ') : cells(learner, 'team')[0];
+    const group = ids.length > 1 ? ids.join(' + ') : getCellsMeaning(learner, 'team')[0];
     return group ? { ...learner, group, team: 'by-answer' } : learner;
   });
 }

@@ -21,10 +21,13 @@ import { isIdOrNameColumn, type RosterTable, readRosterTable } from './roster-he
 import type { RosterLearner } from './roster-learner.ts';
 import { classifyColumns, createGroupParser, RosterRow } from './roster-row.ts';
 import { formTeams } from './roster-teams.ts';
-import { parseWhen } from './when.ts';
+import { parseDateTime } from './when.ts';
 
-/** A misspelled one of these is refused, because cells do not show that they are an entry or an excuse. */
-const columns = [
+/**
+ * A misspelling of one of these headers is an error, because the cells alone wouldn't reveal an
+ * entry or an excuse.
+ */
+const standardColumns = [
   'id',
   'name',
   'email',
@@ -36,16 +39,16 @@ const columns = [
   'section',
 ];
 
-/** What else a roster is read with. */
-interface RosterSetting extends RosterExtras {
+interface RosterOptions extends RosterExtras {
   readonly answers?: Answers;
   readonly dueMs?: number | null;
 }
 
 /**
- * Reads a roster, or a school system's gradebook as one; there, `title` finds those whom Canvas excuses from the assignment.
- * Times without an offset are read in `timeZone`, and those that Moodle wrote in `clockZone`, where its clocks are. Throws
- * ClassInputError that names line, value and remedy.
+ * Parses a roster, or an LMS gradebook used as one. In a Canvas gradebook, `title` selects the
+ * column that marks students as excused. Times without an offset are read in `timeZone`, and times
+ * written by Moodle in `clockZone`. Throws a ClassInputError that names the line, the value and the
+ * fix.
  */
 export function parseRoster(
   text: string | Uint8Array,
@@ -53,52 +56,55 @@ export function parseRoster(
   timeZone: string | null = null,
   title?: string,
   clockZone: string | null = timeZone,
-  { answers = new Answers(), dueMs = null, prose = [], ...asides }: RosterSetting = {},
+  { answers = new Answers(), dueMs = null, prose = [], ...extras }: RosterOptions = {},
 ): RosterLearner[] {
   const bytes = typeof text === 'string' ? Buffer.from(text) : text;
   const table = readRosterTable(bytes, path);
-  refuseMisspelled(table, answers);
+  rejectMisspelledHeaders(table, answers);
   const { rows, captions } = listLearnerRows(table);
-  refuseUncalculatedIds(table, asides);
-  const identity = chooseIdentity(table, rows);
+  rejectUncalculatedIds(table, extras);
+  const idColumn = chooseIdColumn(table, rows);
   if (rows.length === 0)
     throw new ClassInputError(`${path} has a header but no students.`, 'Export it again.');
   const scores = title === undefined ? [] : scoreColumns(table.header, title);
-  const seen = new Map<string, number>();
-  const readWorksheet = createWorksheetParser({ ...table, rows }, clockZone, dueMs);
+  const lineById = new Map<string, number>();
+  const parseWorksheetRow = createWorksheetParser({ ...table, rows }, clockZone, dueMs);
   const header = classifyColumns(table.header, rows, answers);
-  const groupOf = createGroupParser(header, rows);
+  const parseGroup = createGroupParser(header, rows);
   const learners = rows.map(({ line, cells }) => {
     const where = `${path}, line ${line}`;
-    const id = stripParticipantPrefix(parseId(cells[identity]!, where));
+    const id = stripParticipantPrefix(parseId(cells[idColumn]!, where));
     if (id === '')
       throw new ClassInputError(
         `${where}: the id is empty in the row "${cells.filter(Boolean).join(', ')}".`,
-        `Fill in the "${table.header[identity]}" column, or delete the row if it isn't a student.`,
+        `Fill in the "${table.header[idColumn]}" column, or delete the row if it isn't a student.`,
       );
-    if (seen.has(id))
+    if (lineById.has(id))
       throw new ClassInputError(
-        `${where}: the id "${id}" already appears on line ${seen.get(id)}.`,
+        `${where}: the id "${id}" already appears on line ${lineById.get(id)}.`,
         'Keep only one of the two rows.',
       );
-    seen.set(id, line);
+    lineById.set(id, line);
     const excused = scores.some((index) => /^ex$/i.test(cells[index]!));
     const row = new RosterRow(header, cells, where);
-    const moodle = readWorksheet(cells);
-    return { ...describeLearner(id, row, { excused, timeZone, moodle }), ...groupOf(cells) };
+    const moodle = parseWorksheetRow(cells);
+    return { ...toRosterLearner(id, row, { excused, timeZone, moodle }), ...parseGroup(cells) };
   });
-  const around = { ...asides, prose: [...table.above, ...captions, ...prose] };
+  const allExtras = { ...extras, prose: [...table.above, ...captions, ...prose] };
   return formTeams(
-    attachRosterExtras(learners, { header: table.header, rows }, around, answers),
+    attachRosterExtras(learners, { header: table.header, rows }, allExtras, answers),
     answers,
   );
 }
 
-/** Separates the learners from the rows that gradebooks and printed lists add: remarks, sums, repeated headers and captions. */
+/**
+ * Separates student rows from the extra rows in gradebooks and printed lists: remarks, totals,
+ * repeated headers and captions.
+ */
 function listLearnerRows({ header, rows }: RosterTable): { rows: TableRow[]; captions: string[] } {
   const personalCells = ({ cells }: TableRow) =>
     cells.filter((_, index) => isIdOrNameColumn(header[index]!));
-  const kept = rows.filter(
+  const candidates = rows.filter(
     (row) =>
       !isCanvasRemark(row.cells) &&
       !isTestStudent(personalCells(row), header) &&
@@ -112,18 +118,21 @@ function listLearnerRows({ header, rows }: RosterTable): { rows: TableRow[]; cap
   };
   const isLearner = (row: TableRow) =>
     personalCells(row).some((cell) => cell !== '' && !isCaption(cell)) && !isTotalsRow(row.cells);
-  const last = kept.findLastIndex((row) => isLearner(row) || isData(row));
+  const last = candidates.findLastIndex((row) => isLearner(row) || isData(row));
   const isHeading = (row: TableRow) =>
     !row.cells.slice(1).some(Boolean) && !isIdOrNameColumn(header[0]!) && !isData(row);
-  const captions = kept.filter((row, index) => (last >= 0 && index > last) || isHeading(row));
+  const captions = candidates.filter((row, index) => (last >= 0 && index > last) || isHeading(row));
   return {
-    rows: kept.filter((row) => !captions.includes(row)),
+    rows: candidates.filter((row) => !captions.includes(row)),
     captions: captions.map(({ cells }) => cells.filter(Boolean).join(', ')),
   };
 }
 
-/** Without ids or headers, every later message would be misleading. */
-function refuseUncalculatedIds(
+/**
+ * Rejects ids or headers that are formulas without a stored result, because every later message
+ * would be misleading.
+ */
+function rejectUncalculatedIds(
   { header, rows, path }: RosterTable,
   { annotations }: RosterExtras,
 ): void {
@@ -142,31 +151,31 @@ function refuseUncalculatedIds(
   );
 }
 
-/** What a row does not say itself. */
-interface RowFacts {
+/** The inputs for a student that don't come from the standard columns. */
+interface RowContext {
   readonly excused: boolean;
   readonly timeZone: string | null;
   readonly moodle: WorksheetRow;
 }
 
-function describeLearner(
+function toRosterLearner(
   id: string,
   row: RosterRow,
-  { excused, timeZone, moodle }: RowFacts,
+  { excused, timeZone, moodle }: RowContext,
 ): Omit<RosterLearner, 'group'> {
   const { where } = row;
-  const unread = row.listUnparsedCells(moodle);
+  const unparsedCells = row.listUnparsedCells(moodle);
   const submitted = row.get('submitted');
   const accounts = row.getAccounts();
   const logins = identities.flatMap((kind) => row.getAll(kind).map((text) => parseId(text, where)));
   return {
     id,
-    name: nameOf(row).replace(/\s+/g, ' ') || id,
+    name: getFullName(row).replace(/\s+/g, ' ') || id,
     email: row.get('email'),
     extension: parseExtensionCell(row.get('extension'), where, timeZone) ?? moodle.extension,
     submittedMs: isBlankValue(submitted)
       ? moodle.submittedMs
-      : parseWhen(submitted, `${where}: submitted`, timeZone),
+      : parseDateTime(submitted, `${where}: submitted`, timeZone),
     ...((moodle.submittedMs ?? moodle.extension) !== null && {
       sources: {
         ...(isBlankValue(submitted) && { submittedMs: "Moodle's grading worksheet" }),
@@ -178,44 +187,52 @@ function describeLearner(
     section: row.get('section'),
     logins: [...new Set([id, ...logins.map(stripParticipantPrefix)])],
     ...(accounts.length > 0 && { accounts }),
-    ...(unread.length > 0 && { unparsedCells: Object.fromEntries(unread) }),
+    ...(unparsedCells.length > 0 && { unparsedCells: Object.fromEntries(unparsedCells) }),
   };
 }
 
-/** One column with the whole name, or several: beside a first name, a column "Name" has the last name. */
-function nameOf(row: RosterRow): string {
-  const [whole, first, last] = [row.get('name'), row.get('firstName'), row.getAll('lastName')];
-  if (whole && (last.length > 0 || whole.includes(first))) return whole;
-  return [first, ...last, whole].filter(Boolean).join(' ');
+/**
+ * Builds the full name from one column or several. If there's a first name column, "Name" is the
+ * last name.
+ */
+function getFullName(row: RosterRow): string {
+  const [fullName, first, last] = [row.get('name'), row.get('firstName'), row.getAll('lastName')];
+  if (fullName && (last.length > 0 || fullName.includes(first))) return fullName;
+  return [first, ...last, fullName].filter(Boolean).join(' ');
 }
 
-/** The column that tells learners apart: "id", or else the first that no row leaves empty. */
-function chooseIdentity({ header, path }: RosterTable, rows: readonly TableRow[]): number {
-  const found = identities.map((kind) => findColumn(header, kind)).filter((index) => index >= 0);
-  if (found.length === 0)
+/**
+ * Picks the column that identifies students: "id", or else the first id-like column with no empty
+ * cells.
+ */
+function chooseIdColumn({ header, path }: RosterTable, rows: readonly TableRow[]): number {
+  const idColumns = identities
+    .map((kind) => findColumn(header, kind))
+    .filter((index) => index >= 0);
+  if (idColumns.length === 0)
     throw new ClassInputError(
       `${path} has no "id" column, only ${header.join(', ')}.`,
-      `Use "id" as the header of the column that identifies students. Other recognized columns are ${columns.slice(1).join(', ')}.`,
+      `Use "id" as the header of the column that identifies students. Other recognized columns are ${standardColumns.slice(1).join(', ')}.`,
     );
-  if (kindOfColumn(header[found[0]!]!) === 'id') return found[0]!;
-  return found.find((index) => rows.every(({ cells }) => cells[index] !== '')) ?? found[0]!;
+  if (kindOfColumn(header[idColumns[0]!]!) === 'id') return idColumns[0]!;
+  return idColumns.find((index) => rows.every(({ cells }) => cells[index] !== '')) ?? idColumns[0]!;
 }
 
-/** An overlooked "extention" would cost a learner points. */
-function refuseMisspelled({ header, path }: RosterTable, answers: Answers): void {
-  const known = new Set(header.map(kindOfColumn));
+/** Rejects misspelled headers, because an overlooked "extention" would cost a student points. */
+function rejectMisspelledHeaders({ header, path }: RosterTable, answers: Answers): void {
+  const presentKinds = new Set(header.map(kindOfColumn));
   for (const name of header) {
     if (kindOfColumn(name) || answers.has(name)) continue;
-    const meant = columns.find(
+    const suggestion = standardColumns.find(
       (column) =>
         column.length > 4 &&
-        !known.has(column as ColumnKind) &&
+        !presentKinds.has(column as ColumnKind) &&
         distance(column, name.toLowerCase()) <= (column.length > 6 ? 2 : 1),
     );
-    if (meant)
+    if (suggestion)
       throw new ClassInputError(
-        `${path} has an unrecognized column "${name}". Did you mean "${meant}"?`,
-        `If so, rename the column to "${meant}". If not, give it a clearly different name.`,
+        `${path} has an unrecognized column "${name}". Did you mean "${suggestion}"?`,
+        `If so, rename the column to "${suggestion}". If not, give it a clearly different name.`,
       );
   }
 }

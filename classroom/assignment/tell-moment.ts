@@ -1,15 +1,18 @@
-import { offsetOf, ownZone } from './time-zone.ts';
+import { getSystemTimeZone, parseOffsetMs } from './time-zone.ts';
 
-/** Where the clocks of an assignment are. Classes of older versions lack both. */
-export interface Clocks {
+/** An assignment's time zones. Both are missing in classes saved by older versions. */
+export interface AssignmentTimeZones {
   readonly timeZone?: string | null;
   readonly clockZone?: string | null;
 }
 
-/** A moment for people, by the clocks of the assignment or else of this computer: `4 Dec 2026, 14:05 CET`. */
-export function tellMoment(ms: number, { timeZone, clockZone }: Clocks): string {
-  const zone = timeZone ?? clockZone ?? ownZone();
-  const offset = offsetOf(zone);
+/**
+ * Formats a timestamp in the assignment's time zone, or else this machine's:
+ * `4 Dec 2026, 14:05 CET`.
+ */
+export function formatDateTime(ms: number, { timeZone, clockZone }: AssignmentTimeZones): string {
+  const zone = timeZone ?? clockZone ?? getSystemTimeZone();
+  const offset = parseOffsetMs(zone);
   const day = { day: 'numeric', month: 'short', year: 'numeric' } as const;
   const format = { ...day, hour: '2-digit', minute: '2-digit' } as const;
   if (offset === null)
@@ -18,6 +21,6 @@ export function tellMoment(ms: number, { timeZone, clockZone }: Clocks): string 
       timeZone: zone,
       timeZoneName: 'short',
     });
-  // Node 20 takes no offset for a zone.
+  // Node 20 doesn't accept an offset as a time zone.
   return `${new Date(ms + offset).toLocaleString('en-GB', { ...format, timeZone: 'UTC' })} UTC${zone}`;
 }

@@ -1,13 +1,16 @@
 import { findDurationUnit } from './duration.ts';
 
 /** Removes accents, so that `verspatet` matches `verspätet`. */
-function withoutAccents(text: string): string {
+function stripAccents(text: string): string {
   return text.normalize('NFKD').replace(/\p{M}/gu, '');
 }
 
-/** Matches words that begin with one of the alternatives. Chinese, Japanese and Korean words match anywhere. */
+/**
+ * Matches words that start with one of the alternatives. Chinese, Japanese and Korean words match
+ * anywhere.
+ */
 function prefixes(...alternatives: string[]): RegExp {
-  return new RegExp(`(?<![a-zа-я])(?:${withoutAccents(alternatives.join('|'))})`, 'u');
+  return new RegExp(`(?<![a-zа-я])(?:${stripAccents(alternatives.join('|'))})`, 'u');
 }
 
 /** Like `prefixes`, but the alternatives must be whole words. */
@@ -15,7 +18,7 @@ function words(...alternatives: string[]): RegExp {
   return prefixes(`(?:${alternatives.join('|')})(?![a-zа-я])`);
 }
 
-/** Every word that the classroom looks for in headers, cells, files and names, by topic. */
+/** Multilingual keywords to look for in headers, cells, file contents and file names, by topic. */
 const vocabulary = {
   extension: prefixes(
     '(?<!file |name |code |lint |editor |\\.[a-z]+ )extensions?\\b(?!/)|extended (?:to|until|by)|(?:deadline|date) (?:is |was )?extended|grace (?:period|day|hour)|accommodat|(?:extra|more) (?:time|day|hour)',
@@ -25,7 +28,7 @@ const vocabulary = {
   deadline: prefixes(
     'exten[ds]|due\\b|deadline|until|grace|\\p{L}*frist(?!gerecht)|fällig|délai|échéance|plazo|prazo|срок|截止',
   ),
-  /** Time that a learner may spend, or has spent. */
+  /** Late days or tokens that a student has or has used. */
   allowance: prefixes('late ?(?:day|hour|token|pass)|^tokens?$|slip\\b|delay\\b'),
   approval: words('approved|granted|agreed|ok|okay|genehmigt'),
   apology: words('sorry|apolog\\p{L}+|work'),
@@ -35,7 +38,7 @@ const vocabulary = {
   submitted: prefixes(
     'submi|^timestamp$|handed|turned in|sent\\b|gesendet|upload|receiv|abgabe|abgegeben|eingereicht|eingang|rendu|remis|dépôt|entreg|consegn|ingeleverd|сда[чн]|提交|提出|제출',
   ),
-  /** Times that programs record. They may be the time of submission, but never a deadline. */
+  /** Automatically recorded times. They may be the submission time, but never a deadline. */
   modified: prefixes('creat|modif|updat|commit|push|(?:time)?stamp'),
   late: words(
     'late|lateness|overdue|past due|tardy|delayed|belated|after (?:the )?(?:deadline|due)',
@@ -51,7 +54,7 @@ const vocabulary = {
   excused: prefixes(
     '(?<!not )(?:excus|exempt|(?<!penalty )waive)|do(?:n.t| not) grade|^ex$|entschuldigt|befreit|dispens|(?<!避)免(?!费)',
   ),
-  /** Reasons why somebody on the roster might not get a grade. */
+  /** Reasons why someone on the roster might not get a grade. */
   noGrade: prefixes(
     'withdr|drop|inactive|suspend|unenrol|cancel|audit|wait ?list|assistant|ta$|tutor$|teacher$|instructor$|staff$|observer|guest',
     'sick|ill\\b|abgemeldet|exmatrik|beurlaubt|krank|退课|退学|休学|助教',
@@ -59,7 +62,7 @@ const vocabulary = {
   status: prefixes(
     '\\p{L}*status|statut|estado|stato|role|rolle|rol\\b|статус|роль|状态|身份|角色',
   ),
-  /** Statuses which say that work arrived, that none did, or that it doesn't count. */
+  /** Statuses meaning that work was submitted, wasn't submitted, or doesn't count. */
   hasWork: /^(?:submitted|turned in|handed in|abgegeben|zur bewertung abgegeben|已提交)/,
   noWork: prefixes(
     'missing|(?:no|not|un) ?(?:submi|graded|handed|turned|started)|keine abgabe|nicht abgegeben|未交|未提交',
@@ -73,10 +76,10 @@ const vocabulary = {
   ),
   /** A lab can be a section or a pair. */
   lab: words('lab'),
-  /** Columns that platforms add for an assignment's points, or for when it accepts uploads. */
+  /** Columns that platforms add for an assignment's points or its upload window. */
   platformColumn:
     /\(\d+\)$|(?:current|final) (?:score|points|grade)$|<.*>$|\[total pts|\((?:real|percentage|letter|grade)\)$|cut ?off|late due|allow submissions|letzte abgabemoglichkeit|abgabebeginn|submission (?:id|count)/,
-  /** What schools know about a learner, scores, and times that have nothing to do with handing in. */
+  /** Personal details, scores, and timestamps that are unrelated to the submission. */
   harmless: prefixes(
     'birth|dob\\b|geb|naissance|nacimiento|出生|age\\b|gender|sex\\b|geschlecht|性别|pronoun|preferred|nick|middle|phone|telefon|mobile|address|adresse|city|country|language|sprache',
     'program|major|degree|stud(?:y|ies|ien)|school|college|facult|department|institution|campus|course|class\\b|lecture|level|year|\\p{L}*semester|term\\b|credit|专业|院系|学院|班级',
@@ -87,23 +90,32 @@ const vocabulary = {
 } as const;
 type Topic = keyof typeof vocabulary;
 
-/** Whether a text has a word on any of these topics. `dueDate`, `due_date` and `Due Date` are the same. */
+/**
+ * Returns whether `text` has a keyword from any of these topics. `dueDate`, `due_date` and
+ * `Due Date` are equivalent.
+ */
 export function mentions(text: string, ...topics: readonly Topic[]): boolean {
-  const folded = withoutAccents(text)
+  const normalized = stripAccents(text)
     .replace(/(?<=\p{Ll})(?=\p{Lu})|(?<=\p{LC})(?=\p{Lo})|(?<=\p{Lo})(?=\p{LC})|[\s_-]+/gu, ' ')
     .trim()
     .toLowerCase();
-  return topics.some((topic) => vocabulary[topic].test(folded));
+  return topics.some((topic) => vocabulary[topic].test(normalized));
 }
 
-/** Whether a text calls work late (true) or on time (false); undefined if it doesn't say. */
-export function readLateMark(text: string): boolean | undefined {
+/**
+ * Returns true if `text` marks work as late, false if it marks it as on time, and undefined
+ * otherwise.
+ */
+export function parseLateMark(text: string): boolean | undefined {
   if (mentions(text, 'onTime')) return false;
   return mentions(text, 'late') || undefined;
 }
 
-/** Whether a label shows that its value can't change a grade. "Enrollment status" and "Late days (total)" don't. */
-export function isHarmlessField(label: string, value = ''): boolean {
+/**
+ * Returns whether a field's label shows that it can't affect a grade. "Enrollment status" and "Late
+ * days (total)" can.
+ */
+export function isIrrelevantField(label: string, value = ''): boolean {
   if (mentions(value, 'noGrade', 'extension')) return false;
   const isFileType = /^\.?(?:ts|js|json|md|txt|pdf|docx|zip|gz)$/.test(value);
   if (isFileType || mentions(label, 'platformColumn')) return true;

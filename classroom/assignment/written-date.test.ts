@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findDate, parseWallClock } from './written-date.ts';
 
-const read = (text: string) => {
+const parseToIso = (text: string) => {
   const ms = parseWallClock(text);
   return ms === null ? null : new Date(ms).toISOString().slice(0, 16);
 };
@@ -21,8 +21,8 @@ it.each([
   '01.12.2026 08:00',
   '1.12.26 8:00',
   '2026/12/01 08:00:00',
-])('%s', (text) => {
-  expect(read(text)).toBe('2026-12-01T08:00');
+])('parses %s', (text) => {
+  expect(parseToIso(text)).toBe('2026-12-01T08:00');
 });
 
 it.each([
@@ -31,14 +31,14 @@ it.each([
   ['Nov 29, 2026 1205 AM', '2026-11-29T00:05'],
   ['11/29/2026 12:05 PM', '2026-11-29T12:05'],
   ['29/11/2026 23:17', '2026-11-29T23:17'],
-])('%s is %s', (text, moment) => {
-  expect(read(text)).toBe(moment);
+])('parses %s as %s', (text, expected) => {
+  expect(parseToIso(text)).toBe(expected);
 });
 
-it('does not choose between day and month, nor between two languages', () => {
+it("doesn't guess when the day and month are ambiguous, or a month name differs between languages", () => {
   expect(findDate('01/12/2026 08:00')!.days).toHaveLength(2);
-  expect(read('01/12/2026 08:00')).toBeNull();
-  expect(read('1. listopad 2026, 08:00')).toBeNull();
+  expect(parseToIso('01/12/2026 08:00')).toBeNull();
+  expect(parseToIso('1. listopad 2026, 08:00')).toBeNull();
 });
 
 it.each([
@@ -48,6 +48,6 @@ it.each([
   '1 December 2026',
   '30 February 2026, 08:00',
   '01.12.2026 25:00',
-])('no date with a time: %j', (text) => {
-  expect(read(text)).toBeNull();
+])("returns null for %j, which isn't a valid date and time", (text) => {
+  expect(parseToIso(text)).toBeNull();
 });

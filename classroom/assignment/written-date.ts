@@ -1,22 +1,27 @@
 import { parseMonthName } from './month-names.ts';
 
-/** A date as it was written, before a time zone is applied. */
+/** A date as written, before any time zone is applied. */
 export interface WrittenDate {
-  /** Midnight of the day, as if in UTC. There are two if day and month could be swapped. */
+  /**
+   * The date's midnight in ms, as if in UTC. Has two candidates if the day and month are ambiguous.
+   */
   readonly days: readonly number[];
-  /** Time since midnight; null if the text has no time of day. */
+  /** The time since midnight, or null if the text has no time of day. */
   readonly timeMs: number | null;
-  /** An offset such as `+01:00`, letters such as `CET`, or empty. */
+  /** An offset such as `+01:00`, an abbreviation such as `CET`, or empty. */
   readonly zone: string;
 }
 
 /** `1 December 2026`, `1 de diciembre de 2026`, `01-Dec-2026`; `Dec 1st, 2026`; `2026. december 1.` */
-const named = [
+const withMonthName = [
   /(?<day>\d{1,2})(?:\.|st|nd|rd|th)?[ /-](?:de |of )?(?<month>\p{L}+)\.?,?[ /-](?:de )?(?<year>\d{4})/gu,
   /(?<month>\p{L}+)\.? (?<day>\d{1,2})(?:st|nd|rd|th)?,? (?<year>\d{4})/gu,
   /(?<year>\d{4})\.? (?<month>\p{L}+) (?<day>\d{1,2})/gu,
 ];
-/** `23 Dec`, `Dec 23rd`, `12月23日`. The capital letter keeps "9 out of 10" from being October in Portuguese. */
+/**
+ * `23 Dec`, `Dec 23rd`, `12月23日`. Requiring a capital keeps "9 out of 10" from matching October in
+ * Portuguese.
+ */
 const withoutYear = [
   /(?<![\d:])(?<day>\d{1,2})(?:\.|st|nd|rd|th)? (?:of )?(?<month>\p{Lu}\p{L}+)/gu,
   /(?<month>\p{Lu}\p{L}+)\.? (?<day>\d{1,2})(?:st|nd|rd|th)?(?![\d:])/gu,
@@ -27,8 +32,11 @@ const yearFirst = /(\d{4})[-/.年] ?(\d{1,2})[-/.月] ?(\d{1,2})/;
 /** `01.12.2026`, `1/12/2026`, `12/1/26` */
 const yearLast = /(\d{1,2})([-/.])(\d{1,2})\2(\d{4}|\d\d)(?!\d)/;
 
-/** Forms that programs write, and their plain spelling: `2026-12-15-10-00-00`, `20261215`, `Dec 15 10:00:00 CET 2026`. */
-const compactForms: readonly (readonly [RegExp, string])[] = [
+/**
+ * Machine-written formats, each with a replacement that normalizes it: `2026-12-15-10-00-00`,
+ * `20261215`, `Dec 15 10:00:00 CET 2026`.
+ */
+const compactFormats: readonly (readonly [RegExp, string])[] = [
   [
     /(?<!\d)(20\d\d)[-_.]?(\d\d)[-_.]?(\d\d)[T _-]{0,3}(\d\d)[-_.h]?(\d\d)(?:[-_.]?(\d\d)(?:[.,]?\d+)?)?(?![\d:])/,
     '$1-$2-$3 $4:$5:$6',
@@ -43,31 +51,38 @@ const timeOfDay =
   /(?<!\d)(?<hour>\d{1,2})(?:(?:[:h.]|(?<=^\W{0,3}\d{1,2}))(?<minute>\d\d)(?:[:.](?<second>\d\d(?:\.\d{1,3})?)\d{0,6})?(?!\d)|(?= ?(?:[ap]\.?m|uhr)\b))/i;
 const afternoon = /(?<![a-z])p\.? ?m\b|午後|下午|오후|μ\.?μ/i;
 const morning = /(?<![a-z])a\.? ?m\b|午前|上午|오전|π\.?μ/i;
-/** What follows a time of day: `+01:00`, ` -0800`, ` GMT+8`, `Z`, ` PM CET`. */
+/** The zone after a time of day: `+01:00`, ` -0800`, ` GMT+8`, `Z`, ` PM CET`. */
 const zoneAfterTime =
   /^:?(?: ?[AaPp][Mm])? ?(?:(?:UTC|GMT)?(?<sign>[+-])(?<hours>\d\d?)(?::?(?<minutes>\d\d))?(?!\d)|(?![AP]M)(?<letters>[A-Z]{1,5})\b)/;
 
 /**
- * Finds a date anywhere in a text, as people, spreadsheets and school systems write it. With `nearMs`, it also accepts Unix
- * times, compact digits and dates without a year. An id can look like those, so the caller must check that the result is near.
+ * Finds a date anywhere in a string, in the formats used by people, spreadsheets and learning
+ * platforms. With `nearMs`, it also accepts Unix times, compact digits and dates without a year.
+ * Ids can look like those, so the caller must check that the result is close to `nearMs`.
  */
 export function findDate(text: string, nearMs?: number): WrittenDate | null {
-  let plain = text.normalize('NFKC').replace(/\s+/g, ' ');
+  let normalized = text.normalize('NFKC').replace(/\s+/g, ' ');
   if (nearMs !== undefined) {
-    plain = plain.replace(unixTime, (_, seconds) => new Date(seconds * 1000).toISOString());
-    for (const [form, spelling] of compactForms) plain = plain.replace(form, spelling);
+    normalized = normalized.replace(unixTime, (_, seconds) =>
+      new Date(seconds * 1000).toISOString(),
+    );
+    for (const [pattern, replacement] of compactFormats)
+      normalized = normalized.replace(pattern, replacement);
   }
-  const found =
-    findNamedDay(plain, named) ??
-    findNumericDay(plain) ??
-    (nearMs === undefined ? null : findNamedDay(plain, withoutYear, nearMs));
-  if (!found) return null;
-  const { days, match } = found;
-  const time = parseTime(plain.slice(match.index + match[0].length));
+  const foundDay =
+    findDayWithMonthName(normalized, withMonthName) ??
+    findNumericDay(normalized) ??
+    (nearMs === undefined ? null : findDayWithMonthName(normalized, withoutYear, nearMs));
+  if (!foundDay) return null;
+  const { days, match } = foundDay;
+  const time = parseTime(normalized.slice(match.index + match[0].length));
   return time && { days, ...time };
 }
 
-/** The date and time that a clock showed, as if in UTC. Null unless the text says exactly one. */
+/**
+ * Parses a wall-clock date and time into ms, as if in UTC. Returns null if it's incomplete or
+ * ambiguous.
+ */
 export function parseWallClock(text: string): number | null {
   const date = findDate(text);
   return date?.days.length === 1 && date.timeMs !== null ? date.days[0]! + date.timeMs : null;
@@ -78,13 +93,19 @@ interface FoundDay {
   readonly match: RegExpExecArray;
 }
 
-function findNamedDay(text: string, patterns: readonly RegExp[], nearMs = 0): FoundDay | null {
+function findDayWithMonthName(
+  text: string,
+  patterns: readonly RegExp[],
+  nearMs = 0,
+): FoundDay | null {
   const nearYear = new Date(nearMs).getUTCFullYear();
   for (const match of patterns.flatMap((pattern) => [...text.matchAll(pattern)])) {
     const { day, month, year } = match.groups!;
     const years = year ? [Number(year)] : [nearYear - 1, nearYear, nearYear + 1];
     const [nearest] = years
-      .flatMap((one) => toDay(one, Number(month) || (parseMonthName(month!) ?? 0), Number(day)))
+      .flatMap((candidateYear) =>
+        toDay(candidateYear, Number(month) || (parseMonthName(month!) ?? 0), Number(day)),
+      )
       .sort((a, b) => Math.abs(a - nearMs) - Math.abs(b - nearMs));
     if (nearest !== undefined) return { days: [nearest], match };
   }
@@ -96,25 +117,27 @@ function findNumericDay(text: string): FoundDay | null {
   if (!match) return null;
   const [a = 0, b = 0, c = 0] = match[0].match(/\d+/g)!.map(Number);
   const year = c < 100 ? 2000 + c : c;
-  // With dots, the day comes first in every country.
+  // With dots as separators, the day comes first in every country.
   const monthFirst = match[2] === '.' || a === b ? [] : toDay(year, a, b);
   const days = match[1]!.length === 4 ? toDay(a, b, c) : [...toDay(year, b, a), ...monthFirst];
   return days.length > 0 ? { days, match } : null;
 }
 
-/** Empty for a day that doesn't exist. */
+/**
+ * Returns the date's midnight as a one-element array, or an empty array if the date doesn't exist.
+ */
 function toDay(year: number, month: number, day: number): number[] {
   const ms = Date.UTC(year, month - 1, day);
   return new Date(ms).getUTCMonth() === month - 1 && day > 0 ? [ms] : [];
 }
 
-/** Null for a time that doesn't exist. */
+/** Returns null for an invalid time, such as 25:00. */
 function parseTime(text: string): Omit<WrittenDate, 'days'> | null {
   const match = timeOfDay.exec(text);
   if (!match) return { timeMs: null, zone: '' };
   const { hour, minute = 0, second = 0 } = match.groups!;
-  const half = afternoon.test(text) ? 12 : 0;
-  const hours = half > 0 || morning.test(text) ? (Number(hour) % 12) + half : Number(hour);
+  const pmHours = afternoon.test(text) ? 12 : 0;
+  const hours = pmHours > 0 || morning.test(text) ? (Number(hour) % 12) + pmHours : Number(hour);
   if (hours > 23 || Number(minute) > 59) return null;
   return {
     timeMs: (hours * 60 + Number(minute)) * 60_000 + Math.round(Number(second) * 1000),
@@ -123,6 +146,11 @@ function parseTime(text: string): Omit<WrittenDate, 'days'> | null {
 }
 
 function parseZone(text: string): string {
-  const { sign, hours, minutes = '00', letters = '' } = zoneAfterTime.exec(text)?.groups ?? {};
-  return sign ? `${sign}${hours!.padStart(2, '0')}:${minutes}` : letters;
+  const {
+    sign,
+    hours,
+    minutes = '00',
+    letters: abbreviation = '',
+  } = zoneAfterTime.exec(text)?.groups ?? {};
+  return sign ? `${sign}${hours!.padStart(2, '0')}:${minutes}` : abbreviation;
 }

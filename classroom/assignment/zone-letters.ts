@@ -1,5 +1,8 @@
-/** The offsets of the zones that platforms write as letters. Some letters have several meanings; the most common is first. */
-export const zones: Readonly<Record<string, string>> = {
+/**
+ * UTC offsets by time zone abbreviation. Ambiguous abbreviations list several, the most common
+ * first.
+ */
+export const offsetsByAbbreviation: Readonly<Record<string, string>> = {
   UTC: '+00:00',
   GMT: '+00:00',
   Z: '+00:00',

@@ -18,9 +18,9 @@ const people = [
   ['4100232', 'Ann', 'Lee', 'al47quix'],
   ['4100233', 'Mary Ann', 'Lee', 'mlee2'],
   ['4100234', 'Max', 'Brandt', 'max'],
-].map(([id, first, last, login], at) => {
+].map(([id, first, last, login], index) => {
   const hash = createHash('sha1').update(id!).digest('hex');
-  return { id, first, last, login, email: `${login}@uni.example`, at, hash };
+  return { id, first, last, login, email: `${login}@uni.example`, index, hash };
 });
 type Person = (typeof people)[number];
 const logins = people.map(({ login }) => login);
@@ -43,46 +43,52 @@ afterEach(async () => {
   rmSync(root, { recursive: true, force: true });
 });
 
-async function put(path: string, text: string, from = ''): Promise<void> {
+async function writeSubmission(path: string, text: string, from = ''): Promise<void> {
   mkdirSync(dirname(join(dir, path)), { recursive: true });
   const note = `Week 1: your hand-in\n${from && `From: ${from}\n`}`;
   await writeZip(join(dir, path), { 'hand-in.txt': note, 'etcd/lease.ts': text });
 }
 
-const putAll = (name: (one: Person) => string, from: (one: Person) => string = () => '') =>
-  Promise.all(people.map((one) => put(name(one), one.login!, from(one))));
+const writeAllSubmissions = (
+  name: (person: Person) => string,
+  from: (person: Person) => string = () => '',
+) =>
+  Promise.all(people.map((person) => writeSubmission(name(person), person.login!, from(person))));
 
-/** For each learner the text that counts, or `-`; then what the teacher is asked. */
-async function enroll(): Promise<{ counting: string[]; asked: string[] }> {
+/**
+ * Enrolls the class. Returns each student's graded file content (`-` for none), and the issues
+ * reported to the teacher.
+ */
+async function enroll(): Promise<{ graded: string[]; issues: string[] }> {
   const rules = JSON.stringify({ title: 'Week 1', exercises: ['etcd/lease'] });
-  const found = await course.enroll(
+  const findings = await course.enroll(
     dir,
     parseAssignment(rules, 'a.json', catalog),
     parseRoster(roster.join('\n'), 'roster.csv'),
   );
   const { rows } = await course.gradebook();
   const cells = people.map(({ id }) => rows.find(({ learner }) => learner.id === id)!.cells[0]!);
-  const counting = await Promise.all(
+  const graded = await Promise.all(
     cells.map(({ held, job }) => (job && !held ? course.readHandedIn(job) : '-')),
   );
-  const questions = found.questions.map(({ text }) => text);
-  return { counting, asked: [...found.notMatched, ...found.strangers, ...questions] };
+  const questions = findings.questions.map(({ text }) => text);
+  return { graded, issues: [...findings.notMatched, ...findings.strangers, ...questions] };
 }
 
 const allMatched = { counting: logins, asked: [] };
 
-// These shapes are from public code and documentation. The course has no reader for any of them.
-it.each<[string, (one: Person) => string]>([
-  ['Autolab', (p) => `${p.email}_${p.at + 1}_handin.zip`],
+// These layouts come from public code and documentation. None of them has a dedicated parser.
+it.each<[string, (person: Person) => string]>([
+  ['Autolab', (p) => `${p.email}_${p.index + 1}_handin.zip`],
   [
     "nbgrader's exchange",
-    (p) => `inbound/${p.login}+week1+2026-12-19 10:1${p.at}:07.48211${p.at} UTC/${zip}`,
+    (p) => `inbound/${p.login}+week1+2026-12-19 10:1${p.index}:07.48211${p.index} UTC/${zip}`,
   ],
   ["Open edX's staff graded assignment", (p) => `${p.login}_${p.hash}.zip`],
   [
     'MaMpf',
     (p) =>
-      `${p.first}_${p.last}-2026-12-19-101${p.at}-ID-${p.hash.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5')}.zip`.replace(
+      `${p.first}_${p.last}-2026-12-19-101${p.index}-ID-${p.hash.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5')}.zip`.replace(
         ' ',
         '_',
       ),
@@ -90,57 +96,68 @@ it.each<[string, (one: Person) => string]>([
   ['Jagr', (p) => `x02-${p.login}-${p.first}-${p.last}-submission.zip`],
   [
     "Moodle's renamed submissions",
-    (p) => `${p.last}_${p.id}_${['leases', 'mywork', 'try', 'etcd'][p.at]}.zip`,
+    (p) => `${p.last}_${p.id}_${['leases', 'mywork', 'try', 'etcd'][p.index]}.zip`,
   ],
   ["Moodle's essays by question", (p) => `Question1/${p.first} ${p.last}/${zip}`],
-  ['addresses with folders of times', (p) => `${p.email}/2026-12-19-23-44-5${p.at}/${zip}`],
-  ['a login and a time', (p) => `CS101/Week_1/${p.login}_20261219_10150${p.at}.zip`],
-  ["a login and the submission's number", (p) => `${p.login}_${4100230 + 700 * (p.at + 1)}/${zip}`],
-  ['a login, the activity and milliseconds', (p) => `${p.login}_17_179767440${p.at}123_${zip}`],
+  [
+    'email folders with timestamp subfolders',
+    (p) => `${p.email}/2026-12-19-23-44-5${p.index}/${zip}`,
+  ],
+  ['a login and a time', (p) => `CS101/Week_1/${p.login}_20261219_10150${p.index}.zip`],
+  [
+    "a login and the submission's number",
+    (p) => `${p.login}_${4100230 + 700 * (p.index + 1)}/${zip}`,
+  ],
+  ['a login, the activity and milliseconds', (p) => `${p.login}_17_179767440${p.index}123_${zip}`],
   [
     "Canvas' names as a script expects them",
-    (p) => `${p.last}_${p.first}_5531${p.at}_assignment1_${zip}`.toLowerCase(),
+    (p) => `${p.last}_${p.first}_5531${p.index}_assignment1_${zip}`.toLowerCase(),
   ],
-])('everybody gets their own work from %s', async (_, name) => {
-  await putAll(name);
+])('matches every student to their submission in a download from %s', async (_, name) => {
+  await writeAllSubmissions(name);
   expect(await enroll()).toEqual(allMatched);
 });
 
-it.each<[string, (one: Person) => string]>([
-  ['a name behind the file', (p) => `hand-in-week-1 - ${p.first} ${p.last}.zip`],
+it.each<[string, (person: Person) => string]>([
+  ["the student's name after the file name", (p) => `hand-in-week-1 - ${p.first} ${p.last}.zip`],
   ['a name and a login', (p) => `${p.last}, ${p.first} (${p.login})/${zip}`],
-  ['a date where Canvas has the user', (p) => `${p.login}_20261219_10150${p.at}_${zip}`],
-  ['a tutorial of one', (p) => `Tutorial ${p.at < 3 ? 'A' : 'B'}/${p.first} ${p.last}/${zip}`],
-  ['only tutorials of one', (p) => `Tutorial ${p.at}/${p.login}/${zip}`],
-])('everybody gets their own work with %s', async (_, name) => {
-  await putAll(name);
+  ['a date where Canvas puts the user id', (p) => `${p.login}_20261219_10150${p.index}_${zip}`],
+  [
+    'a one-student tutorial',
+    (p) => `Tutorial ${p.index < 3 ? 'A' : 'B'}/${p.first} ${p.last}/${zip}`,
+  ],
+  ['only one-student tutorials', (p) => `Tutorial ${p.index}/${p.login}/${zip}`],
+])('matches every student to their submission in a layout with %s', async (_, name) => {
+  await writeAllSubmissions(name);
   expect(await enroll()).toEqual(allMatched);
 });
 
-describe('a list in the download', () => {
-  const nameOf = ({ at }: Person) => `hand-in[${at}].zip`;
+describe('a file list in the download', () => {
+  const getFileName = ({ index }: Person) => `hand-in[${index}].zip`;
   beforeEach(() => {
-    const rows = people.map((p) => `"${nameOf(p)}";"900";"${p.first}";"${p.last}";"19.12.2026"`);
+    const rows = people.map(
+      (p) => `"${getFileName(p)}";"900";"${p.first}";"${p.last}";"19.12.2026"`,
+    );
     writeFiles(dir, { 'files.csv': rows.join('\r\n') });
   });
 
-  it('tells whose each file is', async () => {
-    await putAll(nameOf);
+  it('identifies the owner of each file', async () => {
+    await writeAllSubmissions(getFileName);
     expect(await enroll()).toEqual(allMatched);
   });
 
-  it('must agree with the hand-in', async () => {
-    await putAll(nameOf, ({ at }) => (at === 0 ? 'Max Brandt' : ''));
-    expect((await enroll()).counting).toEqual(['-', 'al47quix', 'mlee2', '-']);
+  it('leaves a submission unmatched if its signature disagrees with the list', async () => {
+    await writeAllSubmissions(getFileName, ({ index }) => (index === 0 ? 'Max Brandt' : ''));
+    expect((await enroll()).graded).toEqual(['-', 'al47quix', 'mlee2', '-']);
   });
 });
 
-describe('what a hand-in says', () => {
-  it('tells learners apart in a shared folder', async () => {
-    const says = ['Ada Abel, 4100231', 'al47quix', 'lee, mary ann', 'max@uni.example'];
-    await putAll(
-      ({ at }) => `hand-in-week-1 (${at}).zip`,
-      ({ at }) => says[at]!,
+describe('the signature in hand-in.txt', () => {
+  it('identifies students in a shared folder', async () => {
+    const signatures = ['Ada Abel, 4100231', 'al47quix', 'lee, mary ann', 'max@uni.example'];
+    await writeAllSubmissions(
+      ({ index }) => `hand-in-week-1 (${index}).zip`,
+      ({ index }) => signatures[index]!,
     );
     expect(await enroll()).toEqual(allMatched);
   });
@@ -151,33 +168,36 @@ describe('what a hand-in says', () => {
     ['Zed Dropout_7_assignsubmission_file/a.zip', 'Ada Abel'],
     ['aabel.zip', '4100234'],
     ['hand-in.zip', 'Ada Abel, 4100234'],
-  ])('gives nobody %s from "%s"', async (path, from) => {
-    await put(path, 'work', from);
+  ])('leaves %s unmatched if it\'s signed "%s"', async (path, from) => {
+    await writeSubmission(path, 'work', from);
     expect(await enroll()).toEqual({
       counting: ['-', '-', '-', '-'],
       asked: [expect.stringContaining(from)],
     });
   });
 
-  it.each(['Ada', 'ada.private@mail.example', '998877'])('can be vague: %s', async (from) => {
-    await put('aabel.zip', 'work', from);
-    expect(await enroll()).toEqual({ counting: ['work', '-', '-', '-'], asked: [] });
-  });
+  it.each(['Ada', 'ada.private@mail.example', '998877'])(
+    "is ignored if it's inconclusive: %s",
+    async (from) => {
+      await writeSubmission('aabel.zip', 'work', from);
+      expect(await enroll()).toEqual({ counting: ['work', '-', '-', '-'], asked: [] });
+    },
+  );
 
-  it("replaces nobody's work", async () => {
-    await put('aabel.zip', 'hers', 'Ada Abel');
-    await put('hand-in.zip', 'forged', 'Ada Abel');
-    await put('hand-in (1).zip', 'his', 'Max Brandt');
-    await put('hand-in (2).zip', 'forged', 'Max Brandt');
-    expect((await enroll()).counting).toEqual(['-', '-', '-', '-']);
+  it("can't be used to replace another student's work", async () => {
+    await writeSubmission('aabel.zip', 'hers', 'Ada Abel');
+    await writeSubmission('hand-in.zip', 'forged', 'Ada Abel');
+    await writeSubmission('hand-in (1).zip', 'his', 'Max Brandt');
+    await writeSubmission('hand-in (2).zip', 'forged', 'Max Brandt');
+    expect((await enroll()).graded).toEqual(['-', '-', '-', '-']);
   });
 });
 
-it('a zipped workspace is read, whatever its node_modules holds', async () => {
+it("reads a zipped workspace regardless of what's in its node_modules", async () => {
   mkdirSync(dir);
   const files = { 'etcd/lease.ts': 'work', 'node_modules/a/zeros': Buffer.alloc(2 ** 20) };
   await writeZip(join(dir, 'aabel.zip'), files, { 'node_modules/.bin/a': '../a/zeros' });
-  expect((await enroll()).counting[0]).toBe('work');
+  expect((await enroll()).graded[0]).toBe('work');
   const collected = new CollectedFiles(root, root);
   for (let at = 0; at <= caps.entries; at++) collected.offer(`node_modules/${at}.js`, 1);
   expect(collected.offer('lease.ts', 1)).toBe('lease.ts');

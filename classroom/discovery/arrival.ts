@@ -9,68 +9,74 @@ import type { TakenIn } from '../intake/take-in.ts';
 import type { Seat } from '../matching/seat-learners.ts';
 import type { UnreadValue } from '../unparsed/unread-value.ts';
 
-/** One attempt, read: what it holds and which exercises were found in it. */
-export interface ReadAttempt extends Attempt {
-  /** The entry's name in the class's folder, and its kind. */
+/** A submission attempt whose files have been read and matched to exercises. */
+export interface LoadedAttempt extends Attempt {
+  /** The name and kind of its entry, which is a file or folder in the submissions directory. */
   readonly name: string;
   readonly kind: EntryKind;
-  /** The way to the entry from the class's folder. */
-  readonly place: string;
-  /** The archive, folder or file in the entry, where that holds several uploads; else empty. */
+  /** The entry's path relative to the submissions directory. */
+  readonly relativePath: string;
+  /**
+   * If the entry contains several uploads, the archive, folder or file with this one. Otherwise
+   * empty.
+   */
   readonly upload: string;
-  /** What tells whether it is newer than another attempt. Deadlines go by `time`. */
-  readonly made: HandInTime | null;
-  /** The name of a folder or file that calls it late. */
-  readonly lateBy?: string;
-  /** The column or file that the late mark comes from, after the teacher's answer. */
-  readonly markedBy?: string;
-  /** When it was handed in; null: nobody knows. */
+  /** Only used to order attempts. Lateness is based on `time`. */
+  readonly orderingTime: HandInTime | null;
+  /** The folder or file name that marks the attempt as late. */
+  readonly lateName?: string;
+  /** The column or file that the late mark came from, according to the teacher's answer. */
+  readonly lateMarkSource?: string;
+  /** The submission time, or null if unknown. */
   readonly time: HandInTime | null;
-  readonly work: TakenIn;
-  readonly found: FoundWork;
-  /** Exercises that were worked on only where it does not count: exercise -> branch of the repository. */
-  readonly elsewhere: ReadonlyMap<string, string>;
+  readonly contents: TakenIn;
+  readonly matches: FoundWork;
+  /** Maps each exercise that was only worked on in an ungraded git branch to that branch. */
+  readonly otherBranches: ReadonlyMap<string, string>;
 }
 
-/** A learner with all that they handed in, oldest first. */
-export interface Arrival extends Seat {
-  readonly attempts: readonly ReadAttempt[];
-  /** What came with them and is not graded. */
-  readonly sides: readonly SideFile[];
+/** A student with all of their attempts, oldest first. */
+export interface LearnerSubmissions extends Seat {
+  readonly attempts: readonly LoadedAttempt[];
+  /** Files that came with the attempts but aren't graded. */
+  readonly sideFiles: readonly SideFile[];
 }
 
-export function hasWork({ attempts }: Arrival): boolean {
+export function hasAttempts({ attempts }: LearnerSubmissions): boolean {
   return attempts.length > 0;
 }
 
-/** A learner without work whom a download names together with somebody who has handed in. */
+/** A student with no submission who is named in the download alongside someone who submitted. */
 export interface Partner {
   readonly subject: string;
   readonly learner: string;
-  /** The id of the learner who has handed in. */
-  readonly of: string;
+  /** The id of the student who submitted. */
+  readonly submitter: string;
   readonly text: string;
 }
 
-/** What the roster's groups are: `teams` share their work, members of `sections` do not. */
+/**
+ * How to interpret the roster's groups: members of `teams` share their work, and members of
+ * `sections` don't.
+ */
 export type GroupMeaning = 'teams' | 'sections';
 
-/** All that came of a class's folder. */
-export interface Arrivals {
-  readonly learners: readonly Arrival[];
-  /** Files in the folder that are no learner's work. */
-  readonly passedOver: readonly string[];
-  /** The same with their texts, but for those that are known to be harmless. */
-  readonly loose: readonly SideFile[];
-  readonly unread: readonly UnreadValue[];
+/** Everything that was found in the submissions directory. */
+export interface ClassSubmissions {
+  readonly learners: readonly LearnerSubmissions[];
+  /** The names of files that aren't any student's work. */
+  readonly skipped: readonly string[];
+  /** Those files with their contents, except for the ones that can't affect a grade. */
+  readonly looseFiles: readonly SideFile[];
+  readonly unparsed: readonly UnreadValue[];
   readonly partners: readonly Partner[];
-  /** Entries whose names are not UTF-8. */
-  readonly recoded: readonly NameReading[];
-  /** Without a roster, everybody in the folder is a learner of the class. */
+  /** Entries whose names aren't UTF-8. */
+  readonly nonUtf8Names: readonly NameReading[];
+  /** Without a roster, everyone in the directory counts as a student of the class. */
   readonly hasRoster: boolean;
-  /** Undefined: the teacher has not said it. */
+  /** Undefined if the teacher hasn't specified it. */
   readonly groups: GroupMeaning | undefined;
-  /** The course has concluded that the groups are sections. */
+  /** True if the groups were inferred to be sections. */
   readonly assumesSections: boolean;
   readonly answers: Answers;
 }

@@ -25,7 +25,7 @@ const rules = {
   late: { percentPerDay: 10 },
 };
 const file = 'start/warm-up.ts';
-/** Noon on a day of November. Each day after the 10th costs 10%. */
+/** Returns noon on a day in November. Each day after the 10th costs 10%. */
 const day = (date: number) => new Date(Date.UTC(2020, 10, date, 12));
 
 let root: string;
@@ -37,23 +37,23 @@ beforeEach(() => {
   repo = join(root, 'repo');
   mkdirSync(dir);
   mkdirSync(repo);
-  run(1, 'init', '--initial-branch=main');
+  gitOnDay(1, 'init', '--initial-branch=main');
   commit(1, { '.gitignore': 'node_modules' });
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-function run(date: number, ...args: string[]): void {
+function gitOnDay(date: number, ...args: string[]): void {
   git(repo, day(date).toISOString(), ...args);
 }
 
 function commit(date: number, files: Files = {}): void {
   writeFiles(repo, files);
-  run(date, 'add', '--all');
-  run(date, 'commit', '--message=work');
+  gitOnDay(date, 'add', '--all');
+  gitOnDay(date, 'commit', '--message=work');
 }
 
 function clone(to = 'ada', ...options: string[]): void {
-  run(1, 'clone', ...options, `file://${repo}`, join(dir, to));
+  gitOnDay(1, 'clone', ...options, `file://${repo}`, join(dir, to));
 }
 
 function edit(date: number, path: string): void {
@@ -90,41 +90,41 @@ const committedOn = (date: number) => ({
 });
 
 const zip = (files: Record<string, Buffer>) => writeZip(join(dir, 'ada.zip'), files, {}, day(19));
-const forms: Record<string, () => unknown> = {
+const layouts: Record<string, () => unknown> = {
   'a clone': () => clone(),
   'a clone without a checkout': () => clone('ada', '--no-checkout'),
   'a partial clone': () => {
-    run(1, 'config', 'uploadpack.allowFilter', 'true');
+    gitOnDay(1, 'config', 'uploadpack.allowFilter', 'true');
     clone('ada', '--filter=blob:none');
   },
-  'a clone beside other files': () => {
+  'a clone next to other files': () => {
     clone('ada/work/course');
     writeFiles(dir, { 'ada/README.md': 'Hello' });
   },
   'a bare repository': () => clone('ada.git', '--bare'),
-  'a bundle': () => run(1, 'bundle', 'create', join(dir, 'ada.bundle'), 'main'),
+  'a bundle': () => gitOnDay(1, 'bundle', 'create', join(dir, 'ada.bundle'), 'main'),
   'a zipped working copy': () => zip(readAll(repo, 'course/')),
   'a zipped working copy with packed objects': () => {
-    run(1, 'gc', '--aggressive');
+    gitOnDay(1, 'gc', '--aggressive');
     return zip(readAll(repo, ''));
   },
   'a zipped bare repository': () => {
-    run(1, 'clone', '--bare', repo, join(root, 'bare'));
+    gitOnDay(1, 'clone', '--bare', repo, join(root, 'bare'));
     return zip({ ...readAll(join(root, 'bare'), 'course.git/'), 'README.md': Buffer.from('Hi') });
   },
   'a zipped bundle': () => {
-    run(1, 'bundle', 'create', join(root, 'work.bundle'), 'main');
+    gitOnDay(1, 'bundle', 'create', join(root, 'work.bundle'), 'main');
     return zip({ 'work.bundle': readFileSync(join(root, 'work.bundle')) });
   },
   'a working copy in a tar archive': () =>
     writeTarGz(join(dir, 'ada.tar.gz'), readAll(repo, './'), [], day(19)),
 };
 
-it.each(Object.keys(forms))('%s is as late as the last change to a graded file', async (form) => {
+it.each(Object.keys(layouts))('dates %s by the last change to a graded file', async (layout) => {
   commit(8, { [file]: 'draft;' });
   commit(12, { [file]: 'solved;' });
   commit(15, { 'README.md': 'Hello', 'etcd/watch.ts': 'nextWeek;' });
-  await forms[form]!();
+  await layouts[layout]!();
   expect(await enroll()).toMatchObject({
     ...committedOn(12),
     detail: expect.stringMatching(/^commit \w{7}, which changed .*start\/warm-up\.ts$/),
@@ -140,7 +140,7 @@ describe('work that was committed on time stays on time', () => {
       'the workspace moves into a subfolder',
       () => {
         mkdirSync(join(repo, 'course'));
-        run(15, 'mv', 'start', 'course/start');
+        gitOnDay(15, 'mv', 'start', 'course/start');
         commit(15);
       },
     ],
@@ -148,7 +148,7 @@ describe('work that was committed on time stays on time', () => {
       'a late change is reverted',
       () => {
         commit(14, { [file]: 'changed;' });
-        run(15, 'revert', '--no-edit', 'HEAD');
+        gitOnDay(15, 'revert', '--no-edit', 'HEAD');
       },
     ],
     ["another exercise's stub is added", () => commit(15, { 'etcd/lease.ts': stub })],
@@ -158,18 +158,18 @@ describe('work that was committed on time stays on time', () => {
     expect(await enroll()).toMatchObject(committedOn(9));
   });
 
-  it.each(['--no-ff', '--squash'])('when its branch is merged late with %s', async (how) => {
-    run(10, 'switch', '--create', 'solution');
+  it.each(['--no-ff', '--squash'])('when its branch is merged late with %s', async (mergeFlag) => {
+    gitOnDay(10, 'switch', '--create', 'solution');
     commit(10, { [file]: 'improved;' });
-    run(14, 'switch', 'main');
+    gitOnDay(14, 'switch', 'main');
     commit(14, { 'README.md': 'Hello' });
-    run(15, 'merge', how, '--no-commit', 'solution');
+    gitOnDay(15, 'merge', mergeFlag, '--no-commit', 'solution');
     commit(15);
     clone();
     expect(await enroll()).toMatchObject(committedOn(10));
   });
 
-  it('when a file that is not graded has uncommitted changes', async () => {
+  it('when an ungraded file has uncommitted changes', async () => {
     clone();
     edit(15, 'ada/etcd/watch.ts');
     expect(await enroll()).toMatchObject(committedOn(9));
@@ -190,7 +190,7 @@ describe('work that was committed on time stays on time', () => {
   });
 });
 
-it('the last change to any exercise of the assignment counts', async () => {
+it('uses the last change to any exercise in the assignment', async () => {
   commit(9, { [file]: 'solved;' });
   commit(13, { 'etcd/lease.ts': 'solved too;' });
   commit(15, { 'README.md': 'Hello' });
@@ -201,7 +201,7 @@ it('the last change to any exercise of the assignment counts', async () => {
   });
 });
 
-it('files that are imported at run time count, and other imports do not', async () => {
+it('counts files that are imported at run time, but not other imports', async () => {
   commit(9, {
     [file]: "import { a } from './a.js';\nimport type { T } from './types';\n// import './old';",
     'start/a.ts': "export * from '../shared';",
@@ -215,27 +215,27 @@ it('files that are imported at run time count, and other imports do not', async 
   });
 });
 
-it('an imported file counts even if it exports the same names as the exercise', async () => {
+it('counts an imported file even if it exports the same names as the exercise', async () => {
   commit(9, { [file]: "export { chooseNode } from './impl.js';" });
   commit(12, { 'start/impl.ts': 'export function chooseNode() {}' });
   clone();
   expect(await enroll()).toMatchObject(committedOn(12));
 });
 
-it('a change that is made in a merge commit counts', async () => {
-  run(9, 'switch', '--create', 'solution');
+it('counts a change made in a merge commit', async () => {
+  gitOnDay(9, 'switch', '--create', 'solution');
   commit(9, { [file]: 'solved;' });
-  run(9, 'switch', 'main');
-  run(13, 'merge', '--no-ff', '--no-commit', 'solution');
+  gitOnDay(9, 'switch', 'main');
+  gitOnDay(13, 'merge', '--no-ff', '--no-commit', 'solution');
   commit(13, { [file]: 'improved;' });
   clone();
   expect(await enroll()).toMatchObject(committedOn(13));
 });
 
-it('an amended commit counts from when it was amended, and says so', async () => {
+it('dates an amended commit by when it was amended, and reports the author date', async () => {
   commit(9, { [file]: 'solved;' });
   writeFiles(repo, { [file]: 'improved;' });
-  run(13, 'commit', '--all', '--amend', '--no-edit');
+  gitOnDay(13, 'commit', '--all', '--amend', '--no-edit');
   clone();
   expect(await enroll()).toMatchObject({
     ...committedOn(13),
@@ -243,7 +243,7 @@ it('an amended commit counts from when it was amended, and says so', async () =>
   });
 });
 
-it('an archive in a repository has the time of its own commit', async () => {
+it('dates an archive in a repository by its own commit', async () => {
   await writeZip(join(repo, 'hand-in.zip'), { [file]: 'solved;' }, {}, day(2));
   commit(12);
   commit(15, { 'README.md': 'Hello' });
@@ -252,7 +252,7 @@ it('an archive in a repository has the time of its own commit', async () => {
 });
 
 describe('a graded file with uncommitted changes', () => {
-  it('has no known time in a folder, which may be a copy', async () => {
+  it('has no known time in a folder, because the folder may be a copy', async () => {
     commit(9, { [file]: 'solved;' });
     clone();
     edit(15, `ada/${file}`);
@@ -266,7 +266,7 @@ describe('a graded file with uncommitted changes', () => {
     expect(await enroll()).toMatchObject(committedOn(12));
   });
 
-  it('has its own time in an archive', async () => {
+  it('uses its modification time in an archive', async () => {
     commit(9, { [file]: 'solved;' });
     await zip({ ...readAll(repo, ''), [file]: Buffer.from('edited;') });
     expect(await enroll()).toMatchObject({ source: 'archive', percentOff: 90 });
@@ -274,24 +274,24 @@ describe('a graded file with uncommitted changes', () => {
 });
 
 describe('an incomplete history', () => {
-  const asked = { held: true, questions: [expect.stringMatching(/shallow, damaged or too long/)] };
+  const onHold = { held: true, questions: [expect.stringMatching(/shallow, damaged or too long/)] };
   beforeEach(() => {
     commit(9, { [file]: 'solved;' });
     commit(10, { 'README.md': 'Hello' });
     commit(15, { 'README.md': 'Hello again' });
   });
 
-  it('holds the grade of a shallow clone until the history is fetched', async () => {
+  it('puts the grade of a shallow clone on hold until the history is fetched', async () => {
     clone('ada', '--depth=1');
-    expect(await enroll()).toMatchObject(asked);
+    expect(await enroll()).toMatchObject(onHold);
     git(join(dir, 'ada'), '', 'fetch', '--unshallow');
     expect(await enroll()).toMatchObject({ ...committedOn(9), held: false });
   });
 
-  it('holds the grade of a bundle that was made from a shallow clone', async () => {
+  it('puts the grade of a bundle made from a shallow clone on hold', async () => {
     clone('../shallow', '--depth=1');
     git(join(root, 'shallow'), '', 'bundle', 'create', join(dir, 'ada.bundle'), 'main');
-    expect(await enroll()).toMatchObject(asked);
+    expect(await enroll()).toMatchObject(onHold);
   });
 
   it('is enough if it reaches back to the deadline', async () => {
@@ -299,29 +299,32 @@ describe('an incomplete history', () => {
     expect(await enroll()).toMatchObject(committedOn(10));
   });
 
-  it('is enough if it holds the late change', async () => {
+  it('is enough if it includes the late change', async () => {
     commit(16, { [file]: 'improved;' });
     clone('ada', '--depth=2');
     expect(await enroll()).toMatchObject(committedOn(16));
   });
 
-  it.each(['HEAD~1', 'HEAD~2^{tree}'])('holds the grade if the object %s is lost', async (name) => {
-    const id = execFileSync('git', ['-C', repo, 'rev-parse', name], { encoding: 'utf8' }).trim();
-    rmSync(join(repo, '.git/objects', id.slice(0, 2), id.slice(2)));
-    await zip(readAll(repo, ''));
-    expect(await enroll()).toMatchObject(asked);
-  });
+  it.each(['HEAD~1', 'HEAD~2^{tree}'])(
+    'puts the grade on hold if the object %s is missing',
+    async (name) => {
+      const id = execFileSync('git', ['-C', repo, 'rev-parse', name], { encoding: 'utf8' }).trim();
+      rmSync(join(repo, '.git/objects', id.slice(0, 2), id.slice(2)));
+      await zip(readAll(repo, ''));
+      expect(await enroll()).toMatchObject(onHold);
+    },
+  );
 
-  it('holds the grade if the change lies behind thousands of commits', async () => {
+  it('puts the grade on hold if the change is thousands of commits back', async () => {
     const empty = `commit refs/heads/main\ncommitter a <a@example.org> ${day(16).getTime() / 1000} +0000\ndata 0\n`;
     const input = `${empty}from refs/heads/main^0\n${empty.repeat(2500)}`;
     execFileSync('git', ['-C', repo, 'fast-import', '--quiet'], { input });
     clone();
-    expect(await enroll()).toMatchObject(asked);
+    expect(await enroll()).toMatchObject(onHold);
   });
 });
 
-it('a tree with a billion paths in the history is no obstacle', async () => {
+it('handles a tree with a billion paths in the history', async () => {
   commit(9, { [file]: 'solved;' });
   const write = (input: string, ...args: string[]) =>
     execFileSync('git', ['-C', repo, ...args], { input, encoding: 'utf8' }).trim();
@@ -333,38 +336,38 @@ it('a tree with a billion paths in the history is no obstacle', async () => {
     );
   const person = `a <a@example.org> ${day(14).getTime() / 1000} +0000`;
   const bomb = `tree ${tree}\nparent ${write('', 'rev-parse', 'HEAD')}\nauthor ${person}\ncommitter ${person}\n\n`;
-  run(14, 'reset', '--soft', write(bomb, 'hash-object', '-w', '-t', 'commit', '--stdin'));
+  gitOnDay(14, 'reset', '--soft', write(bomb, 'hash-object', '-w', '-t', 'commit', '--stdin'));
   const id = write('', 'write-tree');
   const after = bomb
     .replace(tree, id)
     .replace(/parent \w+/, `parent ${write('', 'rev-parse', 'HEAD')}`);
-  run(14, 'reset', '--soft', write(after, 'hash-object', '-w', '-t', 'commit', '--stdin'));
+  gitOnDay(14, 'reset', '--soft', write(after, 'hash-object', '-w', '-t', 'commit', '--stdin'));
   await zip(readAll(repo, ''));
   expect(await enroll()).toMatchObject(committedOn(9));
 });
 
-it('a zipped bare repository beside other work is not taken for nothing', async () => {
+it("doesn't silently ignore a zipped bare repository next to other work", async () => {
   commit(9, { [file]: 'solved;' });
   await zip({ ...readAll(join(repo, '.git'), 'course.git/'), 'lease.ts': Buffer.from('solved;') });
   expect(await enroll()).toMatchObject({ status: 'not-gradable' });
 });
 
-it("a zipped repository's configuration and paths have no effect", async () => {
+it('ignores the config and unsafe paths in a zipped repository', async () => {
   commit(9, { [file]: 'solved;' });
-  const mark = join(root, 'ran');
-  const config = `[core]\n\tpager = touch '${mark}'\n\tfsmonitor = touch '${mark}'\n`;
+  const markerFile = join(root, 'ran');
+  const config = `[core]\n\tpager = touch '${markerFile}'\n\tfsmonitor = touch '${markerFile}'\n`;
   await writeTarGz(
     join(dir, 'ada.tar.gz'),
     {
       ...readAll(repo, ''),
       '.git/config': config,
       '.git/objects/info/alternates': root,
-      [`.git/objects/../../${relative(tmpdir(), mark)}`]: 'x',
+      [`.git/objects/../../${relative(tmpdir(), markerFile)}`]: 'x',
       '.git/refs/heads/main/below': 'x',
     },
     [],
     day(19),
   );
   expect(await enroll()).toMatchObject(committedOn(9));
-  expect(existsSync(mark)).toBe(false);
+  expect(existsSync(markerFile)).toBe(false);
 });

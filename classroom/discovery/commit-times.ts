@@ -4,33 +4,38 @@ import { listBareTokens } from '../../text/index.ts';
 import type { FileCommit } from '../intake/collected-files.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { TakenIn } from '../intake/take-in.ts';
-import type { ReadAttempt } from './arrival.ts';
+import type { LoadedAttempt } from './arrival.ts';
 
 type ReadText = (path: string) => string;
 
 /**
- * Dates work from a git repository by the last change to its graded files. A platform's time takes precedence. `whole` is the
- * entry that holds the attempt, because imports can reach all of it.
+ * Sets the time of an attempt from a git repository to the last change to its graded files. A
+ * platform's timestamp takes precedence. `entryContents` covers the whole entry, because imports
+ * can reach outside the attempt.
  */
 export function dateByCommits(
-  attempt: ReadAttempt,
-  whole: TakenIn,
+  attempt: LoadedAttempt,
+  entryContents: TakenIn,
   exercises: readonly string[],
   readText: ReadText,
-): ReadAttempt {
-  const { time, work } = attempt;
-  if (time === null || time.source === 'platform' || work.commits.size === 0) return attempt;
+): LoadedAttempt {
+  const { time, contents } = attempt;
+  if (time === null || time.source === 'platform' || contents.commits.size === 0) return attempt;
   const commits: HandInTime[] = [];
   const edits: HandInTime[] = [];
-  for (const path of listGradedFiles({ ...attempt, work: whole }, exercises, readText)) {
-    const commit = findCommit(work, path);
+  for (const path of listGradedFiles(
+    { ...attempt, contents: entryContents },
+    exercises,
+    readText,
+  )) {
+    const commit = findCommit(contents, path);
     if (commit) {
       const role = commit.time.isUpperBound ? 'the oldest one available with' : 'which changed';
       commits.push({ ...commit.time, detail: `${commit.time.detail}, ${role} ${path}` });
     }
     if (commit && !commit.isModified) continue;
-    const { ms, source } = work.times.get(path) ?? time;
-    // The attempt's time is capped by that of its archive, in case the learner's clock was wrong.
+    const { ms, source } = contents.times.get(path) ?? time;
+    // The attempt's time is capped at its archive's time, in case the student's clock was wrong.
     const detail = `the file time of ${path}, which isn't committed`;
     edits.push({ ms: source === time.source ? Math.min(ms, time.ms) : ms, source, detail });
   }
@@ -40,26 +45,33 @@ export function dateByCommits(
   return { ...attempt, time: committed ?? time };
 }
 
-/** The files of the assignment's exercises, and all that they import. A stub earns nothing, so it can't make other work late. */
+/**
+ * Lists the assignment's exercise files and everything they import. An unchanged stub earns
+ * nothing, so it can't make other work late.
+ */
 function listGradedFiles(
-  { found, work }: ReadAttempt,
+  { matches, contents }: LoadedAttempt,
   exercises: readonly string[],
   readText: ReadText,
 ): ReadonlySet<string> {
-  const present = exercises.filter((id) => found.files.has(id));
-  const started = present.filter((id) => !found.untouched.has(id));
-  const files = new Set((started.length > 0 ? started : present).map((id) => found.files.get(id)!));
+  const present = exercises.filter((id) => matches.files.has(id));
+  const started = present.filter((id) => !matches.untouched.has(id));
+  const files = new Set(
+    (started.length > 0 ? started : present).map((id) => matches.files.get(id)!),
+  );
   // The loop also visits the files that it adds.
   for (const file of files)
     for (const specifier of listImports(readText(file))) {
       const candidates = listModulePaths(posix.join(posix.dirname(file), specifier));
-      const imported = candidates.find((path) => work.files.has(path));
+      const imported = candidates.find((path) => contents.files.has(path));
       if (imported) files.add(imported);
     }
   return files;
 }
 
-/** The relative specifiers that are loaded at run time, so not those of `import type`. */
+/**
+ * Lists the relative import specifiers that are loaded at run time, which excludes `import type`.
+ */
 function listImports(code: string): string[] {
   const statements = listBareTokens(code)
     .join(' ')
@@ -67,7 +79,7 @@ function listImports(code: string): string[] {
   return [...statements.matchAll(/\b(?:from|import) '(\.{1,2}\/[^']*)'/g)].map(([, path]) => path!);
 }
 
-/** A file that came out of a committed archive has the commit of that archive. */
+/** Finds a file's commit. A file extracted from a committed archive gets the archive's commit. */
 function findCommit({ commits, wrapper }: TakenIn, path: string): FileCommit | undefined {
   const isInside = (archive: string) =>
     [path, wrapper + path].some((name) => `/${name}`.includes(`/${archive}/`));

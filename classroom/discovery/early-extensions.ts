@@ -3,12 +3,20 @@ import type { Question } from '../gradebook/questions.ts';
 import { nameSome } from '../pages/name-some.ts';
 import { isLate } from '../unparsed/doubts.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
-import type { Arrival, Arrivals } from './arrival.ts';
+import type { ClassSubmissions, LearnerSubmissions } from './arrival.ts';
 import { nameLearner } from './name-learner.ts';
 
-/** An extension that ends before the deadline is often a typo in the month or year. */
-export function askForEarlyExtensions({ learners }: Arrivals, assignment: Assignment): Question[] {
-  const early = learners.filter((one) => endsEarly(one, assignment) && isLate(one, assignment));
+/**
+ * Asks the teacher about late students whose extension ends before the deadline, which is often a
+ * typo in the month or year.
+ */
+export function askAboutEarlyExtensions(
+  { learners }: ClassSubmissions,
+  assignment: Assignment,
+): Question[] {
+  const early = learners.filter(
+    (learner) => extensionEndsEarly(learner, assignment) && isLate(learner, assignment),
+  );
   if (early.length === 0) return [];
   return [
     {
@@ -21,18 +29,28 @@ export function askForEarlyExtensions({ learners }: Arrivals, assignment: Assign
   ];
 }
 
-/** Notes the extensions that have no effect. */
-export function listIdleExtensions({ learners }: Arrivals, assignment: Assignment): string[] {
+/** Returns a note about the extensions that have no effect. */
+export function describeIneffectiveExtensions(
+  { learners }: ClassSubmissions,
+  assignment: Assignment,
+): string[] {
   const hasDeadline = assignment.dueMs !== null;
-  const idle = learners.filter((one) =>
-    hasDeadline ? endsEarly(one, assignment) && !isLate(one, assignment) : one.person.extension,
+  const ineffective = learners.filter((learner) =>
+    hasDeadline
+      ? extensionEndsEarly(learner, assignment) && !isLate(learner, assignment)
+      : learner.person.extension,
   );
   const reason = hasDeadline ? 'they end before the deadline' : 'the assignment has no "due"';
-  const names = nameSome(idle.map(nameLearner));
-  return idle.length > 0 ? [`These extensions have no effect, because ${reason}: ${names}.`] : [];
+  const names = nameSome(ineffective.map(nameLearner));
+  return ineffective.length > 0
+    ? [`These extensions have no effect, because ${reason}: ${names}.`]
+    : [];
 }
 
-export function endsEarly({ person: { extension } }: Arrival, { dueMs }: Assignment): boolean {
+export function extensionEndsEarly(
+  { person: { extension } }: LearnerSubmissions,
+  { dueMs }: Assignment,
+): boolean {
   const latestMs = (dueMs ?? 0) - thresholds.sameTimeMs;
   return extension !== null && 'untilMs' in extension && extension.untilMs <= latestMs;
 }

@@ -1,58 +1,74 @@
 import { kindOfFile } from '../intake/entry.ts';
 import { bareName } from '../intake/find-work/bare-name.ts';
-import type { ReadAttempt } from './arrival.ts';
+import type { LoadedAttempt } from './arrival.ts';
 
-/** An exercise in an attempt: its file, or whether something is there that may be it. */
-export type FileOrNot =
+/**
+ * An exercise's file in an attempt. If there is none, `not-gradable` means that something else in
+ * the attempt might be the exercise.
+ */
+export type ExerciseFileResult =
   | { readonly file: string }
   | { readonly missing: 'not-submitted' | 'not-gradable' };
 
 /**
- * Looks for the exercises that count in an attempt. What was handed in but not understood is never taken for nothing: a document
- * can be a missing exercise, unless more exercises are missing than there are documents.
+ * Looks up the assignment's exercises in an attempt. Unrecognized content never counts as "not
+ * submitted": a document might be a missing exercise, unless more exercises are missing than there
+ * are documents.
  */
-export function findFiles(
-  attempt: ReadAttempt,
+export function findExerciseFiles(
+  attempt: LoadedAttempt,
   exercises: readonly string[],
-): ReadonlyMap<string, FileOrNot> {
-  const { work, found, elsewhere } = attempt;
-  const missing = exercises.filter((id) => !found.files.has(id) || elsewhere.has(id));
-  const mayBeAny =
-    work.problem !== null ||
-    found.others.length > 0 ||
-    work.leftOut.some((name) => kindOfFile(name) !== 'typescript') ||
-    (listOthers(attempt).length > 0 && listOthers(attempt).length >= missing.length) ||
-    (work.files.size === 0 && work.others.length > 0);
-  const mayBe = (id: string) =>
-    [found.unclear, found.unfit, elsewhere].some((doubts) => doubts.has(id)) ||
-    [...work.leftOut, ...work.others, ...work.notes].some((name) => isNamedFor(name, id));
-  const find = (id: string): FileOrNot => {
-    if (!missing.includes(id)) return { file: found.files.get(id)! };
-    return { missing: mayBeAny || mayBe(id) ? 'not-gradable' : 'not-submitted' };
+): ReadonlyMap<string, ExerciseFileResult> {
+  const { contents, matches, otherBranches } = attempt;
+  const missing = exercises.filter((id) => !matches.files.has(id) || otherBranches.has(id));
+  const mayContainAny =
+    contents.problem !== null ||
+    matches.others.length > 0 ||
+    contents.leftOut.some((name) => kindOfFile(name) !== 'typescript') ||
+    (listUngradableFiles(attempt).length > 0 &&
+      listUngradableFiles(attempt).length >= missing.length) ||
+    (contents.files.size === 0 && contents.others.length > 0);
+  const mayContain = (id: string) =>
+    [matches.unclear, matches.unfit, otherBranches].some((uncertain) => uncertain.has(id)) ||
+    [...contents.leftOut, ...contents.others, ...contents.notes].some((name) =>
+      isNamedAfter(name, id),
+    );
+  const find = (id: string): ExerciseFileResult => {
+    if (!missing.includes(id)) return { file: matches.files.get(id)! };
+    return { missing: mayContainAny || mayContain(id) ? 'not-gradable' : 'not-submitted' };
   };
   return new Map(exercises.map((id) => [id, find(id)]));
 }
 
-/** Files that nobody can grade, each of which can be an exercise. */
-export function listOthers({ work }: ReadAttempt): string[] {
-  return [...work.others, ...work.leftOut.filter((name) => kindOfFile(name) === 'typescript')];
+/** Lists the files that can't be graded but might be an exercise. */
+export function listUngradableFiles({ contents }: LoadedAttempt): string[] {
+  return [
+    ...contents.others,
+    ...contents.leftOut.filter((name) => kindOfFile(name) === 'typescript'),
+  ];
 }
 
-/** Whether a file has the name of an exercise, whatever its ending is: `lease.txt`. */
-export function isNamedFor(file: string, exercise: string): boolean {
+/** Returns whether a file is named after an exercise, ignoring its extension: `lease.txt`. */
+export function isNamedAfter(file: string, exercise: string): boolean {
   return bareName(file.replace(/(?<=.)\.\w+$/, '')) === bareName(exercise);
 }
 
 /**
- * Whether somebody handed in something, but nothing that counts: another exercise, or only notes. That is not the same as nothing.
+ * Returns whether a student submitted something, but none of the assignment's exercises: only
+ * another exercise, for example, or only notes.
  */
-export function missesAll(attempts: readonly ReadAttempt[], exercises: readonly string[]): boolean {
-  const hasSomething = attempts.some(({ work }) => work.files.size + work.notes.length > 0);
+export function hasOnlyUnrelatedFiles(
+  attempts: readonly LoadedAttempt[],
+  exercises: readonly string[],
+): boolean {
+  const hasSomething = attempts.some(
+    ({ contents }) => contents.files.size + contents.notes.length > 0,
+  );
   return (
     hasSomething &&
     attempts.every((attempt) =>
-      [...findFiles(attempt, exercises).values()].every(
-        (found) => 'missing' in found && found.missing === 'not-submitted',
+      [...findExerciseFiles(attempt, exercises).values()].every(
+        (result) => 'missing' in result && result.missing === 'not-submitted',
       ),
     )
   );

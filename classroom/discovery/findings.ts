@@ -1,8 +1,8 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { listUnused } from '../unparsed/list-unused.ts';
-import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
-import { missesAll } from './find-file.ts';
+import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './arrival.ts';
+import { hasOnlyUnrelatedFiles } from './find-file.ts';
 import { listNotes } from './list-notes.ts';
 import { listQuestions } from './list-questions.ts';
 import { keyOfAttempt, nameLearner } from './name-learner.ts';
@@ -33,7 +33,7 @@ export interface Findings {
 }
 
 /** Sums up what came of a class's folder. */
-export function listFindings(arrivals: Arrivals, assignment: Assignment): Findings {
+export function listFindings(arrivals: ClassSubmissions, assignment: Assignment): Findings {
   const { learners, hasRoster } = arrivals;
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const strangers = learners.filter(({ inRoster }) => hasRoster && !inRoster);
@@ -64,12 +64,12 @@ export function listFindings(arrivals: Arrivals, assignment: Assignment): Findin
 
 /** An attempt with all who share it. */
 interface Entry {
-  readonly attempt: ReadAttempt;
-  readonly owners: readonly Arrival[];
+  readonly attempt: LoadedAttempt;
+  readonly owners: readonly LearnerSubmissions[];
 }
 
-function listEntries(learners: readonly Arrival[]): Entry[] {
-  const entries = new Map<string, { attempt: ReadAttempt; owners: Arrival[] }>();
+function listEntries(learners: readonly LearnerSubmissions[]): Entry[] {
+  const entries = new Map<string, { attempt: LoadedAttempt; owners: LearnerSubmissions[] }>();
   for (const learner of learners)
     for (const attempt of learner.attempts) {
       const known = entries.get(keyOfAttempt(attempt));
@@ -84,7 +84,8 @@ function tellNotGraded(entry: Entry, exercises: readonly string[]): NotGraded[] 
   const isLast = owners.some(
     ({ attempts }) => keyOfAttempt(attempts.at(-1)!) === keyOfAttempt(attempt),
   );
-  const isLost = isLast && owners.some(({ attempts }) => missesAll(attempts, exercises));
+  const isLost =
+    isLast && owners.some(({ attempts }) => hasOnlyUnrelatedFiles(attempts, exercises));
   const texts = isLost
     ? [tellInstead(attempt, exercises)]
     : [...tellAttempt(attempt, exercises), ...tellLeftOut(attempt, exercises)];
@@ -94,12 +95,12 @@ function tellNotGraded(entry: Entry, exercises: readonly string[]): NotGraded[] 
 
 /** The name of an entry; with its learners, unless it begins with the id of the only one. */
 function nameEntry({ attempt: { name }, owners }: Entry): string {
-  const [{ person }, ...more] = owners as [Arrival, ...Arrival[]];
+  const [{ person }, ...more] = owners as [LearnerSubmissions, ...LearnerSubmissions[]];
   if (more.length === 0 && person.name === person.id && name.startsWith(person.id)) return name;
   return `${owners.map(nameLearner).join(', ')}, ${name}`;
 }
 
-function nameEntries({ person, attempts }: Arrival): string {
+function nameEntries({ person, attempts }: LearnerSubmissions): string {
   const names = [...new Set(attempts.map(({ name }) => name))];
   return names.length === 1 && names[0] === person.id
     ? person.id

@@ -1,24 +1,24 @@
-import { readLateMark } from '../assignment/vocabulary.ts';
+import { parseLateMark } from '../assignment/vocabulary.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import type { Seat } from '../matching/seat-learners.ts';
-import type { ReadAttempt } from './arrival.ts';
+import type { LoadedAttempt } from './arrival.ts';
 
 /** Adds what the names around an attempt's files say of its time. */
-export function markLate(attempt: ReadAttempt, seat: Seat): ReadAttempt {
+export function markLate(attempt: LoadedAttempt, seat: Seat): LoadedAttempt {
   if (attempt.late !== undefined) return attempt;
-  const { place: path, work, found, upload } = attempt;
+  const { relativePath: path, contents, matches, upload } = attempt;
   // An assistant can leave a note such as `LATE.txt`.
-  const notes = work.notes.filter((name) => /^\p{L}+(?:\.txt)?$/u.test(name));
-  const paths = [path, work.wrapper, upload, ...found.files.values(), ...notes];
+  const notes = contents.notes.filter((name) => /^\p{L}+(?:\.txt)?$/u.test(name));
+  const paths = [path, contents.wrapper, upload, ...matches.files.values(), ...notes];
   const names = paths.flatMap((one) => one.split('/'));
-  const lateBy = names.find((name) => readLateMark(withoutOwnName(name, seat)));
-  if (lateBy !== undefined) return { ...attempt, late: true, lateBy };
+  const lateName = names.find((name) => parseLateMark(withoutOwnName(name, seat)));
+  if (lateName !== undefined) return { ...attempt, late: true, lateName };
   // In an archive or a repository, the learner has chosen the names.
   const [folder = ''] =
     attempt.kind === 'folder'
-      ? (work.wrapper + (upload || [...found.files.values()][0])).split('/')
+      ? (contents.wrapper + (upload || [...matches.files.values()][0])).split('/')
       : [];
-  const isInTime = [...path.split('/'), folder].some((name) => readLateMark(name) === false);
+  const isInTime = [...path.split('/'), folder].some((name) => parseLateMark(name) === false);
   return isInTime ? { ...attempt, late: false } : attempt;
 }
 

@@ -1,17 +1,17 @@
 import { listNameVariants, normalizeId } from '../matching/normalize.ts';
 import type { Seat } from '../matching/seat-learners.ts';
 import { namesIn } from '../matching/shared-name.ts';
-import type { Arrival, ReadAttempt } from './arrival.ts';
+import type { LearnerSubmissions, LoadedAttempt } from './arrival.ts';
 
 /** The learners from whom an entry can be, although it was not given to them. */
-type FindOwners = (stray: ReadAttempt) => readonly Arrival[];
+type FindOwners = (stray: LoadedAttempt) => readonly LearnerSubmissions[];
 
 /** Those whose id, whole name or own entry stands between separators in the name of an entry, of something at its top, or in its signature. */
-export function ownersByName(owners: readonly Arrival[]): FindOwners {
+export function ownersByName(owners: readonly LearnerSubmissions[]): FindOwners {
   const known = owners.map(listAliases);
-  return ({ name, work }) => {
-    const tops = [...work.files.keys()].map((path) => (work.wrapper + path).split('/')[0]!);
-    const runs = new Set([name, ...new Set(tops), ...work.signatures].flatMap(listRuns));
+  return ({ name, contents }) => {
+    const tops = [...contents.files.keys()].map((path) => (contents.wrapper + path).split('/')[0]!);
+    const runs = new Set([name, ...new Set(tops), ...contents.signatures].flatMap(listRuns));
     return owners.filter((_, index) => known[index]!.some((one) => runs.has(one)));
   };
 }
@@ -46,7 +46,7 @@ function listAliases({ person, handIns }: Seat): string[] {
 }
 
 /** Without a roster, each entry is a learner, and only the mark of a copy tells otherwise. */
-export function ownersOfCopy(owners: readonly Arrival[]): FindOwners {
+export function ownersOfCopy(owners: readonly LearnerSubmissions[]): FindOwners {
   const byId = new Map(owners.map((owner) => [owner.person.id, owner]));
   return ({ name }) => {
     const [, original = ''] =

@@ -7,11 +7,11 @@ import { askAboutValues } from '../unparsed/ask-about-values.ts';
 import { askForZones } from '../unparsed/ask-for-zones.ts';
 import { askBesideZeros } from '../unparsed/beside-zero.ts';
 import { askForPartners } from '../unparsed/partners.ts';
-import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
-import { askForGroups } from './ask-for-groups.ts';
-import { askForHistory } from './ask-for-history.ts';
-import { askForEarlyExtensions } from './early-extensions.ts';
-import { findFiles } from './find-file.ts';
+import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './arrival.ts';
+import { askAboutGroups } from './ask-for-groups.ts';
+import { askAboutGitHistory } from './ask-for-history.ts';
+import { askAboutEarlyExtensions } from './early-extensions.ts';
+import { findExerciseFiles } from './find-file.ts';
 import { ownersByName, ownersOfCopy } from './likely-owners.ts';
 import { nameAttempt, nameLearner } from './name-learner.ts';
 import { areNumbered, numbers } from './numbered-attempts.ts';
@@ -19,9 +19,9 @@ import { askForTeamFolders } from './team-folders.ts';
 import { isSurelyNewer } from './upload-order.ts';
 
 /** Asks wherever a grade would rest on a guess. */
-export function listQuestions(arrivals: Arrivals, assignment: Assignment): Question[] {
+export function listQuestions(arrivals: ClassSubmissions, assignment: Assignment): Question[] {
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
-  const ofGroups = askForGroups(arrivals, exercises);
+  const ofGroups = askAboutGroups(arrivals, exercises);
   // The answer about groups decides which attempts these have.
   const others = arrivals.learners.filter(
     ({ person }) => !ofGroups[0]?.learners.includes(person.id),
@@ -29,14 +29,14 @@ export function listQuestions(arrivals: Arrivals, assignment: Assignment): Quest
   return [
     ...ofGroups,
     ...askAboutValues(arrivals, assignment),
-    ...askForEarlyExtensions(arrivals, assignment),
+    ...askAboutEarlyExtensions(arrivals, assignment),
     ...askForTeamFolders(arrivals.learners, exercises),
     ...askForOwners(arrivals, exercises),
     ...(assignment.attempts === 'last'
       ? others.flatMap((one) => askForAttempt(one, exercises))
       : []),
     ...(assignment.late ? others.flatMap(askForTime) : []),
-    ...askForHistory(arrivals, assignment),
+    ...askAboutGitHistory(arrivals, assignment),
     ...askForZones(arrivals, assignment),
     ...askForPartners(arrivals, exercises),
     ...askBesideZeros(arrivals, exercises),
@@ -44,7 +44,10 @@ export function listQuestions(arrivals: Arrivals, assignment: Assignment): Quest
 }
 
 /** An entry that was given to nobody can be a second upload of a learner who has one: `ada (1).zip`, `Late/ada.zip`. */
-function askForOwners({ learners, hasRoster }: Arrivals, exercises: readonly string[]): Question[] {
+function askForOwners(
+  { learners, hasRoster }: ClassSubmissions,
+  exercises: readonly string[],
+): Question[] {
   const owners = learners.filter(
     ({ inRoster, attempts }) => inRoster === hasRoster && attempts.length > 0,
   );
@@ -79,7 +82,7 @@ function askForOwners({ learners, hasRoster }: Arrivals, exercises: readonly str
   );
 }
 
-function askForAttempt(learner: Arrival, exercises: readonly string[]): Question[] {
+function askForAttempt(learner: LearnerSubmissions, exercises: readonly string[]): Question[] {
   const { person, attempts } = learner;
   if (attempts.length < 2) return [];
   const open = exercises.filter((id) => {
@@ -87,7 +90,7 @@ function askForAttempt(learner: Arrival, exercises: readonly string[]): Question
     const same = holding.filter(
       (one) => contentOf(one, id, exercises) === contentOf(holding.at(-1)!, id, exercises),
     );
-    const isReplaced = (older: ReadAttempt) =>
+    const isReplaced = (older: LoadedAttempt) =>
       same.some(
         (one) => one === older || (one.number! > older.number! && isSurelyNewer(one, older)),
       );
@@ -110,26 +113,30 @@ function askForAttempt(learner: Arrival, exercises: readonly string[]): Question
   ];
 }
 
-function nameChoice(attempt: ReadAttempt, exercise: string): string {
+function nameChoice(attempt: LoadedAttempt, exercise: string): string {
   const isPacked = attempt.upload !== '' || attempt.kind === 'typescript';
   return nameAttempt(
-    isPacked ? attempt : { ...attempt, upload: attempt.found.files.get(exercise) ?? '' },
+    isPacked ? attempt : { ...attempt, upload: attempt.matches.files.get(exercise) ?? '' },
   );
 }
 
 /** What tells an attempt's work on an exercise from another's; null where it has none. */
-function contentOf(attempt: ReadAttempt, id: string, exercises: readonly string[]): string | null {
-  const found = findFiles(attempt, exercises).get(id)!;
-  if ('file' in found) return attempt.work.files.get(found.file)!;
+function contentOf(
+  attempt: LoadedAttempt,
+  id: string,
+  exercises: readonly string[],
+): string | null {
+  const found = findExerciseFiles(attempt, exercises).get(id)!;
+  if ('file' in found) return attempt.contents.files.get(found.file)!;
   return found.missing === 'not-gradable' ? 'unreadable' : null;
 }
 
-function askForTime(learner: Arrival): Question[] {
+function askForTime(learner: LearnerSubmissions): Question[] {
   const marked = learner.attempts.filter(
-    ({ lateBy, time }) => lateBy && time?.source !== 'platform',
+    ({ lateName, time }) => lateName && time?.source !== 'platform',
   );
   if (marked.length === 0) return [];
-  const { lateBy, time } = marked.at(-1)!;
+  const { lateName, time } = marked.at(-1)!;
   const least = learner.person.extension
     ? 'the extension means that no penalty applies'
     : 'the minimum penalty applies';
@@ -139,7 +146,7 @@ function askForTime(learner: Arrival): Question[] {
       learners: [learner.person.id],
       exercises: [],
       attempts: marked.map(({ number }) => number!),
-      text: `When did ${nameLearner(learner)} submit? The name "${lateBy}" shows that the work was late, but not how late. Until you answer, ${time ? 'the file times are used' : least}.`,
+      text: `When did ${nameLearner(learner)} submit? The name "${lateName}" shows that the work was late, but not how late. Until you answer, ${time ? 'the file times are used' : least}.`,
       remedy: 'Enter the time in the roster\'s "submitted" column, then run `class grade` again.',
     },
   ];

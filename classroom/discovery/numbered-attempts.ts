@@ -1,5 +1,5 @@
 import type { Answers } from '../assignment/answers.ts';
-import type { ReadAttempt } from './arrival.ts';
+import type { LoadedAttempt } from './arrival.ts';
 import { nameAttempt } from './name-learner.ts';
 import { compareNumbers, isSurelyNewer } from './upload-order.ts';
 
@@ -10,18 +10,21 @@ export const numbers = {
 } as const;
 
 /** Whether the names of several attempts differ only in their numbers. */
-export function areNumbered(attempts: readonly ReadAttempt[]): boolean {
+export function areNumbered(attempts: readonly LoadedAttempt[]): boolean {
   const names = attempts.map(nameAttempt);
   const shapes = new Set(names.map((name) => name.replace(/\d+/g, '0')));
   return shapes.size === 1 && names.length > 1 && new Set(names).size === names.length;
 }
 
 /** Puts attempts in their order, as far as told times or the numbers in their names give one, and counts them anew. */
-export function orderAttempts(attempts: readonly ReadAttempt[], answers: Answers): ReadAttempt[] {
+export function orderAttempts(
+  attempts: readonly LoadedAttempt[],
+  answers: Answers,
+): LoadedAttempt[] {
   return findOrder(attempts, answers).map((attempt, index) => ({ ...attempt, number: index + 1 }));
 }
 
-function findOrder(attempts: readonly ReadAttempt[], answers: Answers): readonly ReadAttempt[] {
+function findOrder(attempts: readonly LoadedAttempt[], answers: Answers): readonly LoadedAttempt[] {
   const isAnswered = areNumbered(attempts) && answers.getChoice(numbers.subject, numbers.choices);
   if (attempts.every(({ time }) => time?.source === 'platform'))
     if (new Set(attempts.map(({ time }) => time!.ms)).size === attempts.length)

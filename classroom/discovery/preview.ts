@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Assignment } from '../assignment/assignment.ts';
-import { type Clocks, tellMoment } from '../assignment/tell-moment.ts';
+import { type AssignmentTimeZones, formatDateTime } from '../assignment/tell-moment.ts';
 import { type Extensions, extendArrivals } from '../gradebook/extensions.ts';
-import type { Arrival, ReadAttempt } from './arrival.ts';
-import { findFiles } from './find-file.ts';
+import type { LearnerSubmissions, LoadedAttempt } from './arrival.ts';
+import { findExerciseFiles } from './find-file.ts';
 import { type Findings, listFindings } from './findings.ts';
 import { nameAttempt, nameLearner } from './name-learner.ts';
 import { type ArrivalsInput, readArrivals } from './read-arrivals.ts';
@@ -31,14 +31,18 @@ export async function previewClass(
     return {
       ...listFindings(extendArrivals(arrivals, extensions), assignment),
       learners: arrivals.learners.map((learner) => describeLearner(learner, exercises, assignment)),
-      passedOver: arrivals.passedOver,
+      passedOver: arrivals.skipped,
     };
   } finally {
     rmSync(trees, { recursive: true, force: true });
   }
 }
 
-function describeLearner(learner: Arrival, exercises: readonly string[], clocks: Clocks): string {
+function describeLearner(
+  learner: LearnerSubmissions,
+  exercises: readonly string[],
+  clocks: AssignmentTimeZones,
+): string {
   const { attempts, why, inRoster } = learner;
   const lines = [
     ...(inRoster ? why : []),
@@ -51,11 +55,11 @@ function describeLearner(learner: Arrival, exercises: readonly string[], clocks:
   return [nameLearner(learner), ...lines.map((line) => `  ${line}`)].join('\n');
 }
 
-function describeTime(attempt: ReadAttempt, clocks: Clocks): string {
+function describeTime(attempt: LoadedAttempt, clocks: AssignmentTimeZones): string {
   const { time, late } = attempt;
   const name = nameAttempt(attempt);
   if (time !== null) {
-    const moment = tellMoment(time.ms, clocks);
+    const moment = formatDateTime(time.ms, clocks);
     return time.source === 'files'
       ? `${name}, files dated ${moment}`
       : `${name}, submitted ${moment}`;
@@ -64,8 +68,8 @@ function describeTime(attempt: ReadAttempt, clocks: Clocks): string {
   return `${name}, ${late ? 'marked late' : 'not marked late'}`;
 }
 
-function listFiles(attempt: ReadAttempt, exercises: readonly string[]): string[] {
-  return [...findFiles(attempt, exercises)].map(([id, found]) => {
+function listFiles(attempt: LoadedAttempt, exercises: readonly string[]): string[] {
+  return [...findExerciseFiles(attempt, exercises)].map(([id, found]) => {
     const file =
       'file' in found
         ? found.file

@@ -22,7 +22,12 @@ import { createNameClues } from '../matching/find-learner.ts';
 import { type Seat, seatLearners } from '../matching/seat-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { kindOfEnding } from '../unparsed/kind-of-file.ts';
-import type { Arrival, Arrivals, GroupMeaning, ReadAttempt } from './arrival.ts';
+import type {
+  ClassSubmissions,
+  GroupMeaning,
+  LearnerSubmissions,
+  LoadedAttempt,
+} from './arrival.ts';
 import { areSections } from './ask-for-groups.ts';
 import { dateByCommits } from './commit-times.ts';
 import { markLate } from './late-mark.ts';
@@ -60,7 +65,7 @@ export interface ArrivalsInput {
 export async function readArrivals(
   input: ArrivalsInput,
   assignment: Assignment,
-): Promise<Arrivals> {
+): Promise<ClassSubmissions> {
   const { dir, roster, groups, answers = new Answers() } = input;
   const { labels, passedOver, ignored } = await labelAll({ ...input, answers }, assignment.title);
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
@@ -69,7 +74,7 @@ export async function readArrivals(
   for (const handIn of groupHandIns(labels)) {
     for (const one of handIn.attempts)
       read.set(one, await readUploads(one, { ...input, answers }, exercises));
-    const works = handIn.attempts.map((one) => read.get(one)!.whole.work);
+    const works = handIn.attempts.map((one) => read.get(one)!.whole.contents);
     handIns.push({
       ...handIn,
       signatures: [...new Set(works.flatMap(({ signatures }) => [...signatures]))],
@@ -89,10 +94,10 @@ export async function readArrivals(
     dir,
     ({ attempts }) => attempts.map((one) => fingerprint(read.get(one)!, exercises)).join(''),
     { answers, groups: roster?.some(({ group }) => group) ? undefined : groups },
-  ).map((seat): Arrival => {
+  ).map((seat): LearnerSubmissions => {
     const all = attemptsOf(seat).map((one) => read.get(one)!);
     const attempts = inOrder(all).map((one) => markLate(one, seat));
-    return { ...seat, attempts, sides: all.flatMap(({ sides }) => sides) };
+    return { ...seat, attempts, sideFiles: all.flatMap(({ sides }) => sides) };
   });
   const strayNames = new Set(strays.flatMap((seat) => seat.handIns.flatMap(({ names }) => names)));
   const entries = labels.map(({ entry }) => entry).filter(({ name }) => !strayNames.has(name));
@@ -100,9 +105,9 @@ export async function readArrivals(
   return applyAnswers(
     {
       learners,
-      passedOver: [...passedOver, ...strayNames],
-      loose: await readSideFiles(dir, '', used),
-      recoded: entries.filter(({ encoding }) => encoding),
+      skipped: [...passedOver, ...strayNames],
+      looseFiles: await readSideFiles(dir, '', used),
+      nonUtf8Names: entries.filter(({ encoding }) => encoding),
       hasRoster: roster !== null,
       groups,
       assumesSections,
@@ -161,8 +166,8 @@ function attemptsOf({ handIns }: Seat): FoundAttempt[] {
 
 /** What came at one time as far as the class's folder tells, and the uploads in it. */
 interface Uploads {
-  readonly whole: ReadAttempt;
-  readonly uploads: readonly ReadAttempt[];
+  readonly whole: LoadedAttempt;
+  readonly uploads: readonly LoadedAttempt[];
   readonly sides: readonly SideFile[];
   /** It is only a text without code. */
   readonly isNotes: boolean;
@@ -176,29 +181,29 @@ async function readUploads(
 ): Promise<Uploads> {
   const taken = await takeIn(attempt, trees, timeZone);
   const others = taken.others.filter((name) => !isIgnored(kindOfEnding(name), answers));
-  const work = { ...taken, others };
-  const readText = (path: string) => decodeText(readFileSync(join(trees, work.tree, path)));
+  const contents = { ...taken, others };
+  const readText = (path: string) => decodeText(readFileSync(join(trees, contents.tree, path)));
   const find = (paths: readonly string[]) => findWork(catalog, paths, readText);
-  const found = find([...work.files.keys()]);
+  const matches = find([...contents.files.keys()]);
   const { path, late, serial, zone, parts, notes = [] } = attempt;
-  const whole: ReadAttempt = {
+  const whole: LoadedAttempt = {
     path,
-    place: relative(dir, path),
+    relativePath: relative(dir, path),
     zone,
     upload: '',
-    time: work.time,
-    made: work.time,
+    time: contents.time,
+    orderingTime: contents.time,
     ...(serial !== undefined && { serial }),
     ...(late !== undefined && { late }),
     name: parts[0]!.entry.name,
     kind: parts[0]!.entry.kind,
-    work,
-    found,
-    elsewhere: findElsewhere(catalog, found, work.elsewhere),
+    contents,
+    matches,
+    otherBranches: findElsewhere(catalog, matches, contents.elsewhere),
   };
   const asNotes = await readAsNotes(attempt);
   const beside = await Promise.all(notes.map((note) => readSideFiles(note.path, note.name)));
-  const inside = work.sides.map(({ name, text }) => ({ name: `${whole.name}/${name}`, text }));
+  const inside = contents.sides.map(({ name, text }) => ({ name: `${whole.name}/${name}`, text }));
   const isNotes = asNotes !== null;
   const hasOnlyDocuments = isDocument(attempt, isNotes);
   const documents = hasOnlyDocuments
@@ -206,32 +211,32 @@ async function readUploads(
     : [];
   const sides = [...inside, ...beside.flat(), ...(asNotes ?? documents)];
   const uploads = splitUploads(whole, exercises, find).map((one) =>
-    dateByCommits(one, work, exercises, readText),
+    dateByCommits(one, contents, exercises, readText),
   );
   return { whole, uploads, sides, isNotes, isDocument: hasOnlyDocuments };
 }
 
-function hasWork({ whole: { work }, isNotes, isDocument }: Uploads): boolean {
-  const isUnreadable = work.problem !== null && !isNotes && !isDocument;
-  return work.files.size > 0 || work.leftOut.length > 0 || isUnreadable;
+function hasWork({ whole: { contents }, isNotes, isDocument }: Uploads): boolean {
+  const isUnreadable = contents.problem !== null && !isNotes && !isDocument;
+  return contents.files.size > 0 || contents.leftOut.length > 0 || isUnreadable;
 }
 
 /** Equal for attempts with the same files for these exercises, and empty for an attempt without work. */
 function fingerprint(attempt: Uploads, exercises: readonly string[]): string {
-  const { work, found, path } = attempt.whole;
-  const hashes = exercises.map((id) => work.files.get(found.files.get(id) ?? ''));
+  const { contents, matches, path } = attempt.whole;
+  const hashes = exercises.map((id) => contents.files.get(matches.files.get(id) ?? ''));
   return hasWork(attempt) ? hashes.join('') || path : '';
 }
 
 /** An empty folder is what platforms make for those who hand in nothing. */
-function isEmpty({ work }: ReadAttempt): boolean {
-  const { files, leftOut, others, notes, elsewhere, problem } = work;
+function isEmpty({ contents }: LoadedAttempt): boolean {
+  const { files, leftOut, others, notes, elsewhere, problem } = contents;
   const things = [leftOut, others, notes, elsewhere].map((list) => list.length);
   return problem === null && files.size === 0 && things.every((count) => count === 0);
 }
 
 /** Oldest first. What holds no work, such as a teammate's note, is no attempt beside one that does. */
-function inOrder(attempts: readonly Uploads[]): ReadAttempt[] {
+function inOrder(attempts: readonly Uploads[]): LoadedAttempt[] {
   const withWork = attempts.filter(hasWork);
   const rest = attempts.filter(({ whole }) => !isEmpty(whole)).slice(-1);
   return (withWork.length > 0 ? withWork : rest)

@@ -2,10 +2,10 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { computeLateness, getExtendedDueMs } from '../assignment/late-policy.ts';
 import type { UnsureTimes } from '../gradebook/gradebook.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
-import type { Arrival, Arrivals, ReadAttempt } from './arrival.ts';
+import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './arrival.ts';
 
 /** The time that a class has kept for a learner's unchanged submission, ms; null where there is none. */
-export type KnownTime = (learner: string, attempt: ReadAttempt) => number | null;
+export type KnownTime = (learner: string, attempt: LoadedAttempt) => number | null;
 
 /**
  * Says when each attempt was handed in, as it counts: the roster's word comes first, then what `intake/hand-in-time.ts` lists.
@@ -16,17 +16,17 @@ export type KnownTime = (learner: string, attempt: ReadAttempt) => number | null
  * all kept times are late, they are those of a copy, too.
  */
 export function settleTimes(
-  arrivals: Arrivals,
+  arrivals: ClassSubmissions,
   assignment: Assignment,
   known: KnownTime = () => null,
-): Arrivals {
+): ClassSubmissions {
   const hasKeptTimes = arrivals.learners.some(({ person, attempts }) =>
     attempts.some((attempt) => {
       const ms = isByFiles(attempt) ? known(person.id, attempt) : null;
       return ms !== null && !costsPoints(ms, person, assignment);
     }),
   );
-  const learners = arrivals.learners.map((learner): Arrival => {
+  const learners = arrivals.learners.map((learner): LearnerSubmissions => {
     const attempts = learner.attempts.map((attempt) => {
       const kept = hasKeptTimes ? known(learner.person.id, attempt) : null;
       return { ...attempt, time: settleTime(learner, attempt, assignment, kept) };
@@ -37,8 +37,8 @@ export function settleTimes(
 }
 
 function settleTime(
-  { person }: Arrival,
-  attempt: ReadAttempt,
+  { person }: LearnerSubmissions,
+  attempt: LoadedAttempt,
   assignment: Assignment,
   keptMs: number | null,
 ): HandInTime | null {
@@ -66,11 +66,14 @@ function settleTime(
 }
 
 /** Lists whose time is unsure in a way that matters. */
-export function listUnsureTimes({ learners }: Arrivals, assignment: Assignment): UnsureTimes {
+export function listUnsureTimes(
+  { learners }: ClassSubmissions,
+  assignment: Assignment,
+): UnsureTimes {
   if (assignment.dueMs === null || assignment.late === null) return { unknown: [], byFiles: [] };
-  const idsOf = (isUnsure: (attempt: ReadAttempt, learner: Arrival) => boolean) =>
+  const idsOf = (isUnsure: (attempt: LoadedAttempt, learner: LearnerSubmissions) => boolean) =>
     learners
-      .filter(({ attempts }) => attempts.some(({ work }) => work.files.size > 0))
+      .filter(({ attempts }) => attempts.some(({ contents }) => contents.files.size > 0))
       .filter((learner) => learner.attempts.some((attempt) => isUnsure(attempt, learner)))
       .map(({ person }) => person.id);
   return {
@@ -93,18 +96,18 @@ export function listUnsureTimes({ learners }: Arrivals, assignment: Assignment):
   };
 }
 
-function isOnlyMarked({ time, late, lateBy }: ReadAttempt): boolean {
-  return time === null && late === true && !lateBy;
+function isOnlyMarked({ time, late, lateName }: LoadedAttempt): boolean {
+  return time === null && late === true && !lateName;
 }
 
-function isByFiles({ time }: ReadAttempt): boolean {
+function isByFiles({ time }: LoadedAttempt): boolean {
   return time?.source === 'files' || time?.source === 'archive';
 }
 
 /** Whether work that a learner submitted at `ms` gets a late penalty. */
 export function costsPoints(
   ms: number,
-  { extension }: Arrival['person'],
+  { extension }: LearnerSubmissions['person'],
   { dueMs, late, timeZone }: Assignment,
 ): boolean {
   return (

@@ -10,7 +10,7 @@ import type { HandIn } from '../intake/hand-in.ts';
 import type { Seat } from '../matching/seat-learners.ts';
 import { nameSome } from '../pages/name-some.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
-import type { Arrival, GroupMeaning } from './arrival.ts';
+import type { GroupMeaning, LearnerSubmissions } from './arrival.ts';
 
 /** The subject of the `--answer` that says whether folders are teams. */
 export const teamFolderSubject = 'folders';
@@ -131,7 +131,7 @@ function joinTeam(seat: Seat, { name, seats }: Folder): Seat {
 
 /** Asks about the folders that may or may not be teams. */
 export function askForTeamFolders(
-  learners: readonly Arrival[],
+  learners: readonly LearnerSubmissions[],
   exercises: readonly string[],
 ): Question[] {
   const unsure = learners.filter(({ possibleTeam }) => possibleTeam);

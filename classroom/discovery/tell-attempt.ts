@@ -1,11 +1,11 @@
-import type { ReadAttempt } from './arrival.ts';
-import { findFiles, isNamedFor, listOthers } from './find-file.ts';
+import type { LoadedAttempt } from './arrival.ts';
+import { findExerciseFiles, isNamedAfter, listUngradableFiles } from './find-file.ts';
 
 const shown = 5;
 
 /** What of an attempt cannot be graded and what to do, a line each. `exercises` are those that count. */
-export function tellAttempt(attempt: ReadAttempt, exercises: readonly string[]): string[] {
-  const { problem } = attempt.work;
+export function tellAttempt(attempt: LoadedAttempt, exercises: readonly string[]): string[] {
+  const { problem } = attempt.contents;
   const missing = listMissing(attempt, exercises, 'not-gradable');
   if (missing.length === 0) return [];
   if (problem !== null) return [`It can't be read: ${problem}.`];
@@ -13,8 +13,8 @@ export function tellAttempt(attempt: ReadAttempt, exercises: readonly string[]):
 }
 
 /** What was left out of an attempt, a line each: that matters where an exercise may be among it. */
-export function tellLeftOut(attempt: ReadAttempt, exercises: readonly string[]): string[] {
-  const { problem, leftOut, remarks } = attempt.work;
+export function tellLeftOut(attempt: LoadedAttempt, exercises: readonly string[]): string[] {
+  const { problem, leftOut, remarks } = attempt.contents;
   const isUnsure = listMissing(attempt, exercises, 'not-gradable').length > 0;
   return isUnsure && problem === null && leftOut.length > 0
     ? remarks.map((remark) => `${remark}.`)
@@ -22,14 +22,17 @@ export function tellLeftOut(attempt: ReadAttempt, exercises: readonly string[]):
 }
 
 /** What is good to know of an attempt, a line each: what was passed over, and what looks like work but counts as none. */
-export function tellPassedOver(attempt: ReadAttempt, exercises: readonly string[]): string[] {
-  const { found } = attempt;
-  const [others, missing] = [listOthers(attempt), listMissing(attempt, exercises, 'not-submitted')];
+export function tellPassedOver(attempt: LoadedAttempt, exercises: readonly string[]): string[] {
+  const { matches } = attempt;
+  const [others, missing] = [
+    listUngradableFiles(attempt),
+    listMissing(attempt, exercises, 'not-submitted'),
+  ];
   return [
     ...exercises.flatMap((id) => {
-      const files = found.passedOver.get(id);
+      const files = matches.passedOver.get(id);
       return files
-        ? [`${found.files.get(id)} was used for ${id} instead of ${listNames(files)}.`]
+        ? [`${matches.files.get(id)} was used for ${id} instead of ${listNames(files)}.`]
         : [];
     }),
     ...(others.length > 0 && missing.length > 0
@@ -39,27 +42,35 @@ export function tellPassedOver(attempt: ReadAttempt, exercises: readonly string[
 }
 
 /** What there is in an attempt that holds nothing that counts. */
-export function tellInstead({ work, found }: ReadAttempt, exercises: readonly string[]): string {
-  if (found.files.size === 0) return `It contains no TypeScript, only ${listNames(work.notes)}.`;
-  const files = listNames([...found.files.values()]);
-  const others = [...found.files.keys()].slice(0, shown).join(', ');
+export function tellInstead(
+  { contents, matches }: LoadedAttempt,
+  exercises: readonly string[],
+): string {
+  if (matches.files.size === 0)
+    return `It contains no TypeScript, only ${listNames(contents.notes)}.`;
+  const files = listNames([...matches.files.values()]);
+  const others = [...matches.files.keys()].slice(0, shown).join(', ');
   return `It contains only ${files} for ${others}, which isn't part of this assignment, and ${tellMissing(exercises)}.`;
 }
 
 /** The exercises of which an attempt has no file to grade, in one of the two ways. */
 export function listMissing(
-  attempt: ReadAttempt,
+  attempt: LoadedAttempt,
   exercises: readonly string[],
   how: 'not-gradable' | 'not-submitted',
 ): string[] {
-  return [...findFiles(attempt, exercises)].flatMap(([id, found]) =>
+  return [...findExerciseFiles(attempt, exercises)].flatMap(([id, found]) =>
     'missing' in found && found.missing === how ? [id] : [],
   );
 }
 
 /** Why an exercise's own files cannot be graded. */
-function tellExercise({ name, found, elsewhere }: ReadAttempt, id: string): string[] {
-  const [files, unfit, branch] = [found.unclear.get(id), found.unfit.get(id), elsewhere.get(id)];
+function tellExercise({ name, matches, otherBranches }: LoadedAttempt, id: string): string[] {
+  const [files, unfit, branch] = [
+    matches.unclear.get(id),
+    matches.unfit.get(id),
+    otherBranches.get(id),
+  ];
   if (branch === 'HEAD')
     return [`${id} is in the repository's last commit, but missing from its working tree.`];
   if (branch)
@@ -75,15 +86,15 @@ function tellExercise({ name, found, elsewhere }: ReadAttempt, id: string): stri
 }
 
 /** Files that may be what is missing, although neither name nor content makes it sure. */
-function tellOthers({ work, found }: ReadAttempt, missing: readonly string[]): string[] {
-  const named = work.notes.filter((note) => missing.some((id) => isNamedFor(note, id)));
-  const others = [...work.others, ...named];
-  const unknown = `${listNames(found.others)} doesn't match any known exercise, and ${tellMissing(missing)}. If it's the missing work, rename it to ${missing[0]}.ts.`;
-  const isAlone = work.files.size === 0 && work.leftOut.length === 0;
+function tellOthers({ contents, matches }: LoadedAttempt, missing: readonly string[]): string[] {
+  const named = contents.notes.filter((note) => missing.some((id) => isNamedAfter(note, id)));
+  const others = [...contents.others, ...named];
+  const unknown = `${listNames(matches.others)} doesn't match any known exercise, and ${tellMissing(missing)}. If it's the missing work, rename it to ${missing[0]}.ts.`;
+  const isAlone = contents.files.size === 0 && contents.leftOut.length === 0;
   const other = isAlone
     ? `It contains no TypeScript, only ${listNames(others)}.`
     : `${listNames(others)} can't be graded, and ${tellMissing(missing)}.`;
-  return [...(found.others.length > 0 ? [unknown] : []), ...(others.length > 0 ? [other] : [])];
+  return [...(matches.others.length > 0 ? [unknown] : []), ...(others.length > 0 ? [other] : [])];
 }
 
 function tellMissing(exercises: readonly string[]): string {

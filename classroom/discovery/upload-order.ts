@@ -1,4 +1,4 @@
-import type { ReadAttempt } from './arrival.ts';
+import type { LoadedAttempt } from './arrival.ts';
 
 /** Files of one copy get their times within so long, in any order. */
 export const copyMs = 3_600_000;
@@ -14,34 +14,41 @@ export function readVersion(path: string): number | null {
 }
 
 /** The likeliest order of the uploads in one entry, the oldest first. */
-export function compareUploads(a: ReadAttempt, b: ReadAttempt): number {
-  const byTime = (a.made?.ms ?? Infinity) - (b.made?.ms ?? Infinity);
+export function compareUploads(a: LoadedAttempt, b: LoadedAttempt): number {
+  const byTime = (a.orderingTime?.ms ?? Infinity) - (b.orderingTime?.ms ?? Infinity);
   return compareVersions(a, b) || byTime || compareNumbers(a.upload, b.upload);
 }
 
 /** Whether it is known, and not only likely, that `newer` came after `older`. They stand in this order among a learner's attempts. */
-export function isSurelyNewer(newer: ReadAttempt, older: ReadAttempt): boolean {
+export function isSurelyNewer(newer: LoadedAttempt, older: LoadedAttempt): boolean {
   if (newer.serial !== older.serial && newer.serial !== undefined && older.serial !== undefined)
     return newer.serial > older.serial;
-  const areTold = newer.made?.source === 'platform' && older.made?.source === 'platform';
+  const areTold =
+    newer.orderingTime?.source === 'platform' && older.orderingTime?.source === 'platform';
   if (newer.path !== older.path || areTold) return isNewerEntry(newer, older);
   if (compareVersions(newer, older) > 0) return true;
   // Beside an archive, a file can have the time of its download, so only the archive can show that it is the newer one.
-  if (newer.made?.source !== 'archive' || !older.made || older.made.ms >= newer.made.ms)
+  if (
+    newer.orderingTime?.source !== 'archive' ||
+    !older.orderingTime ||
+    older.orderingTime.ms >= newer.orderingTime.ms
+  )
     return false;
   return (
-    older.made.source === 'files' ||
+    older.orderingTime.source === 'files' ||
     (areNamedAlike(newer.upload, older.upload) && compareNumbers(newer.upload, older.upload) >= 0)
   );
 }
 
-function isNewerEntry(newer: ReadAttempt, older: ReadAttempt): boolean {
-  if (!newer.made || !older.made) return false;
-  if (newer.made.source !== 'files') return newer.made.ms > older.made.ms;
-  return older.made.source === 'files' && newer.made.ms > older.made.ms + copyMs;
+function isNewerEntry(newer: LoadedAttempt, older: LoadedAttempt): boolean {
+  if (!newer.orderingTime || !older.orderingTime) return false;
+  if (newer.orderingTime.source !== 'files') return newer.orderingTime.ms > older.orderingTime.ms;
+  return (
+    older.orderingTime.source === 'files' && newer.orderingTime.ms > older.orderingTime.ms + copyMs
+  );
 }
 
-function compareVersions(a: ReadAttempt, b: ReadAttempt): number {
+function compareVersions(a: LoadedAttempt, b: LoadedAttempt): number {
   const [one, other] = [readVersion(a.upload), readVersion(b.upload)];
   return one === null || other === null ? 0 : one - other;
 }

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { tellMoment } from '../assignment/tell-moment.ts';
+import { formatDateTime } from '../assignment/tell-moment.ts';
 import type { Cell } from './cell.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
@@ -145,7 +145,7 @@ function listLatenessChanges(before: CellState, after: CellState): string[] {
       : [],
     differs(({ rules }) => rules.dueMs)
       ? compare('the deadline', ({ rules }) =>
-          rules.dueMs === null ? 'none' : tellMoment(rules.dueMs, rules),
+          rules.dueMs === null ? 'none' : formatDateTime(rules.dueMs, rules),
         )
       : [],
     differs(({ row }) => row.learner.extension)

@@ -1,4 +1,4 @@
-import type { Arrival, ReadAttempt } from '../discovery/arrival.ts';
+import type { LearnerSubmissions, LoadedAttempt } from '../discovery/arrival.ts';
 import type { TimeSource } from '../intake/hand-in-time.ts';
 import type { StoredLearner, StoredWork } from '../store/read-rows.ts';
 import { numberOf } from './attempts.ts';
@@ -34,23 +34,25 @@ const sourceNames: Readonly<Record<TimeSource, string>> = {
 
 /** Collects the evidence about a learner whose times are settled. */
 export function collectEvidence(
-  { person, attempts }: Arrival,
+  { person, attempts }: LearnerSubmissions,
   exercises: readonly string[],
 ): Evidence {
   return {
     attempts: attempts.map((attempt) => ({
       time: describeTime(attempt),
-      stubs: exercises.filter((id) => attempt.found.untouched.has(id)),
+      stubs: exercises.filter((id) => attempt.matches.untouched.has(id)),
     })),
     extension: person.sources?.extension ?? 'the roster',
     excused: person.sources?.excused ?? 'the roster',
   };
 }
 
-function describeTime({ time, late, lateBy, markedBy }: ReadAttempt): SubmissionTime {
+function describeTime({ time, late, lateName, lateMarkSource }: LoadedAttempt): SubmissionTime {
   if (time === null) {
     if (!late) return { ms: null };
-    const detail = lateBy ? `the name "${lateBy}"` : `a late mark in ${markedBy ?? 'the download'}`;
+    const detail = lateName
+      ? `the name "${lateName}"`
+      : `a late mark in ${lateMarkSource ?? 'the download'}`;
     return { ms: null, source: 'mark', detail };
   }
   // The roster and the teacher's answers rank with a platform, but name themselves.

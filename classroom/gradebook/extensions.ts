@@ -1,5 +1,5 @@
 import type { Extension } from '../assignment/late-policy.ts';
-import type { Arrivals } from '../discovery/arrival.ts';
+import type { ClassSubmissions } from '../discovery/arrival.ts';
 import type { ExtensionByHand } from '../store/by-hand.ts';
 
 /** The extensions by hand that count, by learner. They stand above those of the roster. */
@@ -21,7 +21,10 @@ export function withExtension<Learner extends { id: string; extension: Extension
 }
 
 /** For questions and notes only. The times that a class keeps do not depend on an extension by hand, which can be taken back. */
-export function extendArrivals(arrivals: Arrivals, extensions?: Extensions): Arrivals {
+export function extendArrivals(
+  arrivals: ClassSubmissions,
+  extensions?: Extensions,
+): ClassSubmissions {
   const learners = arrivals.learners.map((one) => {
     return { ...one, person: withExtension(one.person, extensions) };
   });

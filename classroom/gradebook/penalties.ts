@@ -1,7 +1,7 @@
 import { groupBy } from '../../platform/index.ts';
 import { countNoun, listNames } from '../../text/words.ts';
 import { getExtendedDueMs } from '../assignment/late-policy.ts';
-import { tellMoment } from '../assignment/tell-moment.ts';
+import { formatDateTime } from '../assignment/tell-moment.ts';
 import { type Cell, isDecided, takesPenalty } from './cell.ts';
 import type { SubmissionTime } from './evidence.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from './gradebook.ts';
@@ -49,7 +49,7 @@ export function listPenalties(grades: Gradebook, stopped: readonly StoppedWork[]
 
 /** A time with its source: `22 Dec 2026, 15:00 CET (the roster)`. */
 export function formatSubmissionTime({ ms, detail }: SubmissionTime, rules: GradingRules): string {
-  const moment = ms === null ? 'an unknown time' : tellMoment(ms, rules);
+  const moment = ms === null ? 'an unknown time' : formatDateTime(ms, rules);
   return detail ? `${moment} (${detail})` : moment;
 }
 
@@ -57,7 +57,7 @@ export function formatSubmissionTime({ ms, detail }: SubmissionTime, rules: Grad
 export function formatDeadline(row: GradebookRow, rules: GradingRules): string {
   const dueMs = getExtendedDueMs(rules.dueMs, row.learner.extension, rules.timeZone);
   if (dueMs === null) return 'none';
-  const moment = tellMoment(dueMs, rules);
+  const moment = formatDateTime(dueMs, rules);
   if (dueMs === rules.dueMs) return moment;
   return `${moment} (extended${row.extendedBy ? ` by ${row.extendedBy}` : ''})`;
 }
@@ -101,7 +101,7 @@ function describeLateness(
 ): string {
   if (ms === null) return `No time is known, only ${detail ?? 'a late mark'}`;
   const source = detail ? `from ${detail}` : 'source not recorded (grade again to see it)';
-  return `${tellMoment(ms, rules)}, ${formatDelay(lateMs)} late, ${source}`;
+  return `${formatDateTime(ms, rules)}, ${formatDelay(lateMs)} late, ${source}`;
 }
 
 function formatDelay(ms: number): string {

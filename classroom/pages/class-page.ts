@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
 import { countNoun } from '../../text/words.ts';
-import { tellMoment } from '../assignment/tell-moment.ts';
+import { formatDateTime } from '../assignment/tell-moment.ts';
 import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { countFailed, distribution, type ExerciseSummary } from '../gradebook/class-summary.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from '../gradebook/gradebook.ts';
@@ -58,8 +58,8 @@ ${slowTable(slowest)}`;
 }
 
 function tellDates(rules: Gradebook['rules'], madeMs: number): string {
-  const due = rules.dueMs === null ? '' : `Due ${tellMoment(rules.dueMs, rules)}. `;
-  return `${due}Generated on ${tellMoment(madeMs, rules)}.`;
+  const due = rules.dueMs === null ? '' : `Due ${formatDateTime(rules.dueMs, rules)}. `;
+  return `${due}Generated on ${formatDateTime(madeMs, rules)}.`;
 }
 
 function factList({ rows, of }: Gradebook): Markup {

@@ -1,6 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { findDurationUnit } from '../assignment/duration.ts';
-import type { Arrival, Arrivals } from '../discovery/arrival.ts';
+import type { ClassSubmissions, LearnerSubmissions } from '../discovery/arrival.ts';
 import { orderAttempts } from '../discovery/numbered-attempts.ts';
 import { NameSearch } from '../matching/name-search.ts';
 import { kindOfColumn } from '../tables/column-kinds.ts';
@@ -11,14 +11,14 @@ import type { UnreadValue } from './unread-value.ts';
 
 /** Collects the input that no reader has used, and applies the teacher's answers to it. `trees` holds the learners' files. */
 export function applyAnswers(
-  read: Omit<Arrivals, 'unread' | 'partners'>,
+  read: Omit<ClassSubmissions, 'unparsed' | 'partners'>,
   assignment: Assignment,
   trees: string,
-): Arrivals {
+): ClassSubmissions {
   const { answers } = read;
   const search = new NameSearch(read.learners);
   const byId = new Map(read.learners.map((learner) => [learner.person.id, learner]));
-  const unread = collectValues(read, search, assignment).map((value) => {
+  const unparsed = collectValues(read, search, assignment).map((value) => {
     const learner = byId.get(value.learner)!;
     const given = answers.listForValue(value.subject, value.text, meanings);
     const implied = answers.getText(value.subject) ? [] : impliedAnswer(value, learner);
@@ -37,13 +37,13 @@ export function applyAnswers(
     return { ...learner, attempts: orderAttempts(learner.attempts, answers) };
   });
   const partners = findPartners(read, search, assignment, trees);
-  return sharePartnersWork({ ...read, learners, unread, partners });
+  return sharePartnersWork({ ...read, learners, unparsed, partners });
 }
 
 /** A header such as `Extension (days)` needs no question, unless the learner also has an extension in another column. */
 function impliedAnswer(
   { origin, label, aside }: UnreadValue,
-  { person }: Arrival,
+  { person }: LearnerSubmissions,
 ): { meaning: Meaning; isListed?: boolean }[] {
   if (origin !== 'roster' || aside || person.extension || !findDurationUnit(label)) return [];
   const words = label.split(/[^\p{L}\d]+/u).filter((word) => !/^(?:in|en|of|)$/i.test(word));

@@ -1,8 +1,8 @@
 import { groupBy } from '../../platform/index.ts';
 import { abbreviate } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import type { Arrival, Arrivals } from '../discovery/arrival.ts';
-import { endsEarly } from '../discovery/early-extensions.ts';
+import type { ClassSubmissions, LearnerSubmissions } from '../discovery/arrival.ts';
+import { extensionEndsEarly } from '../discovery/early-extensions.ts';
 import { settleTimes } from '../discovery/settle-times.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
@@ -32,14 +32,14 @@ const advice: Record<Concern, string> = {
 /** A value that could change a learner's grade. */
 interface Finding {
   readonly value: UnreadValue;
-  readonly learner: Arrival;
+  readonly learner: LearnerSubmissions;
   /** The answers that would settle it. */
   readonly offers: readonly Meaning[];
   readonly concern?: Concern | undefined;
 }
 
 /** Asks one question for each column or field whose unexplained values could change a grade. */
-export function askAboutValues(arrivals: Arrivals, assignment: Assignment): Question[] {
+export function askAboutValues(arrivals: ClassSubmissions, assignment: Assignment): Question[] {
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const findings = dropRedundant(listFindings(arrivals, assignment), arrivals);
   const doubts = [...groupBy(findings, ({ value }) => value.subject)].flatMap(([subject, own]) => {
@@ -72,11 +72,11 @@ function describeValue({ text, aside }: UnreadValue): string {
   return `"${abbreviate(text)}"${aside?.startsWith('struck') ? ' struck through' : ''}`;
 }
 
-function listFindings(arrivals: Arrivals, assignment: Assignment): Finding[] {
-  const { unread, answers, hasRoster } = arrivals;
+function listFindings(arrivals: ClassSubmissions, assignment: Assignment): Finding[] {
+  const { unparsed, answers, hasRoster } = arrivals;
   const learners = arrivals.learners.filter(({ inRoster }) => inRoster || !hasRoster);
   const byId = new Map(arrivals.learners.map((learner) => [learner.person.id, learner]));
-  return [...groupBy(unread, ({ subject }) => subject)].flatMap(([subject, values]) => {
+  return [...groupBy(unparsed, ({ subject }) => subject)].flatMap(([subject, values]) => {
     const column = describeColumn(values, learners);
     // Once the teacher has said that a column holds times, its odd values are as suspicious as under such a header.
     const answer = answers.getText(subject) ?? '';
@@ -97,11 +97,12 @@ function listFindings(arrivals: Arrivals, assignment: Assignment): Finding[] {
 }
 
 /** Tries each plausible meaning of a value, and compares the grade. */
-function examine(candidate: Candidate, arrivals: Arrivals): Finding[] {
+function examine(candidate: Candidate, arrivals: ClassSubmissions): Finding[] {
   const { value, learner, assignment } = candidate;
-  const changesGrade = (changed: Arrival) => {
+  const changesGrade = (changed: LearnerSubmissions) => {
     const isNewExtension = changed.person.extension !== learner.person.extension;
-    if (changed === learner || (isNewExtension && endsEarly(changed, assignment))) return false;
+    if (changed === learner || (isNewExtension && extensionEndsEarly(changed, assignment)))
+      return false;
     const [settled] = settleTimes({ ...arrivals, learners: [changed] }, assignment).learners;
     const before = listPenalties(learner, assignment);
     // Work can be handed in after the times in a learner's own notes, but never before them.
@@ -136,13 +137,18 @@ function examine(candidate: Candidate, arrivals: Arrivals): Finding[] {
 }
 
 /** Mere words in a file need no question if a more specific question or answer covers that learner in the same file. */
-function dropRedundant(findings: readonly Finding[], { unread, partners }: Arrivals): Finding[] {
+function dropRedundant(
+  findings: readonly Finding[],
+  { unparsed, partners }: ClassSubmissions,
+): Finding[] {
   const key = ({ source }: UnreadValue, learner: string) => `${source}\n${learner}`;
   const isVague = ({ value, concern, offers }: Finding) =>
     value.origin === 'list' &&
     (concern === 'remark' || concern === 'excuse' || offers.join() === 'excused');
   const covered = new Set([
-    ...unread.filter((one) => one.isSettled && !one.isSentence).map((one) => key(one, one.learner)),
+    ...unparsed
+      .filter((one) => one.isSettled && !one.isSentence)
+      .map((one) => key(one, one.learner)),
     ...findings.filter((one) => !isVague(one)).map((one) => key(one.value, one.learner.person.id)),
     ...partners.map(({ subject, learner }) => `${subject.replace(/: names$/, '')}\n${learner}`),
   ]);

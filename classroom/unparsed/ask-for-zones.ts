@@ -1,10 +1,10 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import type { Arrivals } from '../discovery/arrival.ts';
+import type { ClassSubmissions } from '../discovery/arrival.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { askOnce, type Doubt, listPenalties } from './doubts.ts';
 
 /** Asks where a time can be in several zones, and the penalty is not the same in all. */
-export function askForZones({ learners }: Arrivals, assignment: Assignment): Question[] {
+export function askForZones({ learners }: ClassSubmissions, assignment: Assignment): Question[] {
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const doubts = learners.flatMap((learner) =>
     learner.attempts.flatMap((attempt): Doubt[] => {

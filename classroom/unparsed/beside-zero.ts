@@ -1,5 +1,5 @@
-import type { Arrival, Arrivals } from '../discovery/arrival.ts';
-import { findFiles, missesAll } from '../discovery/find-file.ts';
+import type { ClassSubmissions, LearnerSubmissions } from '../discovery/arrival.ts';
+import { findExerciseFiles, hasOnlyUnrelatedFiles } from '../discovery/find-file.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { holdsCode, isExpected, type SideFile } from '../intake/side-file.ts';
 import { nameSome } from '../pages/name-some.ts';
@@ -10,11 +10,14 @@ import { kindOfEnding, kindOfName } from './kind-of-file.ts';
 const noWork = { ignore: 'these files contain no work that counts' } as const;
 
 /** A file that was not graded can be the work for which its owner gets a zero. */
-export function askBesideZeros(arrivals: Arrivals, exercises: readonly string[]): Question[] {
-  const { learners, loose, answers } = arrivals;
+export function askBesideZeros(
+  arrivals: ClassSubmissions,
+  exercises: readonly string[],
+): Question[] {
+  const { learners, looseFiles, answers } = arrivals;
   const zeros = new Map(learners.map((learner) => [learner, listZeros(learner, exercises)]));
   const isUsual = findUsual(learners.filter((learner) => zeros.get(learner)!.length === 0));
-  const strays = loose
+  const strays = looseFiles
     .filter(({ name, text }) => holdsCode(text ?? '') && !name.includes('_assignfeedback_'))
     .map(({ name }) => ({ name, subject: name.split('/')[0]! }));
   const doubts = learners.flatMap((learner) => {
@@ -46,28 +49,33 @@ export function askBesideZeros(arrivals: Arrivals, exercises: readonly string[])
 }
 
 /** The files of a learner that are neither graded nor known to be harmless. */
-export function listUngraded({ attempts, sides }: Arrival): SideFile[] {
-  const names = attempts.flatMap(({ name, work, found }) =>
-    [...work.others, ...work.leftOut, ...found.others].map((path) => `${name}/${path}`),
+export function listUngraded({ attempts, sideFiles }: LearnerSubmissions): SideFile[] {
+  const names = attempts.flatMap(({ name, contents, matches }) =>
+    [...contents.others, ...contents.leftOut, ...matches.others].map((path) => `${name}/${path}`),
   );
-  const files = [...names.map((name) => ({ name, text: null })), ...sides];
+  const files = [...names.map((name) => ({ name, text: null })), ...sideFiles];
   return [...new Map(files.map((file) => [file.name, file])).values()];
 }
 
 /** The exercises of which there is nothing, or only the stub. What cannot be graded is no zero. */
-function listZeros({ attempts, perhaps }: Arrival, exercises: readonly string[]): string[] {
-  if (perhaps.length > 0 || missesAll(attempts, exercises)) return [];
-  const files = attempts.map((attempt) => findFiles(attempt, exercises));
+function listZeros(
+  { attempts, perhaps }: LearnerSubmissions,
+  exercises: readonly string[],
+): string[] {
+  if (perhaps.length > 0 || hasOnlyUnrelatedFiles(attempts, exercises)) return [];
+  const files = attempts.map((attempt) => findExerciseFiles(attempt, exercises));
   return exercises.filter((id) =>
     attempts.every((attempt, at) => {
       const found = files[at]!.get(id)!;
-      return 'file' in found ? attempt.found.untouched.has(id) : found.missing === 'not-submitted';
+      return 'file' in found
+        ? attempt.matches.untouched.has(id)
+        : found.missing === 'not-submitted';
     }),
   );
 }
 
 /** What most complete hand-ins have, such as a receipt or a report, is not there in place of an exercise. */
-function findUsual(complete: readonly Arrival[]): (kind: string) => boolean {
+function findUsual(complete: readonly LearnerSubmissions[]): (kind: string) => boolean {
   const kinds = complete.map(
     (learner) => new Set(listUngraded(learner).map(({ name }) => kindOfName(name, [learner]))),
   );

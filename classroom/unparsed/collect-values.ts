@@ -5,8 +5,13 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { getExtendedDueMs } from '../assignment/late-policy.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
 import type { RosterNote } from '../assignment/roster-learner.ts';
-import { isHarmlessField, mentions } from '../assignment/vocabulary.ts';
-import { type Arrival, type Arrivals, hasWork, type ReadAttempt } from '../discovery/arrival.ts';
+import { isIrrelevantField, mentions } from '../assignment/vocabulary.ts';
+import {
+  type ClassSubmissions,
+  hasAttempts,
+  type LearnerSubmissions,
+  type LoadedAttempt,
+} from '../discovery/arrival.ts';
 import { keyOfAttempt } from '../discovery/name-learner.ts';
 import { isExpected, type SideFile } from '../intake/side-file.ts';
 import type { NameSearch } from '../matching/name-search.ts';
@@ -32,7 +37,7 @@ const asideSubjects: Record<RosterNote['kind'], string> = {
 export const notesFile = /\.md$|^(?:readme|notes?\b|todo|package\.json)/i;
 
 interface Context {
-  readonly byId: ReadonlyMap<string, Arrival>;
+  readonly byId: ReadonlyMap<string, LearnerSubmissions>;
   readonly search: NameSearch;
   readonly assignment: Assignment;
   readonly answers: Answers;
@@ -40,7 +45,7 @@ interface Context {
 
 /** Gathers the values that no reader has used: from the roster, from files beside the submissions, and from the submissions. */
 export function collectValues(
-  { learners, loose, answers }: Pick<Arrivals, 'learners' | 'loose' | 'answers'>,
+  { learners, looseFiles, answers }: Pick<ClassSubmissions, 'learners' | 'looseFiles' | 'answers'>,
   search: NameSearch,
   assignment: Assignment,
 ): UnreadValue[] {
@@ -49,14 +54,17 @@ export function collectValues(
   const inSubmissions = keepLatest(learners.flatMap((one) => readSubmission(one, context)));
   return [
     ...readRoster(learners, context),
-    ...keepLatest(loose.flatMap((file) => readList(file, context))),
+    ...keepLatest(looseFiles.flatMap((file) => readList(file, context))),
     ...[...groupBy(inSubmissions, ({ subject }) => subject).values()].flatMap((values) =>
       separateReceipts(values, learners),
     ),
   ];
 }
 
-function readRoster(learners: readonly Arrival[], { search, assignment }: Context): UnreadValue[] {
+function readRoster(
+  learners: readonly LearnerSubmissions[],
+  { search, assignment }: Context,
+): UnreadValue[] {
   const create = (learner: string, subject: string, label: string, text: string): UnreadValue => {
     const content = parseContent(label, text, assignment);
     return { subject, source: subject, origin: 'roster', label, text, learner, ...content };
@@ -88,7 +96,7 @@ function readList({ name, text }: SideFile, context: Context): UnreadValue[] {
   const fields = readFields(name, text ?? '');
   const isGeneral = !isExpected(name) && search.inRow([name]).length === 0;
   const named = new Set(fields.flatMap((field) => search.inRow(rowOf(field))));
-  const working = [...byId.values()].filter(hasWork);
+  const working = [...byId.values()].filter(hasAttempts);
   const namedWorking = working.filter(({ person }) => named.has(person.id));
   // A platform's list names almost everyone in full. A teacher's notes name a few, often by first name.
   const isNotes = isGeneral && namedWorking.length <= working.length * thresholds.sparseShare;
@@ -129,7 +137,7 @@ function readList({ name, text }: SideFile, context: Context): UnreadValue[] {
   return [...rows, ...values];
 }
 
-function readSubmission(learner: Arrival, context: Context): UnreadValue[] {
+function readSubmission(learner: LearnerSubmissions, context: Context): UnreadValue[] {
   const { byId, search } = context;
   const entry = learner.attempts[0]?.path;
   // In a team's file, each member can have their own deadline.
@@ -139,7 +147,7 @@ function readSubmission(learner: Arrival, context: Context): UnreadValue[] {
       (id) => id !== learner.person.id && byId.get(id)!.attempts[0]?.path === entry,
     );
   };
-  const inFiles = learner.sides.flatMap((file) =>
+  const inFiles = learner.sideFiles.flatMap((file) =>
     readOwnFields(file).flatMap((field) => {
       const value = readField(file.name, field, learner, [learner], context);
       return value && isRecognized(value, field.label) && !isAboutTeammate(field) ? value : [];
@@ -165,15 +173,15 @@ function readSubmission(learner: Arrival, context: Context): UnreadValue[] {
 function readField(
   file: string,
   { label, value: text }: Field,
-  learner: Arrival,
-  owners: readonly Arrival[],
+  learner: LearnerSubmissions,
+  owners: readonly LearnerSubmissions[],
   { search, assignment, answers }: Context,
   row: readonly string[] = [],
 ): UnreadValue | null {
   const source = kindOfName(file, owners);
   const key = search.inCell(label).length > 0 ? '' : label;
   const subject = key ? `${source}: ${key}` : source;
-  if (!answers.has(subject) && isHarmlessField(label, text)) return null;
+  if (!answers.has(subject) && isIrrelevantField(label, text)) return null;
   return {
     subject,
     source,
@@ -201,9 +209,12 @@ function isRecognized(value: UnreadValue, label: string): boolean {
 }
 
 /** The parts of an attempt's paths, without the learner's ids, which can look like dates. */
-function listNames({ place, upload, work, found }: ReadAttempt, { person }: Arrival): string[] {
+function listNames(
+  { relativePath, upload, contents, matches }: LoadedAttempt,
+  { person }: LearnerSubmissions,
+): string[] {
   const { id, logins = [id] } = person;
-  const paths = [place, work.wrapper, upload, ...found.files.values()];
+  const paths = [relativePath, contents.wrapper, upload, ...matches.files.values()];
   return [...new Set(paths.flatMap((path) => path.split('/')))].map((name) =>
     name.replace(/\d{5,}/g, (number) =>
       logins.some((login) => login.includes(normalizeId(number))) ? '' : number,
@@ -212,7 +223,10 @@ function listNames({ place, upload, work, found }: ReadAttempt, { person }: Arri
 }
 
 /** The attempt that one of the texts names, or else the last. */
-function findAttempt({ attempts }: Arrival, texts: readonly string[]): string | undefined {
+function findAttempt(
+  { attempts }: LearnerSubmissions,
+  texts: readonly string[],
+): string | undefined {
   const isNamed = (start: string) => texts.some((text) => `${text}/`.includes(`${start}/`));
   const inEntry = attempts.filter(({ name }) => isNamed(name));
   const own = inEntry.findLast(({ name, upload }) => isNamed(`${name}/${upload}`));
@@ -231,8 +245,11 @@ function keepLatest(values: readonly UnreadValue[]): UnreadValue[] {
 }
 
 /** Finds out who wrote a kind of file, and drops what comes from a template or from the download itself. */
-function separateReceipts(values: UnreadValue[], learners: readonly Arrival[]): UnreadValue[] {
-  const working = learners.filter(hasWork).length;
+function separateReceipts(
+  values: UnreadValue[],
+  learners: readonly LearnerSubmissions[],
+): UnreadValue[] {
+  const working = learners.filter(hasAttempts).length;
   const count = (some: UnreadValue[]) => new Set(some.map(learnerOf)).size;
   const isInMost = (some: UnreadValue[]) => count(some) > working * thresholds.sparseShare;
   const isRepeated = (some: UnreadValue[]) =>

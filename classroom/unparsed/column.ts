@@ -1,6 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
 import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
-import type { Arrival } from '../discovery/arrival.ts';
+import type { LearnerSubmissions } from '../discovery/arrival.ts';
 import { thresholds } from './thresholds.ts';
 import type { UnreadValue } from './unread-value.ts';
 
@@ -27,7 +27,7 @@ export interface Column {
 
 export function describeColumn(
   values: readonly UnreadValue[],
-  learners: readonly Arrival[],
+  learners: readonly LearnerSubmissions[],
 ): Column {
   const working = new Set(learners.flatMap((one) => (one.attempts.length ? one.person.id : [])));
   const count = (some: readonly UnreadValue[]) => new Set(some.map(({ learner }) => learner)).size;

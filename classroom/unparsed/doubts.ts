@@ -2,7 +2,7 @@ import { groupBy } from '../../platform/index.ts';
 import { makeVisible } from '../../text/index.ts';
 import { type Choices, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import type { Arrival } from '../discovery/arrival.ts';
+import type { LearnerSubmissions } from '../discovery/arrival.ts';
 import { nameLearner } from '../discovery/name-learner.ts';
 import { latenessOf } from '../gradebook/cell.ts';
 import type { Question } from '../gradebook/questions.ts';
@@ -13,7 +13,7 @@ export interface Doubt {
   readonly subject: string;
   /** The same for a subject. The learners follow it after a colon. */
   readonly question: string;
-  readonly learner: Arrival;
+  readonly learner: LearnerSubmissions;
   readonly exercises: readonly string[];
   /** What was found of this learner. */
   readonly evidence: string;
@@ -48,7 +48,10 @@ export function askOnce(doubts: readonly Doubt[]): Question[] {
 }
 
 /** What lateness costs in each attempt of a learner, in percent. */
-export function listPenalties({ person, attempts }: Arrival, assignment: Assignment): number[] {
+export function listPenalties(
+  { person, attempts }: LearnerSubmissions,
+  assignment: Assignment,
+): number[] {
   const learner = { extension: person.extension, submittedMs: null };
   return attempts.map(
     ({ time, late }) => latenessOf({ submittedMs: time?.ms, late }, learner, assignment).percentOff,
@@ -56,6 +59,6 @@ export function listPenalties({ person, attempts }: Arrival, assignment: Assignm
 }
 
 /** Whether the learner's last attempt has a late penalty. */
-export function isLate(learner: Arrival, assignment: Assignment): boolean {
+export function isLate(learner: LearnerSubmissions, assignment: Assignment): boolean {
   return (listPenalties(learner, assignment).at(-1) ?? 0) > 0;
 }

@@ -8,7 +8,7 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { Answers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
-import { findFiles } from '../discovery/find-file.ts';
+import { findExerciseFiles } from '../discovery/find-file.ts';
 import { listFindings } from '../discovery/findings.ts';
 import { readArrivals } from '../discovery/read-arrivals.ts';
 import { settleTimes } from '../discovery/settle-times.ts';
@@ -50,7 +50,7 @@ async function takeIn(files: Record<string, string>, given = {}, rules: object =
     if (findings.questions.some(({ learners }) => learners.includes(learner.person.id)))
       return 'asked';
     if (learner.person.excused || !last) return learner.person.excused ? 'excused' : 'nothing';
-    const found = findFiles(last, ['etcd/lease']).get('etcd/lease')!;
+    const found = findExerciseFiles(last, ['etcd/lease']).get('etcd/lease')!;
     if ('missing' in found) return found.missing;
     const text = [...Object.entries(files)].findLast(
       ([path]) => path.endsWith(found.file) && path.includes(last.name),

@@ -1,8 +1,8 @@
-import type { Arrival } from '../discovery/arrival.ts';
+import type { LearnerSubmissions } from '../discovery/arrival.ts';
 import { normalizeId } from '../matching/normalize.ts';
 
 /** What the files of one kind have in common, whoever has them: `Ann_Lee_17_receipt.txt` is `*_receipt.txt`. */
-export function kindOfName(path: string, owners: readonly Arrival[] = []): string {
+export function kindOfName(path: string, owners: readonly LearnerSubmissions[] = []): string {
   const own = owners.flatMap(({ person: { id, name, email, logins = [] } }) => {
     const words = normalizeId([id, name, email, ...logins].join(' ')).split(/\P{L}+/u);
     const parts = normalizeId(name).split(/\P{L}+/u);

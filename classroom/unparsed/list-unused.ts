@@ -1,8 +1,8 @@
 import { groupBy } from '../../platform/index.ts';
 import { makeVisible } from '../../text/index.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
-import type { Arrivals } from '../discovery/arrival.ts';
-import { missesAll } from '../discovery/find-file.ts';
+import type { ClassSubmissions } from '../discovery/arrival.ts';
+import { hasOnlyUnrelatedFiles } from '../discovery/find-file.ts';
 import { listMissing } from '../discovery/tell-attempt.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { isExpected } from '../intake/side-file.ts';
@@ -12,14 +12,14 @@ import { kindOfName } from './kind-of-file.ts';
 
 /** Lists the columns and kinds of files that were neither used nor known to be harmless, unless the teacher has answered for them. */
 export function listUnused(
-  { learners, loose, unread }: Arrivals,
+  { learners, looseFiles, unparsed }: ClassSubmissions,
   exercises: readonly string[],
   questions: readonly Question[],
 ): string[] {
   const isAsked = (subject: string) => questions.some((question) => question.subject === subject);
-  const covered = unread.filter(({ isSettled, subject }) => isSettled || isAsked(subject));
+  const covered = unparsed.filter(({ isSettled, subject }) => isSettled || isAsked(subject));
   const settled = new Set(covered.map(({ source }) => source));
-  const columns = unread
+  const columns = unparsed
     .filter(({ origin, text }) => origin === 'roster' && !isBlankValue(text))
     .map(({ subject }) => subject);
   const countKinds = (files: Iterable<readonly [name: string, kind: string]>) => {
@@ -33,14 +33,14 @@ export function listUnused(
   // Work that can't be graded is reported elsewhere, with its cause.
   const graded = learners.filter(
     ({ attempts }) =>
-      !missesAll(attempts, exercises) &&
+      !hasOnlyUnrelatedFiles(attempts, exercises) &&
       attempts.every((attempt) => listMissing(attempt, exercises, 'not-gradable').length === 0),
   );
   const lists = {
     'in the roster': [...new Set(columns)]
       .filter((name) => !settled.has(name))
       .map((name) => `"${name}"`),
-    'next to the submissions': countKinds(loose.map(({ name }) => [name, name])),
+    'next to the submissions': countKinds(looseFiles.map(({ name }) => [name, name])),
     'in the submissions': countKinds(
       graded.flatMap((learner) =>
         listUngraded(learner).map(({ name }) => [name, kindOfName(name, [learner])] as const),

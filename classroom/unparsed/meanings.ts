@@ -4,7 +4,7 @@ import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
 import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import { type RosterLearner, withSource } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
-import type { Arrival, ReadAttempt } from '../discovery/arrival.ts';
+import type { LearnerSubmissions, LoadedAttempt } from '../discovery/arrival.ts';
 import { keyOfAttempt } from '../discovery/name-learner.ts';
 import { placeInZone } from '../intake/downloads/read-moment.ts';
 import { thresholds } from './thresholds.ts';
@@ -34,9 +34,9 @@ const endOfDayMs = 86_400_000 - 1000;
 export function interpret(
   meaning: Meaning,
   value: UnreadValue,
-  learner: Arrival,
+  learner: LearnerSubmissions,
   assignment: Assignment,
-): Arrival[] {
+): LearnerSubmissions[] {
   const { text, label, named = [], peers = [] } = value;
   const durationIn = (unit?: DurationUnit) =>
     value.date ? [] : (findDuration(text, unit ?? findDurationUnit(label))?.length ?? []);
@@ -57,7 +57,7 @@ export function interpret(
       const late = value.late ?? (isYes(text) || undefined);
       return late === undefined
         ? []
-        : [withAttempt(learner, value, { late, markedBy: describeSource(value) })];
+        : [withAttempt(learner, value, { late, lateMarkSource: describeSource(value) })];
     }
     case 'extension':
       return extend(deadlines(), isBlankValue(text) ? [] : durationIn());
@@ -86,7 +86,7 @@ function contradicts({ text, late }: UnreadValue, meaning: Meaning): boolean {
   return /^(?:extension|until|days|hours)$/.test(meaning) && isSubmission && !isExtension;
 }
 
-export function excuse(learner: Arrival, value: UnreadValue): Arrival {
+export function excuse(learner: LearnerSubmissions, value: UnreadValue): LearnerSubmissions {
   return withPerson(learner, value, { excused: true });
 }
 
@@ -96,14 +96,18 @@ export function describeSource({ subject, origin, aside }: UnreadValue): string 
   return aside ? `the roster's ${subject}` : `the roster's "${subject}" column`;
 }
 
-function withPerson(learner: Arrival, value: UnreadValue, change: Partial<RosterLearner>): Arrival {
+function withPerson(
+  learner: LearnerSubmissions,
+  value: UnreadValue,
+  change: Partial<RosterLearner>,
+): LearnerSubmissions {
   return { ...learner, person: withSource(learner.person, describeSource(value), change) };
 }
 
 /** In a roster column, any value counts. A file lists other learners too, so there the value must be a reason. */
 function isExcuse(
   { origin, label, text, subject, source }: UnreadValue,
-  learner: Arrival,
+  learner: LearnerSubmissions,
 ): boolean {
   if (isBlankValue(text)) return false;
   if (origin === 'roster' || mentions(label, 'excused')) return true;
@@ -125,11 +129,11 @@ export function listTimes(
 
 /** An extension never shortens one that the learner already has. */
 function withExtension(
-  learner: Arrival,
+  learner: LearnerSubmissions,
   value: UnreadValue,
   extension: Extension,
   assignment: Assignment,
-): Arrival {
+): LearnerSubmissions {
   const { dueMs, timeZone } = assignment;
   const { person } = learner;
   const isDeadline =
@@ -142,14 +146,22 @@ function withExtension(
 }
 
 /** A time in the roster overrides the platform's, and the platform's overrides a time in a file. */
-function withTime(learner: Arrival, value: UnreadValue, ms: number): Arrival[] {
+function withTime(
+  learner: LearnerSubmissions,
+  value: UnreadValue,
+  ms: number,
+): LearnerSubmissions[] {
   if (learner.attempts.length === 0) return [];
   if (value.origin === 'roster') return [withPerson(learner, value, { submittedMs: ms })];
   const time = { ms, source: 'platform', detail: describeSource(value) } as const;
-  return [withAttempt(learner, value, { time, made: time })];
+  return [withAttempt(learner, value, { time, orderingTime: time })];
 }
 
-function withAttempt(learner: Arrival, value: UnreadValue, change: Partial<ReadAttempt>): Arrival {
+function withAttempt(
+  learner: LearnerSubmissions,
+  value: UnreadValue,
+  change: Partial<LoadedAttempt>,
+): LearnerSubmissions {
   const { person, attempts } = learner;
   const attempt = attempts.find((one) => keyOfAttempt(one) === value.attempt) ?? attempts.at(-1);
   if (person.submittedMs !== null || attempt?.time?.source === 'platform') return learner;

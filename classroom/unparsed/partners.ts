@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { addTo } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import type { Arrival, Arrivals, Partner } from '../discovery/arrival.ts';
+import type { ClassSubmissions, LearnerSubmissions, Partner } from '../discovery/arrival.ts';
 import { nameLearner } from '../discovery/name-learner.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { decodeText } from '../intake/find-work/decode-text.ts';
@@ -24,7 +24,7 @@ const choices = {
 
 /** Searches signatures, comments in the code, and side files. `trees` holds the learners' files. */
 export function findPartners(
-  { learners, loose }: Pick<Arrivals, 'learners' | 'loose'>,
+  { learners, looseFiles }: Pick<ClassSubmissions, 'learners' | 'looseFiles'>,
   search: NameSearch,
   assignment: Assignment,
   trees: string,
@@ -42,21 +42,21 @@ export function findPartners(
   const pair = (subject: string, text: string, ids: readonly string[]): Partner[] => {
     const team = [...new Set(ids)].map((id) => byId.get(id)!);
     const working = team.filter(({ attempts }) => attempts.length > 0);
-    const works = new Set(working.map(({ attempts }) => attempts.at(-1)!.work.tree));
+    const works = new Set(working.map(({ attempts }) => attempts.at(-1)!.contents.tree));
     if (works.size !== 1 || team.length > thresholds.maxTeamSize) return [];
     const of = working[0]!.person.id;
     const others = team.filter((one) => absent.includes(one));
     return others.map(({ person }) => ({ subject, learner: person.id, of, text: text.trim() }));
   };
   const inHandIns = learners.flatMap((learner) => {
-    const { person, attempts, sides } = learner;
+    const { person, attempts, sideFiles } = learner;
     const lines = [
-      ...attempts.flatMap(({ work, found }) => [
-        ...work.signatures,
-        ...`${work.wrapper}${[...found.files.values()].join('/')}`.split('/'),
+      ...attempts.flatMap(({ contents, matches }) => [
+        ...contents.signatures,
+        ...`${contents.wrapper}${[...matches.files.values()].join('/')}`.split('/'),
       ]),
       ...listComments(learner, assignment, trees),
-      ...sides.flatMap(({ name, text }) => [basename(name), ...keepEnds(text).split('\n')]),
+      ...sideFiles.flatMap(({ name, text }) => [basename(name), ...keepEnds(text).split('\n')]),
     ];
     return [...new Set(lines)].flatMap((line) => {
       const parts = [line, ...line.split(/\s(?:and|und|et|y|with|mit)\s|[&+"']/)];
@@ -66,7 +66,7 @@ export function findPartners(
       ]);
     });
   });
-  const inLists = loose.flatMap((file) =>
+  const inLists = looseFiles.flatMap((file) =>
     listTeams(file).flatMap((rows) =>
       pair(
         `${kindOfName(file.name)}: names`,
@@ -76,15 +76,19 @@ export function findPartners(
     ),
   );
   const all = [...inHandIns, ...inLists];
-  return [...new Map(all.map((one) => [`${one.learner}\n${one.of}`, one])).values()];
+  return [...new Map(all.map((one) => [`${one.learner}\n${one.submitter}`, one])).values()];
 }
 
 /** The lines of comments that a learner has added to the stubs. */
-function listComments({ attempts }: Arrival, { exercises }: Assignment, trees: string): string[] {
-  return attempts.flatMap(({ work, found }) =>
+function listComments(
+  { attempts }: LearnerSubmissions,
+  { exercises }: Assignment,
+  trees: string,
+): string[] {
+  return attempts.flatMap(({ contents, matches }) =>
     exercises.flatMap(({ exercise }) => {
-      const file = found.files.get(exercise.id);
-      const text = file ? decodeText(readFileSync(join(trees, work.tree, file))) : '';
+      const file = matches.files.get(exercise.id);
+      const text = file ? decodeText(readFileSync(join(trees, contents.tree, file))) : '';
       const comments = text.match(/\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g) ?? [];
       const lines = comments.flatMap((comment) => comment.split('\n')).map((line) => line.trim());
       return lines.filter((line) => !stubOf(exercise).text.includes(line));
@@ -92,7 +96,7 @@ function listComments({ attempts }: Arrival, { exercises }: Assignment, trees: s
   );
 }
 
-function listWords({ person: { id, name, email, logins = [] } }: Arrival): string[] {
+function listWords({ person: { id, name, email, logins = [] } }: LearnerSubmissions): string[] {
   const text = [id, name, normalizeId(name).replaceAll(' ', ''), email, ...logins].join(' ');
   return splitWords(text.replace(/@\S+/g, '')).map((word) => word.text);
 }
@@ -110,26 +114,29 @@ function listTeams({ name, text }: SideFile): (readonly string[])[][] {
 }
 
 /** Gives partners the work of the other, where the teacher has said so. Who is named by two hand-ins gets neither. */
-export function sharePartnersWork(arrivals: Arrivals): Arrivals {
+export function sharePartnersWork(arrivals: ClassSubmissions): ClassSubmissions {
   const { learners, partners, answers } = arrivals;
   const agreed = partners.filter(
     ({ subject }) => answers.getChoice(subject, choices) === 'partner',
   );
-  const share = (learner: Arrival): Arrival => {
+  const share = (learner: LearnerSubmissions): LearnerSubmissions => {
     const [only, ...more] = agreed.filter((one) => one.learner === learner.person.id);
     if (!only || more.length > 0) return learner;
-    const other = learners.find(({ person }) => person.id === only.of)!;
+    const other = learners.find(({ person }) => person.id === only.submitter)!;
     const why = [`the partner of ${nameLearner(other)}: "${only.text}"`];
-    return { ...learner, why, attempts: other.attempts, sides: other.sides };
+    return { ...learner, why, attempts: other.attempts, sideFiles: other.sideFiles };
   };
   return { ...arrivals, learners: learners.map(share) };
 }
 
 /** Asks for those partners who still have nothing. */
-export function askForPartners(arrivals: Arrivals, exercises: readonly string[]): Question[] {
+export function askForPartners(
+  arrivals: ClassSubmissions,
+  exercises: readonly string[],
+): Question[] {
   const { learners, partners, answers } = arrivals;
   const find = (id: string) => learners.find(({ person }) => person.id === id)!;
-  const doubts = partners.flatMap(({ subject, learner, of, text }): Doubt[] => {
+  const doubts = partners.flatMap(({ subject, learner, submitter, text }): Doubt[] => {
     const answer = answers.getChoice(subject, choices);
     if (answer === 'ignore' || find(learner).attempts.length > 0) return [];
     return [
@@ -138,7 +145,7 @@ export function askForPartners(arrivals: Arrivals, exercises: readonly string[])
         question: 'Did these students work with a partner? They would get 0 points',
         learner: find(learner),
         exercises,
-        evidence: `no work, but is named with ${nameLearner(find(of))} in "${text.slice(0, 80)}"`,
+        evidence: `no work, but is named with ${nameLearner(find(submitter))} in "${text.slice(0, 80)}"`,
         choices: answer ? { ignore: choices.ignore } : choices,
         otherwise: 'Or enter the teams in the roster\'s "team" column.',
       },

@@ -3,7 +3,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
 import { mentions } from '../assignment/vocabulary.ts';
-import { type Arrival, hasWork } from '../discovery/arrival.ts';
+import { hasAttempts, type LearnerSubmissions } from '../discovery/arrival.ts';
 import { notesFile } from './collect-values.ts';
 import type { Column } from './column.ts';
 import { isLate } from './doubts.ts';
@@ -14,7 +14,7 @@ import type { UnreadValue } from './unread-value.ts';
 /** A value, and all that the rules may know about it. */
 export interface Candidate {
   readonly value: UnreadValue;
-  readonly learner: Arrival;
+  readonly learner: LearnerSubmissions;
   readonly column: Column;
   readonly assignment: Assignment;
 }
@@ -24,7 +24,7 @@ export function listPlausibleMeanings(candidate: Candidate): Meaning[] {
   const { value, learner, column } = candidate;
   if (value.aside === 'struck-row') return ['excused'];
   if (value.aside === 'struck-through' || value.aside === 'uncalculated') return [];
-  if (!hasWork(learner)) return explainsAbsence(candidate) ? ['excused'] : [];
+  if (!hasAttempts(learner)) return explainsAbsence(candidate) ? ['excused'] : [];
   if (value.origin === 'note') return meaningsOfNote(candidate);
   const named = meaningsByWords(value);
   return named.length > 0 || column.isConstant ? named : meaningsByShape(candidate);
@@ -112,13 +112,13 @@ function explainsAbsence({ value, column }: Candidate): boolean {
 /** Learners without work whom a roster cell links with somebody who has work. */
 export function listLinked(
   { value, learner, column }: Candidate,
-  byId: ReadonlyMap<string, Arrival>,
-): [Meaning, Arrival][] {
+  byId: ReadonlyMap<string, LearnerSubmissions>,
+): [Meaning, LearnerSubmissions][] {
   const { label, text, named = [], peers = [] } = value;
-  const link = (meaning: Meaning, ids: readonly string[]): [Meaning, Arrival][] => {
+  const link = (meaning: Meaning, ids: readonly string[]): [Meaning, LearnerSubmissions][] => {
     const team = ids.map((id) => byId.get(id)!);
-    return team.some(hasWork)
-      ? team.filter((one) => !hasWork(one)).map((one) => [meaning, one])
+    return team.some(hasAttempts)
+      ? team.filter((one) => !hasAttempts(one)).map((one) => [meaning, one])
       : [];
   };
   const words = `${label} ${text}`;
@@ -143,10 +143,10 @@ export function findConcern(candidate: Candidate): Concern | undefined {
   const { label, text, origin, aside } = value;
   if (aside === 'struck-through') return 'struck';
   if (aside === 'uncalculated') {
-    const losesPoints = hasWork(learner) ? isLate(learner, assignment) : !saysExtension(value);
+    const losesPoints = hasAttempts(learner) ? isLate(learner, assignment) : !saysExtension(value);
     return losesPoints || isOtherTopic(label) || saysExcused(value) ? 'formula' : undefined;
   }
-  if (!hasWork(learner)) {
+  if (!hasAttempts(learner)) {
     const hasTime = value.isNearDeadline && mentions(label, 'submitted');
     return hasTime || mentions(text, 'hasWork') ? 'work' : undefined;
   }
@@ -157,9 +157,9 @@ export function findConcern(candidate: Candidate): Concern | undefined {
   return isUnparsedTime(candidate) ? 'time' : undefined;
 }
 
-function isLastAttempt(number: string, { attempts }: Arrival): boolean {
-  const { upload, found } = attempts.at(-1)!;
-  const numbers = `${upload} ${[...found.files.values()]}`.match(/\d+/g) ?? ['1'];
+function isLastAttempt(number: string, { attempts }: LearnerSubmissions): boolean {
+  const { upload, matches } = attempts.at(-1)!;
+  const numbers = `${upload} ${[...matches.files.values()]}`.match(/\d+/g) ?? ['1'];
   return !/^-?\d+$/.test(number) || numbers.map(Number).includes(Number(number));
 }
 

@@ -2,7 +2,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { type FoundDuration, findDuration, findDurationUnit } from '../assignment/duration.ts';
 import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import type { RosterNote } from '../assignment/roster-learner.ts';
-import { mentions, readLateMark } from '../assignment/vocabulary.ts';
+import { mentions, parseLateMark } from '../assignment/vocabulary.ts';
 import { findDate, type WrittenDate } from '../assignment/written-date.ts';
 import { thresholds } from './thresholds.ts';
 
@@ -64,7 +64,7 @@ export function parseContent(label: string, value: string, { dueMs }: Assignment
     isNearDeadline,
     duration: isNearDeadline ? null : findDuration(text, findDurationUnit(label)),
     isNumber: /^\+?\d{1,7}(?:[.,]\d+)?$|^\d+:\d\d$/.test(text),
-    late: readLateMark(text) ?? ((isYes(text) && mentions(label, 'late')) || undefined),
+    late: parseLateMark(text) ?? ((isYes(text) && mentions(label, 'late')) || undefined),
     isSentence: words.length > thresholds.maxPhraseWords,
   };
 }

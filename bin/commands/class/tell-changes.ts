@@ -1,4 +1,4 @@
-import { type CourseClass, type GradeChange, tellMoment } from '../../../classroom/index.ts';
+import { type CourseClass, formatDateTime, type GradeChange } from '../../../classroom/index.ts';
 import { countNoun } from '../../../text/words.ts';
 import { printText } from '../../terminal.ts';
 import { printWrapped } from './print-wrapped.ts';
@@ -11,7 +11,7 @@ export async function tellChanges(course: CourseClass, isPreview: boolean): Prom
   if (changes === null) return;
   const verb = isPreview ? 'would change' : 'changed';
   // The file outlives the run: it says itself when it was made and whether it counted.
-  const title = `${tellMoment(Date.now(), course.rules())}: ${countNoun(changes.length, 'grade')} ${verb}\n`;
+  const title = `${formatDateTime(Date.now(), course.rules())}: ${countNoun(changes.length, 'grade')} ${verb}\n`;
   const name = isPreview ? 'changes-preview.txt' : 'changes.txt';
   const file = course.write(name, title + listText(changes));
   if (changes.length === 0) printText(`\nNo grades ${verb}.\n`);

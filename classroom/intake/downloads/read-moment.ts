@@ -1,8 +1,13 @@
 import type { Answers } from '../../assignment/answers.ts';
 import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { isTimeZone, momentOf, offsetOf, ownZone } from '../../assignment/time-zone.ts';
+import {
+  getSystemTimeZone,
+  isTimeZone,
+  parseOffsetMs,
+  wallClockToEpochMs,
+} from '../../assignment/time-zone.ts';
 import { findDate } from '../../assignment/written-date.ts';
-import { zones } from '../../assignment/zone-letters.ts';
+import { offsetsByAbbreviation } from '../../assignment/zone-letters.ts';
 
 const hour = 3_600_000;
 
@@ -41,22 +46,29 @@ export function readMoment(text: string, clues: ZoneClues = { timeZone: null }):
 
 /** The moment at which clocks show `wallMs`, in the zone that has these letters or this offset, or none. The class's zone settles what it can. */
 export function placeInZone(wallMs: number, letters: string, clues: ZoneClues): Moment {
-  if (offsetOf(letters) !== null) return { ms: momentOf(wallMs, letters) };
+  if (parseOffsetMs(letters) !== null) return { ms: wallClockToEpochMs(wallMs, letters) };
   const subject = letters || 'time zone';
   const likely = listLikely(wallMs, letters, clues.timeZone);
   const answer =
-    likely.length > 1 || zones[letters]?.includes(' ') ? readAnswer(subject, clues) : undefined;
-  const [ms, ...othersMs] = (answer ? [answer] : likely).map((zone) => momentOf(wallMs, zone));
+    likely.length > 1 || offsetsByAbbreviation[letters]?.includes(' ')
+      ? readAnswer(subject, clues)
+      : undefined;
+  const [ms, ...othersMs] = (answer ? [answer] : likely).map((zone) =>
+    wallClockToEpochMs(wallMs, zone),
+  );
   if (othersMs.every((other) => other === ms)) return { ms: ms! };
   return { ms: ms!, zone: { subject, says: letters ? `"${letters}"` : 'none', likely, othersMs } };
 }
 
 function listLikely(wallMs: number, letters: string, timeZone: string | null): string[] {
-  const known = zones[letters]?.split(' ');
+  const known = offsetsByAbbreviation[letters]?.split(' ');
   // Without a word from the assignment, its deadline is in UTC, and this computer's clock is the only other clue.
-  if (!known) return timeZone === null ? [ownZone(), 'UTC'] : [timeZone];
+  if (!known) return timeZone === null ? [getSystemTimeZone(), 'UTC'] : [timeZone];
   const distance = (zone: string) =>
-    Math.abs(momentOf(wallMs, zone) - momentOf(wallMs, timeZone ?? ownZone()));
+    Math.abs(
+      wallClockToEpochMs(wallMs, zone) -
+        wallClockToEpochMs(wallMs, timeZone ?? getSystemTimeZone()),
+    );
   const same = known.filter((zone) => distance(zone) === 0);
   const near = same.length > 0 ? same : known.filter((zone) => distance(zone) <= 3 * hour);
   return near.length === 1 ? near : known;
@@ -64,7 +76,7 @@ function listLikely(wallMs: number, letters: string, timeZone: string | null): s
 
 function readAnswer(subject: string, { answers }: ZoneClues): string | undefined {
   const answer = answers?.getText(subject);
-  if (answer === undefined || offsetOf(answer) !== null || isTimeZone(answer)) return answer;
+  if (answer === undefined || parseOffsetMs(answer) !== null || isTimeZone(answer)) return answer;
   throw new ClassInputError(
     `"${answer}" isn't a known time zone.`,
     `Answer with a name or an offset: --answer "${subject}=Asia/Shanghai", or "${subject}=+08:00".`,

@@ -1,5 +1,5 @@
 import { type Entry, getFileNameLowLevel, openPromise, type ZipFile } from 'yauzl';
-import { momentOf } from '../../assignment/time-zone.ts';
+import { wallClockToEpochMs } from '../../assignment/time-zone.ts';
 import { caps } from '../caps.ts';
 import type { FileSink } from '../collected-files.ts';
 import { decodeName, encodePath } from '../file-name.ts';
@@ -116,7 +116,7 @@ function isOrdinary({ externalFileAttributes, versionMadeBy }: Entry): boolean {
 function changedMs(entry: Entry, timeZone: string | null): number {
   const isMoment = entry.extraFields.some(({ id }) => id === 0x5455 || id === 0x000a);
   if (isMoment || timeZone === null) return entry.getLastModDate().getTime();
-  return momentOf(entry.getLastModDate({ timezone: 'UTC' }).getTime(), timeZone);
+  return wallClockToEpochMs(entry.getLastModDate({ timezone: 'UTC' }).getTime(), timeZone);
 }
 
 function refuseBomb({ compressedSize, uncompressedSize }: Entry): void {
