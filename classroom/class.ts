@@ -18,7 +18,7 @@ import { ClassInputError } from './assignment/class-input-error.ts';
 import { isDifferentAssignment } from './assignment/is-different-assignment.ts';
 import type { RosterLearner } from './assignment/roster-learner.ts';
 import type { ClassPages } from './class-pages.ts';
-import type { GroupMeaning } from './discovery/arrival.ts';
+import type { GroupMeaning } from './discovery/class-submissions.ts';
 import { type Enrolled, enroll, type Found } from './enroll.ts';
 import type { ExportOptions } from './export/export.ts';
 import type { Exported } from './export/exported.ts';

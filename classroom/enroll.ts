@@ -4,12 +4,12 @@ import type { Exercise } from '../exercises/index.ts';
 import { loadSuiteCode } from '../grader/hosting.ts';
 import { courseVersion } from '../grader/index.ts';
 import type { Assignment } from './assignment/assignment.ts';
-import type { LearnerSubmissions, LoadedAttempt } from './discovery/arrival.ts';
+import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
 import {
   type ExerciseFileResult,
   findExerciseFiles,
   hasOnlyUnrelatedFiles,
-} from './discovery/find-file.ts';
+} from './discovery/find-exercise-files.ts';
 import { type Findings, listFindings } from './discovery/findings.ts';
 import { type ArrivalsInput, readArrivals } from './discovery/read-arrivals.ts';
 import { type KnownTime, listUnsureTimes, settleTimes } from './discovery/settle-times.ts';

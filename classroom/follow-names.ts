@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { LearnerSubmissions } from './discovery/arrival.ts';
+import type { LearnerSubmissions } from './discovery/class-submissions.ts';
 import type { ByHand } from './store/by-hand.ts';
 
 const archives = /\.(?:tar\.gz|tgz|tar|zip|bundle|git)$/i;

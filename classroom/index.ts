@@ -3,8 +3,8 @@
 export type { Assignment } from './assignment/assignment.ts';
 export { readAssignmentFile } from './assignment/assignment-file.ts';
 export { ClassInputError } from './assignment/class-input-error.ts';
+export { formatDateTime } from './assignment/format-date-time.ts';
 export type { RosterLearner } from './assignment/roster-learner.ts';
-export { formatDateTime } from './assignment/tell-moment.ts';
 export type { CourseClass } from './class.ts';
 export type { Findings } from './discovery/findings.ts';
 export type { Preview } from './discovery/preview.ts';

@@ -1,7 +1,7 @@
 import { ClassInputError } from '../assignment/class-input-error.ts';
+import { formatDateTime } from '../assignment/format-date-time.ts';
 import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
 import { parseExtensionCell } from '../assignment/roster-cells.ts';
-import { formatDateTime } from '../assignment/tell-moment.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { OpenedClass } from '../opened-class.ts';

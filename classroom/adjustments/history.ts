@@ -1,4 +1,4 @@
-import { formatDateTime } from '../assignment/tell-moment.ts';
+import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';

@@ -4,9 +4,9 @@ import * as v from 'valibot';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { type Count, counts } from '../../grader/index.ts';
 import { ClassInputError } from './class-input-error.ts';
+import { parseDateTime } from './parse-date-time.ts';
 import { formatDidYouMean, parseValidatedJson } from './parse-validated-json.ts';
 import { inferZoneFromDeadline, isTimeZone } from './time-zone.ts';
-import { parseDateTime } from './when.ts';
 
 /** The title of an assignment that doesn't set one. */
 export const defaultTitle = 'course';

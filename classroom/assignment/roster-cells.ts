@@ -1,7 +1,7 @@
 import { ClassInputError } from './class-input-error.ts';
 import { findDuration } from './duration.ts';
 import type { Extension } from './late-policy.ts';
-import { parseDateTime } from './when.ts';
+import { parseDateTime } from './parse-date-time.ts';
 
 /**
  * Parses an id, undoing the changes that spreadsheets make to it. Throws ClassInputError if digits

@@ -6,6 +6,7 @@ import { calculateAdvice } from '../tables/workbook.ts';
 import { Answers } from './answers.ts';
 import { ClassInputError } from './class-input-error.ts';
 import { createWorksheetParser, type WorksheetRow } from './moodle-worksheet.ts';
+import { parseDateTime } from './parse-date-time.ts';
 import {
   isBlankValue,
   isCaption,
@@ -21,7 +22,6 @@ import { isIdOrNameColumn, type RosterTable, readRosterTable } from './roster-he
 import type { RosterLearner } from './roster-learner.ts';
 import { classifyColumns, createGroupParser, RosterRow } from './roster-row.ts';
 import { formTeams } from './roster-teams.ts';
-import { parseDateTime } from './when.ts';
 
 /**
  * A misspelling of one of these headers is an error, because the cells alone wouldn't reveal an

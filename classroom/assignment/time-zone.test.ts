@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { computeLateness, getExtendedDueMs } from './late-policy.ts';
+import { parseDateTime } from './parse-date-time.ts';
 import { addDays, isTimeZone } from './time-zone.ts';
-import { parseDateTime } from './when.ts';
 
 const zone = 'Europe/Berlin';
 const iso = (ms: number) => new Date(ms).toISOString().slice(0, 16);

@@ -14,8 +14,8 @@ import { seatLearners } from '../matching/seat-learners.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import type { Files } from '../testing/made-archives.ts';
 import { type DownloadShape, handedIn, type Person, shapes } from '../testing/made-downloads.ts';
-import type { ClassSubmissions } from './arrival.ts';
-import { findExerciseFiles } from './find-file.ts';
+import type { ClassSubmissions } from './class-submissions.ts';
+import { findExerciseFiles } from './find-exercise-files.ts';
 import { readArrivals } from './read-arrivals.ts';
 
 const exercises = ['scheduler/taints-tolerations', 'etcd/mvcc-store'];

@@ -4,7 +4,7 @@ import { listBareTokens } from '../../text/index.ts';
 import type { FileCommit } from '../intake/collected-files.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
 import type { TakenIn } from '../intake/take-in.ts';
-import type { LoadedAttempt } from './arrival.ts';
+import type { LoadedAttempt } from './class-submissions.ts';
 
 type ReadText = (path: string) => string;
 

@@ -1,4 +1,4 @@
-import type { LearnerSubmissions, LoadedAttempt } from './arrival.ts';
+import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /**
  * Lists the groups whose members submitted different work, which suggests tutorials rather than

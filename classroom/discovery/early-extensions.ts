@@ -3,7 +3,7 @@ import type { Question } from '../gradebook/questions.ts';
 import { nameSome } from '../pages/name-some.ts';
 import { isLate } from '../unparsed/doubts.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
-import type { ClassSubmissions, LearnerSubmissions } from './arrival.ts';
+import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { nameLearner } from './name-learner.ts';
 
 /**

@@ -1,8 +1,8 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { listUnused } from '../unparsed/list-unused.ts';
-import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './arrival.ts';
-import { hasOnlyUnrelatedFiles } from './find-file.ts';
+import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
+import { hasOnlyUnrelatedFiles } from './find-exercise-files.ts';
 import { listNotes } from './list-notes.ts';
 import { listQuestions } from './list-questions.ts';
 import { keyOfAttempt, nameLearner } from './name-learner.ts';

@@ -1,7 +1,7 @@
 import { parseLateMark } from '../assignment/vocabulary.ts';
 import { normalizeId } from '../matching/normalize.ts';
 import type { Seat } from '../matching/seat-learners.ts';
-import type { LoadedAttempt } from './arrival.ts';
+import type { LoadedAttempt } from './class-submissions.ts';
 
 /** Adds what the names around an attempt's files say of its time. */
 export function markLate(attempt: LoadedAttempt, seat: Seat): LoadedAttempt {

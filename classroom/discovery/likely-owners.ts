@@ -1,7 +1,7 @@
 import { listNameVariants, normalizeId } from '../matching/normalize.ts';
 import type { Seat } from '../matching/seat-learners.ts';
 import { namesIn } from '../matching/shared-name.ts';
-import type { LearnerSubmissions, LoadedAttempt } from './arrival.ts';
+import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /** The learners from whom an entry can be, although it was not given to them. */
 type FindOwners = (stray: LoadedAttempt) => readonly LearnerSubmissions[];

@@ -1,10 +1,10 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { nameSome } from '../pages/name-some.ts';
 import { tellUnsureTimes } from '../pages/tell-times.ts';
-import type { ClassSubmissions, LearnerSubmissions } from './arrival.ts';
+import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
 import { describeIneffectiveExtensions } from './early-extensions.ts';
-import { findExerciseFiles } from './find-file.ts';
+import { findExerciseFiles } from './find-exercise-files.ts';
 import { nameLearner } from './name-learner.ts';
 import { listUnsureTimes } from './settle-times.ts';
 

@@ -1,4 +1,4 @@
-import type { LearnerSubmissions, LoadedAttempt } from './arrival.ts';
+import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /** Where an attempt lies in the class's folder. */
 export function nameAttempt({ name, upload }: LoadedAttempt): string {

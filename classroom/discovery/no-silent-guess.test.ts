@@ -9,7 +9,7 @@ import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { stubOf } from '../intake/find-work/stubs.ts';
 import { git, makeRepository, writeZip } from '../testing/made-archives.ts';
-import type { GroupMeaning } from './arrival.ts';
+import type { GroupMeaning } from './class-submissions.ts';
 
 const catalog = readCatalog(courseRoot);
 const stub = stubOf(catalog.find(({ id }) => id === 'etcd/lease')!).text;

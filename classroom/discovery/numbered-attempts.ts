@@ -1,5 +1,5 @@
 import type { Answers } from '../assignment/answers.ts';
-import type { LoadedAttempt } from './arrival.ts';
+import type { LoadedAttempt } from './class-submissions.ts';
 import { nameAttempt } from './name-learner.ts';
 import { compareNumbers, isSurelyNewer } from './upload-order.ts';
 

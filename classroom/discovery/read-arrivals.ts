@@ -22,13 +22,13 @@ import { createNameClues } from '../matching/find-learner.ts';
 import { type Seat, seatLearners } from '../matching/seat-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { kindOfEnding } from '../unparsed/kind-of-file.ts';
+import { areSections } from './ask-about-groups.ts';
 import type {
   ClassSubmissions,
   GroupMeaning,
   LearnerSubmissions,
   LoadedAttempt,
-} from './arrival.ts';
-import { areSections } from './ask-for-groups.ts';
+} from './class-submissions.ts';
 import { dateByCommits } from './commit-times.ts';
 import { markLate } from './late-mark.ts';
 import { splitUploads } from './split-uploads.ts';

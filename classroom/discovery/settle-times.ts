@@ -2,7 +2,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { computeLateness, getExtendedDueMs } from '../assignment/late-policy.ts';
 import type { UnsureTimes } from '../gradebook/gradebook.ts';
 import type { HandInTime } from '../intake/hand-in-time.ts';
-import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './arrival.ts';
+import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /** The time that a class has kept for a learner's unchanged submission, ms; null where there is none. */
 export type KnownTime = (learner: string, attempt: LoadedAttempt) => number | null;

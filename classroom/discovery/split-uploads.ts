@@ -3,8 +3,8 @@ import { kindOfFile } from '../intake/entry.ts';
 import type { FoundWork } from '../intake/find-work/find-work.ts';
 import { chooseTime, type HandInTime } from '../intake/hand-in-time.ts';
 import type { TakenIn } from '../intake/take-in.ts';
-import type { LoadedAttempt } from './arrival.ts';
-import { isNamedAfter } from './find-file.ts';
+import type { LoadedAttempt } from './class-submissions.ts';
+import { isNamedAfter } from './find-exercise-files.ts';
 import { compareUploads, copyMs, readVersion } from './upload-order.ts';
 
 /** Finds the exercises' files among some paths of a submission. */

@@ -10,7 +10,7 @@ import type { HandIn } from '../intake/hand-in.ts';
 import type { Seat } from '../matching/seat-learners.ts';
 import { nameSome } from '../pages/name-some.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
-import type { GroupMeaning, LearnerSubmissions } from './arrival.ts';
+import type { GroupMeaning, LearnerSubmissions } from './class-submissions.ts';
 
 /** The subject of the `--answer` that says whether folders are teams. */
 export const teamFolderSubject = 'folders';

@@ -1,5 +1,5 @@
-import type { LoadedAttempt } from './arrival.ts';
-import { findExerciseFiles, isNamedAfter, listUngradableFiles } from './find-file.ts';
+import type { LoadedAttempt } from './class-submissions.ts';
+import { findExerciseFiles, isNamedAfter, listUngradableFiles } from './find-exercise-files.ts';
 
 const shown = 5;
 

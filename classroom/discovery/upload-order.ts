@@ -1,4 +1,4 @@
-import type { LoadedAttempt } from './arrival.ts';
+import type { LoadedAttempt } from './class-submissions.ts';
 
 /** Files of one copy get their times within so long, in any order. */
 export const copyMs = 3_600_000;

@@ -9,7 +9,7 @@ import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { writeFiles, writeZip } from '../testing/made-archives.ts';
-import type { GroupMeaning } from './arrival.ts';
+import type { GroupMeaning } from './class-submissions.ts';
 
 const catalog = readCatalog(courseRoot);
 const rules = JSON.stringify({ title: 'Week 1', exercises: ['etcd/lease'] });

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { formatDateTime } from '../assignment/tell-moment.ts';
+import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { Cell } from './cell.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';

@@ -1,4 +1,4 @@
-import type { LearnerSubmissions, LoadedAttempt } from '../discovery/arrival.ts';
+import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
 import type { TimeSource } from '../intake/hand-in-time.ts';
 import type { StoredLearner, StoredWork } from '../store/read-rows.ts';
 import { numberOf } from './attempts.ts';

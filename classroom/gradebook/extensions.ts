@@ -1,5 +1,5 @@
 import type { Extension } from '../assignment/late-policy.ts';
-import type { ClassSubmissions } from '../discovery/arrival.ts';
+import type { ClassSubmissions } from '../discovery/class-submissions.ts';
 import type { ExtensionByHand } from '../store/by-hand.ts';
 
 /** The extensions by hand that count, by learner. They stand above those of the roster. */

@@ -1,7 +1,7 @@
 import { groupBy } from '../../platform/index.ts';
 import { countNoun, listNames } from '../../text/words.ts';
+import { formatDateTime } from '../assignment/format-date-time.ts';
 import { getExtendedDueMs } from '../assignment/late-policy.ts';
-import { formatDateTime } from '../assignment/tell-moment.ts';
 import { type Cell, isDecided, takesPenalty } from './cell.ts';
 import type { SubmissionTime } from './evidence.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from './gradebook.ts';

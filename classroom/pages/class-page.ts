@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
 import { countNoun } from '../../text/words.ts';
-import { formatDateTime } from '../assignment/tell-moment.ts';
+import { formatDateTime } from '../assignment/format-date-time.ts';
 import { type Cell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import { countFailed, distribution, type ExerciseSummary } from '../gradebook/class-summary.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from '../gradebook/gradebook.ts';

@@ -2,7 +2,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import type { GroupMeaning } from '../discovery/arrival.ts';
+import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { Findings } from '../discovery/findings.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { nameSome } from '../pages/name-some.ts';

@@ -13,7 +13,7 @@ import { isDifferentAssignment } from '../assignment/is-different-assignment.ts'
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { RosterFile } from '../assignment/roster-sheet.ts';
 import type { CourseClass } from '../class.ts';
-import type { GroupMeaning } from '../discovery/arrival.ts';
+import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { Findings } from '../discovery/findings.ts';
 import { type Preview, previewClass } from '../discovery/preview.ts';
 import { teamFolderSubject } from '../discovery/team-folders.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import type { StoredAnswers } from '../assignment/answers.ts';
-import type { GroupMeaning } from '../discovery/arrival.ts';
+import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import { type Extensions, listExtensions } from '../gradebook/extensions.ts';
 import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { hasClass, openStoreInPlace, type StoreOptions } from '../store/open-store.ts';

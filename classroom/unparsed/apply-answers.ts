@@ -1,6 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { findDurationUnit } from '../assignment/duration.ts';
-import type { ClassSubmissions, LearnerSubmissions } from '../discovery/arrival.ts';
+import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { orderAttempts } from '../discovery/numbered-attempts.ts';
 import { NameSearch } from '../matching/name-search.ts';
 import { kindOfColumn } from '../tables/column-kinds.ts';

@@ -1,7 +1,7 @@
 import { groupBy } from '../../platform/index.ts';
 import { abbreviate } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import type { ClassSubmissions, LearnerSubmissions } from '../discovery/arrival.ts';
+import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { extensionEndsEarly } from '../discovery/early-extensions.ts';
 import { settleTimes } from '../discovery/settle-times.ts';
 import type { Question } from '../gradebook/questions.ts';

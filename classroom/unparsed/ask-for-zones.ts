@@ -1,5 +1,5 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import type { ClassSubmissions } from '../discovery/arrival.ts';
+import type { ClassSubmissions } from '../discovery/class-submissions.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { askOnce, type Doubt, listPenalties } from './doubts.ts';
 

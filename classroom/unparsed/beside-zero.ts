@@ -1,5 +1,5 @@
-import type { ClassSubmissions, LearnerSubmissions } from '../discovery/arrival.ts';
-import { findExerciseFiles, hasOnlyUnrelatedFiles } from '../discovery/find-file.ts';
+import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
+import { findExerciseFiles, hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { holdsCode, isExpected, type SideFile } from '../intake/side-file.ts';
 import { nameSome } from '../pages/name-some.ts';

@@ -11,7 +11,7 @@ import {
   hasAttempts,
   type LearnerSubmissions,
   type LoadedAttempt,
-} from '../discovery/arrival.ts';
+} from '../discovery/class-submissions.ts';
 import { keyOfAttempt } from '../discovery/name-learner.ts';
 import { isExpected, type SideFile } from '../intake/side-file.ts';
 import type { NameSearch } from '../matching/name-search.ts';

@@ -1,6 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
 import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
-import type { LearnerSubmissions } from '../discovery/arrival.ts';
+import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { thresholds } from './thresholds.ts';
 import type { UnreadValue } from './unread-value.ts';
 

@@ -2,7 +2,7 @@ import { groupBy } from '../../platform/index.ts';
 import { makeVisible } from '../../text/index.ts';
 import { type Choices, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import type { LearnerSubmissions } from '../discovery/arrival.ts';
+import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { nameLearner } from '../discovery/name-learner.ts';
 import { latenessOf } from '../gradebook/cell.ts';
 import type { Question } from '../gradebook/questions.ts';

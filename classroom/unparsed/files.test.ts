@@ -8,7 +8,7 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { Answers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
-import { findExerciseFiles } from '../discovery/find-file.ts';
+import { findExerciseFiles } from '../discovery/find-exercise-files.ts';
 import { listFindings } from '../discovery/findings.ts';
 import { readArrivals } from '../discovery/read-arrivals.ts';
 import { settleTimes } from '../discovery/settle-times.ts';

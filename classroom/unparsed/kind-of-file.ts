@@ -1,4 +1,4 @@
-import type { LearnerSubmissions } from '../discovery/arrival.ts';
+import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { normalizeId } from '../matching/normalize.ts';
 
 /** What the files of one kind have in common, whoever has them: `Ann_Lee_17_receipt.txt` is `*_receipt.txt`. */

@@ -1,8 +1,8 @@
 import { groupBy } from '../../platform/index.ts';
 import { makeVisible } from '../../text/index.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
-import type { ClassSubmissions } from '../discovery/arrival.ts';
-import { hasOnlyUnrelatedFiles } from '../discovery/find-file.ts';
+import type { ClassSubmissions } from '../discovery/class-submissions.ts';
+import { hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
 import { listMissing } from '../discovery/tell-attempt.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { isExpected } from '../intake/side-file.ts';

@@ -4,7 +4,7 @@ import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
 import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import { type RosterLearner, withSource } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
-import type { LearnerSubmissions, LoadedAttempt } from '../discovery/arrival.ts';
+import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
 import { keyOfAttempt } from '../discovery/name-learner.ts';
 import { placeInZone } from '../intake/downloads/read-moment.ts';
 import { thresholds } from './thresholds.ts';

@@ -2,7 +2,11 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { addTo } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import type { ClassSubmissions, LearnerSubmissions, Partner } from '../discovery/arrival.ts';
+import type {
+  ClassSubmissions,
+  LearnerSubmissions,
+  Partner,
+} from '../discovery/class-submissions.ts';
 import { nameLearner } from '../discovery/name-learner.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { decodeText } from '../intake/find-work/decode-text.ts';

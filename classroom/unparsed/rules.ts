@@ -3,7 +3,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
 import { mentions } from '../assignment/vocabulary.ts';
-import { hasAttempts, type LearnerSubmissions } from '../discovery/arrival.ts';
+import { hasAttempts, type LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { notesFile } from './collect-values.ts';
 import type { Column } from './column.ts';
 import { isLate } from './doubts.ts';

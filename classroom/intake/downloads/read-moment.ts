@@ -7,7 +7,7 @@ import {
   wallClockToEpochMs,
 } from '../../assignment/time-zone.ts';
 import { findDate } from '../../assignment/written-date.ts';
-import { offsetsByAbbreviation } from '../../assignment/zone-letters.ts';
+import { offsetsByAbbreviation } from '../../assignment/zone-abbreviations.ts';
 
 const hour = 3_600_000;
 

@@ -1,6 +1,6 @@
 import { kindOfFile } from '../intake/entry.ts';
 import { bareName } from '../intake/find-work/bare-name.ts';
-import type { LoadedAttempt } from './arrival.ts';
+import type { LoadedAttempt } from './class-submissions.ts';
 
 /**
  * An exercise's file in an attempt. If there is none, `not-gradable` means that something else in

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatDateTime } from './tell-moment.ts';
+import { formatDateTime } from './format-date-time.ts';
 
 it.each([
   ['2026-11-30T23:30Z', { timeZone: 'Europe/Berlin' }, '1 Dec 2026, 00:30 CET'],

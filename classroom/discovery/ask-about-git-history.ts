@@ -1,8 +1,8 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import { formatDateTime } from '../assignment/tell-moment.ts';
+import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { nameSome } from '../pages/name-some.ts';
-import type { ClassSubmissions } from './arrival.ts';
+import type { ClassSubmissions } from './class-submissions.ts';
 import { nameLearner } from './name-learner.ts';
 import { costsPoints } from './settle-times.ts';
 

@@ -4,7 +4,7 @@ import type { Question } from '../gradebook/questions.ts';
 import type { Seat } from '../matching/seat-learners.ts';
 import { nameSome } from '../pages/name-some.ts';
 import { thresholds } from '../unparsed/thresholds.ts';
-import type { ClassSubmissions, LearnerSubmissions } from './arrival.ts';
+import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
 import { nameLearner } from './name-learner.ts';
 

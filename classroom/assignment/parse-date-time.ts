@@ -1,7 +1,7 @@
 import { ClassInputError } from './class-input-error.ts';
 import { parseOffsetMs, wallClockToEpochMs } from './time-zone.ts';
 import { findDate } from './written-date.ts';
-import { offsetsByAbbreviation } from './zone-letters.ts';
+import { offsetsByAbbreviation } from './zone-abbreviations.ts';
 
 const formatHint = 'Use a format like 2026-11-30T23:59:00+01:00.';
 
