@@ -53,7 +53,7 @@ const afternoon = /(?<![a-z])p\.? ?m\b|午後|下午|오후|μ\.?μ/i;
 const morning = /(?<![a-z])a\.? ?m\b|午前|上午|오전|π\.?μ/i;
 /** The zone after a time of day: `+01:00`, ` -0800`, ` GMT+8`, `Z`, ` PM CET`. */
 const zoneAfterTime =
-  /^:?(?: ?[AaPp][Mm])? ?(?:(?:UTC|GMT)?(?<sign>[+-])(?<hours>\d\d?)(?::?(?<minutes>\d\d))?(?!\d)|(?![AP]M)(?<letters>[A-Z]{1,5})\b)/;
+  /^:?(?: ?[AaPp][Mm])? ?(?:(?:UTC|GMT)?(?<sign>[+-])(?<hours>\d\d?)(?::?(?<minutes>\d\d))?(?!\d)|(?![AP]M)(?<abbreviation>[A-Z]{1,5})\b)/;
 
 /**
  * Finds a date anywhere in a string, in the formats used by people, spreadsheets and learning
@@ -146,11 +146,6 @@ function parseTime(text: string): Omit<WrittenDate, 'days'> | null {
 }
 
 function parseZone(text: string): string {
-  const {
-    sign,
-    hours,
-    minutes = '00',
-    letters: abbreviation = '',
-  } = zoneAfterTime.exec(text)?.groups ?? {};
+  const { sign, hours, minutes = '00', abbreviation = '' } = zoneAfterTime.exec(text)?.groups ?? {};
   return sign ? `${sign}${hours!.padStart(2, '0')}:${minutes}` : abbreviation;
 }

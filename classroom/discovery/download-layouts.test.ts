@@ -75,7 +75,7 @@ async function enroll(): Promise<{ graded: string[]; issues: string[] }> {
   return { graded, issues: [...findings.notMatched, ...findings.strangers, ...questions] };
 }
 
-const allMatched = { counting: logins, asked: [] };
+const allMatched = { graded: logins, issues: [] };
 
 // These layouts come from public code and documentation. None of them has a dedicated parser.
 it.each<[string, (person: Person) => string]>([
@@ -171,8 +171,8 @@ describe('the signature in hand-in.txt', () => {
   ])('leaves %s unmatched if it\'s signed "%s"', async (path, from) => {
     await writeSubmission(path, 'work', from);
     expect(await enroll()).toEqual({
-      counting: ['-', '-', '-', '-'],
-      asked: [expect.stringContaining(from)],
+      graded: ['-', '-', '-', '-'],
+      issues: [expect.stringContaining(from)],
     });
   });
 
@@ -180,7 +180,7 @@ describe('the signature in hand-in.txt', () => {
     "is ignored if it's inconclusive: %s",
     async (from) => {
       await writeSubmission('aabel.zip', 'work', from);
-      expect(await enroll()).toEqual({ counting: ['work', '-', '-', '-'], asked: [] });
+      expect(await enroll()).toEqual({ graded: ['work', '-', '-', '-'], issues: [] });
     },
   );
 

@@ -48,9 +48,14 @@ export function findPartners(
     const working = team.filter(({ attempts }) => attempts.length > 0);
     const works = new Set(working.map(({ attempts }) => attempts.at(-1)!.contents.tree));
     if (works.size !== 1 || team.length > thresholds.maxTeamSize) return [];
-    const of = working[0]!.person.id;
+    const submitter = working[0]!.person.id;
     const others = team.filter((one) => absent.includes(one));
-    return others.map(({ person }) => ({ subject, learner: person.id, of, text: text.trim() }));
+    return others.map(({ person }) => ({
+      subject,
+      learner: person.id,
+      submitter,
+      text: text.trim(),
+    }));
   };
   const inHandIns = learners.flatMap((learner) => {
     const { person, attempts, sideFiles } = learner;
